@@ -69,7 +69,7 @@ function* everyCommand(of: Command): Generator<Command> {
   }
 }
 
-/** Prints the error. @returns the exit code */
+/** Prints the error and returns the exit code. */
 function reportError(error: unknown): number {
   if (error instanceof InvalidArgumentError) {
     printNote(`biolithic: ${error.message}`);

@@ -1,6 +1,6 @@
 // The service's entry point: reads the configuration, starts the service, prints its address, and stops it cleanly.
 import { enableCompileCache } from 'node:module';
-import { ConfigError, optionsHelp, readConfig, type Config } from '#app/config.ts';
+import { ConfigError, formatOptionsHelp, readConfig, type Config } from '#app/config.ts';
 import type { Service } from '#app/service.ts';
 
 /** 0 stopped cleanly, 1 could not start or failed, 2 bad options. */
@@ -9,7 +9,7 @@ export type ExitCode = 0 | 1 | 2;
 /** Runs the service until it is told to stop. */
 export async function start(argv: readonly string[]): Promise<ExitCode> {
   if (argv.includes('--help') || argv.includes('-h')) {
-    process.stdout.write(`Usage: biolithic start [options]\n\n${optionsHelp()}\n`);
+    process.stdout.write(`Usage: biolithic start [options]\n\n${formatOptionsHelp()}\n`);
     return 0;
   }
   let config: Config;
@@ -50,8 +50,9 @@ async function serve(config: Config): Promise<ExitCode> {
 }
 
 /**
- * `told()` resolves at the first stop signal, and a second signal exits at once. A signal during startup also exits at
- * once, which is safe because no command has been accepted yet.
+ * Listens for SIGTERM and SIGINT. The returned `told()` resolves at the first signal, and a second signal exits at
+ * once.
+ * A signal during startup also exits at once, which is safe because no command has been accepted yet.
  */
 function listenForStopSignal(): { told(): Promise<NodeJS.Signals> } {
   let settle: (signal: NodeJS.Signals) => void = () => process.exit(1);

@@ -1,4 +1,5 @@
-// Every event type, view, process and inquiry of the service. Worker threads load this, so it imports nothing decorated.
+// Lists every event type, view, process and inquiry of the service. Worker threads load this file, so nothing that it
+// imports may use decorators.
 import { documentariesRegistry } from '#chronicle/documentaries';
 import { liveRegistry } from '#chronicle/live';
 import { mediaRegistry } from '#chronicle/media';
@@ -62,7 +63,10 @@ import { myPageRegistry } from '#personal/my-page';
 import { noticesRegistry } from '#personal/notices';
 import type { Inquiry, Process, Registered, View } from '#runtime';
 
-/** Add new features at the end: if processes change their order, the view of obligations is rebuilt at the next start. */
+/**
+ * Add new features at the end. Reordering them changes the order of the processes, which makes the obligations view
+ * rebuild at the next start.
+ */
 export const features: readonly Registered[] = [
   charterRegistry,
   directoryRegistry,

@@ -17,8 +17,8 @@ export const isAlertProcess = (process: Process): boolean => process.name === al
 export function createAlertRunner(parts: SendingParts): AlertRunner {
   const { config, log, views, clock, clockWatch, logger } = parts;
   // Log only the error's name, because its message may contain an endpoint URL.
-  const failed = (error: unknown) => logger.warn({ reason: (error as Error).name }, 'an alert could not be sent');
-  const dispatcher = new Dispatcher({ ...parts, webhooks: config.webhooks ?? [], failed });
+  const logFailure = (error: unknown) => logger.warn({ reason: (error as Error).name }, 'an alert could not be sent');
+  const dispatcher = new Dispatcher({ ...parts, webhooks: config.webhooks ?? [], failed: logFailure });
   const runner = new ObligationsRunner({
     log,
     catalogue,
@@ -26,8 +26,8 @@ export function createAlertRunner(parts: SendingParts): AlertRunner {
     clock,
     clockWatch,
     executor: dispatcher,
-    owed: (atLeast) => views.owed(atLeast),
-    observer: { refused: (_, error) => error.name !== 'AlertTakenElsewhere' && failed(error) },
+    owed: (atLeast) => views.readOpenObligations(atLeast),
+    observer: { refused: (_, error) => error.name !== 'AlertTakenElsewhere' && logFailure(error) },
   });
   return {
     start: () => runner.start(),

@@ -35,7 +35,7 @@ export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'audience'
   readonly mail: URL;
 }
 
-/** The example has its own directory, so that it never mixes with a real community's data. */
+/** The example town has its own directory, so that it never mixes with a real community's data. */
 const EXAMPLE_DATA = './data-example';
 
 /** Options that cannot be combined with --example, each with the reason. */
@@ -115,10 +115,10 @@ export function readConfig(argv: readonly string[], env: Readonly<Record<string,
   return finaliseConfig(values as unknown as Values, given);
 }
 
-/** The options that the user set, each with the flag or variable that set it. */
-type Given = ReadonlyMap<keyof Table, string>;
+/** Maps each option that the user set to the flag or environment variable that set it. */
+type OptionSources = ReadonlyMap<keyof Table, string>;
 
-function checkExampleOptions({ host }: Values, given: Given): string[] {
+function checkExampleOptions({ host }: Values, given: OptionSources): string[] {
   const problems = Object.entries(FIXED_BY_EXAMPLE).flatMap(([name, why]) => {
     const source = given.get(name as keyof Table);
     return source === undefined ? [] : [`${source} does not go with --example, since ${why}: leave one of them out`];
@@ -159,7 +159,7 @@ function checkIssuerOptions({
   return problems;
 }
 
-function finaliseConfig(values: Values, given: Given): Config {
+function finaliseConfig(values: Values, given: OptionSources): Config {
   const problems: string[] = [];
   const loopback = isLoopback(values.host);
   const onServer = values.eventLog !== 'sqlite';
@@ -194,7 +194,7 @@ function finaliseConfig(values: Values, given: Given): Config {
 }
 
 /** The options as `--help` lists them. */
-export function optionsHelp(): string {
+export function formatOptionsHelp(): string {
   const rows = entries.map(([, o]) => [`  --${o.flag} ${o.takes}`.trimEnd(), o] as const);
   const width = Math.max(...rows.map(([left]) => left.length)) + 2;
   return rows
@@ -206,11 +206,11 @@ export function optionsHelp(): string {
 }
 
 /** The options as a Markdown table, for the operations manual. */
-export function optionsTable(): string {
-  const cell = (text: string) => text.replaceAll('|', '\\|');
+export function formatOptionsTable(): string {
+  const escapeCell = (text: string) => text.replaceAll('|', '\\|');
   const rows = entries.map(
     ([, o]) =>
-      `| \`--${cell(`${o.flag} ${o.takes}`.trimEnd())}\` | \`${o.env}\` | ${o.default === undefined ? '' : `\`${o.default}\``} | ${cell(o.help)} |`,
+      `| \`--${escapeCell(`${o.flag} ${o.takes}`.trimEnd())}\` | \`${o.env}\` | ${o.default === undefined ? '' : `\`${o.default}\``} | ${escapeCell(o.help)} |`,
   );
   return ['| Flag | Variable | Default | What it is |', '| --- | --- | --- | --- |', ...rows].join('\n');
 }

@@ -1,11 +1,11 @@
-// Carries out erasures: destroys erased people's keys and deletes their letters. It runs on every replica, because each
-// caches keys and has its own letters.
+// Carries out erasures: destroys erased people's keys and deletes the mail to them that is stored on disk. It runs on
+// every replica, because each replica has its own key cache and its own stored mail.
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { contactEvents, contactStream, erasureEvents, type ContactEvent, type PersonErased } from '#community';
-import { erasuresView, removeLetters } from '#personal/erasure';
+import { erasuresView, deleteEmailFiles } from '#personal/erasure';
 import { followWithRetry, type Following, type StoredEvent } from '#event-log';
 import { isUuid, Rejection, SYSTEM_ACTOR } from '#kernel';
 import type { SendingParts } from './mail-runner.ts';
@@ -14,8 +14,7 @@ import { listErasedPeople } from '#runtime';
 type Entered = Extract<ContactEvent, { type: 'ContactEntered' }>;
 
 const ERASED = erasureEvents.PersonErased.wire;
-/** The delay before a retry, in ms. */
-const AGAIN_AFTER = 1_000;
+const RETRY_DELAY_MS = 1_000;
 
 const erasedPersonOf = ({ data }: { readonly data: unknown }): string => (data as PersonErased['data']).person;
 
@@ -30,17 +29,17 @@ export class ErasureRunner {
 
   start(): void {
     const { log, secrets, logger } = this.parts;
-    const failed = (error: unknown): void => {
+    const logFailure = (error: unknown): void => {
       if (!this.isStopped) logger.error({ err: error }, 'an erasure is not complete');
     };
-    const shred = (events: readonly StoredEvent[]): Promise<void> => {
+    const carryOutErasures = (events: readonly StoredEvent[]): Promise<void> => {
       const people = events.filter((event) => event.type === ERASED && !event.void).map(erasedPersonOf);
       for (const person of people) secrets.destroy(person);
       return this.removeLettersTo(people);
     };
     const { position } = log.head();
-    this.following = followWithRetry(log, position, shred, failed);
-    this.catchUp(position).catch(failed);
+    this.following = followWithRetry(log, position, carryOutErasures, logFailure);
+    this.catchUp(position).catch(logFailure);
   }
 
   /** Unfinished work is picked up at the next start. */
@@ -64,8 +63,8 @@ export class ErasureRunner {
   }
 
   /**
-   * Records an erasure that the log lacks. It may be refused if the backup predates the person, or another replica got
-   * there first.
+   * Records an erasure that is missing from the log. Two rejections are harmless: the restored backup is older than the
+   * person, or another replica has already recorded the erasure.
    */
   private async recordErasure(person: string): Promise<void> {
     const { executor } = this.parts;
@@ -83,7 +82,7 @@ export class ErasureRunner {
         return await attempt();
       } catch (error) {
         if (this.isStopped || !(error instanceof Rejection && error.status === 503)) throw error;
-        await sleep(AGAIN_AFTER, undefined, { ref: false });
+        await sleep(RETRY_DELAY_MS, undefined, { ref: false });
       }
     }
   }
@@ -100,6 +99,6 @@ export class ErasureRunner {
       config.mail.protocol === 'file:'
         ? fileURLToPath(new URL(config.mail.pathname, 'file://'))
         : join(config.data, 'mail');
-    await removeLetters(directory, people, contacts);
+    await deleteEmailFiles(directory, people, contacts);
   }
 }

@@ -1,5 +1,5 @@
-// Serves the example: a community with a year of history, created at the first start. Its clock keeps running from
-// there.
+// Serves the example town, a made-up community with a year of history. The town is created at the first start, and its
+// clock runs on from its last event.
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { readExample, makeExample } from '#cli/story/example.ts';
@@ -9,7 +9,7 @@ import type { ExampleCast } from '#http';
 import { StoryClock } from '#kernel';
 import { startService, type Service } from './service.ts';
 
-/** @throws ConfigError, LogLocked, and what `startService` throws */
+/** @throws ConfigError, LogLocked, or any error from `startService` */
 export async function startExample(config: Config): Promise<Service> {
   const example = readExample(config.data) ?? (await createExample(config));
   return startService(config, undefined, new StoryClock(readLastEventTime(config.data)), example);
@@ -21,8 +21,8 @@ async function createExample(config: Config): Promise<ExampleCast> {
 }
 
 /**
- * Checks the port first, so that nobody waits for the example to be created only to find the port taken. @throws
- * EADDRINUSE
+ * Checks the port first, so that nobody waits for the example to be created only to find the port taken.
+ * @throws EADDRINUSE
  */
 async function assertPortIsFree({ host, port }: Config): Promise<void> {
   const server = createServer().listen(port, host);

@@ -11,8 +11,8 @@ export async function recordBackup(data: string, at: Instant): Promise<void> {
   await rename(draft, lastBackupFileIn(data));
 }
 
-/** A record that cannot be read counts as none, so that stewards are warned. */
-export async function lastBackup(data: string): Promise<Instant | undefined> {
+/** An unreadable file is treated as "no backup yet", so that stewards see a warning. */
+export async function readLastBackupTime(data: string): Promise<Instant | undefined> {
   const text = (await readFile(lastBackupFileIn(data), 'utf8').catch(() => '')).trim();
   return INSTANT.test(text) ? text : undefined;
 }

@@ -74,7 +74,7 @@ export function createMailRunner({
     clock,
     clockWatch,
     executor: postman,
-    owed: (atLeast) => views.owed(atLeast),
+    owed: (atLeast) => views.readOpenObligations(atLeast),
     observer: {
       refused({ openedAt }, { name, message }) {
         if (name !== 'PostHeldElsewhere')

@@ -10,7 +10,8 @@ export interface Option<T> {
   readonly takes: string;
   readonly help: string;
   /**
-   * The default, written as a user would type it. If it is undefined, `help` explains what omitting the option means.
+   * The default value, written as a user would type it. If there is no default, `help` says what happens when the
+   * option is left out.
    */
   readonly default: string | undefined;
   /** Must not be printed: it may hold credentials. */
@@ -107,7 +108,7 @@ const parsePublicUrl = (text: string): string => {
   return url.href.replace(/\/+$/, '');
 };
 
-/** @returns one entry for each address or network */
+/** Parses a comma-separated list of IP addresses or networks, such as `10.0.0.0/8`. */
 const parseNetworks = (text: string): readonly string[] => {
   const listed = text.split(',').map((one) => one.trim());
   for (const one of listed) {

@@ -19,7 +19,10 @@ export class OutageWatch {
   private readonly clock: Pick<Clock, 'monotonic'>;
   private timer: NodeJS.Timeout | undefined;
   private outage: Outage | undefined;
-  /** Until the log has first been ok, catching up is normal startup. After that it counts as an outage. */
+  /**
+   * Whether the log's status has ever been ok. Before then, "catching-up" is a normal part of startup. Afterwards it
+   * counts as an outage.
+   */
   private hasBeenOk = false;
   /** True if an append failed although the log's status is ok, as when a nearly full disk accepts only small writes. */
   private failsUnnoticed = false;
@@ -31,7 +34,7 @@ export class OutageWatch {
   }
 
   start(): void {
-    this.timer = setInterval(() => this.look(), LOOK_EVERY_MS).unref();
+    this.timer = setInterval(() => this.checkLogStatus(), LOOK_EVERY_MS).unref();
     this.log.onOutcome((failure) => {
       this.failsUnnoticed = failure !== undefined;
       if (failure && this.timer) this.noteFailure(failure.message);
@@ -40,18 +43,18 @@ export class OutageWatch {
 
   /** If the log is working again, reports the recovery now instead of waiting for it to be steady. */
   stop(): void {
-    if (this.timer) this.look(0);
+    if (this.timer) this.checkLogStatus(0);
     clearInterval(this.timer);
     this.timer = undefined;
   }
 
-  look(steadyMs = STEADY_MS): void {
+  checkLogStatus(steadyMs = STEADY_MS): void {
     const { state, reason = state } = this.log.status();
     if (state === 'ok') {
       this.hasBeenOk = true;
       if (!this.failsUnnoticed) this.noteSuccess(steadyMs);
     } else if (state !== 'catching-up' || this.hasBeenOk) {
-      // The status now shows the failure, so it will also show the recovery.
+      // The log's status now reports the failure, so we can rely on the status to report the recovery too.
       this.failsUnnoticed = false;
       this.noteFailure(reason);
     }

@@ -25,11 +25,11 @@ export class ServiceReadiness implements Readiness {
 
   report(): ReadinessReport {
     const checks = {
-      log: this.log(),
-      views: this.views(),
-      obligations: this.obligations(),
-      clock: this.clock(),
-      accepting: this.accepting(),
+      log: this.checkLog(),
+      views: this.checkViews(),
+      obligations: this.checkObligations(),
+      clock: this.checkClock(),
+      accepting: this.checkAcceptingRequests(),
     };
     return { ready: Object.values(checks).every(({ ok }) => ok), checks };
   }
@@ -39,14 +39,14 @@ export class ServiceReadiness implements Readiness {
     return Object.fromEntries(this.watched.views.status().map(({ name, lag }) => [name, lag]));
   }
 
-  private log(): ReadinessCheck {
+  private checkLog(): ReadinessCheck {
     const { state, reason, lag } = this.watched.log.status();
     const { position } = this.watched.log.head();
     const ok = state === 'ok' && lag <= this.watched.maxLag;
     return { ok, state, lag, position, ...(ok ? {} : { reason: reason ?? `the local copy is ${lag} ms behind` }) };
   }
 
-  private views(): ReadinessCheck {
+  private checkViews(): ReadinessCheck {
     const head = this.watched.log.head().position;
     const now = performance.now();
     const reasons: string[] = [];
@@ -62,7 +62,7 @@ export class ServiceReadiness implements Readiness {
     return { ok: reasons.length === 0, ...(reasons.length > 0 ? { reason: reasons.join('; ') } : {}), views };
   }
 
-  private obligations(): ReadinessCheck {
+  private checkObligations(): ReadinessCheck {
     const { ready, open, overdue, aside } = this.watched.obligations.status();
     const late = Object.values(overdue).reduce((sum, n) => sum + n, 0);
     return {
@@ -74,7 +74,7 @@ export class ServiceReadiness implements Readiness {
     };
   }
 
-  private clock(): ReadinessCheck {
+  private checkClock(): ReadinessCheck {
     const { clockWatch } = this.watched;
     if (clockWatch.trusted()) return { ok: true };
     const driftMs = Math.round(clockWatch.drift());
@@ -86,7 +86,7 @@ export class ServiceReadiness implements Readiness {
     };
   }
 
-  private accepting(): ReadinessCheck {
+  private checkAcceptingRequests(): ReadinessCheck {
     return this.closing ? { ok: false, reason: 'the service is closing' } : { ok: true };
   }
 }

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isAlertProcess, createAlertRunner } from './alert-runner.ts';
 import { AppModule, FEATURE_MODULES } from './app.module.ts';
 import type { Config } from './config.ts';
-import { charter, CHARTER_STREAM, foundingLink, signInPath } from '#community';
+import { charter, CHARTER_STREAM, createFoundingLink, signInPath } from '#community';
 import { rejectionOf, bindingsOf, type ExampleCast, type PublicUrl } from '#http';
 import {
   ApiDocument,
@@ -25,7 +25,7 @@ import {
 } from '#engine/http/opening';
 import { Standing } from '#community/people/standing.service.ts';
 import { after, instantOf, personIdOf, SIGN_IN_KEY, SimulatedClock, type Clock } from '#kernel';
-import { lastBackup } from './last-backup.ts';
+import { readLastBackupTime } from './last-backup.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { Outbound } from '#outbound';
 import { eventMeanings } from '#web/meanings';
@@ -37,8 +37,8 @@ import { ErasureRunner } from './erasure-runner.ts';
 import { openStores, type Stores } from './stores.ts';
 
 /**
- * Connections still busy this long after shutdown begins are cut, in ms. Any complete request has been answered by
- * then.
+ * How long shutdown waits before it cuts connections that are still busy, in ms. That is long enough to answer every
+ * request that has fully arrived.
  */
 const GRACE = 10_000;
 /** Rejections that mean an outage of the log. `OutageWatch` logs that once, instead of at every retry. */
@@ -59,13 +59,16 @@ export interface Service {
   readonly isFounded: boolean;
   /** The OpenID Connect provider, if one is configured. */
   readonly openIdIssuer: OpenIdIssuer | undefined;
-  /** A single-use link for the founder, valid for a day. @throws Error if signing in to pages is not configured */
+  /**
+   * Returns a single-use sign-in link for the founder, valid for a day.
+   * @throws Error if signing in to pages is not configured
+   */
   foundingUrl(): string;
-  /** Settles when overdue obligations are drained and the service is ready. */
+  /** Settles when all overdue obligations have been carried out and the service is ready. */
   readonly ready: Promise<void>;
   /**
-   * Moves the simulated clock, and waits for everything that falls due on the way. @throws Error if the clock is not
-   * simulated
+   * Moves the simulated clock, and waits for everything that falls due on the way.
+   * @throws Error if the clock is not simulated
    */
   passTime(to: string): Promise<void>;
   /** Finishes the accepted requests, then closes everything. Idempotent. */
@@ -87,13 +90,13 @@ export async function startService(
   const stores = await openStores(
     config,
     {
-      committed: (appends) => metrics.committed(appends),
+      committed: (appends) => metrics.recordCommit(appends),
       viewFailed: (view, reason) => logger.error({ view, reason }, 'a view has failed'),
     },
     clock,
   );
   try {
-    const service = await assemble(config, logger, metrics, stores, example);
+    const service = await assembleService(config, logger, metrics, stores, example);
     // If the OpenID provider does not work, keep serving but log a warning.
     service.openIdIssuer
       ?.check()
@@ -110,7 +113,7 @@ export async function startService(
   }
 }
 
-async function assemble(
+async function assembleService(
   config: Config,
   logger: Logger,
   metrics: Metrics,
@@ -126,7 +129,7 @@ async function assemble(
     bindings,
     views,
     secrets,
-    inquire: (...asked) => inquiries.own(...asked),
+    inquire: (...asked) => inquiries.answerForService(...asked),
     clock,
     clockWatch,
     observer: metrics,
@@ -140,7 +143,7 @@ async function assemble(
   };
   const sending = { ...stores, config, executor, clockWatch, logger, site, run: randomUUID() };
   const obligations = createMainRunner(sending);
-  const post = createMailRunner({ ...sending, written: (outcome) => metrics.written(outcome) });
+  const post = createMailRunner({ ...sending, written: (outcome) => metrics.countLetter(outcome) });
   const outbound = new Outbound({ permitted: config.privateNeighbours ?? [], isExample: example !== undefined });
   const alerts = createAlertRunner(sending);
   const erasureRunner = new ErasureRunner(sending);
@@ -184,10 +187,10 @@ async function assemble(
     ...(move ? { dial: { now: () => clock.now(), advanceTo: move } } : {}),
     ...(example ? { example } : {}),
     ...(config.eventLog === 'sqlite' && clock.kind === 'system' && !example
-      ? { backups: { last: () => lastBackup(config.data) } }
+      ? { backups: { last: () => readLastBackupTime(config.data) } }
       : {}),
   };
-  metrics.observe({
+  metrics.registerGauges({
     logPosition: () => log.head().position,
     logLagSeconds: () => log.status().lag / 1000,
     viewLag: () => readiness.viewLag(),
@@ -200,14 +203,14 @@ async function assemble(
     bodyLimit: config.bodyLimit,
     evidenceLimit: config.evidenceLimit,
     trustProxy: config.trustProxy,
-    certificate: certificateOf(config),
+    certificate: certificateFilesOf(config),
     logger,
     timeline: {
       positionAt: (time) => log.positionAt(time),
       now: () => clock.now(),
       timeZone: () => readCommunityTimeZone(executor),
     },
-    onProblem: (name) => metrics.refused(name),
+    onProblem: (name) => metrics.countRejection(name),
   });
   const outages = new OutageWatch(log, logger);
   const stop = async (): Promise<void> => {
@@ -222,7 +225,7 @@ async function assemble(
     // Finish the accepted requests before closing the parts that they depend on.
     await Promise.race([
       (edge as Edge).close(),
-      sleep(GRACE, undefined, { ref: false }).then(() => (edge as Edge).cut()),
+      sleep(GRACE, undefined, { ref: false }).then(() => (edge as Edge).closeAllConnections()),
     ]);
     await Promise.all([obligations.stop(), posted]);
     await executor.close();
@@ -285,7 +288,7 @@ function createMainRunner({ log, views, clock, clockWatch, executor, logger }: S
     clock,
     clockWatch,
     executor,
-    owed: (atLeast) => views.owed(atLeast),
+    owed: (atLeast) => views.readOpenObligations(atLeast),
     observer: createObligationsLogger(logger),
   });
 }
@@ -310,7 +313,7 @@ function createIssuers(
       ? undefined
       : new OpenIdIssuer({ issuer, clientId, clientSecret, issuerName, operator }, site);
   // Without --jwks, the OpenID provider's keys are found by discovery.
-  const keys = jwks ?? (() => (openIdIssuer as OpenIdIssuer).keySet());
+  const keys = jwks ?? (() => (openIdIssuer as OpenIdIssuer).keySetUrl());
   return {
     tokens: TokenVerifier.external(keys, issuer, audience, clock, operator),
     localIssuer: new NoLocalIssuer(issuer),
@@ -319,8 +322,8 @@ function createIssuers(
 }
 
 /**
- * The person id in the founding link. With an OpenID provider it is a placeholder, and whoever opens the link founds
- * with their own account.
+ * The person id to put in the founding link. With an OpenID provider this id is only a placeholder: whoever opens the
+ * link founds the community with their own account.
  */
 function founderIdOf({ clientId, namespace }: Config, issuer: SigningIssuer | undefined): string {
   if (issuer) return issuer.firstFounder;
@@ -330,8 +333,8 @@ function founderIdOf({ clientId, namespace }: Config, issuer: SigningIssuer | un
 
 /** The founder's sign-in link, valid for a day. */
 const foundingPath = ({ secrets, clock }: Stores, founder: string): string =>
-  signInPath(secrets.key(SIGN_IN_KEY), foundingLink(founder, after(instantOf(clock.now()), { days: 1 })));
+  signInPath(secrets.key(SIGN_IN_KEY), createFoundingLink(founder, after(instantOf(clock.now()), { days: 1 })));
 
-function certificateOf({ tlsCert, tlsKey }: Config): { cert: string; key: string } | undefined {
+function certificateFilesOf({ tlsCert, tlsKey }: Config): { cert: string; key: string } | undefined {
   return tlsCert === undefined || tlsKey === undefined ? undefined : { cert: tlsCert, key: tlsKey };
 }

@@ -38,9 +38,9 @@ export interface StoresObserver {
 
 /** How long to wait for the first events of a cluster's log, in ms. */
 const CATCHING_UP = 10_000;
-/** The registry's URL, which worker threads load. */
+/** The URL of the registry module, so that worker threads can import it. */
 const REGISTRY = new URL(import.meta.url.endsWith('.ts') ? '../registry.ts' : '../registry.js', import.meta.url).href;
-/** The simulated clock's start time. Stories then move it to their own beginning. */
+/** The simulated clock's start time. A story moves the clock forward to its own start date. */
 const SIMULATED_START = '2000-01-01T00:00:00.000Z';
 
 /** One of the service's directories cannot be created or written. */
@@ -55,7 +55,7 @@ export class DirectoryUnwritable extends Error {
   }
 }
 
-function makeWritable(directory: string, flag: string): void {
+function ensureWritableDirectory(directory: string, flag: string): void {
   try {
     mkdirSync(directory, { recursive: true, mode: 0o700 });
     accessSync(directory, constants.W_OK | constants.X_OK);
@@ -73,9 +73,9 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
   if (simulated && existsSync(logFileIn(config.data))) {
     throw new ConfigError([`--clock simulated needs a new log; ${config.data} has one. Give another --data`]);
   }
-  makeWritable(config.data, '--data');
-  makeWritable(config.evidence, '--evidence');
-  if (existsSync(config.secrets)) makeWritable(config.secrets, '--secrets');
+  ensureWritableDirectory(config.data, '--data');
+  ensureWritableDirectory(config.evidence, '--evidence');
+  if (existsSync(config.secrets)) ensureWritableDirectory(config.secrets, '--secrets');
   const clock = given ?? (simulated ? new SimulatedClock(SIMULATED_START) : systemClock);
   const blobs = await openBlobsDirectory(config.evidence);
   const log = await openLog(config, clock, observer);
@@ -108,8 +108,8 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
 }
 
 /**
- * Whether the log is still empty, which is the only time to create new secrets. For a used log, new keys could not
- * verify its tokens or decrypt its texts.
+ * Whether the log is still empty. New secrets may only be created for an empty log, because new keys could not verify
+ * existing tokens or decrypt existing texts.
  */
 async function isLogEmpty(log: EventLog): Promise<boolean> {
   const { monotonic } = systemClock;

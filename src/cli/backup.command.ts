@@ -24,7 +24,7 @@ export function addBackupCommands(program: Command): void {
     .action(async (target: string, { all }: { readonly all?: true }, command: Command) => {
       const config = readCommandConfig(command, BACKUP_OPTIONS);
       openConfiguredLog(config).close();
-      await (all ? saveEverything : saveLog)(config, target, new Progress('Checking the copy', 'events'));
+      await (all ? runFullBackup : runLogBackup)(config, target, new Progress('Checking the copy', 'events'));
     });
 
   addConfigOptions(program.command('restore'), RESTORE_OPTIONS)
@@ -37,7 +37,7 @@ export function addBackupCommands(program: Command): void {
       'the output of biolithic erase --list, so that people erased since the backup stay erased',
     )
     .action((backup: string, { erasures }: { readonly erasures?: string }, command: Command) =>
-      restore(readCommandConfig(command, RESTORE_OPTIONS), backup, readErasureList(erasures)),
+      runRestore(readCommandConfig(command, RESTORE_OPTIONS), backup, readErasureList(erasures)),
     );
 }
 
@@ -46,7 +46,7 @@ const reportProgressTo =
   ({ position, of }: VerificationProgress) =>
     progress.update(position, of);
 
-async function saveEverything(config: Config, target: string, progress: Progress): Promise<void> {
+async function runFullBackup(config: Config, target: string, progress: Progress): Promise<void> {
   const { directory, position, chain, damaged, keyless } = await backUpAll(config, target, reportProgressTo(progress));
   printLine(`${directory}: keys, evidence and ${progress.end(position)}, checked. Chain ${chain}`);
   if (keyless.length > 0) {
@@ -66,14 +66,14 @@ async function saveEverything(config: Config, target: string, progress: Progress
   if (keyless.length > 0) throw new Failure('KeyMissing', 'the backup was made, but some names in it cannot be read');
 }
 
-async function saveLog(config: Config, target: string, progress: Progress): Promise<void> {
+async function runLogBackup(config: Config, target: string, progress: Progress): Promise<void> {
   const { file, position, chain } = await backupLog(logFileIn(config.data), target, reportProgressTo(progress));
   printLine(`${file}: ${progress.end(position)}, checked. Chain ${chain}`);
   printNote(`Not in it, on purpose: the keys in ${config.secrets} and the evidence in ${config.evidence}.`);
   printNote('The service cannot start without its keys. To back up everything: biolithic backup --all DIRECTORY');
 }
 
-async function restore(config: Config, backup: string, erased: readonly string[]): Promise<void> {
+async function runRestore(config: Config, backup: string, erased: readonly string[]): Promise<void> {
   const isFull = statSync(backup, { throwIfNoEntry: false })?.isDirectory();
   const { summary, chain } = isFull
     ? await restoreAll(config, backup, erased)

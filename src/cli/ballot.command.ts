@@ -54,7 +54,7 @@ function requireToken({ token }: TokenOptions): string {
 }
 
 const fetchSealing = (service: ServiceClient, proposal: string, token: string): Promise<SealingResponse> =>
-  service.ask<SealingResponse>({ method: 'GET', path: `/proposals/${proposal}/sealing`, token });
+  service.requestOrThrow<SealingResponse>({ method: 'GET', path: `/proposals/${proposal}/sealing`, token });
 
 export function addBallotCommand(program: Command): void {
   const ballot = addTokenOptions(
@@ -80,15 +80,15 @@ export function addBallotCommand(program: Command): void {
         type: 'application/json',
         content: text.padEnd(Math.ceil(text.length / PADDING_BLOCK) * PADDING_BLOCK),
       };
-      await service.ask({
+      await service.requestOrThrow({
         method: 'PUT',
         path: `/proposals/${proposal}/ballot`,
         token,
         key: crypto.randomUUID(),
         file,
       });
-      // Confirm on stderr. An unquoted ranking such as a>b redirects stdout to a file and casts only "a", which the
-      // voter must see.
+      // Print the confirmation on stderr. If the voter types a ranking without quotes (a>b), the shell redirects stdout
+      // to a file and only "a" is cast. The voter must still see that.
       printNote(`Your ballot is ${sealing ? 'sealed, and ' : ''}cast: ${choice}`);
     });
 }
@@ -115,7 +115,7 @@ export function addTrusteeCommands(program: Command): void {
       // Save the private key before publishing the public one.
       mkdirSync(directory, { recursive: true, mode: 0o700 });
       writeFileSync(keyFilePath(directory, key), `${privateKey}\n`, { mode: 0o600, flag: 'wx' });
-      await service.ask({
+      await service.requestOrThrow({
         method: 'POST',
         path: `/proposals/${proposal}/trustee-keys`,
         token,
@@ -148,7 +148,7 @@ export function addTrusteeCommands(program: Command): void {
           EXIT.usage,
         );
       const privateKey = readFileSync(keyFilePath(directory, held.key), 'utf8').trim();
-      await service.ask({
+      await service.requestOrThrow({
         method: 'POST',
         path: `/proposals/${proposal}/trustee-keys/release`,
         token,
@@ -162,11 +162,12 @@ export function addTrusteeCommands(program: Command): void {
 const keyFilePath = (directory: string, key: string): string => join(directory, `${key}.key`);
 
 /**
- * Validates the choice before sealing it. Nobody else can check it until the close, when it is too late. @throws
- * Failure InvalidChoice
+ * Validates the choice before sealing it. Once it is sealed, nobody can check it until the vote closes, and by then it
+ * is too late to correct.
+ * @throws Failure InvalidChoice
  */
 async function checkChoice(service: ServiceClient, proposal: string, token: string, choice: string): Promise<void> {
-  const { state, measure } = await service.ask<{ readonly state: string; readonly measure: Measure }>({
+  const { state, measure } = await service.requestOrThrow<{ readonly state: string; readonly measure: Measure }>({
     method: 'GET',
     path: `/proposals/${proposal}`,
     token,
@@ -187,6 +188,10 @@ async function sealChoice(
   token: string,
   { vote, sealing, choice }: { readonly vote: string; readonly sealing: Sealing; readonly choice: string },
 ): Promise<string> {
-  const { person } = await service.ask<{ readonly person: string }>({ method: 'GET', path: '/my-page', token });
+  const { person } = await service.requestOrThrow<{ readonly person: string }>({
+    method: 'GET',
+    path: '/my-page',
+    token,
+  });
   return sealBallot(sealing, { vote, voter: person }, choice);
 }

@@ -18,8 +18,8 @@ export function addCustodyCommand(verify: Command): void {
     try {
       const { position } = reader.head();
       const log = readLogAsOf(reader, catalogue, position);
-      const foldOf = (lot: string) => log.fold(lotFold, lotStream(lot));
-      const { events, lots, accounts, fault } = checkCustody(log.events(LEDGER_EVENTS, 0, position), foldOf);
+      const foldLot = (lot: string) => log.fold(lotFold, lotStream(lot));
+      const { events, lots, accounts, fault } = checkCustody(log.events(LEDGER_EVENTS, 0, position), foldLot);
       if (fault) {
         const advice = 'Run biolithic verify log to see whether the file was damaged or altered';
         throw new Failure('DoesNotAddUp', `at position ${fault.position}, ${fault.problem}. ${advice}`);

@@ -31,15 +31,21 @@ export function addEraseCommand(program: Command): void {
         const operator = new Operator(config, service);
         const names = await readPersonNames(config, (sealed) => operator.secrets.open(sealed), { withRegister: true });
         const person = findPerson(text, names);
-        // A partial name can match the wrong person, so erasing needs the exact id, which the first run prints with the
-        // name.
+        // A partial name could match the wrong person, so erasing requires the exact id. A run without --yes prints the
+        // name and the id.
         if (!yes || text !== person) {
           const how = `run this again with: ${person} --yes`;
           throw new Failure('NotConfirmed', `nothing was erased yet. To erase ${names.get(person)} for good, ${how}`);
         }
         const token = await operator.operatorToken();
-        await service.ask({ method: 'POST', path: '/erasures', token, key: crypto.randomUUID(), body: { person } });
-        // The service also destroys the key, but a moment later.
+        await service.requestOrThrow({
+          method: 'POST',
+          path: '/erasures',
+          token,
+          key: crypto.randomUUID(),
+          body: { person },
+        });
+        // The service will destroy the key too, but only a moment later, so destroy it now.
         operator.secrets.destroy(person);
         printLine(`${person} is erased.`);
         printNote(

@@ -28,7 +28,7 @@ export class Failure extends Error {
   }
 }
 
-/** The reasons that mean the file is the right log, but is corrupt. */
+/** The `LogFileRejected` reasons that mean the file is corrupt, as opposed to being the wrong file. */
 const BROKEN: ReadonlySet<string> = new Set<LogFileRejected['why']>(['damaged', 'truncated']);
 
 /** Converts an expected error to a `Failure`. Returns undefined for a bug, whose stack trace should be shown. */
@@ -40,7 +40,7 @@ export function toFailure(error: unknown): Failure | undefined {
     return new Failure(error.name, error.message, EXIT.unreachable);
   if (error instanceof LogError) return new Failure(error.name, error.message, EXIT.unreachable);
   if (error instanceof Rejection) return new Failure(error.name, [error.message, ...formatDetails(error)].join(': '));
-  if (error instanceof Error && isSystemError(error)) return systemFailure(error);
+  if (error instanceof Error && isSystemError(error)) return systemErrorToFailure(error);
   return undefined;
 }
 
@@ -55,7 +55,7 @@ const formatDetails = ({ details }: Rejection): string[] => {
 const isSystemError = (error: Error): error is Error & { code: string } =>
   'syscall' in error && 'code' in error && typeof error.code === 'string';
 
-function systemFailure({ code, message, path }: Error & { code: string; path?: string }): Failure {
+function systemErrorToFailure({ code, message, path }: Error & { code: string; path?: string }): Failure {
   if (code === 'ENOENT' && path !== undefined)
     return new Failure('NoSuchFile', `${path} does not exist`, EXIT.unreachable);
   // Node's message begins with the code, which is printed anyway.

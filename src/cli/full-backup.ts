@@ -8,7 +8,7 @@ import { backupLog, logFileIn, TargetExists, type Verification, type Verificatio
 import { instantOf, systemClock } from '#kernel';
 import { recordBackup } from '#app/last-backup.ts';
 import { mediaEvents } from '#chronicle/media';
-import { KeyFileDamaged, KeyMissing, openSecretsDirectory, PUBLISHED, removalMarkOf, SealBroken } from '#runtime';
+import { KeyFileDamaged, KeyMissing, openSecretsDirectory, PUBLISHED, removalMarkerPathOf, SealBroken } from '#runtime';
 import { readAndVerifyManifest, copyDurably, hashFile, syncDirectory, writeManifest } from './backup-files.ts';
 import { differsByErasure, reapplyErasures } from './erasures.ts';
 import { EXIT, Failure } from './failure.ts';
@@ -30,7 +30,10 @@ export interface FullBackup extends Verification {
   readonly keyless: readonly string[];
 }
 
-/** Makes a new directory in `target`, which gets its final name only when it is complete. */
+/**
+ * Writes a full backup into a new directory inside `target`. The directory's name ends in `.part` until the backup is
+ * complete.
+ */
 export async function backUpAll(config: Config, target: string, onProgress: OnProgress): Promise<FullBackup> {
   assertCanBackUp(config, target);
   const at = instantOf(systemClock.now());
@@ -66,9 +69,12 @@ export async function backUpAll(config: Config, target: string, onProgress: OnPr
   }
 }
 
-const isWithdrawn = (file: string): boolean => existsSync(removalMarkOf(file));
+const isWithdrawn = (file: string): boolean => existsSync(removalMarkerPathOf(file));
 
-/** A published file can be withdrawn while it is being copied. @returns whether the copy was kept */
+/**
+ * Copies a file, unless it is a published file that is withdrawn before or during the copy. @returns whether the copy
+ * was kept
+ */
 async function copyUnlessWithdrawn(file: string, copy: string): Promise<boolean> {
   await copyDurably(file, copy).catch((error: unknown) => {
     if (!isWithdrawn(file)) throw error;
@@ -78,17 +84,20 @@ async function copyUnlessWithdrawn(file: string, copy: string): Promise<boolean>
   return false;
 }
 
-/** The evidence and the media that a log says are stored, as paths within the evidence directory. */
+/**
+ * Lists the evidence and media files that should exist according to the log. The paths are relative to the evidence
+ * directory.
+ */
 function listFilesInLog(config: Config, file: string): string[] {
   const log = openConfiguredLog(config, file);
-  const dataOf = <T>({ wire }: { readonly wire: string }): T[] =>
+  const readEventData = <T>({ wire }: { readonly wire: string }): T[] =>
     log.readFacts([wire], 0, log.head().position).map(({ data }) => data as T);
-  const mediaOf = (event: { readonly wire: string }) =>
-    new Set(dataOf<{ readonly medium: string }>(event).map(({ medium }) => medium));
+  const readMediumIds = (event: { readonly wire: string }) =>
+    new Set(readEventData<{ readonly medium: string }>(event).map(({ medium }) => medium));
   try {
-    const filed = dataOf<EvidenceEvent['data']>(evidenceEvents.EvidenceFiled);
-    const withdrawn = mediaOf(mediaEvents.MediumWithdrawn);
-    const kept = [...mediaOf(mediaEvents.MediumAdded)].filter((medium) => !withdrawn.has(medium));
+    const filed = readEventData<EvidenceEvent['data']>(evidenceEvents.EvidenceFiled);
+    const withdrawn = readMediumIds(mediaEvents.MediumWithdrawn);
+    const kept = [...readMediumIds(mediaEvents.MediumAdded)].filter((medium) => !withdrawn.has(medium));
     return [...filed.map(({ hash }) => join(hash.slice(0, 2), hash)), ...kept.map((medium) => join(PUBLISHED, medium))];
   } finally {
     log.close();

@@ -50,12 +50,12 @@ export function addLogCommands(program: Command, verify: Command): void {
     const progress = new Progress('Checking the log', 'events');
     const { position, chain } = await verifyLog(file, ({ position: done, of }) => progress.update(done, of));
     printLine(`The log is whole: ${progress.end(position)}. Head ${formatNumber(position)}, chain ${chain}`);
-    if (config.eventLog !== 'sqlite') await compareCopy(config);
+    if (config.eventLog !== 'sqlite') await compareLocalCopyWithCluster(config);
   });
 }
 
-/** @throws Failure CopyDiffers; LogUnavailable */
-async function compareCopy(config: Config): Promise<void> {
+/** Compares the local copy of the log with the EventStoreDB cluster. @throws Failure CopyDiffers; LogUnavailable */
+async function compareLocalCopyWithCluster(config: Config): Promise<void> {
   const { compareWithCluster } = await import('#engine/event-log/eventstoredb');
   const reader = openConfiguredLog(config);
   const progress = new Progress('Comparing with the cluster', 'events');

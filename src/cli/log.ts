@@ -13,9 +13,9 @@ const PAGE = 1_000;
 export interface LogFilter {
   /** Exact name, without the namespace. */
   readonly stream?: string | undefined;
-  /** Wire names, or prefixes that end before a dot: `custody`, `custody.lot-registered`. */
+  /** Event types as they are stored (`custody.lot-registered`), or prefixes that end before a dot (`custody`). */
   readonly types: readonly string[];
-  /** First and last position. */
+  /** The first position to include. */
   readonly from: number;
   readonly to: number;
 }
@@ -70,13 +70,15 @@ function readPage(
   }
   const head = reader.streamHead(stream);
   const from =
-    head && head.position > after ? revisionAfter(reader, stream, after, head.revision) : (head?.revision ?? -1) + 1;
+    head && head.position > after
+      ? findFirstRevisionAfter(reader, stream, after, head.revision)
+      : (head?.revision ?? -1) + 1;
   const page = reader.readStream(stream, { from, touchedAfter: after, limit: PAGE });
   return { page, last: page.at(-1)?.position };
 }
 
 /** Finds a stream's first revision after a log position, by binary search. */
-function revisionAfter(reader: LogReader, stream: string, after: number, last: number): number {
+function findFirstRevisionAfter(reader: LogReader, stream: string, after: number, last: number): number {
   let [low, high] = [0, last];
   while (low < high) {
     const middle = (low + high) >> 1;

@@ -1,5 +1,5 @@
 // Acts as the operator. Anyone who can read the service's secrets can sign tokens as its local issuer.
-import { foundingLink, signInPath, type SignInLink } from '#community';
+import { createFoundingLink, signInPath, type SignInLink } from '#community';
 import type { Config } from '#app/config.ts';
 import { SigningIssuer } from '#engine/http/signing';
 import { instantOf, msOf, SIGN_IN_KEY, systemClock } from '#kernel';
@@ -7,7 +7,7 @@ import { openSecretsDirectory, SecretsMissing, type Secrets } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
 import type { ServiceClient } from './service-client.ts';
 
-/** Lifetimes in ms. An operator token lasts for one command; founder tokens and sign-in links last for a day. */
+/** How long an operator token is reused, in ms. It is meant to last for one command. */
 const TOKEN_LIFETIME = 300_000;
 const A_DAY = 86_400_000;
 
@@ -62,16 +62,18 @@ export class Operator {
    * Creates a sign-in link for a locked-out person or, without `person`, for the founder. The service need not be
    * running.
    */
-  async signInLink(person?: string): Promise<SignInPath> {
+  async createSignInLink(person?: string): Promise<SignInPath> {
     const until = instantOf((await this.now()) + A_DAY);
     const link: SignInLink =
-      person === undefined ? foundingLink(this.firstFounder, until) : { person, link: crypto.randomUUID(), until };
+      person === undefined
+        ? createFoundingLink(this.firstFounder, until)
+        : { person, link: crypto.randomUUID(), until };
     return { path: signInPath(this.secrets.key(SIGN_IN_KEY), link), until };
   }
 
   /** Asks the service for a token for a linked person. @throws Failure PersonNotLinked */
-  async tokenFor(person: string, key: string): Promise<Token> {
-    return this.service.ask<Token>({
+  async requestTokenFor(person: string, key: string): Promise<Token> {
+    return this.service.requestOrThrow<Token>({
       method: 'POST',
       path: '/tokens',
       token: await this.operatorToken(),
@@ -84,7 +86,7 @@ export class Operator {
    * Moves the simulated clock, and waits for everything that falls due on the way. @returns the log position afterwards
    */
   async moveClock(to: string): Promise<number> {
-    const { position } = await this.service.ask<{ readonly position: number }>({
+    const { position } = await this.service.requestOrThrow<{ readonly position: number }>({
       method: 'POST',
       path: '/clock',
       token: await this.operatorToken(),
@@ -97,12 +99,12 @@ export class Operator {
   async operatorToken(): Promise<string> {
     const now = await this.now();
     if (!this.current || this.current.until <= now)
-      this.current = { token: (await this.ownToken()).token, until: now + TOKEN_LIFETIME };
+      this.current = { token: (await this.issueOperatorToken()).token, until: now + TOKEN_LIFETIME };
     return this.current.token;
   }
 
   /** A new operator token, which can also be handed to other tools such as curl. */
-  async ownToken(): Promise<Token> {
+  async issueOperatorToken(): Promise<Token> {
     const expiresAt = instantOf((await this.now()) + 2 * TOKEN_LIFETIME);
     return { token: await this.issuer.operatorToken(expiresAt), expiresAt };
   }

@@ -20,12 +20,15 @@ export function addConfigOptions(command: Command, names: readonly OptionName[])
   return command;
 }
 
-/** Safety confirmations that matter only when serving, so other commands always switch them on. */
+/**
+ * These flags confirm that it is safe to run the service. Other commands do not serve requests, so they always pass
+ * them.
+ */
 const NOT_SERVING = ['allowLocalIssuer', 'shared'] as const satisfies readonly OptionName[];
 
 /**
- * Reads the configuration from this command's flags and variables, considering only the named options. @throws
- * ConfigError
+ * Reads the configuration from this command's flags and variables, considering only the named options.
+ * @throws ConfigError
  */
 export function readCommandConfig(command: Command, names: readonly OptionName[]): Config {
   const others = new Set<string>(ALL_OPTIONS.filter((name) => !names.includes(name)).map((name) => OPTIONS[name].env));

@@ -5,9 +5,12 @@ import { APPEND_LIMIT } from '#event-log';
 import { NotProven, verifyProof, type ProvenEntry, type VerifierKey } from '#history/proofs';
 import { Failure } from './failure.ts';
 import { formatNumber, printLine } from './terminal.ts';
-import { publicKey } from './witness.command.ts';
+import { parsePublicKeyArgument } from './witness.command.ts';
 
-/** The largest entry in base64, with room for its path and checkpoint. */
+/**
+ * The largest proof file to accept, in bytes: the largest possible entry in base64, plus room for its Merkle path and
+ * checkpoint.
+ */
 const LONGEST_PROOF = 2 * APPEND_LIMIT;
 
 export function addProofCommand(verify: Command): void {
@@ -15,7 +18,11 @@ export function addProofCommand(verify: Command): void {
     .command('proof')
     .argument('<file>', 'a .tlog-proof, downloaded from the record')
     .description('Check offline that an entry is in a community’s signed history')
-    .requiredOption('--key <key>', 'the community’s public key, from its minutes or from /record/key', publicKey)
+    .requiredOption(
+      '--key <key>',
+      'the community’s public key, from its minutes or from /record/key',
+      parsePublicKeyArgument,
+    )
     .action((file: string, { key }: { readonly key: VerifierKey }) => {
       const { position, size, event } = verifyProofFile(file, key);
       printLine(`Entry ${formatNumber(position)} is among the ${formatNumber(size)} entries that this key signed for.`);

@@ -143,7 +143,6 @@ async function printRecount(command: Command, proposal: string, options: Recount
   }
 }
 
-/** Describes the paper ballots and the provisional ballots. */
 function* describePaperAndProvisional({ paper, provisional }: Recount['recounted']): Generator<string> {
   if (paper) {
     yield `On paper    ${formatNumber(paper.papers)} of ${formatNumber(paper.marked)} who were marked as having voted so, and ${formatNumber(paper.invalid)} invalid`;
@@ -155,8 +154,8 @@ function* describePaperAndProvisional({ paper, provisional }: Recount['recounted
 }
 
 /**
- * Loads the service's key only if the ballots are secret. @throws Rejection BallotsKeyNeeded if the secrets are not
- * available
+ * Recounts a vote. The service's ballot key is loaded only if the ballots turn out to be secret.
+ * @throws Rejection BallotsKeyNeeded if the key is needed and the secrets directory is missing
  */
 async function runRecount(log: WholeLog, asked: RecountQuery, { secrets }: Config): Promise<Recount> {
   try {

@@ -4,7 +4,7 @@ import { restoreLog, type RestoreOptions } from '#event-log';
 import { formatNumber, printNote, Progress } from './terminal.ts';
 
 export interface RestoredLog {
-  /** How many events there were, and how long they took. */
+  /** The number of events restored and the time taken, formatted for printing. */
   readonly summary: string;
   readonly chain: string;
 }
@@ -23,11 +23,11 @@ export async function restoreConfiguredLog(
   };
   const { position, chain } = await (config.eventLog === 'sqlite'
     ? restoreLog(file, config.data, options)
-    : fillCluster(config, file, options));
+    : restoreIntoCluster(config, file, options));
   return { summary: progress.end(position), chain };
 }
 
-async function fillCluster({ eventLog, data, namespace }: Config, file: string, options: RestoreOptions) {
+async function restoreIntoCluster({ eventLog, data, namespace }: Config, file: string, options: RestoreOptions) {
   // Loaded only where it is used: the client brings its own HTTP/2 stack.
   const { restoreToCluster } = await import('#engine/event-log/eventstoredb');
   const restored = await restoreToCluster(file, data, eventLog, {

@@ -11,7 +11,7 @@ export interface Request {
   readonly onBehalfOf?: string | undefined;
   /** Idempotency-Key. */
   readonly key?: string | undefined;
-  /** Plain JSON. */
+  /** Sent as JSON. */
   readonly body?: unknown;
   readonly file?: { readonly type: string; readonly content: string | Buffer<ArrayBuffer> } | undefined;
 }
@@ -74,7 +74,7 @@ export class ServiceClient {
   }
 
   /** Returns the body of a successful response. @throws Failure with the rejection's name */
-  async ask<T>(request: Request): Promise<T> {
+  async requestOrThrow<T>(request: Request): Promise<T> {
     const reply = await this.send(request);
     if (reply.status >= 200 && reply.status < 300) return reply.body as T;
     throw replyToFailure(reply, `${request.method} ${request.path}`);
@@ -122,15 +122,15 @@ export class ServiceClient {
 
 export const interruptedFailure = (): Failure => new Failure('Interrupted', 'stopped', EXIT.interrupted);
 
-/** Converts an error response to a `Failure` with the service's name and reasons for it. */
+/** Converts an error response to a `Failure` that carries the rejection's name and explanation. */
 export function replyToFailure({ status, body }: Reply, request: string): Failure {
   const problem = (typeof body === 'object' && body !== null ? body : {}) as Readonly<Record<string, unknown>>;
   const name = typeof problem['name'] === 'string' ? problem['name'] : `Status${status}`;
-  return new Failure(name, `${request} was answered ${status}${problemText(problem)}`);
+  return new Failure(name, `${request} was answered ${status}${formatProblem(problem)}`);
 }
 
 /** Formats a problem response as `: reason. Rule. {details}`. */
-export function problemText(problem: Readonly<Record<string, unknown>>): string {
+export function formatProblem(problem: Readonly<Record<string, unknown>>): string {
   const { detail, rule, details } = problem;
   const facts = details === undefined || JSON.stringify(details) === '{}' ? '' : ` ${JSON.stringify(details)}`;
   return `${typeof detail === 'string' ? `: ${detail}.` : ''}${typeof rule === 'string' ? ` ${rule}` : ''}${facts}`;

@@ -79,10 +79,10 @@ export function addServiceCommands(program: Command): void {
         const { config, service } = createServiceClient(token);
         const operator = new Operator(config, service);
         const { token: text, expiresAt } = await (own
-          ? operator.ownToken()
+          ? operator.issueOperatorToken()
           : person === undefined
             ? operator.founderToken()
-            : operator.tokenFor(person, crypto.randomUUID()));
+            : operator.requestTokenFor(person, crypto.randomUUID()));
         printLine(text);
         printNote(`Valid until ${expiresAt}. Send it as: Authorization: Bearer …`);
       },
@@ -107,11 +107,11 @@ export function addServiceCommands(program: Command): void {
       const progress = new Progress(basename(file), 'lines');
       const player = new Player({
         service,
-        operator: operatorIfAny(config, service),
+        operator: tryCreateOperator(config, service),
         file: file === '-' ? 'stdin' : basename(file),
         tokens,
         onPlayed: ({ tell }, index, names) => {
-          if (tell !== undefined) printLine(names.text(tell));
+          if (tell !== undefined) printLine(names.interpolate(tell));
           progress.update(index + 1, lines.length);
         },
       });
@@ -123,7 +123,7 @@ export function addServiceCommands(program: Command): void {
 }
 
 /** Returns undefined if this user cannot sign tokens. `play` then uses only the tokens that were passed in. */
-function operatorIfAny(config: Config, service: ServiceClient): Operator | undefined {
+function tryCreateOperator(config: Config, service: ServiceClient): Operator | undefined {
   try {
     return new Operator(config, service);
   } catch (error) {

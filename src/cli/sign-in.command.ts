@@ -44,7 +44,7 @@ export function addSignInCommand(program: Command): void {
         ? new Map<string, string>()
         : await readPersonNames(config, (sealed) => operator.secrets.open(sealed));
       const person = firstFounder ? undefined : findPerson(text, names);
-      const { path, until } = await operator.signInLink(person);
+      const { path, until } = await operator.createSignInLink(person);
       printLine((config.publicUrl ?? service.url) + path);
       printNote(
         `It signs ${person === undefined ? 'the first founder' : names.get(person)} in, once, until ${until}. Whoever has it can use it: hand it to nobody else.`,

@@ -82,11 +82,11 @@ export class Progress {
 export function formatTable(head: readonly string[], rows: readonly (readonly (string | number)[])[]): string {
   const texts = rows.map((row) => row.map((cell) => (typeof cell === 'number' ? formatNumber(cell) : cell)));
   const widths = head.map((title, i) => Math.max(title.length, ...texts.map((row) => row[i]?.length ?? 0)));
-  const line = (cells: readonly string[], right: (i: number) => boolean): string =>
+  const formatRow = (cells: readonly string[], right: (i: number) => boolean): string =>
     cells
       .map((cell, i) => (right(i) ? cell.padStart(widths[i] ?? 0) : cell.padEnd(widths[i] ?? 0)))
       .join('  ')
       .trimEnd();
-  const isNumber = (i: number): boolean => rows.length > 0 && rows.every((row) => typeof row[i] === 'number');
-  return [line(head, isNumber), ...texts.map((row) => line(row, isNumber))].join('\n');
+  const isNumericColumn = (i: number): boolean => rows.length > 0 && rows.every((row) => typeof row[i] === 'number');
+  return [formatRow(head, isNumericColumn), ...texts.map((row) => formatRow(row, isNumericColumn))].join('\n');
 }

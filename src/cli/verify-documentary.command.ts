@@ -6,7 +6,7 @@ import { NotProven, type VerifierKey } from '#history/proofs';
 import { catalogue } from '#registry.ts';
 import { Failure, toFailure } from './failure.ts';
 import { formatNumber, stripControlCharacters, printLine } from './terminal.ts';
-import { publicKey } from './witness.command.ts';
+import { parsePublicKeyArgument } from './witness.command.ts';
 
 function alterationsToFailure(alterations: readonly Alteration[]): Failure {
   const lines = alterations.map(({ how, path }) => `\n  ${`${how}:`.padEnd(9)}${stripControlCharacters(path)}`);
@@ -32,8 +32,8 @@ async function verifyDocumentary(path: string, key: VerifierKey): Promise<void> 
 }
 
 /**
- * Anybody can make a key and sign nonsense, so an error while reading signed data is reported as bad data, not as a
- * bug.
+ * Anybody can create a key and sign malformed data. So an unexpected error while reading a signed documentary is
+ * reported as bad data, not as a bug.
  */
 function toVerificationFailure(error: unknown): Failure {
   if (error instanceof NotProven) return new Failure('DocumentaryNotProven', stripControlCharacters(error.message));
@@ -45,7 +45,7 @@ export function addVerifyDocumentaryCommand(verify: Command): void {
     .command('documentary')
     .description('Check a downloaded documentary offline, and name every changed, missing or added file')
     .argument('<path>', 'the zip file, or the unpacked folder')
-    .requiredOption('--key <key>', 'the community’s public key; get it from a source you trust', publicKey)
+    .requiredOption('--key <key>', 'the community’s public key; get it from a source you trust', parsePublicKeyArgument)
     .action((path: string, { key }: { readonly key: VerifierKey }) =>
       verifyDocumentary(path, key).catch((error: unknown) => Promise.reject(toVerificationFailure(error))),
     );

@@ -3,7 +3,7 @@ import { createReadStream, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { Command } from 'commander';
-import { checkFile, LARGEST_FILE, rejectIfUnreadable } from '#history/case-files';
+import { verifyCaseFile, LARGEST_FILE, rejectIfUnreadable } from '#history/case-files';
 import {
   formatPublicKey,
   NotProven,
@@ -16,7 +16,7 @@ import {
 import { catalogue } from '#registry.ts';
 import { Failure } from './failure.ts';
 import { formatNumber, stripControlCharacters, printLine } from './terminal.ts';
-import { publicKey } from './witness.command.ts';
+import { parsePublicKeyArgument } from './witness.command.ts';
 
 interface Options {
   readonly key: VerifierKey;
@@ -27,7 +27,7 @@ interface Options {
 /** Reads at most one byte past the size limit, so that an oversized file is refused without being read in full. */
 const readUpToLimit = (path: string): Promise<Buffer> => buffer(createReadStream(path, { end: LARGEST_FILE }));
 
-function compared(receipt: Receipt, excerpt: ProvenExcerpt, key: VerifierKey) {
+function compareReceiptOrFail(receipt: Receipt, excerpt: ProvenExcerpt, key: VerifierKey) {
   try {
     return compareReceipt(receipt, excerpt, key);
   } catch (error) {
@@ -35,12 +35,16 @@ function compared(receipt: Receipt, excerpt: ProvenExcerpt, key: VerifierKey) {
   }
 }
 
-/** Checks a receipt against the case file. @returns a line for the report's "Checked" list @throws Failure */
+/**
+ * Checks a receipt against the case file.
+ * @throws Failure
+ * @returns a line for the report's "Checked" list
+ */
 function checkReceipt(text: string, excerpt: ProvenExcerpt, key: VerifierKey): string {
   const receipt = parseReceipt(text);
   if (!receipt) throw new Failure('NotAReceipt', 'the file given with --receipt is not a receipt');
   const entry = `entry ${formatNumber(receipt.statement.position)}`;
-  switch (compared(receipt, excerpt, key)) {
+  switch (compareReceiptOrFail(receipt, excerpt, key)) {
     case 'same-history':
       return `The file shows the receipt’s ${entry}, and nothing up to it has changed since the receipt was issued.`;
     case 'same-hash':
@@ -66,7 +70,7 @@ function writeProofs(directory: string, excerpt: ProvenExcerpt): void {
 }
 
 async function verifyFile(path: string, { key, receipt, proofs }: Options): Promise<void> {
-  const { summary, excerpt } = checkFile(await readUpToLimit(path), formatPublicKey(key), catalogue);
+  const { summary, excerpt } = verifyCaseFile(await readUpToLimit(path), formatPublicKey(key), catalogue);
   const ofReceipt = receipt === undefined ? [] : [checkReceipt(String(await readUpToLimit(receipt)), excerpt, key)];
   // Loaded on demand, because few commands need the pages' texts.
   const { buildCaseFileReport: reportOf } = await import('#history/case-files/pages');
@@ -90,7 +94,7 @@ export function addVerifyFileCommand(verify: Command): void {
     .command('file')
     .description('Check a case file offline, and work out its outcome again')
     .argument('<file>', 'the case file, exactly as it was downloaded')
-    .requiredOption('--key <key>', 'the community’s public key; get it from a source you trust', publicKey)
+    .requiredOption('--key <key>', 'the community’s public key; get it from a source you trust', parsePublicKeyArgument)
     .option('--receipt <file>', 'also check that the history up to this receipt’s entry is unchanged')
     .option('--proofs <directory>', 'write a C2SP .tlog-proof for each entry to this directory')
     .action(verifyFile);

@@ -10,10 +10,10 @@ import { formatNumber, Progress, printLine, formatTable } from './terminal.ts';
 import {
   parseViewArgument,
   readStatusFromFiles,
-  rebuildLocally,
+  rebuildViewsLocally,
   rebuildThroughService,
   findRunningService,
-  verifyLocally,
+  verifyViewsLocally,
   viewNames,
 } from './views.ts';
 
@@ -34,7 +34,7 @@ export function addViewCommands(program: Command, verify: Command): void {
     const progress = new Progress(`Building ${view ?? 'all views'}`, 'events');
     const position = running
       ? await rebuildThroughService(running, views, reportBuildProgressTo(progress))
-      : await rebuildLocally(config, views, reportBuildProgressTo(progress));
+      : await rebuildViewsLocally(config, views, reportBuildProgressTo(progress));
     printLine(
       `Built ${(views ?? viewNames()).join(', ')}: ${progress.end(position)}${running ? ', swapped in by the running service' : ''}.`,
     );
@@ -87,7 +87,7 @@ export function addViewCommands(program: Command, verify: Command): void {
     const views = parseViewArgument(view);
     openConfiguredLog(config).close();
     const progress = new Progress('Building for comparison', 'events');
-    const verified = await verifyLocally(config, views, reportBuildProgressTo(progress));
+    const verified = await verifyViewsLocally(config, views, reportBuildProgressTo(progress));
     reportVerifiedViews(verified);
   });
 }

@@ -7,7 +7,7 @@ import { catalogue, processes, views as declared } from '#registry.ts';
 import {
   rebuildViews,
   verifyViews,
-  viewFilesStatus,
+  readViewFileStatuses,
   viewsOf,
   type BuildProgress,
   type OfflineParts,
@@ -35,8 +35,8 @@ export interface ViewsReport {
 }
 
 /**
- * A service that runs on this command's data directory, as shown by its accepting a token signed with that directory's
- * keys.
+ * A running service that uses this command's data directory. We know that it does because it accepts a token signed
+ * with that directory's keys.
  */
 export interface RunningService {
   standing(): Promise<ViewsReport>;
@@ -49,10 +49,10 @@ const POLL_MS = 200;
 export async function findRunningService(config: Config, service: ServiceClient): Promise<RunningService | undefined> {
   if (config.issuer !== undefined || !existsSync(config.secrets)) return undefined;
   const operator = new Operator(config, service);
-  const ask = async (method: string, path: string, body?: object): Promise<Reply> =>
+  const sendAsOperator = async (method: string, path: string, body?: object): Promise<Reply> =>
     service.send({ method, path, body, token: await operator.operatorToken() });
   try {
-    const reply = await ask('GET', '/views');
+    const reply = await sendAsOperator('GET', '/views');
     if (reply.status === 401 || reply.status === 404) return undefined;
   } catch (error) {
     if (error instanceof Failure && error.name === 'ServiceNotReached') return undefined;
@@ -63,9 +63,9 @@ export async function findRunningService(config: Config, service: ServiceClient)
     return reply.body;
   };
   return {
-    standing: async () => bodyOrThrow(await ask('GET', '/views'), 'GET /views') as ViewsReport,
+    standing: async () => bodyOrThrow(await sendAsOperator('GET', '/views'), 'GET /views') as ViewsReport,
     rebuild: async (views) =>
-      void bodyOrThrow(await ask('POST', '/views/rebuild', views ? { views } : {}), 'POST /views/rebuild'),
+      void bodyOrThrow(await sendAsOperator('POST', '/views/rebuild', views ? { views } : {}), 'POST /views/rebuild'),
   };
 }
 
@@ -80,10 +80,10 @@ export function parseViewArgument(view: string | undefined): readonly string[] |
 
 /** Reads each view's status from its file. */
 export const readStatusFromFiles = (config: Config): readonly ViewStatusRow[] =>
-  viewFilesStatus(toOfflineParts(config));
+  readViewFileStatuses(toOfflineParts(config));
 
 /** @throws Failure RebuildFailed, ViewsLocked */
-export async function rebuildLocally(
+export async function rebuildViewsLocally(
   config: Config,
   views: readonly string[] | undefined,
   onProgress: (progress: BuildProgress) => void,
@@ -113,7 +113,7 @@ export async function rebuildThroughService(
   }
 }
 
-export const verifyLocally = (
+export const verifyViewsLocally = (
   config: Config,
   views: readonly string[] | undefined,
   onProgress: (progress: BuildProgress) => void,

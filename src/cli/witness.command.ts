@@ -3,13 +3,13 @@ import { existsSync, readFileSync, renameSync, statSync, writeFileSync } from 'n
 import { InvalidArgumentError, type Command } from 'commander';
 import { sha256 } from '#kernel';
 import {
-  isAlarm,
-  isNewer,
+  showsLogWasAltered,
+  shouldReplaceSavedCheckpoint,
   parsePublicKey,
   LogNotReached,
   NotProven,
   verifyCheckpoint,
-  remoteLog,
+  connectToRemoteLog,
   witnessLog,
   type Sighting,
   type TreeHead,
@@ -31,7 +31,7 @@ const VERDICT_MESSAGES: Readonly<Record<Verdict, (now: string, before: string) =
 };
 
 /** Parses a community's public key from the command line. @throws InvalidArgumentError */
-export function publicKey(text: string): VerifierKey {
+export function parsePublicKeyArgument(text: string): VerifierKey {
   try {
     return parsePublicKey(text);
   } catch (error) {
@@ -52,14 +52,18 @@ export function addWitnessCommand(program: Command): void {
     .command('witness')
     .argument('<url>', 'the community’s address', parseCommunityUrl)
     .description('Check that a community’s history has only grown since the last run; run it daily, on another machine')
-    .requiredOption('--key <key>', 'the community’s public key, from its minutes or from /record/key', publicKey)
+    .requiredOption(
+      '--key <key>',
+      'the community’s public key, from its minutes or from /record/key',
+      parsePublicKeyArgument,
+    )
     .requiredOption('--keep <file>', 'file that stores the latest checkpoint; the first run creates it')
     .action(async (url: string, { key, keep }: { readonly key: VerifierKey; readonly keep: string }) => {
       const kept = readSavedCheckpoint(keep, key);
       const { verdict, checkpoint, size } = await checkRemoteLog(url, key, kept);
       const said = VERDICT_MESSAGES[verdict](formatNumber(size), formatNumber(kept?.size ?? 0));
-      if (isAlarm(verdict)) throw recordConflict(said, keep, checkpoint);
-      if (isNewer(verdict)) saveCheckpoint(keep, checkpoint);
+      if (showsLogWasAltered(verdict)) throw recordConflict(said, keep, checkpoint);
+      if (shouldReplaceSavedCheckpoint(verdict)) saveCheckpoint(keep, checkpoint);
       printLine(said);
     });
 }
@@ -79,7 +83,7 @@ function readSavedCheckpoint(file: string, key: VerifierKey): TreeHead | undefin
 
 async function checkRemoteLog(url: string, key: VerifierKey, kept: TreeHead | undefined): Promise<Sighting> {
   try {
-    return await witnessLog(remoteLog(url), key, kept);
+    return await witnessLog(connectToRemoteLog(url), key, kept);
   } catch (error) {
     if (error instanceof LogNotReached) throw new Failure(error.name, error.message, EXIT.unreachable);
     if (error instanceof NotProven) throw new Failure(error.name, `what ${url} sent was refused: ${error.message}`);

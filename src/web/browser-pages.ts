@@ -14,7 +14,7 @@ import type { Rejection } from '#kernel';
 import { Readable, titleOf } from './frame/readable.tsx';
 import { Refused } from './frame/refused.tsx';
 import { Pages } from './pages.ts';
-import { asCsv, asWorkbook, sheetFor } from './spreadsheets/download.ts';
+import { exportAsCsv, exportAsWorkbook, findSheetSettings } from './spreadsheets/download.ts';
 import { Visits } from './visits.ts';
 
 @Injectable()
@@ -29,8 +29,9 @@ export class PlainPages extends BrowserPages {
 
   async refused(request: FastifyRequest, rejection: Rejection): Promise<Html> {
     if (rejection.name === 'NoSuchRoute' || rejection.name === 'MethodNotAllowed' || rejection.name === 'RoleRequired')
-      await this.guard.recognise(request);
-    // Drop the query string: the past moment that it asks for may be the cause of the rejection.
+      await this.guard.identifyForErrorPage(request);
+    // Drop the query string before rendering the error page, because an invalid `asOf` in it may be what caused the
+    // rejection.
     const visit = await this.visits.begin(
       Object.assign(Object.create(request) as FastifyRequest, { query: {} }),
       rejection,
@@ -48,11 +49,11 @@ export class PlainPages extends BrowserPages {
   }
 
   rowsIn(route: string, body: unknown): WholeList['rows'] | undefined {
-    return sheetFor(route).rowsIn?.(body);
+    return findSheetSettings(route).rowsIn?.(body);
   }
 
   async sheet(request: FastifyRequest, format: SheetFormat, list: WholeList): Promise<SheetFile> {
     const visit = await this.visits.begin(request);
-    return format === 'xlsx' ? asWorkbook(visit, list) : asCsv(visit, list);
+    return format === 'xlsx' ? exportAsWorkbook(visit, list) : exportAsCsv(visit, list);
   }
 }

@@ -1,4 +1,4 @@
-// Gives Today and the `/my-page` API the same tasks.
+// Supplies the `/my-page` API with the same tasks that the Today page shows.
 import type { FastifyRequest } from 'fastify';
 import type { Instant } from '#kernel';
 import type { Task, TaskSource, Waiting } from '#personal/my-page';

@@ -127,12 +127,12 @@ export class Formats {
 
   /** Formats for deadlines. Midnight is shown as 24:00 of the day before, so that nobody comes a day late. */
   readonly end = {
-    day: (at: Instant | number): string => this.day(this.lastDay(at)),
-    date: (at: Instant | number): string => this.date(this.lastDay(at)),
-    time: (at: Instant | number): string => (this.lastDay(at) === at ? this.time(at) : '24:00'),
+    day: (at: Instant | number): string => this.day(this.lastDayOfDeadline(at)),
+    date: (at: Instant | number): string => this.date(this.lastDayOfDeadline(at)),
+    time: (at: Instant | number): string => (this.lastDayOfDeadline(at) === at ? this.time(at) : '24:00'),
     moment: (at: Instant | number): string => `${this.end.date(at)}, ${this.end.time(at)}`,
     dayAndTime: (at: Instant | number): string => `${this.end.day(at)}, ${this.end.time(at)}`,
-    daysFromNow: (at: Instant | number): number => this.daysFromNow(this.lastDay(at)),
+    daysFromNow: (at: Instant | number): number => this.daysFromNow(this.lastDayOfDeadline(at)),
   };
 
   /** `2147-09-24T13:00`, the format of `datetime-local` inputs. */
@@ -141,7 +141,7 @@ export class Formats {
 
   /** The number of calendar days from now: 0 for today, 1 for tomorrow, −1 for yesterday. */
   daysFromNow(at: Instant | number): number {
-    const midnight = (ms: number): number => {
+    const localDateAsUtcMs = (ms: number): number => {
       const [day, month, year] = dateFormatOf('en-GB', this.timeZone, 'key').format(ms).split('/').map(Number) as [
         number,
         number,
@@ -149,7 +149,7 @@ export class Formats {
       ];
       return Date.UTC(year, month - 1, day);
     };
-    return Math.round((midnight(toEpochMs(at)) - midnight(this.now)) / DAY);
+    return Math.round((localDateAsUtcMs(toEpochMs(at)) - localDateAsUtcMs(this.now)) / DAY);
   }
 
   left = (until: Instant | number): TimeLeft => toTimeLeft(toEpochMs(until) - this.now);
@@ -165,7 +165,8 @@ export class Formats {
     return this.language === 'en' ? text.replace(/Sept\b/, 'Sep').replace(/^(\p{L}+), /u, '$1 ') : text;
   }
 
-  private lastDay = (at: Instant | number): Instant | number => dayEndedBy(toEpochMs(at), this.timeZone) ?? at;
+  private lastDayOfDeadline = (at: Instant | number): Instant | number =>
+    dayEndedBy(toEpochMs(at), this.timeZone) ?? at;
   private isThisYear = (at: Instant | number): boolean => this.year(at) === (this.thisYear ??= this.year(this.now));
 }
 
@@ -179,14 +180,14 @@ export function parseLocalTime(text: string, timeZone: string): number | undefin
   const [, day, time = '23:59'] = /^([12]\d{3}-\d{2}-\d{2})(?:[T ](\d{2}:\d{2})(?::\d{2})?)?$/.exec(text) ?? [];
   const wanted = day === undefined ? Number.NaN : Date.parse(`${day}T${time}:00Z`);
   if (Number.isNaN(wanted)) return undefined;
-  const shown = (ms: number): number => {
+  const wallClockAsUtcMs = (ms: number): number => {
     const [date = '', clock = ''] = [
       dateFormatOf('en-GB', timeZone, 'key').format(ms),
       dateFormatOf('en-GB', timeZone, 'time').format(ms),
     ];
     return Date.parse(`${date.split('/').toReversed().join('-')}T${clock}:00Z`);
   };
-  const first = wanted - (shown(wanted) - wanted);
-  const at = first - (shown(first) - wanted);
+  const first = wanted - (wallClockAsUtcMs(wanted) - wanted);
+  const at = first - (wallClockAsUtcMs(first) - wanted);
   return Number.isNaN(at) ? undefined : at;
 }

@@ -13,7 +13,7 @@ const FOLLOW_UP_TIMEOUT_MS = 3_000;
 /** The redirect target, or a function that derives it from the acknowledgement when something new was created. */
 type Next = string | ((done: Acknowledgement) => string);
 
-/** The command id for the next choice submitted from the same form. */
+/** Derives a new command id for when the same form is submitted again with a different choice. */
 const nextCommandId = (commandId: string): string => derivedId(commandId, 'chosen again');
 
 @Injectable()
@@ -37,8 +37,9 @@ export class Forms {
   }
 
   /**
-   * For a choice that replaces the previous one, such as a ballot, so resubmitting needs no confirmation. Only a repeat
-   * of the latest choice counts as a double tap: yes, no, yes ends as yes.
+   * Runs a command that replaces the user's previous choice, such as a ballot. Resubmitting the form with another
+   * choice needs no confirmation.
+   * Only a repeat of the latest choice is ignored as a double tap, so voting yes, no and then yes ends as yes.
    */
   async choose(command: object, acting: Acting, to: Next): Promise<SeeOther> {
     let latest = acting.commandId;
@@ -52,7 +53,8 @@ export class Forms {
   }
 
   /**
-   * For a form with `<EditGuard>`. Compares the edited values, since their stream also changes for other reasons.
+   * Runs the command of an edit form that has an `<EditGuard>`. It detects a conflict by comparing the edited values,
+   * not the stream's position, because the stream also changes for unrelated reasons.
    * @param saved the values that the form edits, as of this visit
    * @throws Rejection StreamChanged if those values changed after the form was opened
    */
@@ -62,7 +64,8 @@ export class Forms {
     to: Next,
     { visit, saved }: { visit: Visit; saved: unknown },
   ): Promise<SeeOther> {
-    // Give an outdated form a precondition that must fail. Double taps still succeed: they are detected earlier.
+    // If the form is outdated, `ifPosition: 0` makes the command fail with StreamChanged. A double tap still succeeds,
+    // because resends are recognised before that check.
     const ifPosition = isOutdated(visit, saved) ? 0 : visit.position;
     return this.choose(command, { ...acting, ifPosition }, to);
   }

@@ -1,9 +1,10 @@
-// An index of people sorted by name, for lists and searches.
-// Names are encrypted in the views, so the index lives only in memory. It holds every name that anybody ever had, so it
-// works for any log position. An entry is listed only if it matches the person's decrypted name at that position.
+// An index of people sorted by name, for lists and searches. Names are encrypted in the views, so the index lives only
+// in memory.
+// It holds every name that anybody ever had, so that it can also answer for a past log position. A search returns an
+// entry only if it matches the person's decrypted name at the position being read.
 import { Logger } from '@nestjs/common';
 import type { CommunityTables, communityView, DecryptText } from '#community';
-import { searchable, searchFor, type Searchable } from '#engine/kernel/search';
+import { toSearchable, createSearchMatcher, type Searchable } from '#engine/kernel/search';
 import { runInSteps, KeyFileDamaged, KeyMissing, SealBroken, type Snapshot } from '#runtime';
 import { compareNames } from './kit/order.ts';
 
@@ -32,7 +33,11 @@ const [DECRYPTIONS_PER_YIELD, LOOKUPS_PER_YIELD, COMPARISONS_PER_YIELD] = [25, 5
 /** The number of new entries to merge into the index at a time. */
 const BATCH = 1_000;
 
-const entryOf = (person: string, name: string | undefined): Entry => ({ person, name, terms: searchable(name ?? '') });
+const toIndexEntry = (person: string, name: string | undefined): Entry => ({
+  person,
+  name,
+  terms: toSearchable(name ?? ''),
+});
 
 function compareByName(a: NamedPerson, b: NamedPerson): number {
   const byName =
@@ -43,7 +48,7 @@ function compareByName(a: NamedPerson, b: NamedPerson): number {
 }
 
 /** Counts the entries that sort before or equal to `one`, by binary search. */
-function countUpTo(entries: readonly Entry[], one: NamedPerson): number {
+function countEntriesUpTo(entries: readonly Entry[], one: NamedPerson): number {
   let [low, high] = [0, entries.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
@@ -57,15 +62,18 @@ function mergeSorted(entries: readonly Entry[], added: readonly Entry[]): Entry[
   const parts: (readonly Entry[])[] = [];
   let from = 0;
   for (const entry of added.toSorted(compareByName)) {
-    const to = countUpTo(entries, entry);
+    const to = countEntriesUpTo(entries, entry);
     parts.push(entries.slice(from, to), [entry]);
     from = to;
   }
   return ([] as Entry[]).concat(...parts, entries.slice(from));
 }
 
-/** An erasure appears as a name that can no longer be decrypted. The person's earlier names must be dropped too. */
-function withoutErased(entries: readonly Entry[], added: readonly Entry[]): readonly Entry[] {
+/**
+ * Drops all earlier names of the people who were erased. An erasure shows up in `added` as a name that could not be
+ * decrypted.
+ */
+function dropErasedPeople(entries: readonly Entry[], added: readonly Entry[]): readonly Entry[] {
   const erased = new Set(added.filter(({ name }) => name === undefined).map(({ person }) => person));
   return erased.size === 0 ? entries : entries.filter(({ person }) => !erased.has(person));
 }
@@ -75,7 +83,7 @@ export class NameIndex {
   private readonly open: DecryptText;
   /** Always replaced, never mutated, so that a running search keeps its place. */
   private entries: readonly Entry[] = [];
-  /** `last` is the key of the last `naming` row indexed. The index is complete up to `position`. */
+  /** The key of the last `naming` row that was indexed. Indexing resumes after it. */
   private last: string | undefined;
   private position = 0;
   private reading: Promise<unknown> = Promise.resolve();
@@ -106,26 +114,27 @@ export class NameIndex {
   private *indexNewNames({ position, tables }: Community): Generator<void, void> {
     if (position <= this.position) return;
     let [batch, last] = [[] as Entry[], this.last];
-    const sortIn = (): void => {
-      if (batch.length > 0) this.entries = mergeSorted(withoutErased(this.entries, batch), batch);
+    const mergeBatchIntoIndex = (): void => {
+      if (batch.length > 0) this.entries = mergeSorted(dropErasedPeople(this.entries, batch), batch);
       [batch, this.last] = [[], last];
     };
     for (const { key, person, name } of tables.naming.scan(undefined, this.last)) {
       last = key;
-      if (batch.push(entryOf(person, this.tryDecrypt(name))) === BATCH) sortIn();
+      if (batch.push(toIndexEntry(person, this.tryDecrypt(name))) === BATCH) mergeBatchIntoIndex();
       if (batch.length % DECRYPTIONS_PER_YIELD === 0) yield;
       if (this.isClosed) throw new Error('the index of names is closed');
     }
-    sortIn();
+    mergeBatchIntoIndex();
     this.position = position;
   }
 
   private *searchEntries(tables: CommunityTables, asked: PeopleQuery): Generator<void, NamedPerson[]> {
     const { search, after, limit, keep } = asked;
     const { entries } = this;
-    const fits = searchFor(search);
+    const fits = createSearchMatcher(search);
     const found = new Map<string, Entry>();
-    const first = after === undefined ? 0 : countUpTo(entries, { person: after, name: this.nameOf(tables, after) });
+    const first =
+      after === undefined ? 0 : countEntriesUpTo(entries, { person: after, name: this.nameOf(tables, after) });
     for (let at = first, lookedUp = 0; at < entries.length && found.size < limit; at++) {
       if (at % COMPARISONS_PER_YIELD === COMPARISONS_PER_YIELD - 1) yield;
       const entry = entries[at] as Entry;
@@ -134,19 +143,20 @@ export class NameIndex {
       if (!keep(entry.person)) continue;
       const name = this.nameOf(tables, entry.person);
       if (name === entry.name) found.set(entry.person, entry);
-      else if ((name === undefined || entry.name === undefined) && this.refile(entry, name, entries))
+      else if ((name === undefined || entry.name === undefined) && this.moveStaleEntry(entry, name, entries))
         return yield* this.searchEntries(tables, asked);
     }
     return [...found.values()];
   }
 
   /**
-   * Re-sorts a person whose name was erased after it was indexed, or whose lost key was restored.
-   * @returns true if `walked` has no entry for the person in the right place, so the search must restart
+   * Moves a person's entry to its correct place, after their name was erased or their lost key was restored.
+   * @param walked the entries that the running search is reading
+   * @returns true if `walked` lacks the corrected entry, so that the search must restart
    */
-  private refile(stale: Entry, name: string | undefined, walked: readonly Entry[]): boolean {
-    const right = entryOf(stale.person, name);
-    const before = walked[countUpTo(walked, right) - 1];
+  private moveStaleEntry(stale: Entry, name: string | undefined, walked: readonly Entry[]): boolean {
+    const right = toIndexEntry(stale.person, name);
+    const before = walked[countEntriesUpTo(walked, right) - 1];
     if (before && compareByName(before, right) === 0) return false;
     this.entries = mergeSorted(
       this.entries.filter((one) => one !== stale),
@@ -161,7 +171,8 @@ export class NameIndex {
   }
 
   /**
-   * Logs a lost or damaged key instead of throwing, so that it cannot break every search. The log says what to restore.
+   * Decrypts a name. If the key is lost or damaged, it logs a warning instead of throwing, so that one key cannot break
+   * every search.
    */
   private tryDecrypt(encrypted: string): string | undefined {
     try {

@@ -2,7 +2,7 @@
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { renderToString } from 'preact-render-to-string';
 import { assetPath, ExampleCast, Html } from '#http';
-import { CastBar } from './example/cast.tsx';
+import { ExampleSignInBar } from './example/cast.tsx';
 import { Document, type Shown } from './frame/frame.tsx';
 import { Core } from './frame/strata.ts';
 import type { Visit } from './visit.ts';
@@ -19,7 +19,7 @@ export class Pages {
     const around = {
       strata: this.core.strata(),
       asset: assetPath,
-      top: this.example && CastBar({ visit, cast: this.example.cast }),
+      top: this.example && ExampleSignInBar({ visit, cast: this.example.cast }),
     };
     return new Html(`<!doctype html>${renderToString(Document({ visit, shown, around }))}`, status);
   }

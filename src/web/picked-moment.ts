@@ -1,5 +1,5 @@
-// Translates the pages' `at` parameter (a local time) into `asOf`, for URLs that have no page and fall through to the
-// API.
+// Pages select a past time with `?at=` (a local time), and the API does so with `?asOf=` (a log position). This hook
+// converts the first into the second when a browser opens a URL that only the API serves.
 import { Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance, FastifyRequest, preHandlerHookHandler } from 'fastify';
@@ -13,7 +13,8 @@ export class LocalTimeQueryHook {
     private readonly visits: Visits,
   ) {
     const translate: preHandlerHookHandler = (request, _reply, done) => {
-      if (asksForPage(request) && 'at' in (request.query as object)) this.translate(request).then(() => done(), done);
+      if (asksForPage(request) && 'at' in (request.query as object))
+        this.translateAtToAsOf(request).then(() => done(), done);
       else done();
     };
     host.httpAdapter.getInstance<FastifyInstance>().addHook('onRoute', (route) => {
@@ -22,7 +23,7 @@ export class LocalTimeQueryHook {
     });
   }
 
-  private async translate(request: FastifyRequest): Promise<void> {
+  private async translateAtToAsOf(request: FastifyRequest): Promise<void> {
     const { isPast, position } = await this.visits.begin(request);
     const { at: _at, ...rest } = request.query as Readonly<Record<string, unknown>>;
     request.query = isPast ? { ...rest, asOf: String(position) } : rest;

@@ -64,7 +64,10 @@ class RejectedFormInterceptor implements NestInterceptor {
     return shown.call(controller, visit);
   }
 
-  /** Copies the request with the page's URL, so that links on the page lead there and not to the form's action. */
+  /**
+   * Copies the request, replacing the form's URL with the page's. Links on the re-rendered page then lead to the page,
+   * not to the form's action.
+   */
   private asPageRequest(context: ExecutionContext, page: PageMethod): FastifyRequest {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     const params = request.params as Readonly<Record<string, string>>;

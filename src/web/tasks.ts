@@ -1,12 +1,13 @@
-// How a feature puts tasks on Today and My page.
+// Lets a feature add tasks to the two pages that list them, "Today" and "My page".
 import type { Provider, Type } from '@nestjs/common';
 import { valuesProvidedBy } from '#http';
 import { sortByUrgency, type Task, type Urgency, type Waiting } from '#personal/my-page';
 import type { Visit } from './visit.ts';
 
 /**
- * Lists the reader's tasks. Called for signed-in users on every visit to Today, so keep it cheap.
- * `waiting` holds the lists that `/my-page` publishes. A new feature should read its own view instead.
+ * Lists the reader's tasks. It runs every time a signed-in user opens the Today page, so keep it cheap.
+ * `waiting` holds the lists that the `/my-page` route returns. A new feature should read its own view instead of adding
+ * to those.
  */
 export type ReadTasks = (visit: Visit, waiting: Waiting) => readonly Task[] | Promise<readonly Task[]>;
 
@@ -14,7 +15,7 @@ class ProvidedTasks {
   constructor(readonly read: ReadTasks) {}
 }
 
-/** For the `providers` of a feature's module. */
+/** Registers a feature's tasks. Put the result in the `providers` of the feature's module. */
 export const provideTasks = (read: ReadTasks): Provider => ({
   provide: Symbol('tasks'),
   useValue: new ProvidedTasks(read),
@@ -31,8 +32,8 @@ export function combineTasks(modules: readonly Type[]): ReadTasks {
 
 type Listed = Exclude<keyof Waiting, 'charter' | 'batches'>;
 
-/** Returns a function that turns one of the `waiting` lists into tasks. */
-export const taskListMapper =
+/** Returns a function that turns each row of one list in `waiting`, such as `waiting.sabotage`, into a task. */
+export const createTaskListMapper =
   ({ words }: Visit, waiting: Waiting) =>
   <K extends Listed>(
     kind: K,

@@ -29,7 +29,7 @@ export interface VisitFacts {
   readonly viewer: Viewer;
   readonly position: number;
   readonly isPast: boolean;
-  /** In epoch ms. */
+  /** The current time, or the past moment being viewed, in milliseconds since the epoch. */
   readonly now: number;
   readonly people: CommunityTables;
   /** The language that the reader has chosen for emails and pages. */
@@ -97,13 +97,16 @@ export class Visit {
     this.refused = refused;
   }
 
-  /** A copy of this visit that reads its views at an earlier position. People keep their names from this visit. */
-  at(position: number): Visit {
+  /**
+   * A copy of this visit that reads its views at an earlier log position. People's names are still looked up at the
+   * original position.
+   */
+  atPosition(position: number): Visit {
     return new Visit({ ...this.facts, position });
   }
 
   /** A copy of this visit that uses other names, for text that is exported or comes from another community. */
-  naming(nameOf: (id: string) => string, materialName?: VisitFacts['materialName']): Visit {
+  withNames(nameOf: (id: string) => string, materialName?: VisitFacts['materialName']): Visit {
     return new Visit({ ...this.facts, nameOf, materialName });
   }
 
@@ -127,7 +130,7 @@ export class Visit {
   }
 
   /** A field of the form submitted with this request, whether or not the form was rejected. */
-  sent(name: string): string | undefined {
+  submittedField(name: string): string | undefined {
     return submittedFieldsOf(this.facts.request).find(([field]) => field === name)?.[1];
   }
 
@@ -136,7 +139,10 @@ export class Visit {
     return this.facts.evidenceLimit;
   }
 
-  /** Reads a view at the visit's position. Proposals about a person include the name, if the reader may see it. */
+  /**
+   * Reads a view at the visit's position. In `protocolStatusView`, the title of a proposal about a person gets that
+   * person's name, if the reader may see it.
+   */
   async read<T extends Tables>(view: View<T>): Promise<ReaderOf<T>> {
     const tables = await this.facts.read(view, this.position);
     if (view.name === protocolStatusView.name || view.name === materialCustodyView.name) await this.readNames();
@@ -149,13 +155,14 @@ export class Visit {
   }
 
   /**
-   * Loads the two views that map the codes in clauses to names. Errors are ignored: a missing name must not break a
-   * page.
+   * Loads the two views that `materialName` and `protocolTitle` need. Errors are ignored, because a missing name must
+   * not break a page.
    */
   private async readNames(): Promise<void> {
-    const ifThere = <T extends Tables>(view: View<T>) => this.facts.read(view, this.position).catch(() => undefined);
-    this.custody ??= await ifThere(materialCustodyView);
-    this.governance ??= await ifThere(protocolStatusView);
+    const readOrUndefined = <T extends Tables>(view: View<T>) =>
+      this.facts.read(view, this.position).catch(() => undefined);
+    this.custody ??= await readOrUndefined(materialCustodyView);
+    this.governance ??= await readOrUndefined(protocolStatusView);
   }
 
   /** A material's name. Only available after the page has read `protocolStatusView` or `materialCustodyView`. */
@@ -184,28 +191,29 @@ export class Visit {
   }
 
   /** Like `name`, but capitalises the fallback for the start of a sentence. */
-  nameFirst(id: string): string {
+  capitalisedName(id: string): string {
     return this.nameOf(id) ?? this.words.people.member.replace(/^./, (letter) => letter.toUpperCase());
   }
 
   /** Lists the people whose names the reader may see, sorted by name. */
-  async peopleNamed({ keep, ...asked }: PeopleQuery): Promise<NamedPerson[]> {
-    const isKept = (person: string): boolean => maySee(this.viewer, ['community', { person }]) && keep(person);
+  async listNamedPeople({ keep, ...asked }: PeopleQuery): Promise<NamedPerson[]> {
+    const isVisibleAndWanted = (person: string): boolean =>
+      maySee(this.viewer, ['community', { person }]) && keep(person);
     const community = { position: this.position, tables: this.people };
-    const found = await this.facts.names.find(community, { ...asked, keep: isKept });
+    const found = await this.facts.names.find(community, { ...asked, keep: isVisibleAndWanted });
     for (const { person, name } of found) this.names.set(person, name);
     return found;
   }
 
   /** Formats a quantity, such as `4.3 tonnes`. From 1,000 kg on, it switches to tonnes. */
-  amount({ amount, unit }: Quantity): string {
+  formatQuantity({ amount, unit }: Quantity): string {
     const isHeavy = unit === 'KGM' && Number(amount) >= 1000;
     const [shown, as] = isHeavy ? [Number(amount) / 1000, 'TNE' as const] : [Number(amount), unit];
     return this.words.units[as]({ amount: this.say.decimal(shown), isPlural: shown !== 1 });
   }
 
   /** Formats a time as `tomorrow, 13:00` if it is yesterday, today or tomorrow, and otherwise with its date. */
-  when(at: Instant, say: Formats['end'] = this.say): string {
+  formatDayAndTime(at: Instant, say: Formats['end'] = this.say): string {
     const { today, tomorrow, yesterday } = this.words.time;
     const near = new Map([
       [0, today],
@@ -215,9 +223,9 @@ export class Visit {
     return near ? near({ clock: say.time(at) }) : say.moment(at);
   }
 
-  /** Like `when`, but shows midnight as the end of the day: `today, 24:00`. */
-  deadline(at: Instant): string {
-    return this.when(at, this.say.end);
+  /** Like `formatDayAndTime`, but shows midnight as the end of the day: `today, 24:00`. */
+  formatDeadline(at: Instant): string {
+    return this.formatDayAndTime(at, this.say.end);
   }
 
   /** Adds `asOf` to a link when viewing the past, so that the reader stays at the same moment. */
@@ -232,8 +240,8 @@ export class Visit {
       : `/sign-in?to=${encodeURIComponent(this.facts.request.url)}`;
   }
 
-  /** The ms until an instant. Negative if it has passed. */
-  until(at: Instant): number {
+  /** The number of milliseconds until an instant. Negative if it has passed. */
+  msUntil(at: Instant): number {
     return msOf(at) - this.say.now;
   }
 }

@@ -6,10 +6,10 @@ import {
   callerOf,
   EvidenceLimit,
   LogReader,
-  readingOf,
+  parseReading,
   Secrets,
   ServiceClock,
-  timeOfPosition,
+  createPositionTimeLookup,
   submittedFieldsOf,
   Views,
 } from '#http';
@@ -42,7 +42,10 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly evidenceLimit: EvidenceLimit,
   ) {}
 
-  /** Decrypting a city's names takes a while, so start at boot. If that fails, the first search tries again. */
+  /**
+   * Starts decrypting the members' names at boot, because that takes a while in a large community. If it fails, the
+   * first search for a name tries again.
+   */
   onApplicationBootstrap(): void {
     void this.views
       .read(communityView)
@@ -55,11 +58,12 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /**
+   * Creates the visit for a page request.
    * @param refused the rejection of the form that this request submitted
    * @throws Rejection InvalidAsOf, InstantInFuture
    */
   async begin(request: FastifyRequest, refused?: Rejection): Promise<Visit> {
-    const reading = request.method === 'POST' ? {} : readingOf(request);
+    const reading = request.method === 'POST' ? {} : parseReading(request);
     const present = await this.views.read(
       communityView,
       reading.waitFor === undefined ? PRESENT : { waitFor: reading.waitFor },
@@ -74,7 +78,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       position,
       people,
       isPast,
-      now: isPast ? (chosen ?? timeOfPosition(this.log)(position)) : this.clock.now(),
+      now: isPast ? (chosen ?? createPositionTimeLookup(this.log)(position)) : this.clock.now(),
       refused: refused && { rejection: refused, typed: new Map(submittedFieldsOf(request)) },
     });
   }
@@ -103,8 +107,8 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /**
-   * The moment in the `at` parameter, in epoch ms. It is given in the community's time zone. A future moment is
-   * ignored.
+   * Parses the `at` query parameter, which is a local time in the community's time zone, into milliseconds since the
+   * epoch. A future time is ignored.
    */
   private requestedMoment(request: FastifyRequest, timeZone = 'UTC'): number | undefined {
     const { at } = request.query as { readonly at?: string };

@@ -1,7 +1,7 @@
 // The table of options: what is taken, what is refused, and how it is told.
 import { resolve } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
-import { ConfigError, optionsHelp, optionsTable, readConfig } from '#app/config.ts';
+import { ConfigError, formatOptionsHelp, formatOptionsTable, readConfig } from '#app/config.ts';
 import { OPTIONS } from '#app/options.ts';
 
 const problemsOf = (argv: readonly string[], env: Record<string, string> = {}): readonly string[] => {
@@ -173,8 +173,8 @@ describe('the configuration', () => {
 
   test('lists every option in the help and in the manual', () => {
     for (const { flag, env } of Object.values(OPTIONS)) {
-      expect(optionsHelp()).toContain(`--${flag}`);
-      expect(optionsTable()).toContain(`\`${env}\``);
+      expect(formatOptionsHelp()).toContain(`--${flag}`);
+      expect(formatOptionsTable()).toContain(`\`${env}\``);
     }
   });
 });

@@ -6,7 +6,7 @@ import { openLogReader } from '#event-log';
 import { catalogue, processes, views } from '#registry.ts';
 import { viewsOf, type View } from '#runtime';
 import { buildViews } from '#engine/runtime/views/build.ts';
-import { viewNamed } from '#engine/runtime/views/registry.ts';
+import { findViewByName } from '#engine/runtime/views/registry.ts';
 
 export interface NamedFile {
   readonly view: string;
@@ -51,7 +51,7 @@ function timed(work: () => void): Took {
 
 function build({ logFile, requests, memory }: Extract<Task, { kind: 'build' }>): void {
   const log = openLogReader(logFile);
-  const wanted = requests.map(({ view, path }) => ({ view: viewNamed(all, view), path }));
+  const wanted = requests.map(({ view, path }) => ({ view: findViewByName(all, view), path }));
   for (const outcome of buildViews(log, catalogue, wanted, { memory })) if ('error' in outcome) throw outcome.error;
   log.close();
 }
@@ -132,7 +132,7 @@ function floor({ logFile, built, path }: Extract<Task, { kind: 'floor' }>): Floo
   const inserting: Record<string, Took> = {};
   for (const { view, path: from } of built) {
     let took = timed(() => db.exec('BEGIN'));
-    for (const page of rowsOf(viewNamed(all, view), from)) {
+    for (const page of rowsOf(findViewByName(all, view), from)) {
       for (const row of page) row.shift();
       const insert = inserts[(page[0] as Row).length - 1];
       took = sumOf(

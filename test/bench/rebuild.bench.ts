@@ -13,7 +13,7 @@ import * as registry from '#registry.ts';
 import { viewsOf } from '#runtime';
 import { MEMORY } from '#engine/runtime/views/build.ts';
 import { assignViewsToThreads, LIMITS } from '#engine/runtime/views/build-thread.ts';
-import { viewNamed } from '#engine/runtime/views/registry.ts';
+import { findViewByName } from '#engine/runtime/views/registry.ts';
 import { compared, interleaved, type Bench } from './harness.ts';
 import { filledStore, newDirectory } from './product.ts';
 import type { FloorTook, NamedFile, Task, Took } from './rebuild-worker.ts';
@@ -43,7 +43,7 @@ async function inThread<R>(task: Task): Promise<() => Promise<R>> {
 async function built(logFile: string, requests: readonly NamedFile[]): Promise<Took> {
   const log = openLogReader(logFile);
   const shares = assignViewsToThreads(
-    requests.map(({ view }) => viewNamed(viewsOf(registry), view)),
+    requests.map(({ view }) => findViewByName(viewsOf(registry), view)),
     log,
     registry,
     0,

@@ -7,7 +7,7 @@ import { FOUNDING_RULES } from '#community';
 import {
   ballotStream,
   newPrivateKey,
-  openSealed,
+  openSealedBallot,
   proposalStream,
   publicKeyOf,
   recountInquiry,
@@ -295,7 +295,7 @@ async function opened(rounds: number, emit: Emit): Promise<void> {
   for (let round = 0; round < rounds; round += 1) {
     const began = performance.now();
     for (const [n, text] of ballots.entries())
-      if ((await openSealed(sealing, whose(n), text, keys))?.choice !== 'yes')
+      if ((await openSealedBallot(sealing, whose(n), text, keys))?.choice !== 'yes')
         throw new Error('a ballot says something else');
     rates.push(SEALED / ((performance.now() - began) / 1000));
   }

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
-import { Qr } from '#web/kit/qr.tsx';
+import { QrCode } from '#web/kit/qr.tsx';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { holdUp } from '../support/camera.ts';
 import { browserOf } from '../support/plain-browser.ts';
@@ -159,7 +159,7 @@ inBrowser('the yard', (browser) => {
       );
     }
 
-    const show = (text: string) => holdUp(page, render(h(Qr, { text, label: '' })));
+    const show = (text: string) => holdUp(page, render(h(QrCode, { text, label: '' })));
     await show('https://example.org/menu');
     await follow(page, 'Scan');
     await page.getByText('This QR code is not a lot’s label').waitFor();

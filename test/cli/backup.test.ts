@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { copyDurably } from '#cli/backup-files.ts';
 import { instantOf } from '#kernel';
-import { lastBackup, recordBackup } from '#app/last-backup.ts';
+import { readLastBackupTime, recordBackup } from '#app/last-backup.ts';
 import { KEY_PURPOSES, PublishedFiles } from '#runtime';
 import { addPicture, EVERYTHING_PUBLIC } from '../chronicle/media/pictures.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
@@ -79,11 +79,11 @@ test('only stewards are warned of a missing or old backup, until the same comman
 });
 
 test('a backup that would be incomplete or contain itself is refused and not recorded', async () => {
-  const before = await lastBackup(service.data);
+  const before = await readLastBackupTime(service.data);
   expect(await backUp(at('never'), '--secrets', at('nowhere'))).toMatchObject(failure(3, 'SecretsMissing'));
   expect(await backUp(at('never'), '--evidence', at('nowhere'))).toMatchObject(failure(3, 'NoEvidence'));
   expect(await backUp(join(service.data, 'evidence'))).toMatchObject(failure(2, 'TargetInsideSource'));
-  expect([existsSync(at('never')), await lastBackup(service.data)]).toEqual([false, before]);
+  expect([existsSync(at('never')), await readLastBackupTime(service.data)]).toEqual([false, before]);
 });
 
 test('damaged evidence is named, and the rest is saved', async () => {

@@ -32,7 +32,7 @@ beforeAll(async () => {
   await copyExample(files.path);
   await opened();
   for (const { key, person } of readExample(data)?.cast ?? []) {
-    const { token } = await operator.tokenFor(person, `token-${key}`);
+    const { token } = await operator.requestTokenFor(person, `token-${key}`);
     people[key] = new Person(url, { token, person });
   }
   // Half a minute, and many times that on a machine that is busy with other things.

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkFile } from '#history/case-files';
+import { verifyCaseFile } from '#history/case-files';
 import { logFileIn, openLogReader, RestoreUnfinished, RevisionConflict } from '#event-log';
 import { catalogue } from '#registry.ts';
 import { keyShownTo } from '../support/case-file.ts';
@@ -114,7 +114,7 @@ async function expectTheSameTown({ data, seen, head, rows }: Awaited<ReturnType<
   expect(await whatKimSees()).toEqual(seen);
   expect((await split('the-first-split')).body).toEqual(firstSplit.body);
   const { html } = await kimsBrowser().open(`/case-files/case/${complaint}`);
-  expect(() => checkFile(Buffer.from(html), communityKey, catalogue)).not.toThrow();
+  expect(() => verifyCaseFile(Buffer.from(html), communityKey, catalogue)).not.toThrow();
   expect((await split()).body['position']).toBeGreaterThan(head.position);
 }
 

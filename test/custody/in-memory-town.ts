@@ -12,7 +12,7 @@ import {
   partyStream,
   personEvents,
   personStream,
-  viewerOf,
+  loadViewer,
   type CharterEvent,
   type Clause,
   type MembershipEvent,
@@ -345,7 +345,7 @@ export class InMemoryTown {
       this.events()
         .filter((event) => event.stream === stream)
         .reduce<S>((state, event) => fold.evolve(state, event as Recorded<E>), fold.initial);
-    return viewerOf(name === undefined ? undefined : idOf(name), load, instantOf(this.clock.now())) as Viewer & {
+    return loadViewer(name === undefined ? undefined : idOf(name), load, instantOf(this.clock.now())) as Viewer & {
       readonly person: string;
     };
   }

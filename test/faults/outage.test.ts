@@ -26,7 +26,7 @@ afterEach(() => watch.stop());
 
 function stays(state: LogStatus['state'], seconds: number, reason = 'no leader'): void {
   status = { state, lag: 0, ...(state === 'ok' ? {} : { reason }) };
-  for (const end = now + seconds * 1000; now < end; now += 500) watch.look();
+  for (const end = now + seconds * 1000; now < end; now += 500) watch.checkLogStatus();
 }
 
 test('an outage is logged although nobody sends a command, and so is its length', () => {

@@ -1,7 +1,7 @@
 // Who lost a vote disputes it: arbiters drawn by lot have it recounted, let it stand, or annul it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { FOUNDING_RULES, drawOf } from '#community';
-import { matchesCommitment, seedOf } from '#governance';
+import { FOUNDING_RULES, drawCandidates } from '#community';
+import { matchesCommitment, computeDrawSeed } from '#governance';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
@@ -88,9 +88,9 @@ describe('given a vote that was lost by one', () => {
         1,
       ),
     ).toBe(true);
-    expect(lot.seed).toBe(seedOf(rollRoot, lot.secret, dispute));
+    expect(lot.seed).toBe(computeDrawSeed(rollRoot, lot.secret, dispute));
     expect(drawn.map(({ id }) => id)).toEqual(
-      drawOf(
+      drawCandidates(
         lot.seed,
         arbiters.map(({ id }) => id),
         3,

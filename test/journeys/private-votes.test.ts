@@ -1,6 +1,6 @@
 // Votes that not everybody can read: a secret ballot on a person, and ballots sealed until the close.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { newPrivateKey, openSealed, publicKeyOf, sealBallot, type Sealing } from '#governance';
+import { newPrivateKey, openSealedBallot, publicKeyOf, sealBallot, type Sealing } from '#governance';
 import { roundsChecked } from '../support/case-file.ts';
 import { told, type Known, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
@@ -281,7 +281,7 @@ describe('given a vote that is sealed for the service', () => {
     const hers = await sealedBy(town.zara, proposal, 'yes');
     const { body } = await mara.reads(`/proposals/${proposal}/sealing`);
     expect(
-      await openSealed(
+      await openSealedBallot(
         (body as Shown).sealing,
         { vote: proposal, voter: town.zara.id },
         hers,

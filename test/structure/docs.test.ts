@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from '@jest/globals';
-import { optionsTable } from '#app/config.ts';
+import { formatOptionsTable } from '#app/config.ts';
 import { Metrics } from '#engine/http/opening';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
@@ -19,7 +19,7 @@ const source = filesIn('src', '.ts').map(read).join('\n');
 const codeIn = (text: string): string[] => [...text.matchAll(/`([^`\n]+)`/g)].map(([, code]) => code ?? '');
 
 test('the operations manual lists every option', () => {
-  expect(read('docs/operations.md')).toContain(optionsTable());
+  expect(read('docs/operations.md')).toContain(formatOptionsTable());
 });
 
 test('the operations manual names every command of the command line', () => {
@@ -33,7 +33,7 @@ test('the operations manual names every command of the command line', () => {
 
 test('the operations manual explains exactly the metrics that the program has', () => {
   const metrics = new Metrics();
-  metrics.observe({
+  metrics.registerGauges({
     logPosition: () => 0,
     logLagSeconds: () => 0,
     viewLag: () => ({}),

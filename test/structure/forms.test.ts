@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from '@jest/globals';
 import { ModulesContainer } from '@nestjs/core';
-import { apiRoutes, type ApiRoute } from '#engine/http/openapi/api-routes.ts';
+import { listApiRoutes, type ApiRoute } from '#engine/http/openapi/api-routes.ts';
 import { startTestService } from '../support/service.ts';
 
 const WITHOUT_A_FORM: Record<string, string[]> = {
@@ -35,7 +35,7 @@ let controllers: unknown[];
 
 beforeAll(async () => {
   const here = await startTestService();
-  routes = apiRoutes(here.service.edge.app)
+  routes = listApiRoutes(here.service.edge.app)
     .filter(({ method }) => method !== 'get')
     .map((route) => ({ ...route, command: route.metadata.command?.name ?? route.id }));
   const modules = [...here.service.edge.app.get(ModulesContainer).values()];

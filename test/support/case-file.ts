@@ -1,7 +1,7 @@
 // Taking a case file away, and checking it as a mediator would.
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { checkFile } from '#history/case-files';
+import { verifyCaseFile as checkFile } from '#history/case-files';
 import { catalogue } from '#registry.ts';
 import { biolithic, type Outcome } from '../cli/biolithic.ts';
 import { Browser } from './plain-browser.ts';

@@ -7,7 +7,7 @@ import type { AttemptCounts } from '#defence/defence-log';
 import { after } from '#kernel';
 import { toPlainText } from '#messages';
 import { sortByUrgency, type MyPage } from '#personal/my-page';
-import { excerpt } from '#web/kit/excerpt.ts';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { gateOf } from '#web/today/gate.ts';
 import { SIZE, streamOf, TOGETHER } from '#web/today/stream.ts';
 import { greeting, TaskList } from '#web/today/tasks.page.tsx';
@@ -175,13 +175,13 @@ describe('the task list', () => {
 });
 
 test('a long text is quoted by whole sentences, or else by words', () => {
-  expect(excerpt('Short.')).toBe('Short.');
+  expect(shortenToExcerpt('Short.')).toBe('Short.');
   expect(
-    excerpt(
+    shortenToExcerpt(
       `${'What we reclaim is ours to decide on, all of us together. '.repeat(2)}${'And so on and on '.repeat(20)}`,
     ),
   ).toBe(
     'What we reclaim is ours to decide on, all of us together. What we reclaim is ours to decide on, all of us together.',
   );
-  expect(excerpt('word '.repeat(100), 20)).toBe('word word word word …');
+  expect(shortenToExcerpt('word '.repeat(100), 20)).toBe('word word word word …');
 });

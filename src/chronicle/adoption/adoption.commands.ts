@@ -1,4 +1,5 @@
-// Validates a protocol file and its matches. Matching saves nothing; the draft is saved with `DraftProposal`.
+// The request for adopting another community's protocol: its file, and which of our materials and parties replace
+// theirs. The request saves nothing. The resulting draft is saved with `DraftProposal`.
 import { Equals, IsIn, IsObject, IsUUID, Matches as HasPattern } from 'class-validator';
 import { PARTY_KINDS, type Clause, type PartyKind } from '#community';
 import { IsWasteCode } from '#custody/lots/material.commands.ts';

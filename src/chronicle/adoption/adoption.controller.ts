@@ -26,7 +26,7 @@ import { Doc, Optional } from '#validation';
 import { MatchProtocol, StatedProtocolFile } from './adoption.commands.ts';
 import { matchedAnswer, sharedProtocolAnswer } from './adoption.schemas.ts';
 import { applyMatches } from './matching.ts';
-import { modelProtocols } from './models.ts';
+import { listModelProtocols } from './models.ts';
 import { buildProtocolFile } from './protocol-file.ts';
 
 class ModelListing {
@@ -75,7 +75,7 @@ export class AdoptionController {
   @Describes('Model protocols for new communities', 'Each is a protocol file that needs no matches.')
   @Answers(StatedProtocolFile, 'list')
   models(@Listing(ModelListing) { language = 'en' }: ModelListing) {
-    return modelProtocols(language);
+    return listModelProtocols(language);
   }
 
   @Post('adoption/matches')

@@ -43,7 +43,7 @@ const replaceIds = (ids: readonly string[], replace: Replace): string[] => [
 
 /** Returns a copy of the clause with every party id replaced. */
 export function replaceParties(clause: Clause, replace: Replace): Clause {
-  const each = <T extends { readonly party: string }>(rights: readonly T[]): T[] =>
+  const replacePartyInRights = <T extends { readonly party: string }>(rights: readonly T[]): T[] =>
     rights.flatMap((right) => replaceIds([right.party], replace).map((party) => ({ ...right, party })));
   switch (clause.kind) {
     case 'untouchable': {
@@ -53,8 +53,8 @@ export function replaceParties(clause: Clause, replace: Replace): Clause {
         parties: parties === 'all-external' ? parties : replaceIds(parties, replace),
         exceptions: replaceIds(exceptions, replace),
         ...(carriers && { carriers: replaceIds(carriers, replace) }),
-        ...(quotas && { quotas: each(quotas) }),
-        ...(mandates && { mandates: each(mandates) }),
+        ...(quotas && { quotas: replacePartyInRights(quotas) }),
+        ...(mandates && { mandates: replacePartyInRights(mandates) }),
       };
     }
     case 'certified-keeper':
@@ -80,7 +80,7 @@ function withoutMandates(clause: Clause): Clause {
   return rest;
 }
 
-/** The materials and parties that need a match. */
+/** Lists the materials and parties in the clauses that must each be mapped to one of ours. */
 export const idsToMatch = ({ clauses }: Pick<ProtocolFile, 'clauses'>) => ({
   materials: [...new Set(clauses.flatMap(materialsNamedIn))],
   parties: [...new Set(clauses.map(withoutMandates).flatMap(partiesNamedIn))],
@@ -106,7 +106,10 @@ function adaptClause(theirs: Clause, material: Replace, party: Replace): { ours:
   return { ours, lost };
 }
 
-/** @throws Rejection unless every id in `named` has exactly one match, so that nothing is dropped by accident */
+/**
+ * Turns the matches into a look-up from their id to ours.
+ * @throws Rejection unless every id in `named` has exactly one match, so that nothing is dropped by accident
+ */
 function toReplacer(named: readonly string[], matches: readonly Match[]): Replace {
   const unmatched = named.filter((id) => matches.filter(({ theirs }) => theirs === id).length !== 1);
   if (unmatched.length > 0) throw adoptionRejections.MatchMissing({ unmatched });

@@ -47,7 +47,7 @@ const AUTHOR = 'Biolithic model protocols';
 
 export const isModel = ({ community }: ProtocolOrigin): boolean => community === AUTHOR;
 
-export const modelProtocols = (language: Language): readonly ProtocolFile[] =>
+export const listModelProtocols = (language: Language): readonly ProtocolFile[] =>
   MODELS.map(({ protocol, clause }) => {
     const { title, prose } = wordsIn(language)[protocol];
     const text = { title, prose, clauses: [clause] };

@@ -11,7 +11,7 @@ export const latestProtocolText = (
 export const originOfMeasure = (measure: Measure): ProtocolOrigin | undefined =>
   measure.kind === 'adopt-protocol' ? measure.origin : undefined;
 
-/** The origin in the proposal's newest public revision that names one. */
+/** Finds where a proposal's text was adopted from. Uses the newest public revision that names an origin. */
 function findProposedOrigin({ revision }: TextTables, proposal: string): ProtocolOrigin | undefined {
   return [...revision.scan({ proposal })]
     .filter(({ shown }) => shown === 'public')
@@ -21,8 +21,8 @@ function findProposedOrigin({ revision }: TextTables, proposal: string): Protoco
 }
 
 /**
- * Searches the protocol's texts, newest first. Stops at a repeal, because a text enacted after a repeal is a new
- * protocol.
+ * Finds the community that a protocol was adopted from, by searching its texts from newest to oldest. Stops at a
+ * repeal, because a text enacted after a repeal is a new protocol.
  */
 export function findProtocolOrigin(texts: TextTables, protocol: string): ProtocolOrigin | undefined {
   let text = latestProtocolText(texts, protocol);

@@ -57,8 +57,8 @@ export interface ProtocolRecord {
 export type SharedProtocol = ProtocolFile & { readonly record: ProtocolRecord };
 
 /**
- * Whether the protocol has an expiry date in the other community. That date was part of their vote, so our draft has
- * none.
+ * Whether the protocol has an expiry date in the other community. We do not copy that date into our draft, because it
+ * was part of their vote.
  */
 export const hasExpiryDate = ({ record }: ProtocolFile): boolean =>
   typeof (record as Partial<ProtocolRecord> | undefined)?.until === 'string';

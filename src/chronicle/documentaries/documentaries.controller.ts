@@ -15,7 +15,7 @@ import {
   Reading,
   Rejects,
   rowOf,
-  timedAnswer,
+  timeDependentAnswer,
   Views,
 } from '#http';
 import { listDocumentaries, documentaryById } from './documentaries.queries.ts';
@@ -81,7 +81,7 @@ export class DocumentariesController {
   async list(@Reading() at: Reading, @Listing() { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(documentariesView, at);
     const present = await this.views.read(documentariesView);
-    return timedAnswer(position, listDocumentaries(tables, present.tables, { after: cursor, limit }));
+    return timeDependentAnswer(position, listDocumentaries(tables, present.tables, { after: cursor, limit }));
   }
 
   @Get(':documentary')
@@ -92,6 +92,6 @@ export class DocumentariesController {
   async one(@PathId('documentary', 'The documentary’s id.') id: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(documentariesView, at);
     const present = await this.views.read(documentariesView);
-    return timedAnswer(position, documentaryById(tables, present.tables, id));
+    return timeDependentAnswer(position, documentaryById(tables, present.tables, id));
   }
 }

@@ -21,7 +21,7 @@ export type DocumentaryRow = NonNullable<ReturnType<DocumentaryTables['documenta
   readonly period: Period | null;
 };
 
-const columnsOf = ({ title, introduction, stories, period }: Contents) => ({
+const toDocumentaryColumns = ({ title, introduction, stories, period }: Contents) => ({
   title,
   introduction: introduction ?? null,
   stories,
@@ -34,9 +34,13 @@ export const documentariesView = view<DocumentaryEvent>()({
   tables,
   project: {
     DocumentaryPublished: ({ data, time }, rows) =>
-      rows.documentary.open(data.documentary, { ...columnsOf(data), publishedAt: instantOf(time), changedAt: null }),
+      rows.documentary.open(data.documentary, {
+        ...toDocumentaryColumns(data),
+        publishedAt: instantOf(time),
+        changedAt: null,
+      }),
     DocumentaryChanged: ({ data, time }, rows) =>
-      rows.documentary.change(data.documentary, { ...columnsOf(data), changedAt: instantOf(time) }),
+      rows.documentary.change(data.documentary, { ...toDocumentaryColumns(data), changedAt: instantOf(time) }),
     DocumentaryWithdrawn: ({ data }, rows) => rows.documentary.close(data.documentary),
   },
 });

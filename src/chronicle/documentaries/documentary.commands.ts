@@ -1,4 +1,3 @@
-// Commands on documentaries.
 import { ArrayMaxSize, ArrayUnique, IsArray, isISO8601, IsUUID, Matches, ValidateBy } from 'class-validator';
 import { Doc, IsText, Optional } from '#validation';
 import { MOST_CHAPTERS } from './rejections.ts';

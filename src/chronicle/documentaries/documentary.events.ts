@@ -1,5 +1,5 @@
-// The events of a documentary. Visitors can read only the view, not these events, so withdrawing one hides it from them
-// completely.
+// The events of a documentary. Visitors can read the view but not these events, so a withdrawn documentary is
+// completely hidden from visitors.
 import { describeEvents, type Event } from '#kernel';
 
 export const documentaryStream = (id: string): string => `documentary-${id}`;

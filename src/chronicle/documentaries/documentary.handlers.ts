@@ -1,4 +1,3 @@
-// Command handlers for documentaries.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import type { Act, Fold } from '#kernel';
@@ -15,9 +14,9 @@ const storyPublishedFold: Fold<StoryEvent, boolean> = {
   evolve: (was, { type }) => was || type === 'StoryPublished',
 };
 
-const stream = ({ documentary }: { readonly documentary: string }): string => documentaryStream(documentary);
+const streamForCommand = ({ documentary }: { readonly documentary: string }): string => documentaryStream(documentary);
 
-const context = ({ stories = [] }: PublishDocumentary, load: Load, act: Act) => ({
+const loadPublishContext = ({ stories = [] }: PublishDocumentary, load: Load, act: Act) => ({
   ...loadWritingRights(load, act),
   areStoriesPublished: stories.every((story) => load(storyPublishedFold, storyStream(story))),
 });
@@ -25,17 +24,17 @@ const context = ({ stories = [] }: PublishDocumentary, load: Load, act: Act) => 
 @CommandHandler(PublishDocumentary)
 export class PublishDocumentaryHandler extends DeciderHandler(publishDocumentaryDecider, PublishDocumentary, {
   stream: (_, act) => documentaryStream(act.newId()),
-  context,
+  context: loadPublishContext,
 }) {}
 
 @CommandHandler(ChangeDocumentary)
 export class ChangeDocumentaryHandler extends DeciderHandler(publishDocumentaryDecider, ChangeDocumentary, {
-  stream,
-  context,
+  stream: streamForCommand,
+  context: loadPublishContext,
 }) {}
 
 @CommandHandler(WithdrawDocumentary)
 export class WithdrawDocumentaryHandler extends DeciderHandler(withdrawDocumentaryDecider, WithdrawDocumentary, {
-  stream,
+  stream: streamForCommand,
   context: (_, load, act) => loadWritingRights(load, act),
 }) {}

@@ -3,7 +3,8 @@ import { defineRejections } from '#kernel';
 
 export const MOST_CHAPTERS = 50;
 /**
- * The maximum number of votes in one report. Proving each vote may make the proof worker read a whole block of the log.
+ * The maximum number of votes in one report. It is limited because the proof for each vote may require reading a whole
+ * block of the log.
  */
 export const MOST_VOTES = 500;
 /**

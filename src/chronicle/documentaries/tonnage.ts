@@ -9,7 +9,10 @@ const subtractMasses = (end: Masses, start: Masses | undefined): Masses => ({
   inStock: end.inStock,
 });
 
-/** `inStock` is the stock at the end of the period. Materials that neither moved nor are in stock are left out. */
+/**
+ * The amounts that moved between two sets of totals. The exception is `inStock`, which is the stock at the end.
+ * Materials that neither moved nor are in stock are left out.
+ */
 export function totalsBetween(start: Totals, end: Totals): Totals {
   const before = new Map(start.materials.map((one) => [one.material, one]));
   const materials = end.materials

@@ -1,4 +1,3 @@
-// Commands on live pages.
 import { IsIn, IsInt, IsUUID, Matches, Max, Min } from 'class-validator';
 import { Doc, IsText, Optional } from '#validation';
 import { LIVE_OCCASIONS, type LiveOccasion } from './live.events.ts';

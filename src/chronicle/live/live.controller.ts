@@ -1,4 +1,3 @@
-// Routes for live pages.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import {
   Acting,
@@ -18,7 +17,7 @@ import {
   Rejects,
   ServiceClock,
   Shared,
-  timedAnswer,
+  timeDependentAnswer,
   Views,
 } from '#http';
 import { ChangeLivePage, EndLivePage, OpenLivePage, PostLiveLine, TakeDownLiveLine } from './live.commands.ts';
@@ -89,8 +88,8 @@ export class LiveController {
   )
   @Answers(liveHeading, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
-    const moment = await this.moment(at);
-    return timedAnswer(moment.position, await this.reports.list(moment, { after: cursor, limit }));
+    const moment = await this.resolveMoment(at);
+    return timeDependentAnswer(moment.position, await this.reports.list(moment, { after: cursor, limit }));
   }
 
   @Get(':page')
@@ -107,11 +106,11 @@ export class LiveController {
     @Reading() at: Reading,
     @Listing(Paging) { cursor, limit }: Paging,
   ) {
-    const moment = await this.moment(at);
-    return timedAnswer(moment.position, await this.reports.report(page, moment, { after: cursor, limit }));
+    const moment = await this.resolveMoment(at);
+    return timeDependentAnswer(moment.position, await this.reports.buildReport(page, moment, { after: cursor, limit }));
   }
 
-  private async moment(at: Reading) {
+  private async resolveMoment(at: Reading) {
     const { position } = await this.views.read(liveView, at);
     return { position, now: momentOf(at, this.log, this.clock) };
   }

@@ -1,5 +1,5 @@
-// The events of a live page. Only chroniclers and stewards see them, because the event feed and the record would bypass
-// the page's delay.
+// The events of a live page. Only chroniclers and stewards may read them. Otherwise the public could get around the
+// page's delay by reading the event feed or the record pages.
 import { describeEvents, type Audience, type Event } from '#kernel';
 
 /** A gathering or an incident has at most one live page, which shares its id. */
@@ -25,12 +25,12 @@ export type LiveEvent =
   | Event<'LiveLinePosted', OfPage & { readonly line: string; readonly text?: string; readonly medium?: string }>
   | Event<'LiveLineTakenDown', OfPage & { readonly line: string }>;
 
-const visibility = (): Audience[] => [{ role: 'chronicler' }, { role: 'steward' }];
+const chroniclersAndStewards = (): Audience[] => [{ role: 'chronicler' }, { role: 'steward' }];
 
 export const liveEvents = describeEvents<LiveEvent>({
-  LivePageOpened: { wire: 'live.page-opened.v1', visibility },
-  LivePageChanged: { wire: 'live.page-changed.v1', visibility },
-  LivePageEnded: { wire: 'live.page-ended.v1', visibility },
-  LiveLinePosted: { wire: 'live.line-posted.v1', visibility },
-  LiveLineTakenDown: { wire: 'live.line-taken-down.v1', visibility },
+  LivePageOpened: { wire: 'live.page-opened.v1', visibility: chroniclersAndStewards },
+  LivePageChanged: { wire: 'live.page-changed.v1', visibility: chroniclersAndStewards },
+  LivePageEnded: { wire: 'live.page-ended.v1', visibility: chroniclersAndStewards },
+  LiveLinePosted: { wire: 'live.line-posted.v1', visibility: chroniclersAndStewards },
+  LiveLineTakenDown: { wire: 'live.line-taken-down.v1', visibility: chroniclersAndStewards },
 });

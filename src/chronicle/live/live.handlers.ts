@@ -1,4 +1,3 @@
-// Command handlers for live pages.
 import { CommandHandler } from '@nestjs/cqrs';
 import { gatheringFold, gatheringStream } from '#defence/gatherings';
 import { DeciderHandler } from '#http';
@@ -10,8 +9,8 @@ import { ChangeLivePage, EndLivePage, OpenLivePage, PostLiveLine, TakeDownLiveLi
 import { liveStream } from './live.events.ts';
 import { editLivePageDecider, openLivePageDecider, postLineDecider } from './live.ts';
 
-const stream = ({ page }: { readonly page: string }): string => liveStream(page);
-const context = (_: object, load: Load, act: Act) => loadWritingRights(load, act);
+const streamForCommand = ({ page }: { readonly page: string }): string => liveStream(page);
+const loadWriterContext = (_: object, load: Load, act: Act) => loadWritingRights(load, act);
 
 function isOccasionKnown({ occasion, page }: OpenLivePage, load: Load): boolean {
   const { status } =
@@ -21,7 +20,7 @@ function isOccasionKnown({ occasion, page }: OpenLivePage, load: Load): boolean 
 
 @CommandHandler(OpenLivePage)
 export class OpenLivePageHandler extends DeciderHandler(openLivePageDecider, OpenLivePage, {
-  stream,
+  stream: streamForCommand,
   context: (command, load, act) => ({
     ...loadWritingRights(load, act),
     isOccasionKnown: isOccasionKnown(command, load),
@@ -30,7 +29,7 @@ export class OpenLivePageHandler extends DeciderHandler(openLivePageDecider, Ope
 
 @CommandHandler(PostLiveLine)
 export class PostLiveLineHandler extends DeciderHandler(postLineDecider, PostLiveLine, {
-  stream,
+  stream: streamForCommand,
   context: ({ medium }, load, act) => ({
     ...loadWritingRights(load, act),
     obstacleToMedium: whyCannotShowMedia(medium === undefined ? [] : [medium], load),
@@ -38,13 +37,19 @@ export class PostLiveLineHandler extends DeciderHandler(postLineDecider, PostLiv
 }) {}
 
 @CommandHandler(ChangeLivePage)
-export class ChangeLivePageHandler extends DeciderHandler(editLivePageDecider, ChangeLivePage, { stream, context }) {}
+export class ChangeLivePageHandler extends DeciderHandler(editLivePageDecider, ChangeLivePage, {
+  stream: streamForCommand,
+  context: loadWriterContext,
+}) {}
 
 @CommandHandler(EndLivePage)
-export class EndLivePageHandler extends DeciderHandler(editLivePageDecider, EndLivePage, { stream, context }) {}
+export class EndLivePageHandler extends DeciderHandler(editLivePageDecider, EndLivePage, {
+  stream: streamForCommand,
+  context: loadWriterContext,
+}) {}
 
 @CommandHandler(TakeDownLiveLine)
 export class TakeDownLiveLineHandler extends DeciderHandler(editLivePageDecider, TakeDownLiveLine, {
-  stream,
-  context,
+  stream: streamForCommand,
+  context: loadWriterContext,
 }) {}

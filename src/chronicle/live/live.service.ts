@@ -62,7 +62,7 @@ interface DelayedPage {
   readonly heading: LiveHeading;
   /** The last log position that the public may see, given the delay. */
   readonly position: number;
-  /** The position up to which figures are counted: `position`, or the page's end if that is earlier. */
+  /** The log position up to which figures are counted. It equals `position`, unless the live page was ended earlier. */
   readonly countedTo: number;
 }
 
@@ -79,34 +79,34 @@ export class LiveReports {
 
   /** Lists live pages, the most recently opened first, excluding those that are still starting. */
   async list(moment: Moment, asked: RequestedPage = {}): Promise<Page<LiveHeading>> {
-    const { page } = await this.readerAt(moment.position)(liveView);
+    const { page } = await this.viewReaderAt(moment.position)(liveView);
     const opened = page.list({ order: 'newest', ...toPageOptions(asked) });
     const released = await Promise.all(opened.rows.map(({ key }) => this.applyDelay(key, moment)));
     return { ...opened, rows: released.map(({ heading }) => heading).filter(({ state }) => state !== 'starting') };
   }
 
   /** @throws Rejection NoSuchLivePage */
-  async report(page: string, moment: Moment, asked: RequestedPage = {}): Promise<LiveReport> {
+  async buildReport(page: string, moment: Moment, asked: RequestedPage = {}): Promise<LiveReport> {
     const released = await this.applyDelay(page, moment);
     const [figures, lines] = await Promise.all([
-      this.figures(released),
-      this.lines(page, released.position, PUBLIC, asked),
+      this.computePublicFigures(released),
+      this.listLines(page, released.position, PUBLIC, asked),
     ]);
     const shown = { ...released.heading, figures, lines };
     return { ...shown, edition: hash('sha256', JSON.stringify(shown), 'base64url').slice(0, 16) };
   }
 
   /**
-   * The lines posted up to `position`, without applying the delay. Lines that were taken down are hidden at past
-   * positions too.
+   * The lines (posts) of a live page up to `position`, without applying the delay. A line that was taken down is hidden
+   * even when reading a past position.
    */
-  async lines(
+  async listLines(
     page: string,
     position: number,
     viewer: Viewer,
     { after, limit = LINES_SHOWN }: RequestedPage,
   ): Promise<Page<LiveLine>> {
-    const then = await this.readerAt(position)(liveView);
+    const then = await this.viewReaderAt(position)(liveView);
     const { tables: today } = await this.views.read(liveView, PRESENT);
     const posted = then.line.list({ where: { page }, order: 'newest', ...toPageOptions({ after, limit }) });
     const rows = posted.rows.filter(({ key }) => today.line.get(key)?.isUp);
@@ -122,18 +122,18 @@ export class LiveReports {
     }));
   }
 
-  private readerAt(position: number): ReadView {
+  private viewReaderAt(position: number): ReadView {
     return async (view) => (await this.views.read(view, { asOf: position, waitFor: position })).tables;
   }
 
   private async applyDelay(key: string, moment: Moment): Promise<DelayedPage> {
-    const written = (await this.readerAt(moment.position)(liveView)).page.get(key);
+    const written = (await this.viewReaderAt(moment.position)(liveView)).page.get(key);
     if (!written) throw liveRejections.NoSuchLivePage();
     const { occasion, delayMinutes } = written;
     const delayed = delayMinutes === 0 ? Infinity : this.log.positionAt(msOf(moment.now) - delayMinutes * MINUTE);
     const position = Math.min(moment.position, delayed);
-    const row = (await this.readerAt(position)(liveView)).page.get(key);
-    const title = (await this.readerAt(moment.position)(gatheringsView)).gathering.get(key)?.title ?? null;
+    const row = (await this.viewReaderAt(position)(liveView)).page.get(key);
+    const title = (await this.viewReaderAt(moment.position)(gatheringsView)).gathering.get(key)?.title ?? null;
     const state = row?.isOn ? 'on' : row ? 'ended' : 'starting';
     return {
       heading: { key, occasion: occasion as LiveOccasion, title, state, sentence: row?.sentence ?? null, delayMinutes },
@@ -143,15 +143,15 @@ export class LiveReports {
   }
 
   /** Figures are shown only if the current charter makes totals public, even when reading a past position. */
-  private async figures({ heading: { key, state }, countedTo }: DelayedPage): Promise<LiveFigures | null> {
+  private async computePublicFigures({ heading: { key, state }, countedTo }: DelayedPage): Promise<LiveFigures | null> {
     const { tables: people } = await this.views.read(communityView, PRESENT);
     if (state === 'starting' || !publicityOf(readCommunity(people)).totals) return null;
-    const end = this.readerAt(countedTo);
+    const end = this.viewReaderAt(countedTo);
     const from =
       (await end(gatheringsView)).gathering.get(key)?.startsAt ??
       (await end(incidentsView)).incident.get(key)?.openedAt;
     if (from === undefined) return null;
     const start = Math.min(countedTo, this.log.positionAt(msOf(from) - 1));
-    return computeLiveFigures(key, from, this.readerAt(start), end);
+    return computeLiveFigures(key, from, this.viewReaderAt(start), end);
   }
 }

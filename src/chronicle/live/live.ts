@@ -13,7 +13,7 @@ import {
   type Recorded,
   type Rejection,
 } from '#kernel';
-import { mediaPlaced, mediaRejections, type MediaPlaced, type WritingRights } from '../media/index.ts';
+import { buildMediaPlacedEvent, mediaRejections, type MediaPlaced, type WritingRights } from '../media/index.ts';
 import type { ChangeLivePage, EndLivePage, OpenLivePage, PostLiveLine, TakeDownLiveLine } from './live.commands.ts';
 import type { LiveEvent } from './live.events.ts';
 import { liveRejections as rejections } from './rejections.ts';
@@ -67,9 +67,9 @@ interface PostContext extends WriterContext {
 
 const linePath = (page: string, line: string): string => `/live/${page}#${line}`;
 
-/** A line's photo becomes public at the same moment as the line. */
+/** Schedules a line's photo to become public at the same moment as the line. */
 const schedulePhoto = (page: string, { line, at, medium }: Line, minutes: number): MediaPlaced[] =>
-  medium === undefined ? [] : [mediaPlaced(linePath(page, line), [medium], after(at, { minutes }))];
+  medium === undefined ? [] : [buildMediaPlacedEvent(linePath(page, line), [medium], after(at, { minutes }))];
 
 /** Reschedules the photos of recent lines, because a new delay applies to those lines too. */
 function reschedulePhotos(state: LivePage, { page, delayMinutes }: ChangeLivePage, now: Instant): MediaPlaced[] {
@@ -150,7 +150,7 @@ export const editLivePageDecider = decider<LivePageEvent, LivePage>()({
       if (!mayWrite) return refuse(mediaRejections.NotAChronicler());
       const up = state.lines.find((one) => one.line === line);
       if (!up) return refuse(rejections.NoSuchLiveLine());
-      const photoRemoved = up.medium === undefined ? [] : [mediaPlaced(linePath(page, line), [], now)];
+      const photoRemoved = up.medium === undefined ? [] : [buildMediaPlacedEvent(linePath(page, line), [], now)];
       return accept<LivePageEvent>({ type: 'LiveLineTakenDown', data: { page, line } }, ...photoRemoved);
     },
   },

@@ -1,6 +1,6 @@
 // URLs for serving a medium's file and for withdrawing it.
 import { INVITATION_KEY } from '#community';
-import { isSameCode, signedCode } from '#kernel';
+import { isSameCode, computeSignedCode } from '#kernel';
 import type { Secrets } from '#runtime';
 
 type Keys = Pick<Secrets, 'key'>;
@@ -22,9 +22,16 @@ const EXTENSIONS: Readonly<Record<string, string>> = {
 
 export const mediaExtensionOf = (mediaType: string): string => EXTENSIONS[mediaType] ?? 'bin';
 
-/** A 96-bit hex code. It is signed with a service key, so it cannot be derived from the log. */
+/**
+ * The secret code in a medium's withdrawal link: 96 bits, in hex. It is signed with a service key, so it cannot be
+ * derived from the log.
+ */
 const withdrawalCode = (keys: Keys, medium: string): string =>
-  Buffer.from(signedCode(keys.key(INVITATION_KEY), 'withdraw-medium', medium), 'base64url').toString('hex', 0, 12);
+  Buffer.from(computeSignedCode(keys.key(INVITATION_KEY), 'withdraw-medium', medium), 'base64url').toString(
+    'hex',
+    0,
+    12,
+  );
 
 export const isWithdrawalCode = (keys: Keys, medium: string, code: string): boolean =>
   /^[0-9a-f]+$/.test(code) && isSameCode(code, withdrawalCode(keys, medium));

@@ -4,7 +4,7 @@ import type { ByteRange } from '#runtime';
 import { mediaRejections } from './rejections.ts';
 
 /**
- * @returns undefined if the whole file should be sent, which includes multiple ranges and malformed headers
+ * @returns undefined if the whole file should be sent: the header is missing, is malformed or asks for several ranges
  * @throws Rejection RangeBeyondFile
  */
 export function parseRange(header: string | undefined, size: number): ByteRange | undefined {

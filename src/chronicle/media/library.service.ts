@@ -5,7 +5,7 @@ import { readCommunity, communityView, publicityOf } from '#community';
 import { Commands, NOBODY, ServiceClock, Views, type Acknowledgement, type Acting } from '#http';
 import { instantOf, type Viewer } from '#kernel';
 import { PRESENT, PublishedFiles, type ByteRange } from '#runtime';
-import { mediumForReader, type ShownMedium } from './media.queries.ts';
+import { resolveMediumForReader, type ShownMedium } from './media.queries.ts';
 import { mediaView } from './media.view.ts';
 import type { WithdrawMedium } from './medium.commands.ts';
 import { throwStoreUnavailable } from './rejections.ts';
@@ -20,7 +20,7 @@ export class MediaLibrary implements OnApplicationBootstrap {
     private readonly files: PublishedFiles,
   ) {}
 
-  /** A crash or a restore may have left the file of a withdrawn medium behind. */
+  /** Deletes any files of withdrawn media that a crash or a restore has left behind. */
   onApplicationBootstrap(): void {
     void this.removeWithdrawn().catch((error: unknown) => new Logger(MediaLibrary.name).warn(String(error)));
   }
@@ -40,13 +40,13 @@ export class MediaLibrary implements OnApplicationBootstrap {
       arePicturesPublic: publicityOf(readCommunity(people)).pictures,
       now: instantOf(this.clock.now()),
     };
-    const shown = (medium: string): ShownMedium =>
+    const resolveMedium = (medium: string): ShownMedium =>
       // Ask the file store too: it knows of a withdrawal even if the view lags or the log was restored from an earlier
       // backup.
       tables.medium.get(medium) && this.files.isRemoved(medium)
         ? { medium, state: 'withdrawn' }
-        : mediumForReader(tables, medium, looking);
-    return new Map(media.map((medium) => [medium, shown(medium)]));
+        : resolveMediumForReader(tables, medium, looking);
+    return new Map(media.map((medium) => [medium, resolveMedium(medium)]));
   }
 
   async findOne(medium: string, viewer: Viewer): Promise<ShownMedium> {
@@ -57,7 +57,7 @@ export class MediaLibrary implements OnApplicationBootstrap {
    * Call this only for a medium that `find` reports as available.
    * @throws Rejection MediaStoreUnavailable
    */
-  content(medium: string, range?: ByteRange): Promise<Readable> {
+  openFile(medium: string, range?: ByteRange): Promise<Readable> {
     return this.files.read(medium, range).catch(throwStoreUnavailable);
   }
 

@@ -18,7 +18,7 @@ import {
   Rejects,
   Secrets,
   TakesFile,
-  timedAnswer,
+  timeDependentAnswer,
   Viewing,
   Views,
 } from '#http';
@@ -34,7 +34,7 @@ import { mediaRejections } from './rejections.ts';
 import { MediaUploads } from './uploads.service.ts';
 import { mayWrite } from './writers.ts';
 
-const MediumId = () => PathId('medium', 'The SHA-256 hash of the published file, in hex.');
+const MediumIdParam = () => PathId('medium', 'The SHA-256 hash of the published file, in hex.');
 
 @Controller('media')
 export class MediaController {
@@ -81,15 +81,16 @@ export class MediaController {
   @Describes('A medium’s description', 'What is withdrawn or unpublished now cannot be read as of any moment.')
   @Answers(availableMedium)
   @Rejects('NoSuchMedium', 'MediumIsWithdrawn')
-  async one(@MediumId() medium: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+  async one(@MediumIdParam() medium: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(mediaView, at);
     const { state: _, ...shown } = requireAvailable(await this.library.findOne(medium, viewer));
     const { description, consent } = tables.medium.get(medium) ?? {};
     if (!description) throw mediaRejections.NoSuchMedium();
     const { tables: people } = await this.views.read(communityView);
     const link = mayWrite({ people, viewer }) && { withdrawal: this.site.url + withdrawalPath(this.secrets, medium) };
-    // Only writers get the description as of a past position, because it may have been corrected before publication.
-    return timedAnswer(position, { ...shown, ...(link && { description, consent, ...link }) });
+    // For a past position, only writers get the old description. Everybody else gets the current one, because the old
+    // one may have been corrected before publication.
+    return timeDependentAnswer(position, { ...shown, ...(link && { description, consent, ...link }) });
   }
 
   @Get(':medium/file')
@@ -98,7 +99,7 @@ export class MediaController {
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
   @Rejects('NoSuchMedium', 'MediumIsWithdrawn', 'RangeBeyondFile', 'MediaStoreUnavailable')
   async file(
-    @MediumId() medium: string,
+    @MediumIdParam() medium: string,
     @Viewing() viewer: Viewer,
     @Req() { headers }: FastifyRequest,
     @Res({ passthrough: true }) reply: FastifyReply,
@@ -109,7 +110,7 @@ export class MediaController {
     const caching = { etag, 'cache-control': 'private, no-cache', 'accept-ranges': 'bytes' };
     if (headers['if-none-match']?.includes(etag)) return void reply.code(304).headers(caching);
     const range = parseRange(headers.range, size);
-    const content = await this.library.content(medium, range);
+    const content = await this.library.openFile(medium, range);
     void reply.headers(caching);
     if (range) void reply.code(206).header('content-range', `bytes ${range.start}-${range.end}/${size}`);
     const disposition = `inline; filename="${medium.slice(0, 12)}.${mediaExtensionOf(type)}"`;

@@ -1,5 +1,5 @@
-// The events of a picture, sound or film. None is public, because a description can name somebody who later withdraws
-// consent.
+// The events of a picture, sound or film. No event is public, because a description can name somebody who later
+// withdraws consent.
 import { describeEvents, type Event, type Instant } from '#kernel';
 
 /** A medium's id is the SHA-256 of the published file, so one withdrawal covers every page that shows it. */
@@ -8,7 +8,10 @@ export const mediumStream = (medium: string): string => `medium-${medium}`;
 export const MEDIUM_KINDS = ['picture', 'sound', 'film'] as const;
 export type MediumKind = (typeof MEDIUM_KINDS)[number];
 
-/** `agreed` means that everybody recognisable gave consent. `nobody` means that nobody is recognisable. */
+/**
+ * Consent to publish: `agreed` means that everybody who can be recognised has agreed; `nobody` means that nobody can be
+ * recognised.
+ */
 export const CONSENTS = ['agreed', 'nobody'] as const;
 export type Consent = (typeof CONSENTS)[number];
 
@@ -17,7 +20,7 @@ export interface MediumFile {
   readonly mediaType: string;
   /** In bytes. */
   readonly size: number;
-  /** In pixels. Set only for pictures. */
+  /** In pixels, like `height`. Both are set only for pictures. */
   readonly width?: number;
   readonly height?: number;
 }
@@ -29,8 +32,8 @@ interface OfMedium {
 }
 
 /**
- * Says that the page at path `on` shows exactly these media, publicly from the time `from`. A story or live page
- * appends this event to its own stream, so that its text and pictures are published together.
+ * Records which media a page shows. `on` is the page's path, and `from` is when the media become public.
+ * A story or live page appends this event to its own stream, so that its text and pictures are published together.
  */
 export type MediaPlaced = Event<
   'MediaPlaced',
@@ -50,7 +53,7 @@ export const mediaEvents = describeEvents<MediumEvent | MediaPlaced>({
 });
 
 /** Builds an event that replaces all the media on the page at path `on`. An empty list removes them all. */
-export const mediaPlaced = (on: string, media: readonly string[], from: Instant): MediaPlaced => ({
+export const buildMediaPlacedEvent = (on: string, media: readonly string[], from: Instant): MediaPlaced => ({
   type: 'MediaPlaced',
   data: { on, media: [...new Set(media)], from },
 });

@@ -28,7 +28,7 @@ export interface MediaAccess {
   readonly now: Instant;
 }
 
-export function mediumForReader(tables: MediaTables, medium: string, looking: MediaAccess): ShownMedium {
+export function resolveMediumForReader(tables: MediaTables, medium: string, looking: MediaAccess): ShownMedium {
   const row = tables.medium.get(medium);
   if (row?.isWithdrawn) return { medium, state: 'withdrawn' };
   if (!row || row.description === null) return { medium, state: 'withheld' };

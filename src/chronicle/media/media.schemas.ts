@@ -1,4 +1,3 @@
-// Response schemas for media.
 import { objectOf } from '#http';
 import { CONSENTS, MEDIUM_KINDS } from './media.events.ts';
 import type { AvailableMedium, ShownMedium } from './media.queries.ts';
@@ -36,7 +35,7 @@ export const availableMedium = objectOf<
   { ...pixels, withdrawal: { type: 'string', description: 'For chroniclers: the link to hand to the people in it.' } },
 );
 
-/** For responses that embed a medium. */
+/** The schema of a medium that is embedded in another response, such as a story. */
 export const shownMedium = objectOf<AvailableMedium, Exclude<keyof AvailableMedium, keyof ShownMedium>>(
   {
     medium: id,

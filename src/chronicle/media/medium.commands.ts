@@ -1,4 +1,3 @@
-// Commands on a picture, a sound or a film.
 import { IsIn, Matches } from 'class-validator';
 import { Doc, IsText } from '#validation';
 import { CONSENTS, type Consent, type MediumFile } from './media.events.ts';

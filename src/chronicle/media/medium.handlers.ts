@@ -1,4 +1,3 @@
-// Command handlers for media.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
@@ -9,17 +8,23 @@ import { AddMedium, DescribeMedium, WithdrawMedium } from './medium.commands.ts'
 import { mediumDecider, withdrawMediumDecider } from './medium.ts';
 import { loadWritingRights } from './writers.ts';
 
-const stream = ({ medium }: { readonly medium: string }): string => mediumStream(medium);
-const context = (_: object, load: Load, act: Act) => loadWritingRights(load, act);
+const streamForCommand = ({ medium }: { readonly medium: string }): string => mediumStream(medium);
+const loadWriterContext = (_: object, load: Load, act: Act) => loadWritingRights(load, act);
 
 @CommandHandler(AddMedium)
-export class AddMediumHandler extends DeciderHandler(mediumDecider, AddMedium, { stream, context }) {}
+export class AddMediumHandler extends DeciderHandler(mediumDecider, AddMedium, {
+  stream: streamForCommand,
+  context: loadWriterContext,
+}) {}
 
 @CommandHandler(DescribeMedium)
-export class DescribeMediumHandler extends DeciderHandler(mediumDecider, DescribeMedium, { stream, context }) {}
+export class DescribeMediumHandler extends DeciderHandler(mediumDecider, DescribeMedium, {
+  stream: streamForCommand,
+  context: loadWriterContext,
+}) {}
 
 @CommandHandler(WithdrawMedium)
 export class WithdrawMediumHandler extends DeciderHandler(withdrawMediumDecider, WithdrawMedium, {
-  stream,
+  stream: streamForCommand,
   context: ({ medium, code }, load) => ({ hasLink: isWithdrawalCode(load, medium, code) }),
 }) {}

@@ -1,5 +1,5 @@
 // Makes the published copy of a picture: rotated upright, scaled down for phones, and re-encoded from its pixels alone.
-import { withoutMetadata } from '#community';
+import { stripPictureMetadata } from '#community';
 import type { PreparedFile } from './media.events.ts';
 import { mediaRejections as rejections, MOST_MEGAPIXELS } from './rejections.ts';
 
@@ -9,7 +9,7 @@ const QUALITY = 80;
 
 type Size = readonly [width: number, height: number];
 
-/** The markers from 0xc0 to 0xcf start a frame, except these three. */
+/** JPEG markers 0xc0 to 0xcf start a frame header, which holds the image size. These three are the exceptions. */
 const NOT_FRAMES = [0xc4, 0xc8, 0xcc];
 
 function sizeOfJpeg(jpeg: Buffer): Size {
@@ -47,12 +47,13 @@ async function rejectIfDamaged<T>(read: () => T | Promise<T>): Promise<T> {
 }
 
 /**
- * JPEGs stay JPEGs. Other formats become WebP, which keeps transparency. The image library runs in Node's thread pool.
+ * Makes the published copy of a picture. JPEGs stay JPEGs. Other formats become WebP, which keeps transparency. The
+ * image library runs in Node's thread pool.
  * @returns undefined if the file is not a complete JPEG, PNG or WebP
  * @throws Rejection PictureTooLarge, MediumNotSupported
  */
 export async function preparePicture(original: Buffer): Promise<PreparedFile | undefined> {
-  const clean = withoutMetadata(original);
+  const clean = stripPictureMetadata(original);
   if (!clean) return undefined;
   const size = await rejectIfDamaged(() => readDimensions(clean.type, clean.bytes));
   if (size[0] * size[1] > MOST_MEGAPIXELS * 1e6) throw rejections.PictureTooLarge();

@@ -3,7 +3,7 @@
 import type { PreparedFile } from './media.events.ts';
 import { mediaRejections as rejections } from './rejections.ts';
 
-const textAt = (bytes: Buffer, at: number, length: number): string => bytes.toString('latin1', at, at + length);
+const readLatin1At = (bytes: Buffer, at: number, length: number): string => bytes.toString('latin1', at, at + length);
 
 interface Box {
   readonly name: string;
@@ -25,7 +25,7 @@ function parseBoxes(bytes: Buffer): Box[] {
     const size = isLong ? Number(bytes.readBigUInt64BE(at + 8)) : stated || bytes.length - at;
     if (size < header || at + size > bytes.length || boxes.length === MOST_BOXES) throw rejections.MediumNotSupported();
     const whole = bytes.subarray(at, at + size);
-    boxes.push({ name: textAt(whole, 4, 4), whole, content: whole.subarray(header) });
+    boxes.push({ name: readLatin1At(whole, 4, 4), whole, content: whole.subarray(header) });
     at += size;
   }
   return boxes;
@@ -40,20 +40,20 @@ const childBoxes = (boxes: readonly Box[], name: string): Box[] =>
  */
 const METADATA_BOXES = new Set(['udta', 'meta', 'uuid', 'sefd', 'free', 'skip']);
 
-/** Changes the file in place. Every box keeps its size, so the offsets of the frames stay right. */
+/** Blanks an MP4 or MOV file's metadata in place. Every box keeps its size, so the offsets of the frames stay valid. */
 function prepareMp4(bytes: Buffer): PreparedFile | undefined {
   const top = parseBoxes(bytes);
   const movie = childBoxes(top, 'moov');
   const tracks = childBoxes(movie, 'trak');
   const handlers = childBoxes(tracks, 'mdia').flatMap(({ name, content }) =>
-    name === 'hdlr' ? textAt(content, 8, 4) : [],
+    name === 'hdlr' ? readLatin1At(content, 8, 4) : [],
   );
   for (const { name, whole, content } of [...top, ...movie, ...tracks]) {
     if (!METADATA_BOXES.has(name)) continue;
     whole.write('free', 4, 'latin1');
     content.fill(0);
   }
-  const isQuickTime = textAt(bytes, 8, 4) === 'qt  ';
+  const isQuickTime = readLatin1At(bytes, 8, 4) === 'qt  ';
   if (handlers.includes('vide'))
     return { kind: 'film', mediaType: isQuickTime ? 'video/quicktime' : 'video/mp4', bytes };
   return handlers.includes('soun') ? { kind: 'sound', mediaType: 'audio/mp4', bytes } : undefined;
@@ -66,16 +66,18 @@ const HEIC_BRANDS = /^(hei[cxms]|hev[cx]|m[is]f1)$/;
  * @throws Rejection HeicNotSupported, MediumNotSupported
  */
 export function prepareRecording(bytes: Buffer): PreparedFile | undefined {
-  const head = textAt(bytes, 0, 4096);
-  const sound = (mediaType: string): PreparedFile => ({ kind: 'sound', mediaType, bytes });
+  const head = readLatin1At(bytes, 0, 4096);
+  const asSoundFile = (mediaType: string): PreparedFile => ({ kind: 'sound', mediaType, bytes });
   if (head.startsWith('ftyp', 4)) {
     if (HEIC_BRANDS.test(head.slice(8, 12))) throw rejections.HeicNotSupported();
     return prepareMp4(bytes);
   }
   if (head.startsWith('\x1a\x45\xdf\xa3') && head.includes('webm'))
-    return /V_(VP[89]|AV1|MPEG)/.test(head) ? { kind: 'film', mediaType: 'video/webm', bytes } : sound('audio/webm');
-  if (head.startsWith('OggS')) return sound('audio/ogg');
-  if (head.startsWith('RIFF') && head.startsWith('WAVE', 8)) return sound('audio/wav');
+    return /V_(VP[89]|AV1|MPEG)/.test(head)
+      ? { kind: 'film', mediaType: 'video/webm', bytes }
+      : asSoundFile('audio/webm');
+  if (head.startsWith('OggS')) return asSoundFile('audio/ogg');
+  if (head.startsWith('RIFF') && head.startsWith('WAVE', 8)) return asSoundFile('audio/wav');
   // An MP3 file starts with an ID3 tag or a layer III frame header.
-  return head.startsWith('ID3') || /^\xff[\xe2\xe3\xf2\xf3\xfa\xfb]/.test(head) ? sound('audio/mpeg') : undefined;
+  return head.startsWith('ID3') || /^\xff[\xe2\xe3\xf2\xf3\xfa\xfb]/.test(head) ? asSoundFile('audio/mpeg') : undefined;
 }

@@ -50,12 +50,14 @@ export class MediaUploads {
 
   /** @throws Rejection */
   async add(content: Readable, acting: Acting, viewer: Viewer): Promise<AddedMedium> {
-    // Check before reading the upload. The decider checks again.
+    // Check permission before reading the upload. The decider checks it again.
     const { tables: people } = await this.views.read(communityView, PRESENT);
     const publicity = publicityOf(readCommunity(people));
     const obstacle = whyCannotAddMedia({ mayWrite: mayWrite({ people, viewer }), publicity });
     if (obstacle) throw obstacle;
-    const { bytes, ...prepared } = await this.prepare(await readUpload(content, mediumSizeLimit(this.limit.bytes)));
+    const { bytes, ...prepared } = await this.prepareForPublishing(
+      await readUpload(content, mediumSizeLimit(this.limit.bytes)),
+    );
     const hash = Buffer.from(await crypto.subtle.digest('SHA-256', bytes as Uint8Array<ArrayBuffer>)).toString('hex');
     if (this.files.isRemoved(hash)) throw rejections.MediumIsWithdrawn();
     if (!acting.dryRun) await this.files.put(hash, bytes).catch(throwStoreUnavailable);
@@ -64,7 +66,7 @@ export class MediaUploads {
     return { hash, ...file, position };
   }
 
-  private async prepare(original: Buffer): Promise<PreparedFile> {
+  private async prepareForPublishing(original: Buffer): Promise<PreparedFile> {
     const picture = this.decoding.then(() => preparePicture(original));
     this.decoding = Promise.allSettled([picture]);
     const prepared = (await picture) ?? prepareRecording(original);

@@ -23,10 +23,10 @@ export interface WritingRights {
 
 /** Loads the actor's right to publish, for a handler's context. Suspended chroniclers do not count. */
 export function loadWritingRights(load: LoadNow, { actor }: Pick<Act, 'actor'>): WritingRights {
-  const standingOf = (person: string) => load(membership, memberStream(person));
+  const loadMembership = (person: string) => load(membership, memberStream(person));
   const hasChronicler = (): boolean =>
-    load(officeDecider, officeStream('chronicler')).some((person) => holdsRole(standingOf(person), 'chronicler'));
-  const own = standingOf(actor);
+    load(officeDecider, officeStream('chronicler')).some((person) => holdsRole(loadMembership(person), 'chronicler'));
+  const own = loadMembership(actor);
   const self = load(charter, CHARTER_STREAM);
   return {
     mayWrite: holdsRole(own, 'chronicler') || (holdsRole(own, 'steward') && !hasChronicler()),
@@ -34,16 +34,16 @@ export function loadWritingRights(load: LoadNow, { actor }: Pick<Act, 'actor'>):
   };
 }
 
-const holdersOf = (people: CommunityTables, role: string): string[] =>
+const listActiveRoleHolders = (people: CommunityTables, role: string): string[] =>
   [...people.role.scan({ role })].filter(({ resting }) => !resting).map(({ person }) => person);
 
 /** The ids of everybody who may write for the public. */
 export function listWriters(people: CommunityTables): string[] {
-  const chroniclers = holdersOf(people, 'chronicler');
-  return chroniclers.length > 0 ? chroniclers : holdersOf(people, 'steward');
+  const chroniclers = listActiveRoleHolders(people, 'chronicler');
+  return chroniclers.length > 0 ? chroniclers : listActiveRoleHolders(people, 'steward');
 }
 
-/** The same check for pages and queries, using the community view. Pages call it as `mayWrite(visit)`. */
+/** Whether the viewer may write for the public. This is the rule of `loadWritingRights`, for pages and queries. */
 export const mayWrite = ({ people, viewer }: { readonly people: CommunityTables; readonly viewer: Viewer }): boolean =>
   viewer.roles.includes('chronicler') ||
-  (viewer.roles.includes('steward') && holdersOf(people, 'chronicler').length === 0);
+  (viewer.roles.includes('steward') && listActiveRoleHolders(people, 'chronicler').length === 0);

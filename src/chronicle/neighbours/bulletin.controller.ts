@@ -4,7 +4,7 @@ import { readCommunity, communityView } from '#community';
 import { mandatesView, protocolStatusView } from '#governance';
 import { answer, Answers, Describes, notFound, Public, Reading, Rejects, Views } from '#http';
 import { msOf } from '#kernel';
-import { publishedStories, storiesView } from '../stories/index.ts';
+import { listPublishedStories, storiesView } from '../stories/index.ts';
 import { MOST_ITEMS, type Bulletin, type Headline } from './bulletin.ts';
 import { bulletin } from './neighbours.schemas.ts';
 
@@ -34,7 +34,7 @@ export class BulletinController {
       title: row.title,
       at: row.enactedAt,
     }));
-    const { rows: stories } = publishedStories(storyTables, { limit: MOST_ITEMS });
+    const { rows: stories } = listPublishedStories(storyTables, { limit: MOST_ITEMS });
     const { rows: rallies } = mandates.rally.list({ order: 'newest', limit: MOST_ITEMS });
     return answer(position, {
       name,

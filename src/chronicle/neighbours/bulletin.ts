@@ -40,7 +40,7 @@ function throwNotUnderstood(): never {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-export const parseFields = (value: unknown): Fields =>
+export const requireJsonObject = (value: unknown): Fields =>
   typeof value === 'object' && value !== null ? (value as Fields) : throwNotUnderstood();
 
 function parseText(value: unknown): string {
@@ -54,7 +54,9 @@ function parseInstant(value: unknown): Instant {
 }
 
 const parseList = <T>(value: unknown, parseItem: (fields: Fields) => T): T[] =>
-  Array.isArray(value) ? value.slice(0, MOST_ITEMS).map((item) => parseItem(parseFields(item))) : throwNotUnderstood();
+  Array.isArray(value)
+    ? value.slice(0, MOST_ITEMS).map((item) => parseItem(requireJsonObject(item)))
+    : throwNotUnderstood();
 
 const parseHeadline = ({ id, title, at }: Fields): Headline => ({
   id: typeof id === 'string' && ID.test(id) ? id : throwNotUnderstood(),
@@ -73,7 +75,7 @@ const parseRally = ({ title, place, until }: Fields): Rally => ({
  * @throws Rejection SiteNotUnderstood
  */
 export function parseBulletin(json: unknown): Bulletin {
-  const { name, rules, stories, rallies } = parseFields(json);
+  const { name, rules, stories, rallies } = requireJsonObject(json);
   return {
     name: parseText(name),
     rules: parseList(rules, parseHeadline),

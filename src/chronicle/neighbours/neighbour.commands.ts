@@ -1,4 +1,3 @@
-// Commands on neighbours.
 import { IsUUID } from 'class-validator';
 import type { Verdict } from '#history/proofs';
 import { Doc, IsText } from '#validation';
@@ -6,8 +5,8 @@ import type { Bulletin } from './bulletin.ts';
 import type { Checkpoint, Trouble } from './neighbour.events.ts';
 
 /**
- * A steward sends this. The service fetches the community's name and key from the address, and builds an `AddNeighbour`
- * from them.
+ * A steward's request to add a neighbour. The service fetches the community's name and key from the address, and builds
+ * an `AddNeighbour` command from them.
  */
 export class NeighbourAddress {
   @Doc('The address of any of the community’s pages. Without a scheme, HTTPS is assumed.')
@@ -34,7 +33,7 @@ export interface CheckpointCheck {
   readonly compared: string | undefined;
 }
 
-/** Sent only by the service itself. */
+/** Records what the hourly check of a neighbour's site found. Only the service itself sends this command. */
 export class RecordNeighbourVisit {
   readonly neighbour!: string;
   readonly seen?: CheckpointCheck | undefined;

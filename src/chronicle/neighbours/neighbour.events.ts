@@ -1,5 +1,5 @@
-// The events of a neighbour. They are public, because witnessing a neighbour's log is useful only if others can see the
-// result.
+// The events of a neighbouring community. They are public, because our checks that its log was not rewritten are useful
+// only if others can see the results.
 import { derivedId, describeEvents, type Event } from '#kernel';
 import type { Bulletin } from './bulletin.ts';
 
@@ -13,16 +13,19 @@ const NEIGHBOURS = '0f6f4b5e-52a1-4c0b-9d47-6b1f0c8e2a93';
  */
 export const neighbourIdOf = (key: string): string => derivedId(NEIGHBOURS, key);
 
-/** Why a visit failed: no response, an invalid response, or a checkpoint signed with a different key. */
+/**
+ * Why checking a neighbour's site failed: no response, an invalid response, or a checkpoint signed with a different
+ * key.
+ */
 export const TROUBLES = ['silent', 'nonsense', 'other-key'] as const;
 export type Trouble = (typeof TROUBLES)[number];
 
 export const BREACHES = ['rewritten', 'shortened'] as const;
 
 export interface Checkpoint {
-  /** The signed note. */
+  /** The checkpoint's text with the neighbour's signature. */
   readonly note: string;
-  /** The number of entries that it covers. */
+  /** The number of log entries that the checkpoint covers. */
   readonly size: number;
 }
 

@@ -19,7 +19,7 @@ import { neighbourIdOf, type Checkpoint, type NeighbourEvent, type Trouble } fro
 import { neighbourRejections as rejections } from './rejections.ts';
 
 export interface Neighbour {
-  /** Undefined before the neighbour is added and after it is removed. */
+  /** The neighbour's details. Undefined before the neighbour is added and after it is removed. */
   readonly listed?: { readonly address: string; readonly name: string; readonly publicKey: string } | undefined;
   readonly bulletin?: Bulletin;
   /** The last recorded checkpoint, which the next one must extend. */
@@ -39,7 +39,8 @@ function evolve(state: Neighbour, { type, data, time }: Recorded<NeighbourEvent>
       return { ...state, bulletin: data.bulletin };
     case 'NeighbourWitnessed':
       return { ...state, kept: data.checkpoint, keptAt: instantOf(time) };
-    // Adopt the new history, so that each rewrite is reported once and a later one is still caught.
+    // Keep the checkpoint of the rewritten log from now on, so that this rewrite is reported only once and a later one
+    // is still caught.
     case 'NeighbourHistoryChanged':
       return { ...state, kept: data.after, keptAt: instantOf(time) };
     case 'NeighbourMissed':
@@ -90,9 +91,15 @@ type Named = NonNullable<ReturnType<typeof neighbourIdentity>>;
 const isToday = (at: Instant | undefined, now: Instant): boolean => at?.slice(0, 10) === now.slice(0, 10);
 
 /** A rewritten or shortened history is recorded at once. Normal growth is recorded at most once a day. */
-function historyEvents({ seen }: RecordNeighbourVisit, state: Neighbour, named: Named, now: Instant): NeighbourEvent[] {
+function decideCheckpointEvents(
+  { seen }: RecordNeighbourVisit,
+  state: Neighbour,
+  named: Named,
+  now: Instant,
+): NeighbourEvent[] {
   const { kept, keptAt } = state;
-  // Skip a stale comparison: another replica may have recorded a later checkpoint in the meantime.
+  // Ignore the result if it was compared with an outdated checkpoint. Another replica may have recorded a newer one
+  // meanwhile.
   if (!seen || seen.compared !== kept?.note) return [];
   const { verdict, checkpoint } = seen;
   if (kept && (verdict === 'rewritten' || verdict === 'shortened'))
@@ -102,7 +109,7 @@ function historyEvents({ seen }: RecordNeighbourVisit, state: Neighbour, named: 
 }
 
 /** A failed visit is recorded at most once a day, so that a flaky neighbour does not fill the log. */
-function reachabilityEvents(
+function decideReachabilityEvents(
   { trouble }: RecordNeighbourVisit,
   state: Neighbour,
   named: Named,
@@ -113,7 +120,7 @@ function reachabilityEvents(
   return isToday(state.missedAt, now) ? [] : [{ type: 'NeighbourMissed', data: { ...named, trouble } }];
 }
 
-function newsEvents({ neighbour, bulletin }: RecordNeighbourVisit, state: Neighbour): NeighbourEvent[] {
+function decideNewsEvents({ neighbour, bulletin }: RecordNeighbourVisit, state: Neighbour): NeighbourEvent[] {
   const isNew = bulletin && !isDeepStrictEqual(bulletin, state.bulletin);
   return isNew ? [{ type: 'NeighbourNewsRead', data: { neighbour, bulletin } }] : [];
 }
@@ -126,9 +133,9 @@ export const neighbourVisitDecider = decider<NeighbourEvent, Neighbour>()({
       const named = neighbourIdentity(visit.neighbour, state);
       if (!named) return accept();
       return accept(
-        ...historyEvents(visit, state, named, now),
-        ...newsEvents(visit, state),
-        ...reachabilityEvents(visit, state, named, now),
+        ...decideCheckpointEvents(visit, state, named, now),
+        ...decideNewsEvents(visit, state),
+        ...decideReachabilityEvents(visit, state, named, now),
       );
     },
   },

@@ -1,5 +1,5 @@
-// Adds neighbours and visits them every hour. Visits run on a timer rather than as a process, because an uneventful
-// visit records no event and nothing waits for one.
+// Adds neighbours, and visits each one's site every hour to fetch its news and check its log.
+// Visits run on a plain timer, not as an event-driven process: most visits record no event, and nothing waits for one.
 import { randomUUID } from 'node:crypto';
 import { Injectable, Logger, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
 import { communityRejections } from '#community';

@@ -1,4 +1,3 @@
-// Routes for neighbours.
 import { Controller, Delete, Get, Post } from '@nestjs/common';
 import {
   Acting,

@@ -1,4 +1,3 @@
-// Queries on neighbours.
 import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
@@ -15,7 +14,7 @@ export type NeighbourDetails = Row &
   Bulletin & {
     readonly checkpoint: Checkpoint | null;
     readonly trouble: Trouble | null;
-    /** The most recent conflicts, newest first. */
+    /** The most recent times that the neighbour was caught rewriting or shortening its log, newest first. */
     readonly conflicts: readonly ConflictFound[];
   };
 

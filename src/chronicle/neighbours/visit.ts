@@ -6,13 +6,13 @@ import {
   parsePublicKey,
   formatPublicKey,
   LogNotReached,
-  remoteLogUsing,
+  connectToRemoteLogWith,
   NotProven,
   verifyCheckpoint,
-  logOriginOf,
+  logOriginName,
   witnessLog,
 } from '#history/proofs';
-import { parseBulletin, parseFields, type Bulletin } from './bulletin.ts';
+import { parseBulletin, requireJsonObject, type Bulletin } from './bulletin.ts';
 import type { AddNeighbour, RecordNeighbourVisit, CheckpointCheck } from './neighbour.commands.ts';
 import type { Checkpoint, Trouble } from './neighbour.events.ts';
 
@@ -22,14 +22,14 @@ const LONGEST_NOTE = 2_000;
 type Site = Pick<AddNeighbour, 'address' | 'publicKey'>;
 
 const fetchBulletin = async (outbound: Outbound, address: string): Promise<Bulletin> =>
-  parseBulletin(await outbound.json(`${address}/bulletin`));
+  parseBulletin(await outbound.getJson(`${address}/bulletin`));
 
 function parseCommunityKey(json: unknown): string {
-  const { key: text } = parseFields(json);
+  const { key: text } = requireJsonObject(json);
   try {
     const key = parsePublicKey(typeof text === 'string' ? text : '');
-    const community = key.name.slice(logOriginOf('').length);
-    if (isUuid(community) && key.name === logOriginOf(community)) return formatPublicKey(key);
+    const community = key.name.slice(logOriginName('').length);
+    if (isUuid(community) && key.name === logOriginName(community)) return formatPublicKey(key);
   } catch (error) {
     if (!(error instanceof NotProven)) throw error;
   }
@@ -42,23 +42,23 @@ function parseCommunityKey(json: unknown): string {
  */
 export async function identifyCommunity(outbound: Outbound, typed: string): Promise<AddNeighbour> {
   const address = parseWebAddress(typed).origin;
-  const publicKey = parseCommunityKey(await outbound.json(`${address}/record/key`));
+  const publicKey = parseCommunityKey(await outbound.getJson(`${address}/record/key`));
   return { address, publicKey, name: (await fetchBulletin(outbound, address)).name };
 }
 
-async function checkHistory(
+async function checkNeighbourLog(
   outbound: Outbound,
   { address, publicKey }: Site,
   kept?: Checkpoint,
 ): Promise<CheckpointCheck> {
   const key = parsePublicKey(publicKey);
-  const log = remoteLogUsing((url) => outbound.get(url), address);
+  const log = connectToRemoteLogWith((url) => outbound.get(url), address);
   const { verdict, checkpoint: note, size } = await witnessLog(log, key, kept && verifyCheckpoint(kept.note, key));
   if (note.length > LONGEST_NOTE) throw outboundRejections.SiteNotUnderstood();
   return { verdict, checkpoint: { note, size }, compared: kept?.note };
 }
 
-/** Classifies a failed visit. Rethrows errors that are our own fault. */
+/** Classifies why a neighbour's site could not be read. Rethrows errors that are our own fault. */
 function toTrouble(error: unknown): Trouble {
   if (error instanceof NotProven) return error.flaw === 'other-key' ? 'other-key' : 'nonsense';
   if (error instanceof LogNotReached) return 'silent';
@@ -69,13 +69,13 @@ function toTrouble(error: unknown): Trouble {
 type VisitResult = Omit<RecordNeighbourVisit, 'neighbour'>;
 
 /**
- * Checks the history before fetching the bulletin, so that a broken bulletin cannot hide a rewrite and no news is
- * accepted from an impostor.
+ * Checks that a neighbour's log has only grown, then fetches its bulletin of news. In this order, a broken bulletin
+ * cannot hide a rewritten log, and no news is accepted from an impostor.
  */
 export async function visitNeighbour(outbound: Outbound, site: Site, kept?: Checkpoint): Promise<VisitResult> {
   let seen: CheckpointCheck | undefined;
   try {
-    seen = await checkHistory(outbound, site, kept);
+    seen = await checkNeighbourLog(outbound, site, kept);
     return { seen, bulletin: await fetchBulletin(outbound, site.address) };
   } catch (error) {
     return { seen, trouble: toTrouble(error) };

@@ -25,9 +25,9 @@ export interface QuotedVote {
   readonly state: string;
   readonly outcome: Outcome;
   readonly roll: number;
-  /** Including abstentions. */
+  /** How many people voted, including those who abstained. */
   readonly ballots: number;
-  /** Null in a vote between options. */
+  /** The yes, no and abstain counts. Null if the vote was a choice between options. */
   readonly counts: { readonly yes: number; readonly no: number; readonly abstain: number } | null;
   /** The title of the option that won. */
   readonly elected: string | null;
@@ -99,7 +99,10 @@ async function quoteProtocol({ subject }: Reference, read: ReadView): Promise<Qu
   return { kind: 'protocol', title, prose, clauses, proposal, enactedAt, clausesSuspended };
 }
 
-/** Caches totals per reader. Quotes at the same position share a reader, so each position is summed only once. */
+/**
+ * Caches totals by `ReadView`. Quotes at the same log position share one `ReadView`, so the totals for each position
+ * are computed only once.
+ */
 const totalsCache = new WeakMap<ReadView, Promise<Totals>>();
 
 async function quoteTotal({ subject, material }: Reference, read: ReadView): Promise<QuotedTotal | undefined> {
@@ -151,7 +154,8 @@ async function quoteRefusal(
 }
 
 /**
- * Returns undefined if the charter does not make the quote public, or there is nothing to quote at `read`'s position.
+ * Looks up the facts that a quote shows. Returns undefined if the charter does not make them public, or if the quoted
+ * thing does not exist at the log position being read.
  */
 export async function resolveQuote(
   reference: Reference,

@@ -21,7 +21,13 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { publishedStories, publishedStory, storyDraft, storyDrafts, type PublishedStory } from './stories.queries.ts';
+import {
+  listPublishedStories,
+  findPublishedStory,
+  findStoryDraft,
+  listStoryDrafts,
+  type PublishedStory,
+} from './stories.queries.ts';
 import { draftRow, storyRow, resolvedDraftSchema, resolvedStorySchema, totalsSchema } from './stories.schemas.ts';
 import { storiesView } from './stories.view.ts';
 import { StoryResolver } from './story-resolver.service.ts';
@@ -40,7 +46,7 @@ const NOT_WRITING = ['NotAChronicler', 'NoSuchStory'];
 const NOT_QUOTABLE = ['TotalsNotPublic', 'NothingToQuote', 'PositionBeyondHead'];
 const NOT_READY = ['StoryChangedMeanwhile', 'StoryWithoutText', 'ClaimWithoutQuote'];
 
-const StoryId = () => PathId('story', 'The story’s id.');
+const StoryIdParam = () => PathId('story', 'The story’s id.');
 
 @Controller()
 export class StoriesController {
@@ -124,7 +130,9 @@ export class StoriesController {
   @Answers(storyRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(storiesView, at);
-    const page = mapPage(publishedStories(tables, { after: cursor, limit }), (story) => this.signed(story));
+    const page = mapPage(listPublishedStories(tables, { after: cursor, limit }), (story) =>
+      this.withDecryptedByline(story),
+    );
     return answer(position, page);
   }
 
@@ -132,11 +140,11 @@ export class StoriesController {
   @Public()
   @Describes('One story, with its quotes as they were and as they are')
   @Answers(resolvedStorySchema)
-  async one(@StoryId() id: string, @Reading() at: Reading) {
+  async one(@StoryIdParam() id: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(storiesView, at);
-    const story = publishedStory(tables, id) ?? notFound('story', id);
+    const story = findPublishedStory(tables, id) ?? notFound('story', id);
     const { quotes } = await this.teller.resolve(story, position);
-    return answer(position, { ...this.signed(story), quotes });
+    return answer(position, { ...this.withDecryptedByline(story), quotes });
   }
 
   @Get('story-drafts')
@@ -145,16 +153,16 @@ export class StoriesController {
   @Answers(draftRow, 'page')
   async drafts(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(storiesView, at);
-    return answer(position, { rows: storyDrafts(tables, viewer) });
+    return answer(position, { rows: listStoryDrafts(tables, viewer) });
   }
 
   @Get('stories/:story/draft')
   @ForLinkedPersons()
   @Describes('A story’s draft', 'For chroniclers, stewards and auditors.')
   @Answers(resolvedDraftSchema)
-  async oneDraft(@StoryId() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+  async oneDraft(@StoryIdParam() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(storiesView, at);
-    const draft = storyDraft(tables, viewer, id) ?? notFound('story', id);
+    const draft = findStoryDraft(tables, viewer, id) ?? notFound('story', id);
     return answer(position, { ...draft, quotes: (await this.teller.resolve(draft, position)).quotes });
   }
 
@@ -165,10 +173,10 @@ export class StoriesController {
   @Rejects('TotalsNotPublic')
   async totals(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position } = await this.views.read(storiesView, at);
-    return answer(position, await this.teller.totals(viewer, position));
+    return answer(position, await this.teller.readTotals(viewer, position));
   }
 
-  private signed(story: PublishedStory): PublishedStory {
+  private withDecryptedByline(story: PublishedStory): PublishedStory {
     return { ...story, byline: story.byline && (this.secrets.open(story.byline) ?? null) };
   }
 }

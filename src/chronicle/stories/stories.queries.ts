@@ -12,23 +12,23 @@ type RowIn<T extends keyof StoryTables> = NonNullable<ReturnType<StoryTables[T][
 export type StoryDraft = RowIn<'draft'>;
 export type PublishedStory = RowIn<'story'> & { readonly corrections: readonly Correction[] };
 
-export const publishedStory = ({ story }: StoryTables, id: string) => story.get(id) as PublishedStory | undefined;
+export const findPublishedStory = ({ story }: StoryTables, id: string) => story.get(id) as PublishedStory | undefined;
 
 /** A page of stories, the most recently published first. */
-export const publishedStories = ({ story }: StoryTables, page: RequestedPage = {}) =>
+export const listPublishedStories = ({ story }: StoryTables, page: RequestedPage = {}) =>
   story.list({ order: 'newest', ...toPageOptions(page) }) as Page<PublishedStory>;
 
 export const mayReadDrafts = (viewer: Viewer): boolean => maySee(viewer, DRAFT_READERS);
 
 /** If a published story has no draft, its published version is returned as the starting point for a correction. */
-export function storyDraft(tables: StoryTables, viewer: Viewer, id: string): StoryDraft | undefined {
+export function findStoryDraft(tables: StoryTables, viewer: Viewer, id: string): StoryDraft | undefined {
   if (!mayReadDrafts(viewer)) return undefined;
-  const [draft, published] = [tables.draft.get(id) as StoryDraft | undefined, publishedStory(tables, id)];
+  const [draft, published] = [tables.draft.get(id) as StoryDraft | undefined, findPublishedStory(tables, id)];
   if (draft || !published) return draft;
   const { key, since, title, text, claim, quotes, media, publishedAt, corrections } = published;
   return { key, since, title, text, claim, quotes, media, savedAt: corrections.at(-1)?.at ?? publishedAt };
 }
 
 /** The drafts that the viewer may read, the most recently changed first. */
-export const storyDrafts = ({ draft }: StoryTables, viewer: Viewer): StoryDraft[] =>
+export const listStoryDrafts = ({ draft }: StoryTables, viewer: Viewer): StoryDraft[] =>
   mayReadDrafts(viewer) ? ([...draft.scan()] as StoryDraft[]).toSorted((a, b) => b.since - a.since) : [];

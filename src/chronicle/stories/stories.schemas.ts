@@ -1,4 +1,3 @@
-// Response schemas for stories and totals.
 import { CLAUSES } from '#governance/proposals/clause.commands.ts';
 import { FINDINGS } from '#governance';
 import { instant, integer, listOf, objectOf, rowOf, text, textOrNull } from '#http';
@@ -9,17 +8,17 @@ import type { ResolvedQuote } from './story-resolver.service.ts';
 import { QUOTE_KINDS, type Claim, type Quote, type StoryMedium } from './story.events.ts';
 import { TOTALS, type MaterialTotals, type Totals } from './totals.ts';
 
-const kind = (name: string) => ({ enum: [name], description: 'What kind of thing is quoted.' });
-const quantity = (description: string) => ({
+const quoteKindSchema = (name: string) => ({ enum: [name], description: 'What kind of thing is quoted.' });
+const quantitySchema = (description: string) => ({
   ...objectOf<Quantity>({ amount: text('An exact decimal.'), unit: { enum: UNITS, description: 'Its unit.' } }),
   description,
 });
 
 const masses = {
-  takenIn: quantity('What was taken in since the founding.'),
-  made: quantity('What facilities have made since the founding.'),
-  handedOut: quantity('What has passed to outside parties, less what came back.'),
-  inStock: quantity('What is on the books, less what outside parties own.'),
+  takenIn: quantitySchema('What was taken in since the founding.'),
+  made: quantitySchema('What facilities have made since the founding.'),
+  handedOut: quantitySchema('What has passed to outside parties, less what came back.'),
+  inStock: quantitySchema('What is on the books, less what outside parties own.'),
 };
 
 export const totalsSchema = objectOf<Totals>({
@@ -39,7 +38,7 @@ const counts = objectOf<NonNullable<QuotedVote['counts']>>({
 });
 
 const vote = objectOf<QuotedVote>({
-  kind: kind('vote'),
+  kind: quoteKindSchema('vote'),
   title: text('The proposal’s title.'),
   state: text('The proposal’s state.'),
   outcome: text('The outcome on its certificate.'),
@@ -50,7 +49,7 @@ const vote = objectOf<QuotedVote>({
 });
 
 const protocol = objectOf<QuotedProtocol>({
-  kind: kind('protocol'),
+  kind: quoteKindSchema('protocol'),
   title: text('The protocol’s title.'),
   prose: text('Its reasons, as its proposers wrote them.'),
   clauses: listOf({ oneOf: Object.values(CLAUSES) }, 'Its clauses, as `/protocols` gives them.'),
@@ -60,21 +59,21 @@ const protocol = objectOf<QuotedProtocol>({
 });
 
 const total = objectOf<QuotedTotal>({
-  kind: kind('total'),
+  kind: quoteKindSchema('total'),
   total: { enum: TOTALS, description: 'Which of the figures in `/totals` it is.' },
   materialName: textOrNull('The material’s name; null for all materials.'),
-  figure: { anyOf: [quantity('A mass.'), { type: 'integer' }], description: 'A mass, or a number of refusals.' },
+  figure: { anyOf: [quantitySchema('A mass.'), { type: 'integer' }], description: 'A mass, or a number of refusals.' },
 });
 
 const refusal = objectOf<QuotedRefusal>({
-  kind: kind('refusal'),
+  kind: quoteKindSchema('refusal'),
   isOffer: { type: 'boolean', description: 'Whether a sale or another offer was refused, rather than a request.' },
   at: instant('When it was refused.'),
   partyName: textOrNull(
     'Who would have got it; null unless it is an outside party and the charter releases their names.',
   ),
   materialName: text('The material’s name.'),
-  quantity: quantity('How much was asked for or offered.'),
+  quantity: quantitySchema('How much was asked for or offered.'),
   rules: listOf(
     objectOf<QuotedRefusal['rules'][number]>({ title: text('The rule’s title.'), path: text('Its page.') }),
     'The protocols and barriers that refused it.',
@@ -82,7 +81,7 @@ const refusal = objectOf<QuotedRefusal>({
   finding: { enum: [...FINDINGS, null], description: 'The ruling on a complaint about the refusal, if any.' },
 });
 
-const quotedOrNull = (description: string) => ({
+const nullableQuoteSchema = (description: string) => ({
   anyOf: [vote, protocol, total, refusal, { type: 'null' }],
   description,
 });
@@ -100,8 +99,8 @@ const resolvedQuoteSchema = objectOf<ResolvedQuote, 'material'>(
   {
     ...reference,
     at: instant('The time of that position.'),
-    original: quotedOrNull('What it showed at that position; null while the charter does not release it.'),
-    latest: quotedOrNull('What it shows at the moment that is read; null if it is not released, or gone.'),
+    original: nullableQuoteSchema('What it showed at that position; null while the charter does not release it.'),
+    latest: nullableQuoteSchema('What it shows at the moment that is read; null if it is not released, or gone.'),
   },
   narrowed,
 );

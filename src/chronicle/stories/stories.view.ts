@@ -17,19 +17,22 @@ const tables = {
   draft: temporal({ ...content, savedAt: 'instant' }),
   story: temporal({
     ...content,
-    /** Encrypted. */
+    /** The author's name, encrypted. */
     byline: 'text?',
     publishedAt: 'instant',
-    /** Oldest first. */
+    /** The story's published corrections, oldest first. */
     corrections: 'json',
   }),
 };
 
 type Rows = RowsOf<typeof tables>;
 
-const columnsOf = ({ title, text, claim }: Wording) => ({ title, text, claim: claim ?? null });
+const toWordingColumns = ({ title, text, claim }: Wording) => ({ title, text, claim: claim ?? null });
 
-/** The first change to a published story opens a draft of its correction. */
+/**
+ * Applies a change to a story's draft. If a published story has no draft yet, this starts one from the published
+ * version.
+ */
 function changeDraft(
   { data: { story }, time }: Recorded<StoryEvent>,
   rows: Rows,
@@ -47,8 +50,8 @@ export const storiesView = view<StoryEvent>()({
   tables,
   project: {
     StoryDrafted: ({ data, time }, rows) =>
-      rows.draft.open(data.story, { ...columnsOf(data), quotes: [], media: [], savedAt: instantOf(time) }),
-    StoryDraftSaved: (event, rows) => changeDraft(event, rows, () => columnsOf(event.data)),
+      rows.draft.open(data.story, { ...toWordingColumns(data), quotes: [], media: [], savedAt: instantOf(time) }),
+    StoryDraftSaved: (event, rows) => changeDraft(event, rows, () => toWordingColumns(event.data)),
     QuoteAdded: (event, rows) => changeDraft(event, rows, ({ quotes }) => ({ quotes: [...quotes, event.data.quote] })),
     StoryMediumAdded(event, rows) {
       const { number, medium } = event.data;
@@ -60,14 +63,14 @@ export const storiesView = view<StoryEvent>()({
       const { story, quotes, media, byline = null } = data;
       const publishedAt = instantOf(time);
       rows.draft.close(story);
-      rows.story.open(story, { ...columnsOf(data), quotes, media, byline, publishedAt, corrections: [] });
+      rows.story.open(story, { ...toWordingColumns(data), quotes, media, byline, publishedAt, corrections: [] });
     },
     StoryCorrected({ data, time, position }, rows) {
       const { story, quotes, media, note } = data;
       const earlier = rows.story.cell(story, 'corrections') as readonly Correction[];
       const corrections = [...earlier, { note, at: instantOf(time), position }];
       rows.draft.close(story);
-      rows.story.change(story, { ...columnsOf(data), quotes, media, corrections });
+      rows.story.change(story, { ...toWordingColumns(data), quotes, media, corrections });
     },
   },
 });

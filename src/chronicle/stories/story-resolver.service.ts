@@ -1,7 +1,7 @@
 // Resolves a story's quotes and media. The current charter decides what is public, even when reading a past position.
 import { Injectable } from '@nestjs/common';
 import { readCommunity, communityView, PUBLIC, publicityOf, type Publicity } from '#community';
-import { LogReader, timeOfPosition, Views } from '#http';
+import { LogReader, createPositionTimeLookup, Views } from '#http';
 import { instantOf, maySee, type Instant, type Viewer } from '#kernel';
 import type { Language } from '#messages';
 import type { ShownMedium } from '../media/index.ts';
@@ -14,7 +14,7 @@ import type { Items, Quote } from './story.events.ts';
 import { computeTotals, type ReadView, type Totals } from './totals.ts';
 
 export interface ResolvedQuote extends Quote {
-  /** The time of the quoted position. */
+  /** The timestamp of the log position that is quoted. */
   readonly at: Instant;
   /** The facts at the quoted position. Null if the charter does not make them public. */
   readonly original: Quoted | null;
@@ -42,34 +42,38 @@ export class StoryResolver {
     private readonly library: MediaLibrary,
   ) {}
 
-  async publicity(): Promise<Publicity> {
+  async readPublicityRules(): Promise<Publicity> {
     const { tables } = await this.views.read(communityView, PRESENT);
     return publicityOf(readCommunity(tables));
   }
 
   /** @throws Rejection TotalsNotPublic */
-  async totals(viewer: Viewer, position: number): Promise<Totals> {
-    if (!maySee(viewer, ['community']) && !(await this.publicity()).totals) throw storyRejections.TotalsNotPublic();
-    return computeTotals(this.readerAt(position));
+  async readTotals(viewer: Viewer, position: number): Promise<Totals> {
+    if (!maySee(viewer, ['community']) && !(await this.readPublicityRules()).totals)
+      throw storyRejections.TotalsNotPublic();
+    return computeTotals(this.viewReaderAt(position));
   }
 
-  /** @param viewer needed only for a draft, whose media are not public yet */
+  /**
+   * Looks up the facts for a story's quotes, and the details of its media.
+   * @param viewer needed only for a draft, whose media are not public yet
+   */
   async resolve<S extends Items>(
     story: S,
     position: number,
     language?: Language,
     viewer = PUBLIC,
   ): Promise<Resolved<S>> {
-    const publicity = await this.publicity();
+    const publicity = await this.readPublicityRules();
     const moments = [position, ...story.quotes.map((quote) => quote.position)];
-    const readers = new Map(moments.map((moment) => [moment, this.readerAt(moment)]));
-    const quotedAt = async (quote: Quote, moment: number) =>
+    const readers = new Map(moments.map((moment) => [moment, this.viewReaderAt(moment)]));
+    const resolveQuoteAt = async (quote: Quote, moment: number) =>
       (await resolveQuote(quote, readers.get(moment) as ReadView, publicity, language)) ?? null;
     const quotes = story.quotes.map(async (quote) => ({
       ...quote,
-      original: await quotedAt(quote, quote.position),
-      latest: await quotedAt(quote, position),
-      at: instantOf(timeOfPosition(this.log)(quote.position)),
+      original: await resolveQuoteAt(quote, quote.position),
+      latest: await resolveQuoteAt(quote, position),
+      at: instantOf(createPositionTimeLookup(this.log)(quote.position)),
     }));
     const told = await Promise.all(quotes);
     const ids = story.media.map(({ medium }) => medium);
@@ -78,7 +82,7 @@ export class StoryResolver {
     return { ...story, quotes: told, media, namesParties: publicity.names };
   }
 
-  private readerAt(position: number): ReadView {
+  private viewReaderAt(position: number): ReadView {
     return async (view) => (await this.views.read(view, { asOf: position, waitFor: position })).tables;
   }
 }

@@ -1,4 +1,4 @@
-// Commands on stories. Nothing in them is public until the story is published.
+// Commands on stories. Their contents stay private until the story is published.
 import { Type } from 'class-transformer';
 import { IsIn, IsInt, IsUUID, Matches, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';

@@ -6,7 +6,10 @@ export const storyStream = (id: string): string => `story-${id}`;
 export const QUOTE_KINDS = ['vote', 'protocol', 'total', 'refusal'] as const;
 export type QuoteKind = (typeof QUOTE_KINDS)[number];
 
-/** A reference to something in the record at one log position. It never stores the figure itself. */
+/**
+ * Points to the vote, protocol, total or refusal that a story quotes, at one log position. The quoted figures are never
+ * stored: they are looked up when the story is read.
+ */
 export interface Reference {
   readonly kind: QuoteKind;
   /** A proposal's id, a protocol's code, the name of a total, or a refused request's id. */
@@ -18,7 +21,8 @@ export interface Reference {
 
 export interface Quote extends Reference {
   /**
-   * The marker `[1]` in the text refers to number 1. Quotes and media share one sequence, and numbers are never reused.
+   * The number that the story's text uses for this quote: `[1]` refers to number 1. Quotes and media share one
+   * sequence, and numbers are never reused.
    */
   readonly number: number;
 }
@@ -38,7 +42,7 @@ export interface Claim {
 
 export interface Wording {
   readonly title: string;
-  /** Markdown. */
+  /** In Markdown. */
   readonly text: string;
   readonly claim?: Claim;
 }
@@ -71,15 +75,15 @@ export type StoryEvent =
   | Event<'StoryCorrected', OfStory & Content & { readonly note: string }>;
 
 export const DRAFT_READERS: readonly Audience[] = [{ role: 'chronicler' }, { role: 'steward' }];
-const visibility = () => DRAFT_READERS;
+const draftReaders = () => DRAFT_READERS;
 
 export const storyEvents = describeEvents<StoryEvent>({
-  StoryDrafted: { wire: 'stories.story-drafted.v1', visibility },
-  StoryDraftSaved: { wire: 'stories.draft-saved.v1', visibility },
-  QuoteAdded: { wire: 'stories.quote-added.v1', visibility },
-  StoryMediumAdded: { wire: 'stories.medium-added.v1', visibility },
-  StoryItemRemoved: { wire: 'stories.item-removed.v1', visibility },
-  StoryDraftDiscarded: { wire: 'stories.draft-discarded.v1', visibility },
+  StoryDrafted: { wire: 'stories.story-drafted.v1', visibility: draftReaders },
+  StoryDraftSaved: { wire: 'stories.draft-saved.v1', visibility: draftReaders },
+  QuoteAdded: { wire: 'stories.quote-added.v1', visibility: draftReaders },
+  StoryMediumAdded: { wire: 'stories.medium-added.v1', visibility: draftReaders },
+  StoryItemRemoved: { wire: 'stories.item-removed.v1', visibility: draftReaders },
+  StoryDraftDiscarded: { wire: 'stories.draft-discarded.v1', visibility: draftReaders },
   StoryPublished: { wire: 'stories.story-published.v1', visibility: 'public' },
   StoryCorrected: { wire: 'stories.story-corrected.v1', visibility: 'public' },
 });

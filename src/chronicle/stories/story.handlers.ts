@@ -1,4 +1,3 @@
-// Command handlers for stories.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
@@ -19,10 +18,10 @@ import { storyStream, type Reference } from './story.events.ts';
 import { storyMediumDecider, quoteDecider, storyDecider } from './story.ts';
 import type { ReadView } from './totals.ts';
 
-const stream = ({ story }: { readonly story: string }): string => storyStream(story);
-const context = (_: object, load: Load, act: Act) => loadWritingRights(load, act);
+const streamForCommand = ({ story }: { readonly story: string }): string => storyStream(story);
+const loadWriterContext = (_: object, load: Load, act: Act) => loadWritingRights(load, act);
 
-async function quotingContext(reference: Reference | undefined, load: Load, act: Act) {
+async function loadQuoteContext(reference: Reference | undefined, load: Load, act: Act) {
   const writing = loadWritingRights(load, act);
   if (!reference || !writing.mayWrite) return { ...writing, isOnRecord: false };
   const read: ReadView = (view) => load.closedSet(view, reference.position, (tables) => tables);
@@ -32,18 +31,18 @@ async function quotingContext(reference: Reference | undefined, load: Load, act:
 @CommandHandler(DraftStory)
 export class DraftStoryHandler extends DeciderHandler(quoteDecider, DraftStory, {
   stream: (_, act) => storyStream(act.newId()),
-  context: ({ quote }, load, act) => quotingContext(quote, load, act),
+  context: ({ quote }, load, act) => loadQuoteContext(quote, load, act),
 }) {}
 
 @CommandHandler(QuoteInStory)
 export class QuoteInStoryHandler extends DeciderHandler(quoteDecider, QuoteInStory, {
-  stream,
-  context: quotingContext,
+  stream: streamForCommand,
+  context: loadQuoteContext,
 }) {}
 
 @CommandHandler(AddStoryMedium)
 export class AddStoryMediumHandler extends DeciderHandler(storyMediumDecider, AddStoryMedium, {
-  stream,
+  stream: streamForCommand,
   context: ({ medium }, load, act) => ({
     ...loadWritingRights(load, act),
     obstacle: whyCannotShowMedia([medium], load),
@@ -51,16 +50,31 @@ export class AddStoryMediumHandler extends DeciderHandler(storyMediumDecider, Ad
 }) {}
 
 @CommandHandler(SaveStoryDraft)
-export class SaveStoryDraftHandler extends DeciderHandler(storyDecider, SaveStoryDraft, { stream, context }) {}
+export class SaveStoryDraftHandler extends DeciderHandler(storyDecider, SaveStoryDraft, {
+  stream: streamForCommand,
+  context: loadWriterContext,
+}) {}
 
 @CommandHandler(RemoveStoryItem)
-export class RemoveStoryItemHandler extends DeciderHandler(storyDecider, RemoveStoryItem, { stream, context }) {}
+export class RemoveStoryItemHandler extends DeciderHandler(storyDecider, RemoveStoryItem, {
+  stream: streamForCommand,
+  context: loadWriterContext,
+}) {}
 
 @CommandHandler(DiscardStoryDraft)
-export class DiscardStoryDraftHandler extends DeciderHandler(storyDecider, DiscardStoryDraft, { stream, context }) {}
+export class DiscardStoryDraftHandler extends DeciderHandler(storyDecider, DiscardStoryDraft, {
+  stream: streamForCommand,
+  context: loadWriterContext,
+}) {}
 
 @CommandHandler(PublishStory)
-export class PublishStoryHandler extends DeciderHandler(storyDecider, PublishStory, { stream, context }) {}
+export class PublishStoryHandler extends DeciderHandler(storyDecider, PublishStory, {
+  stream: streamForCommand,
+  context: loadWriterContext,
+}) {}
 
 @CommandHandler(CorrectStory)
-export class CorrectStoryHandler extends DeciderHandler(storyDecider, CorrectStory, { stream, context }) {}
+export class CorrectStoryHandler extends DeciderHandler(storyDecider, CorrectStory, {
+  stream: streamForCommand,
+  context: loadWriterContext,
+}) {}

@@ -13,7 +13,7 @@ import {
   type Rejection,
 } from '#kernel';
 import {
-  mediaPlaced,
+  buildMediaPlacedEvent,
   mediaRejections,
   whyCannotAddMedia,
   type MediaPlaced,
@@ -39,7 +39,7 @@ interface Story {
   readonly published?: Content;
   /** The highest quote or medium number assigned so far. */
   readonly lastNumber: number;
-  /** The position of the latest change. */
+  /** The log position of the story's latest change. */
   readonly since: number;
 }
 
@@ -78,7 +78,7 @@ function evolve(state: Story, { type, data, position }: Recorded<Events>): Story
 
 const storyFold: Fold<Events, Story> = { name: 'story', initial: { lastNumber: 0, since: 0 }, evolve };
 
-function asWriter(
+function decideIfWriter(
   { draft, published }: Story,
   { mayWrite }: WritingRights,
   decide: (content: Content) => Outcome,
@@ -95,7 +95,7 @@ const checkRoomForItem = ({ quotes, media }: Content): Rejection | undefined =>
   quotes.length + media.length < MOST_ITEMS ? undefined : rejections.StoryFull();
 
 interface QuoteContext extends WritingRights {
-  /** Whether the quoted subject exists at the quote's position. */
+  /** Whether the vote, protocol, total or refusal being quoted exists at the quoted log position. */
   readonly isOnRecord: boolean;
 }
 
@@ -104,7 +104,11 @@ export function whyCannotQuote(reference: Reference, { publicity, isOnRecord }: 
   return isOnRecord ? undefined : rejections.NothingToQuote();
 }
 
-const quoteAdded = (story: string, number: number, { kind, subject, material, position }: Reference): StoryEvent => ({
+const buildQuoteAddedEvent = (
+  story: string,
+  number: number,
+  { kind, subject, material, position }: Reference,
+): StoryEvent => ({
   type: 'QuoteAdded',
   data: { story, quote: { number, kind, subject, position, ...(kind === 'total' && defined({ material })) } },
 });
@@ -117,15 +121,15 @@ export const quoteDecider = decider<Events, Story>()({
       const [story, { quote }] = [context.newId(), command];
       const drafted: StoryEvent = { type: 'StoryDrafted', data: { story, ...toWording(command) } };
       return quote
-        ? acceptUnless(whyCannotQuote(quote, context), drafted, quoteAdded(story, 1, quote))
+        ? acceptUnless(whyCannotQuote(quote, context), drafted, buildQuoteAddedEvent(story, 1, quote))
         : accept(drafted);
     },
 
     QuoteInStory: (command: QuoteInStory, state, context: QuoteContext) =>
-      asWriter(state, context, (content) =>
+      decideIfWriter(state, context, (content) =>
         acceptUnless(
           whyCannotQuote(command, context) ?? checkRoomForItem(content),
-          quoteAdded(command.story, state.lastNumber + 1, command),
+          buildQuoteAddedEvent(command.story, state.lastNumber + 1, command),
         ),
       ),
   },
@@ -139,7 +143,7 @@ export const storyMediumDecider = decider<Events, Story>()({
       state,
       context: WritingRights & { obstacle: Rejection | undefined },
     ) =>
-      asWriter(state, context, (content) =>
+      decideIfWriter(state, context, (content) =>
         acceptUnless(whyCannotAddMedia(context) ?? context.obstacle ?? checkRoomForItem(content), {
           type: 'StoryMediumAdded',
           data: { story, number: state.lastNumber + 1, medium },
@@ -155,49 +159,49 @@ function whyCannotPublish(state: Story, content: Content, since = state.since): 
 }
 
 /** Publishes the story's media together with the story, and unpublishes any that a correction has removed. */
-function placeMedia(story: string, { media }: Content, { published }: Story, { now }: Act): MediaPlaced[] {
+function buildMediaPlacedEvents(story: string, { media }: Content, { published }: Story, { now }: Act): MediaPlaced[] {
   if (media.length === 0 && !published?.media.length) return [];
   const ids = media.map(({ medium }) => medium);
-  return [mediaPlaced(`/stories/${story}`, ids, now)];
+  return [buildMediaPlacedEvent(`/stories/${story}`, ids, now)];
 }
 
 export const storyDecider = decider<Events, Story>()({
   ...storyFold,
   decide: {
     SaveStoryDraft: (command: SaveStoryDraft, state, context: WritingRights) =>
-      asWriter(state, context, () =>
+      decideIfWriter(state, context, () =>
         accept({ type: 'StoryDraftSaved', data: { story: command.story, ...toWording(command) } }),
       ),
 
     RemoveStoryItem: ({ story, number }: RemoveStoryItem, state, context: WritingRights) =>
-      asWriter(state, context, ({ quotes, media }) =>
+      decideIfWriter(state, context, ({ quotes, media }) =>
         [...quotes, ...media].some((one) => one.number === number)
           ? accept({ type: 'StoryItemRemoved', data: { story, number } })
           : refuse(rejections.NoSuchStoryItem()),
       ),
 
     DiscardStoryDraft: ({ story }: DiscardStoryDraft, state, context: WritingRights) =>
-      asWriter(state, context, () =>
+      decideIfWriter(state, context, () =>
         state.draft ? accept({ type: 'StoryDraftDiscarded', data: { story } }) : refuse(rejections.StoryUnchanged()),
       ),
 
     PublishStory: ({ story, byline, since }: PublishStory, state, context: WritingRights & Act) =>
-      asWriter(state, context, (content) =>
+      decideIfWriter(state, context, (content) =>
         acceptUnless(
           state.published ? rejections.StoryAlreadyPublished() : whyCannotPublish(state, content, since),
           { type: 'StoryPublished', data: { story, ...content, ...defined({ byline }) } },
-          ...placeMedia(story, content, state, context),
+          ...buildMediaPlacedEvents(story, content, state, context),
         ),
       ),
 
     CorrectStory: ({ story, note, since }: CorrectStory, state, context: WritingRights & Act) =>
-      asWriter(state, context, (content) => {
+      decideIfWriter(state, context, (content) => {
         if (!state.published) return refuse(rejections.StoryNotPublished());
         if (contentHash(content) === contentHash(state.published)) return refuse(rejections.StoryUnchanged());
         return acceptUnless(
           whyCannotPublish(state, content, since),
           { type: 'StoryCorrected', data: { story, ...content, note } },
-          ...placeMedia(story, content, state, context),
+          ...buildMediaPlacedEvents(story, content, state, context),
         );
       }),
   },

@@ -1,5 +1,5 @@
-// The community's totals at one log position. They name no party, person or place, and the masses include only material
-// measured by weight.
+// The community's totals at one log position. They name no party, person or place. The masses include only material
+// that is measured by weight.
 import { communityView, type CommunityTables } from '#community';
 import { ledgerView, materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
@@ -16,7 +16,8 @@ export const TOTALS = [...MASSES, 'refusals', 'deniedOffers'] as const;
 export type Total = (typeof TOTALS)[number];
 
 /**
- * In kilograms. All but `inStock` are cumulative since the founding, so subtract two readings to get a period's figure.
+ * Masses in kilograms. `inStock` is the current stock. The others are running totals since the community was founded,
+ * so subtract two readings to get a period's figure.
  */
 export type Masses = Readonly<Record<Mass, Quantity>>;
 
@@ -26,9 +27,9 @@ export interface MaterialTotals extends Masses {
 }
 
 export interface Totals extends Masses {
-  /** Requests that a protocol or a barrier has refused. */
+  /** How many requests for material a protocol or a barrier has refused. */
   readonly refusals: number;
-  /** Sales and other offers that a protocol or a barrier has refused. */
+  /** How many sales and other offers a protocol or a barrier has refused. */
   readonly deniedOffers: number;
   readonly materials: readonly MaterialTotals[];
 }
@@ -51,20 +52,21 @@ export async function computeTotals(read: ReadView): Promise<Totals> {
   ]);
   const sums = new Map<string, Masses>();
   let all = NOTHING;
-  const count = ({ material, unit }: { material: string; unit: string }, mass: Mass, amount: Quantity): void => {
+  const addToTotals = ({ material, unit }: { material: string; unit: string }, mass: Mass, amount: Quantity): void => {
     if (unit !== 'KGM' || amount.amount === '0') return;
-    const plus = (sum: Masses): Masses => ({ ...sum, [mass]: add(sum[mass], amount) });
-    sums.set(material, plus(sums.get(material) ?? NOTHING));
-    all = plus(all);
+    const withAmountAdded = (sum: Masses): Masses => ({ ...sum, [mass]: add(sum[mass], amount) });
+    sums.set(material, withAmountAdded(sums.get(material) ?? NOTHING));
+    all = withAmountAdded(all);
   };
   for (const account of ledger.account.scan()) {
-    count(account, 'takenIn', kilograms(account.intake));
-    count(account, 'made', kilograms(account.made));
+    addToTotals(account, 'takenIn', kilograms(account.intake));
+    addToTotals(account, 'made', kilograms(account.made));
     if (!isOutsideParty(people, account.owner)) continue;
-    count(account, 'handedOut', add(kilograms(account.received), negated(kilograms(account.given))));
+    addToTotals(account, 'handedOut', add(kilograms(account.received), negated(kilograms(account.given))));
   }
-  for (const row of custody.stock.scan()) count(row, 'inStock', kilograms(row.amount));
-  for (const row of custody.outside.scan({ claim: 'owned' })) count(row, 'inStock', negated(kilograms(row.amount)));
+  for (const row of custody.stock.scan()) addToTotals(row, 'inStock', kilograms(row.amount));
+  for (const row of custody.outside.scan({ claim: 'owned' }))
+    addToTotals(row, 'inStock', negated(kilograms(row.amount)));
   return {
     ...all,
     refusals: [...defence.attempts.scan()].reduce((sum, row) => sum + row.all, 0),
@@ -78,8 +80,8 @@ export async function computeTotals(read: ReadView): Promise<Totals> {
 }
 
 /**
- * Picks a mass or a count of refusals. Undefined if the material has no totals, or if refusals are requested for one
- * material.
+ * Picks one figure from the totals, optionally for a single material. Returns undefined if that material has no totals,
+ * or if the figure is a count of refusals, which is not kept per material.
  */
 export function pickFigure(totals: Totals, total: Total, material?: string): Quantity | number | undefined {
   if (material === undefined) return totals[total];

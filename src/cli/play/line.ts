@@ -5,11 +5,14 @@ import { EXIT, Failure } from '../failure.ts';
 export const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
 
 /**
- * One line of a play file. In texts, `{name}` is a saved value, `{name+90d}` is a saved time plus 90 days, and `{{` is
- * a brace.
+ * One line of a play file. In its strings, `{name}` stands for a saved value, `{name+90d}` for a saved time plus 90
+ * days, and `{{` for a literal brace.
  */
 export interface PlayLine {
-  /** The sender, by a name bound earlier. If omitted, the request is sent without a token. */
+  /**
+   * Who sends the request, as a name that an earlier line defined with `binds` or `founder`. If omitted, the request is
+   * sent without a token.
+   */
   readonly as?: string;
   /** The id of the party that the sender acts for, usually written `{party}`. */
   readonly for?: string;
@@ -110,30 +113,32 @@ export const deriveIdempotencyKey = (file: string, what: string): string =>
   KEY_PREFIX + hash('sha256', `${file}\n${what}`, 'hex').slice(0, 40);
 
 function parseLine(source: string, place: string): PlayLine {
-  const invalid = (reason: string): Failure => new Failure('PlayFileInvalid', `${place}: ${reason}`, EXIT.usage);
+  const invalidLineFailure = (reason: string): Failure =>
+    new Failure('PlayFileInvalid', `${place}: ${reason}`, EXIT.usage);
   let line: unknown;
   try {
     line = JSON.parse(source);
   } catch (error) {
-    throw invalid(`not JSON (${(error as Error).message})`);
+    throw invalidLineFailure(`not JSON (${(error as Error).message})`);
   }
-  if (!isObject(line)) throw invalid('a line is a JSON object');
+  if (!isObject(line)) throw invalidLineFailure('a line is a JSON object');
   for (const [key, value] of Object.entries(line)) {
     if (!Object.hasOwn(KEYS, key))
-      throw invalid(`unknown property "${key}"; there are ${Object.keys(KEYS).join(', ')}`);
+      throw invalidLineFailure(`unknown property "${key}"; there are ${Object.keys(KEYS).join(', ')}`);
     if (!KEYS[key as keyof PlayLine](value))
-      throw invalid(`"${key}" must be ${SHAPES[key as keyof PlayLine] ?? 'a text'}`);
+      throw invalidLineFailure(`"${key}" must be ${SHAPES[key as keyof PlayLine] ?? 'a text'}`);
   }
   const played = line as PlayLine;
   if (played.send === undefined) {
     const needless = (
       ['as', 'for', 'body', 'file', 'sealed', 'expect', 'answer', 'within', 'save', 'binds'] as const
     ).find((key) => key in played);
-    if (needless) throw invalid(`"${needless}" goes with "send"`);
+    if (needless) throw invalidLineFailure(`"${needless}" goes with "send"`);
     if (!('at' in played || 'founder' in played || 'tell' in played))
-      throw invalid('the line does nothing: it needs "send", "at", "founder" or "tell"');
+      throw invalidLineFailure('the line does nothing: it needs "send", "at", "founder" or "tell"');
   }
-  if (played.body !== undefined && played.file !== undefined) throw invalid('a line sends either "body" or "file"');
+  if (played.body !== undefined && played.file !== undefined)
+    throw invalidLineFailure('a line sends either "body" or "file"');
   if (
     played.sealed &&
     !(
@@ -143,15 +148,14 @@ function parseLine(source: string, place: string): PlayLine {
       isText(played.body['choice'])
     )
   ) {
-    throw invalid(
+    throw invalidLineFailure(
       '"sealed" is for somebody\'s ballot, as in {"as":"zara","send":"PUT /proposals/{silk}/ballot","body":{"choice":"yes"},"sealed":true}',
     );
   }
   if (played.send?.startsWith('GET ') && (played.body !== undefined || played.file !== undefined))
-    throw invalid('a GET has no body');
+    throw invalidLineFailure('a GET has no body');
   return played;
 }
 
-/** The first line that needs the simulated clock, if any. */
-export const findFirstTimedLine = (lines: readonly PlacedLine[]): PlacedLine | undefined =>
+export const findFirstLineThatMovesClock = (lines: readonly PlacedLine[]): PlacedLine | undefined =>
   lines.find(({ at }) => at !== undefined);

@@ -28,8 +28,9 @@ export class Names {
   }
 
   /**
-   * Replaces `{name}` at any depth. A string that is only `{name}` becomes the saved value, with its type. @throws
-   * UnknownName
+   * Replaces every `{name}` in a value, at any depth. A string that is exactly `{name}` becomes the saved value itself,
+   * so a number stays a number.
+   * @throws UnknownName
    */
   resolve(value: unknown): unknown {
     if (typeof value === 'string') return this.resolveText(value);
@@ -39,7 +40,7 @@ export class Names {
   }
 
   /** Replaces `{name}` in a string that must stay a string, such as a path. */
-  text(template: string, encode: (value: string) => string = (value) => value): string {
+  interpolate(template: string, encode: (value: string) => string = (value) => value): string {
     return template.replace(REFERENCE, (_, name?: string, amount?: string, unit?: string) => {
       if (name === undefined) return '{';
       const value = String(this.get(name));
@@ -49,7 +50,7 @@ export class Names {
 
   private resolveText(text: string): unknown {
     const whole = /^\{([a-z0-9][a-z0-9-]*)\}$/.exec(text)?.[1];
-    return whole === undefined ? this.text(text) : this.get(whole);
+    return whole === undefined ? this.interpolate(text) : this.get(whole);
   }
 }
 

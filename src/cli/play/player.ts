@@ -4,8 +4,8 @@ import { isUuid, systemClock } from '#kernel';
 import { sealBallot, type Sealing } from '#governance';
 import { EXIT, Failure } from '../failure.ts';
 import type { Operator } from '../operator.ts';
-import { problemText, type Reply, type ServiceClient } from '../service-client.ts';
-import { findFirstTimedLine, isObject, deriveIdempotencyKey, type PlacedLine } from './line.ts';
+import { formatProblem, type Reply, type ServiceClient } from '../service-client.ts';
+import { findFirstLineThatMovesClock, isObject, deriveIdempotencyKey, type PlacedLine } from './line.ts';
 import { describeMismatch, Names, getAtPath, UnknownName } from './names.ts';
 
 /** The pause between retries of a line that has `within`, in ms. */
@@ -21,7 +21,10 @@ export interface PlayerParts {
   readonly service: ServiceClient;
   /** Without an operator, only the given tokens can be used and the clock cannot be moved. */
   readonly operator?: Operator | undefined;
-  /** The file name that idempotency keys are derived from. Replaying under the same name repeats nothing. */
+  /**
+   * The play file's name. Idempotency keys are derived from it, so playing a file again under the same name does not
+   * repeat its commands.
+   */
   readonly file: string;
   /** Tokens supplied by the user, by the name of their holder. */
   readonly tokens?: ReadonlyMap<string, string>;
@@ -42,7 +45,7 @@ export class Player {
 
   /** @throws Failure whose message names the file and line */
   async play(lines: readonly PlacedLine[]): Promise<PlayResult> {
-    await this.checkClock(lines);
+    await this.assertClockCanBeMoved(lines);
     let [sent, refused] = [0, 0];
     for (const [index, line] of lines.entries()) {
       try {
@@ -64,12 +67,12 @@ export class Player {
 
   /** Sends a GET as one of the file's people, replacing `{name}` in the path. @throws Failure */
   async read<T>(as: string, template: string): Promise<T> {
-    const path = this.addWaitFor(this.names.text(template, encodeURIComponent));
-    return this.parts.service.ask<T>({ method: 'GET', path, token: await this.tokenOf(as) });
+    const path = this.addWaitFor(this.names.interpolate(template, encodeURIComponent));
+    return this.parts.service.requestOrThrow<T>({ method: 'GET', path, token: await this.tokenOf(as) });
   }
 
-  private async checkClock(lines: readonly PlacedLine[]): Promise<void> {
-    const timed = findFirstTimedLine(lines);
+  private async assertClockCanBeMoved(lines: readonly PlacedLine[]): Promise<void> {
+    const timed = findFirstLineThatMovesClock(lines);
     if (!timed) return;
     this.clock = await this.parts.service.simulatedNow();
     if (this.clock === undefined) {
@@ -130,13 +133,13 @@ export class Player {
   private async send(line: PlacedLine): Promise<Reply> {
     const [method, template] = (line.send as string).split(' ') as [string, string];
     const reads = method === 'GET';
-    const named = this.names.text(template, encodeURIComponent);
+    const named = this.names.interpolate(template, encodeURIComponent);
     const path = reads ? this.addWaitFor(named) : named;
     const body = line.body === undefined ? undefined : this.names.resolve(line.body);
     const request = {
       method,
       path,
-      onBehalfOf: line.for === undefined ? undefined : this.names.text(line.for),
+      onBehalfOf: line.for === undefined ? undefined : this.names.interpolate(line.for),
       key: reads ? undefined : line.key,
       body: line.sealed ? await this.sealChoice(line.as as string, path, body as { readonly choice: string }) : body,
       file: line.file && {
@@ -144,7 +147,7 @@ export class Player {
         content:
           line.file.text === undefined
             ? Buffer.from(line.file.base64 ?? '', 'base64')
-            : this.names.text(line.file.text),
+            : this.names.interpolate(line.file.text),
       },
     };
     const token = line.as === undefined ? undefined : await this.tokenOf(line.as);
@@ -196,7 +199,7 @@ export class Player {
         `there is no valid token for ${name}; give one with --token ${name}=…, or say where the service's data is with --data`,
         EXIT.usage,
       );
-    const { token } = await operator.tokenFor(
+    const { token } = await operator.requestTokenFor(
       String(this.names.get(name)),
       deriveIdempotencyKey(file, `token\n${name}\n${expired}`),
     );
@@ -208,14 +211,15 @@ export class Player {
     const success = status >= 200 && status < 300;
     const problem = isObject(body) && !success ? body : {};
     const found = typeof problem['name'] === 'string' ? problem['name'] : `Status${status}`;
-    // On a replay the ballot is sealed again, so its body differs. The ballot already cast under this key still counts.
+    // Sealing is randomised, so a replayed ballot has a different body and is rejected as a reused idempotency key.
+    // That is fine: the ballot cast the first time still counts.
     if (sealed && found === 'IdempotencyKeyReused') return undefined;
     const fits = expect === undefined ? success : typeof expect === 'number' ? status === expect : found === expect;
     if (!fits) {
       const wanted = expect === undefined ? '' : `, not ${expect}`;
       return new Failure(
         success ? 'NotRefused' : found,
-        `${send} was answered ${status}${success ? '' : ` ${found}`}${wanted}${problemText(problem)}`,
+        `${send} was answered ${status}${success ? '' : ` ${found}`}${wanted}${formatProblem(problem)}`,
       );
     }
     const differs = answer === undefined ? undefined : describeMismatch(this.names.resolve(answer), body);

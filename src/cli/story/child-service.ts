@@ -49,7 +49,7 @@ export class ChildService {
     ];
     // Ignore the shell's BIOLITHIC_ variables, which are meant for the user's own service.
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('BIOLITHIC_')));
-    // Pass it as a variable, so that a password in it does not appear in process lists.
+    // Pass the connection string in an environment variable, so that its password does not appear in process lists.
     if (eventLog !== undefined) env['BIOLITHIC_EVENT_LOG'] = eventLog;
     // The child gets the same Node flags as this process. It is detached, so that Ctrl-C reaches only the parent, which
     // then stops it.

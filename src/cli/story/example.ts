@@ -56,7 +56,7 @@ export function readExample(directory: string): Example | undefined {
  */
 export async function makeExample(directory: string): Promise<Example> {
   const making = `${directory}.making`;
-  assertIdle(directory);
+  assertDirectoryNotInUse(directory);
   removeDataDirectory(making);
   printNote('Making the example, this once: a community lives through its first year.');
   const example = await playStoryInto(making);
@@ -67,12 +67,12 @@ export async function makeExample(directory: string): Promise<Example> {
 }
 
 /** @throws LogLocked */
-function assertIdle(directory: string): void {
+function assertDirectoryNotInUse(directory: string): void {
   if (existsSync(logFileIn(directory))) lockDirectory(directory).release();
 }
 
 function removeDataDirectory(directory: string): void {
-  assertIdle(directory);
+  assertDirectoryNotInUse(directory);
   rmSync(directory, { recursive: true, force: true });
 }
 
@@ -107,7 +107,7 @@ async function playStoryInto(directory: string): Promise<Example> {
 const readCast = (names: Names): ExamplePart[] =>
   (JSON.parse(readStory(PARTS)) as readonly StoryPart[]).map(({ key, name, fullName, party }) => ({
     key,
-    person: names.text(`{${name}}`),
+    person: names.interpolate(`{${name}}`),
     name: fullName,
-    ...(party === undefined ? {} : { party: names.text(`{${party}}`) }),
+    ...(party === undefined ? {} : { party: names.interpolate(`{${party}}`) }),
   }));

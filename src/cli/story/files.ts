@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 /** The play file of the whole year. */
 export const YEAR = 'year.jsonl';
 
-export const storyFile = (name: string): string => fileURLToPath(new URL(`../../../story/${name}`, import.meta.url));
+export const storyFilePath = (name: string): string =>
+  fileURLToPath(new URL(`../../../story/${name}`, import.meta.url));
 
-export const readStory = (name: string): string => readFileSync(storyFile(name), 'utf8');
+export const readStory = (name: string): string => readFileSync(storyFilePath(name), 'utf8');

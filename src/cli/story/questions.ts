@@ -42,7 +42,7 @@ async function askWhoHeldTheCanopy(player: Player): Promise<void> {
   const now = await player.read<LotThen>(READER, '/lots/{canopy}');
   printRequest(path);
   printLine(
-    `   ${await partyName(player, then.custodian)}, at "${then.location}": ${then.amount} ${then.unit} of ${then.material}. Today it is with the ${await partyName(player, now.custodian)}.`,
+    `   ${await fetchPartyName(player, then.custodian)}, at "${then.location}": ${then.amount} ${then.unit} of ${then.material}. Today it is with the ${await fetchPartyName(player, now.custodian)}.`,
   );
   assertStoryFact('the canopy was on the carnival ground', then.custodian === player.names.get('carnival-ground'));
   assertStoryFact('the canopy is in the mycelial network', now.custodian === player.names.get('mycelial-network'));
@@ -54,7 +54,7 @@ async function askWhichProtocolRefused(player: Player): Promise<void> {
   const { party, at, clauses, charterRevision } = await player.read<Refusal>(READER, path);
   printRequest(path);
   printLine(
-    `   A request of ${await partyName(player, party)} on ${at.slice(0, 10)}, judged under revision ${charterRevision} of the charter, by ${clauses.length === 1 ? 'this clause' : 'these clauses'}:`,
+    `   A request of ${await fetchPartyName(player, party)} on ${at.slice(0, 10)}, judged under revision ${charterRevision} of the charter, by ${clauses.length === 1 ? 'this clause' : 'these clauses'}:`,
   );
   for (const { protocol, words } of clauses) {
     const inForce = `/protocols/${protocol}?asOf=${at}`;
@@ -88,7 +88,7 @@ const formatCounts = ({ counts: { yes, no, abstain } }: ProposalThen): string =>
 
 const printRequest = (path: string): void => printLine(`   GET ${path}`);
 
-async function partyName(player: Player, party: string): Promise<string> {
+async function fetchPartyName(player: Player, party: string): Promise<string> {
   return (await player.read<{ readonly name: string }>(READER, `/parties/${party}`)).name;
 }
 

@@ -13,9 +13,9 @@ import { Player } from '../play/player.ts';
 import { ServiceClient } from '../service-client.ts';
 import { formatNumber, Progress, printLine, formatDuration } from '../terminal.ts';
 import { reportVerifiedViews, reportBuildProgressTo } from '../views.command.ts';
-import { rebuildLocally, verifyLocally } from '../views.ts';
+import { rebuildViewsLocally, verifyViewsLocally } from '../views.ts';
 import { ChildService } from './child-service.ts';
-import { readStory, storyFile, YEAR } from './files.ts';
+import { readStory, storyFilePath, YEAR } from './files.ts';
 import { askQuestionsAboutThePast } from './questions.ts';
 
 export function addStoryCommand(program: Command): void {
@@ -28,9 +28,9 @@ export function addStoryCommand(program: Command): void {
       const lines = parsePlay(readStory(YEAR), YEAR);
       const service = await ChildService.start(eventLog);
       try {
-        await playAndAsk(service, lines);
+        await playYearAndQueryPast(service, lines);
         await service.stop();
-        await rebuildAndCompare(service);
+        await rebuildAndVerifyViews(service);
       } finally {
         service.discard();
       }
@@ -38,10 +38,10 @@ export function addStoryCommand(program: Command): void {
     });
 }
 
-/** Plays the lines and asks the questions. */
-async function playAndAsk({ url, config }: ChildService, lines: readonly PlacedLine[]): Promise<void> {
+/** Plays the story's year against the service, then asks it three questions about the past. */
+async function playYearAndQueryPast({ url, config }: ChildService, lines: readonly PlacedLine[]): Promise<void> {
   printLine(`A service with a simulated clock listens on ${url}; its data is in ${config.data}.`);
-  printLine(`${storyFile(YEAR)} has ${formatNumber(lines.length)} lines.\n`);
+  printLine(`${storyFilePath(YEAR)} has ${formatNumber(lines.length)} lines.\n`);
   const client = new ServiceClient(url, getInterruptSignal());
   const progress = new Progress('2147', 'lines');
   let day = '';
@@ -51,7 +51,7 @@ async function playAndAsk({ url, config }: ChildService, lines: readonly PlacedL
     file: YEAR,
     onPlayed: (line, index, names) => {
       day = line.at?.slice(0, 10) ?? day;
-      if (line.tell !== undefined) printLine(`  ${names.text(line.tell)}`);
+      if (line.tell !== undefined) printLine(`  ${names.interpolate(line.tell)}`);
       progress.update(index + 1, lines.length, day);
     },
   });
@@ -66,15 +66,15 @@ async function playAndAsk({ url, config }: ChildService, lines: readonly PlacedL
 }
 
 /** Verifies the service's views against the log, then deletes them, rebuilds them and verifies them again. */
-async function rebuildAndCompare({ config }: ChildService): Promise<void> {
+async function rebuildAndVerifyViews({ config }: ChildService): Promise<void> {
   printLine(
     '\nEvery view as the service kept it over the year, compared row by row with what the log alone makes of it:\n',
   );
-  reportVerifiedViews(await verifyLocally(config, undefined, () => {}));
+  reportVerifiedViews(await verifyViewsLocally(config, undefined, () => {}));
   rmSync(join(config.data, 'views'), { recursive: true });
   const progress = new Progress('Building', 'events');
-  const position = await rebuildLocally(config, undefined, reportBuildProgressTo(progress));
-  const rebuilt = await verifyLocally(config, undefined, () => {});
+  const position = await rebuildViewsLocally(config, undefined, reportBuildProgressTo(progress));
+  const rebuilt = await verifyViewsLocally(config, undefined, () => {});
   reportRebuiltViews(rebuilt, progress.end(position));
 }
 

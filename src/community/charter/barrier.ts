@@ -21,8 +21,8 @@ export type Transit = (typeof TRANSITS)[number];
 
 export type BarrierEvent =
   /**
-   * `proposal` is the barrier's id. It is the id of the proposal that raised it or, if `by` is set, of that guardian's
-   * order.
+   * A vote or a guardian has raised a barrier. `proposal` serves as the barrier's id. It holds the proposal's id or, if
+   * a guardian (`by`) raised the barrier, the id of the guardian's order.
    */
   | Event<
       'BarrierRaised',
@@ -38,8 +38,8 @@ export type BarrierEvent =
       }
     >
   /**
-   * `until` is set if an emergency session lifted the barrier. It returns at that time unless an ordinary vote ratifies
-   * the lifting.
+   * A vote has lifted the barrier. `until` is set if the vote was in an emergency session. The barrier then applies
+   * again from that time, unless an ordinary vote ratifies the lifting.
    */
   | Event<
       'BarrierLifted',
@@ -63,7 +63,7 @@ export const barrierEvents = {
 } as const;
 
 export interface Barrier extends Unratified {
-  /** Id of the proposal that raised it, or of the guardian's order. */
+  /** The barrier's id, which is the id of the proposal or guardian's order that raised it. */
   readonly barrier: string;
   readonly title: string;
   readonly scope: BarrierScope;
@@ -95,13 +95,14 @@ export function applyBarrierEvent(barriers: readonly Barrier[], event: Recorded<
       },
     ];
   }
-  const changed = (how: (barrier: Barrier) => Barrier) => barriers.map((one) => (one.barrier === id ? how(one) : one));
+  const updateBarrier = (how: (barrier: Barrier) => Barrier) =>
+    barriers.map((one) => (one.barrier === id ? how(one) : one));
   if (event.type === 'BarrierLifted' && event.data.until !== undefined) {
     const lifted = { by: event.data.proposal, until: event.data.until };
-    return changed((barrier) => ({ ...barrier, lifted }));
+    return updateBarrier((barrier) => ({ ...barrier, lifted }));
   }
   if (event.type !== 'BarrierRestored') return barriers.filter((one) => one.barrier !== id);
-  return changed((barrier) => {
+  return updateBarrier((barrier) => {
     const { lifted: _, ...restored } = barrier;
     return restored;
   });

@@ -18,7 +18,7 @@ type MaterialRegistered = Event<
 export type MaterialEvent =
   | MaterialRegistered
   | Event<'MaterialRenamed', { readonly material: MaterialCode; readonly name: string }>
-  /** A protocol names the material, so the new name waits for a second steward. */
+  /** A steward wants to rename a material that a protocol refers to. A second steward must confirm the new name. */
   | Event<'MaterialRenameProposed', { readonly material: MaterialCode; readonly name: string }>
   | Event<'MaterialRenameDropped', { readonly material: MaterialCode }>;
 

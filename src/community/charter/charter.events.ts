@@ -8,10 +8,10 @@ import { holdEvents, type HoldEvent } from './hold.ts';
 import type { Order } from './order.ts';
 import type { Rules } from './rules.ts';
 
-/** An invitation to become a founder. Whoever accepts it takes that seat. */
+/** An invitation to become one of the community's founders. */
 export interface FounderInvitation {
   readonly invitation: string;
-  /** SHA-256 of the code, 64 hexadecimal digits. */
+  /** SHA-256 hash of the invitation code, as 64 hexadecimal digits. */
   readonly codeHash: string;
   readonly expiresAt: Instant;
 }
@@ -25,7 +25,10 @@ export const SUSPENSION_GROUNDS = [
 ] as const;
 export type SuspensionGround = (typeof SUSPENSION_GROUNDS)[number];
 
-/** The source of a protocol adopted from another community. The proposer states it, and anyone can check it there. */
+/**
+ * Where a protocol was copied from, if it comes from another community. The proposer supplies these details, and anyone
+ * can check them against the other community's records.
+ */
 export interface ProtocolOrigin {
   /** The other community's name or web address. */
   readonly community: string;
@@ -80,7 +83,9 @@ export type CharterEvent =
         readonly foundersAreKeepers?: true;
       }
     >
-  /** A founder's seat is offered again. `replaces` is the earlier invitation, which expired or was lost. */
+  /**
+   * A new invitation is issued for a founder's seat. `replaces` is the earlier invitation, which expired or was lost.
+   */
   | Event<'FounderInvitationReplaced', FounderInvitation & { readonly replaces: string }>
   | Event<'CharterAccepted', { readonly person: string; readonly certificate: 1; readonly invitation?: string }>
   | Event<'CommunityInForce', { readonly community: string; readonly founders: readonly string[] }>
@@ -139,12 +144,14 @@ export type CharterEvent =
   | Event<'RulesChanged', { readonly proposal: string; readonly rules: Rules; readonly charterRevision: number }>
   | Event<'ResolutionAdopted', { readonly proposal: string; readonly title: string; readonly prose: string }>
   /**
-   * A vote's decision about a person or a party, to be carried out on their own stream. The charter does not change.
+   * A vote has decided something about a person or a party. The order is carried out later, on the stream of that
+   * person or party. The charter does not change.
    */
   | Event<'MeasureOrdered', { readonly proposal: string; readonly order: Order }>
   /**
-   * A passed proposal was not enacted, because its part of the charter changed after the text was frozen. `clauses`
-   * lists the clauses that changed. `by` is the proposal that superseded it, if nothing is left to enact.
+   * A proposal passed but was not enacted, because the part of the charter that it would change was changed after its
+   * text was frozen. `clauses` lists the clauses that changed. If another proposal left nothing to enact, `by` is that
+   * proposal's id.
    */
   | Event<
       'EnactmentRefused',

@@ -1,5 +1,6 @@
 // The charter's state: the community's identity, its rules and the protocols in force. It is one stream that rarely
-// changes. Every enactment and every movement of material is guarded on that stream.
+// changes. Every enactment and every movement of material is written only if that stream has not changed since it was
+// read.
 import { canonicalJson, contentHash, instantOf, msOf, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Encrypted } from '#runtime';
 import { barrierIdOf, applyBarrierEvent, barriersInForceAt, type Barrier } from './barrier.ts';
@@ -25,8 +26,8 @@ export interface ProtocolInForce {
   /** Log position at which the protocol came into force. */
   readonly since: number;
   /**
-   * For each clause id, when its current wording came into force. A new text that keeps a clause unchanged keeps its
-   * date.
+   * For each clause id, when its current wording came into force. A clause keeps this date if a new version of the
+   * protocol leaves it unchanged.
    */
   readonly clausesSince: Readonly<Record<string, Instant>>;
   /** For each clause id, the charter revision that introduced its current wording. */
@@ -48,7 +49,10 @@ export interface Suspension {
   readonly ratified?: { readonly by: string; readonly before: Instant };
 }
 
-/** The result of trying to enact a proposal: the revision that it created, or the one that it conflicted with. */
+/**
+ * The result of trying to enact a proposal. `charterRevision` is the revision that the enactment created or, if it was
+ * refused, the revision that conflicted with the proposal.
+ */
 interface EnactmentResult {
   readonly charterRevision: number;
   /** The part of the charter that had changed, if that prevented the enactment. */
@@ -56,7 +60,7 @@ interface EnactmentResult {
   readonly superseded?: true;
   readonly clauses?: readonly string[];
   readonly by?: string;
-  /** If enactment was refused, the revision that the proposal was frozen against. */
+  /** If enactment was refused, the charter revision at the time when the proposal's text was frozen. */
   readonly frozenAt?: number;
   /** The order to carry out on a person's or a party's stream. */
   readonly ordered?: Order;
@@ -77,7 +81,7 @@ export type Charter =
       readonly firstFounder: string;
       readonly firstFounderName: Encrypted;
       readonly foundersAreKeepers?: true;
-      /** Founders' seats whose holders have not yet accepted the charter. */
+      /** The invitations of the founders who have not yet accepted the charter. */
       readonly openSeats: readonly FounderInvitation[];
       /** Founders who accepted the charter, in order. */
       readonly founders: readonly string[];
@@ -88,9 +92,15 @@ export type Charter =
       /** Suspensions of clauses in the protocols in force. */
       readonly suspensions: readonly Suspension[];
       readonly holds?: readonly Hold[];
-      /** The revision at which each part last changed. A missing part has not changed since the founding. */
+      /**
+       * For each part of the charter, the revision at which it last changed. No entry if it is unchanged since the
+       * founding.
+       */
       readonly moved: Readonly<Partial<Record<CharterPart, number>>>;
-      /** The proposal that last changed each part. Missing if the part simply expired. */
+      /**
+       * For each part of the charter, the id of the proposal that last changed it. No entry if its last change was an
+       * expiry.
+       */
       readonly movers: Readonly<Partial<Record<CharterPart, string>>>;
     });
 
@@ -104,7 +114,7 @@ export const findProtocolInForce = (state: Charter, protocol: string): ProtocolI
 const isSuspensionActive = ({ over, until }: Suspension, at: Instant): boolean => !over && at < until;
 
 /** The protocols in force, each with the clauses that are suspended at the given time. */
-export const bindingsOf = (state: Charter, at: Instant): readonly Binding[] =>
+export const protocolBindingsAt = (state: Charter, at: Instant): readonly Binding[] =>
   state.status === 'absent'
     ? []
     : state.protocols.map(({ protocol, title, clauses, clausesSince: since }) => {
@@ -121,7 +131,7 @@ export const isBarrierLiftable = (state: Charter, barrier: string, at: Instant):
   state.status !== 'absent' && state.barriers.some((one) => one.barrier === barrier && at < one.until);
 
 /** The barriers in force at the given time. */
-export const barriersRaised = (state: Charter, at: Instant): readonly Barrier[] =>
+export const activeBarriersOf = (state: Charter, at: Instant): readonly Barrier[] =>
   state.status === 'absent' ? [] : barriersInForceAt(state.barriers, at);
 
 /** The clauses that cover a material, across all protocols in force. */
@@ -151,7 +161,10 @@ export const suspensionOf = (
 ): Suspension | undefined =>
   suspensions.find((one) => one.protocol === protocol && one.clause === clause && isSuspensionActive(one, at));
 
-/** The proposal that last changed a part. Undefined if none has, or if the part simply expired. */
+/**
+ * The id of the proposal that last changed a part of the charter. Undefined if no proposal has, or if the part's last
+ * change was an expiry.
+ */
 export const lastChangingProposal = (state: Charter, touched: CharterPart): string | undefined =>
   state.status === 'absent' ? undefined : state.movers[touched];
 
@@ -192,19 +205,22 @@ const removeProtocol = (state: FoundedCharter, protocol: string): FoundedCharter
 });
 
 /** Works out when each clause came into force. An unchanged clause keeps its original date and revision. */
-function dateClauses(
+function findClauseStartDates(
   state: FoundedCharter,
   { data: { protocol, clauses, charterRevision }, time }: Recorded<Extract<CharterEvent, { type: 'ProtocolEnacted' }>>,
 ) {
   const before = findProtocolInForce(state, protocol);
-  const stood = new Set(before?.clauses.map(canonicalJson));
-  const each = <V>(of: Readonly<Record<string, V>> | undefined, now: V): Readonly<Record<string, V>> =>
+  const previousClauses = new Set(before?.clauses.map(canonicalJson));
+  const keepIfUnchanged = <V>(of: Readonly<Record<string, V>> | undefined, now: V): Readonly<Record<string, V>> =>
     Object.fromEntries(
-      clauses.map((clause) => [clause.id, (stood.has(canonicalJson(clause)) ? of?.[clause.id] : undefined) ?? now]),
+      clauses.map((clause) => [
+        clause.id,
+        (previousClauses.has(canonicalJson(clause)) ? of?.[clause.id] : undefined) ?? now,
+      ]),
     );
   return {
-    clausesSince: each(before?.clausesSince, instantOf(time)),
-    clausesFrom: each(before?.clausesFrom, charterRevision),
+    clausesSince: keepIfUnchanged(before?.clausesSince, instantOf(time)),
+    clausesFrom: keepIfUnchanged(before?.clausesFrom, charterRevision),
   };
 }
 
@@ -243,9 +259,10 @@ function evolve(state: Charter, event: Recorded<CharterEvent>): Charter {
 }
 
 /**
- * Whether the event temporarily lifts a barrier, or ends something that an emergency session decided. Emergency
- * decisions never mark a part of the charter as changed. Otherwise a few people could force a full vote on the same
- * part to be repeated.
+ * True for three events that result from emergency decisions: a barrier is lifted temporarily, the barrier is restored
+ * afterwards, or an emergency protocol ends.
+ * These must not mark a part of the charter as changed. A proposal cannot be enacted if its part changed during the
+ * vote, so a few people in an emergency session could otherwise force the whole council to vote again.
  */
 const isTemporaryEmergencyChange = ({ emergencies }: FoundedCharter, event: CharterEvent): boolean =>
   (event.type === 'BarrierLifted' && event.data.until !== undefined) ||
@@ -259,32 +276,32 @@ function applySuspensionEvent(
   switch (event.type) {
     case 'ClauseSuspended': {
       const { protocol, clause, until, by } = event.data;
-      const isSame = (one: Suspension): boolean => one.protocol === protocol && one.clause === clause;
-      const { since = instantOf(event.time), by: others = [] } = state.suspensions.find(isSame) ?? {};
+      const isSameClause = (one: Suspension): boolean => one.protocol === protocol && one.clause === clause;
+      const { since = instantOf(event.time), by: others = [] } = state.suspensions.find(isSameClause) ?? {};
       return {
         ...state,
         suspensions: [
-          ...state.suspensions.filter((one) => !isSame(one)),
+          ...state.suspensions.filter((one) => !isSameClause(one)),
           { protocol, clause, until, over: false, since, by: [...others, by] },
         ],
       };
     }
     case 'SuspensionRatified': {
       const { proposal, protocol, clause, until } = event.data;
-      const longer = (one: Suspension): Suspension =>
+      const extendSuspension = (one: Suspension): Suspension =>
         one.protocol === protocol && one.clause === clause
           ? { ...one, until, ratified: { by: proposal, before: one.until } }
           : one;
-      return recordEnactmentResult({ ...state, suspensions: state.suspensions.map(longer) }, proposal, {
+      return recordEnactmentResult({ ...state, suspensions: state.suspensions.map(extendSuspension) }, proposal, {
         charterRevision: state.revision,
       });
     }
     case 'SuspensionEnded': {
       const { protocol, clause, charterRevision } = event.data;
       if (findProtocolInForce(state, protocol)?.charterRevision !== charterRevision) return state;
-      const ended = (one: Suspension): Suspension =>
+      const endSuspension = (one: Suspension): Suspension =>
         one.protocol === protocol && one.clause === clause ? { ...one, over: true } : one;
-      return { ...state, suspensions: state.suspensions.map(ended) };
+      return { ...state, suspensions: state.suspensions.map(endSuspension) };
     }
   }
 }
@@ -318,7 +335,7 @@ function applyCharterEvent(
         proposal,
         charterRevision,
         since: event.position,
-        ...dateClauses(state, event),
+        ...findClauseStartDates(state, event),
         ...(until === undefined ? {} : { until }),
       };
       const moved = recordChangeByProposal(
@@ -375,7 +392,7 @@ function applyCharterEvent(
     }
     case 'EmergencyAnnulled': {
       const { proposal, suspended } = event.data;
-      const asBefore = (one: Suspension): Suspension => {
+      const undoExtension = (one: Suspension): Suspension => {
         const { ratified: _, ...before } = one;
         return one.protocol === suspended?.protocol && one.clause === suspended.clause
           ? { ...before, until: suspended.until }
@@ -384,7 +401,7 @@ function applyCharterEvent(
       return {
         ...state,
         emergencies: state.emergencies.filter((one) => one.proposal !== proposal),
-        suspensions: state.suspensions.map(asBefore),
+        suspensions: state.suspensions.map(undoExtension),
       };
     }
     case 'MeasureRefused':

@@ -34,7 +34,10 @@ export interface Untouchable extends ClauseOfKind<'untouchable'>, Restriction {
   readonly quotas?: readonly Quota[];
 }
 
-/** The most that a party and its declared affiliates may take of a clause's materials within any rolling `window`. */
+/**
+ * A limit on how much of a clause's materials a party may take within any rolling `window`. Amounts taken by the
+ * party's declared affiliates count towards it.
+ */
 export interface Quota {
   readonly party: string;
   /** Always a mass. */
@@ -62,7 +65,8 @@ export interface TwoPerson extends ClauseOfKind<'two-person'>, Restriction {
 }
 
 /**
- * Limits how long one custodian may hold the materials. A party over the limit gets no more until it hands them over.
+ * Limits how long one custodian may hold the materials. A party over the limit receives no more of them until it hands
+ * over the overdue lots.
  */
 export interface Dwell extends ClauseOfKind<'dwell'>, OnMaterials {
   readonly longest: Duration;
@@ -72,15 +76,15 @@ export interface Dwell extends ClauseOfKind<'dwell'>, OnMaterials {
 
 /** Shares out the incoming materials among parties or purposes. Each may receive at most its share. */
 export interface Allocation extends ClauseOfKind<'allocation'>, OnMaterials {
-  /** `to` is a party's id, or the code of a purpose that an offer names. */
+  /** Each recipient's share. `to` is a party's id, or a purpose code that an offer can give. */
   readonly shares: readonly { readonly to: string; readonly share: Fraction }[];
   /** Shares are calculated from the intake of this many days, including today. */
   readonly days: number;
 }
 
 /**
- * Locks a party out after `attempts` refused requests `within` a period. The lockout runs for `lasting`, from the last
- * of them.
+ * A lockout rule. A party whose requests are refused `attempts` times `within` one period is locked out. The lockout
+ * begins at the last refusal, and `lasting` is its length.
  */
 export interface Closure {
   readonly attempts: number;
@@ -148,7 +152,10 @@ export const coversMaterial = ({ materials }: Clause, material: string): boolean
 
 export const freesProducts = (clause: Clause): boolean => 'freesProducts' in clause && clause.freesProducts === true;
 
-/** The kinds of clause that also cover products. Time limits, reports and shares end when the material is used up. */
+/**
+ * The kinds of clause that also apply to products made from the materials. The other kinds (time limits, reports and
+ * allocations) stop applying once the material is used up.
+ */
 const KINDS_COVERING_PRODUCTS: readonly ClauseKind[] = [
   'untouchable',
   'certified-keeper',

@@ -47,7 +47,7 @@ function findSharedMaterial(a: Clause, b: Clause): string | undefined {
   return materialsNamedIn(a).find((material) => coversMaterial(b, material));
 }
 
-/** The parties that the first clause allows but the `blocker` clause bars. */
+/** Finds the parties that the first clause allows to have the material, but that the `blocker` clause bars. */
 function findBlockedRecipients(
   { clause }: ClauseInProtocol,
   blocker: ClauseInProtocol,
@@ -59,7 +59,8 @@ function findBlockedRecipients(
   const { quotas = [], mandates = [] } = blocker.clause;
   const held = { protocol: blocker.binding.protocol, title: blocker.binding.title, clauses: [blocker.clause] };
   return intendedRecipientsOf(clause).flatMap(({ party, gets }) => {
-    // A party with a quota or a mandate is allowed some of the time, so this is no conflict.
+    // If the blocking clause gives the party a quota or a mandate, the party is not always barred, so there is no
+    // conflict.
     if ([...quotas, ...mandates].some((one) => one.party === party)) return [];
     const movement: Movement = {
       act: 'acceptance',

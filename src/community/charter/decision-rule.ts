@@ -1,6 +1,9 @@
 // Decision rules, which say when a vote has passed. Fractions are compared by cross-multiplying, so nothing is rounded.
 
-/** n/d with 0 ≤ n ≤ d and 1 ≤ d ≤ 1,000,000. The limit keeps products with any roll size exact. */
+/**
+ * The fraction n/d, with 0 ≤ n ≤ d and 1 ≤ d ≤ 1,000,000. The limit on d keeps the result exact when the fraction is
+ * multiplied by the number of voters.
+ */
 export interface Fraction {
   readonly n: number;
   readonly d: number;
@@ -11,8 +14,8 @@ export const TIE_RULES = ['passes', 'status-quo'] as const;
 export type TieRule = (typeof TIE_RULES)[number];
 
 /**
- * The share of yes among yes and no ballots. `strict` means "more than" instead of "at least". `tie` is set only for
- * "at least half".
+ * The fraction of the yes and no ballots that must be yes. `strict` means "more than" instead of "at least". `tie` is
+ * set only if the threshold is "at least half".
  */
 export interface Threshold extends Fraction {
   readonly strict: boolean;
@@ -30,7 +33,7 @@ export interface DecisionRule {
 }
 
 /** The minimum number of yes or no ballots for a vote to count. */
-export const quorumOf = ({ quorum: { n, d } }: Pick<DecisionRule, 'quorum'>, roll: number): number =>
+export const ballotsNeededForQuorum = ({ quorum: { n, d } }: Pick<DecisionRule, 'quorum'>, roll: number): number =>
   Math.ceil((roll * n) / d);
 
 export interface Counts {
@@ -44,10 +47,10 @@ export interface Counts {
 export const OUTCOMES = ['passed', 'NoQuorum', 'NotApproved', 'Tied', 'Unopened'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
-export const MOST_IN_A_FRACTION = 1_000_000;
+export const MAX_DENOMINATOR = 1_000_000;
 
 export const isFraction = ({ n, d }: Fraction): boolean =>
-  Number.isSafeInteger(n) && Number.isSafeInteger(d) && n >= 0 && d >= 1 && n <= d && d <= MOST_IN_A_FRACTION;
+  Number.isSafeInteger(n) && Number.isSafeInteger(d) && n >= 0 && d >= 1 && n <= d && d <= MAX_DENOMINATOR;
 
 export function inLowestTerms({ n, d }: Fraction): Fraction {
   let [a, b] = [n, d];
@@ -62,7 +65,7 @@ const isHalf = ({ n, d }: Fraction): boolean => n * 2 === d;
 /** Returns a sentence that says what is wrong with the rule, or undefined if it can decide every vote. */
 export function findDecisionRuleFault({ quorum, turnout = NONE, threshold, floor }: DecisionRule): string | undefined {
   if (![quorum, turnout, threshold, floor].every(isFraction)) {
-    return `quorum, turnout, threshold and floor are fractions n/d of whole numbers with 0 ≤ n ≤ d ≤ ${MOST_IN_A_FRACTION}`;
+    return `quorum, turnout, threshold and floor are fractions n/d of whole numbers with 0 ≤ n ≤ d ≤ ${MAX_DENOMINATOR}`;
   }
   if (threshold.strict && threshold.n === threshold.d) return 'more than all can never be reached';
   if (threshold.n * 2 < threshold.d) return 'a threshold below one half would let a minority decide against a majority';

@@ -1,4 +1,4 @@
-// The charter's limits on emergency sessions, and the decisions of theirs that await ratification by an ordinary vote.
+// The charter's limits on emergency sessions, and the emergency decisions that an ordinary vote has yet to ratify.
 import { after, msOfDuration, type Duration, type Event, type Instant } from '#kernel';
 import type { BarrierScope } from './barrier.ts';
 import type { Clause } from './clause.ts';
@@ -76,14 +76,17 @@ export const normaliseEmergencyRule = (
     : null;
 
 /**
- * For an emergency decision, `ifRatified` is when it ends if an ordinary vote ratifies it. Otherwise it ends at its own
- * `until`.
+ * Extra data on an emergency decision. Such a decision ends at its `until`, unless an ordinary vote ratifies it. It
+ * then ends at `ifRatified` instead.
  */
 export interface Unratified {
   readonly ifRatified?: Instant;
 }
 
-/** When a decision taken now ends: at `until`, or sooner if the emergency limit `effect` runs out first. */
+/**
+ * Works out when a decision taken now ends. An ordinary decision ends at `until`. An emergency decision lasts no longer
+ * than `effect`, and `until` is returned as `ifRatified`.
+ */
 export const capByEmergencyLimit = (
   until: Instant,
   now: Instant,
@@ -97,7 +100,7 @@ export const capByEmergencyLimit = (
  * The practical effect of a decision, used to tell whether two decisions are about the same thing. `closes` means that
  * it keeps materials from parties, whether by a barrier or by any kind of clause.
  */
-export interface Matter {
+export interface DecisionEffect {
   readonly does: 'closes' | 'opens' | 'reports' | 'rallies';
   readonly materials: readonly string[] | 'all';
   readonly parties: readonly string[] | 'all';
@@ -106,15 +109,18 @@ export interface Matter {
 
 const EVERYTHING = { materials: 'all', parties: 'all', exceptions: [] } as const;
 
-export const matterOfScope = (does: 'closes' | 'opens', { materials, parties, exceptions }: BarrierScope): Matter => ({
+export const effectOfBarrierScope = (
+  does: 'closes' | 'opens',
+  { materials, parties, exceptions }: BarrierScope,
+): DecisionEffect => ({
   does,
   materials,
   parties: parties === 'all-external' ? 'all' : parties,
   exceptions,
 });
 
-/** A clause that names no parties applies to everybody. */
-export function matterOfClause(clause: Clause): Matter {
+/** Describes the practical effect of a clause. A clause that names no parties applies to all parties. */
+export function effectOfClause(clause: Clause): DecisionEffect {
   if (!('materials' in clause)) return { does: 'reports', ...EVERYTHING };
   const parties = 'parties' in clause && typeof clause.parties !== 'string' ? clause.parties : 'all';
   return {
@@ -125,11 +131,11 @@ export function matterOfClause(clause: Clause): Matter {
   };
 }
 
-/** All rallies count as the same matter, because their free-text purposes cannot be compared. */
-export const RALLY_MATTER: Matter = { does: 'rallies', ...EVERYTHING };
+/** All rallies count as having the same effect, because their free-text purposes cannot be compared. */
+export const RALLY_EFFECT: DecisionEffect = { does: 'rallies', ...EVERYTHING };
 
 /** Whether two decisions have the same effect on at least one common party and material. */
-export function isSameMatter(a: Matter, b: Matter): boolean {
+export function effectsOverlap(a: DecisionEffect, b: DecisionEffect): boolean {
   if (a.does !== b.does) return false;
   const [materials, others] = [a.materials, b.materials];
   if (materials !== 'all' && others !== 'all' && !materials.some((one) => others.includes(one))) return false;
@@ -168,8 +174,9 @@ export type EmergencyEvent =
       { readonly proposal: string; readonly decision: string; readonly stands?: RatifiedEffect }
     >
   /**
-   * A dispute against the emergency vote was upheld. The same append ends whatever was still in effect. `suspended` is
-   * a clause whose suspension goes back to its earlier end time.
+   * Arbiters have upheld a dispute against an emergency vote. Anything that the vote put into effect is ended in the
+   * same append. If the vote extended a clause's suspension, `suspended` gives the clause and its earlier end time,
+   * which applies again.
    */
   | Event<
       'EmergencyAnnulled',

@@ -43,8 +43,9 @@ export type TimesByClass = { readonly ordinary?: Duration; readonly charter?: Du
 
 export interface ContestTimes extends TimesByClass {
   /**
-   * The minimum contest period after a close result, for any class. It applies only if disputes are enabled and the
-   * voting period is at least this long: a community that votes within hours should not wait for days.
+   * The minimum contest period after a narrow result, for any class of proposal. It applies only if disputes are
+   * enabled and the voting period is at least this long, so that a community that votes within hours does not then wait
+   * for days.
    */
   readonly close?: Duration;
 }

@@ -7,7 +7,7 @@ import {
   msOf,
   msOfDuration,
   subtract,
-  times,
+  multiplyQuantity,
   type Instant,
   type Quantity,
   type Role,
@@ -45,7 +45,10 @@ export type Takings = Readonly<Record<string, readonly Taking[]>>;
 export interface AllocationUsage {
   /** A party's id, or the code of a purpose. */
   readonly to: string;
-  /** Keyed by `clauseKey`. `yielded` is the total to share out, and `taken` is what this recipient has had so far. */
+  /**
+   * Usage of each allocation clause, keyed by `clauseKey`. `yielded` is the total to share out, and `taken` is what
+   * this recipient has had so far.
+   */
   readonly of: Readonly<Record<string, { readonly yielded: Quantity; readonly taken: Quantity }>>;
 }
 
@@ -59,7 +62,7 @@ export interface Movement extends Composition {
   readonly gets: Acquired;
   /** Roles of the person who takes custody. */
   readonly roles: readonly Role[];
-  /** The roles of each other person who has confirmed the handover. */
+  /** One list of roles for each person who has confirmed the handover as a second person. */
   readonly seconded: readonly (readonly Role[])[];
   /** The times of the party's refused requests, oldest first. */
   readonly attempts: readonly Instant[];
@@ -76,7 +79,7 @@ export interface Movement extends Composition {
   readonly at: Instant;
 }
 
-/** A party has held a material since the given time. Checked against time limits. */
+/** Describes how long a party has held a material, so that this can be checked against `dwell` clauses. */
 export interface Stay {
   readonly act: 'stay';
   readonly material: string;
@@ -118,7 +121,7 @@ const addDurationMs = (since: Instant, by: Parameters<typeof msOfDuration>[0]): 
   msOf(since) + msOfDuration(by);
 
 /**
- * The clause's quotas that a movement can draw on. Quotas never apply to an intake, to a quantity without a mass, or to
+ * The clause's quotas that apply to a movement. Quotas never apply to an intake, to a quantity without a mass, or to
  * products made from the materials.
  */
 const applicableQuotas = (clause: Untouchable, { act, material, mass, takings = {} }: Movement): readonly Quota[] =>
@@ -136,9 +139,11 @@ export function sumQuotaUsage(
   takings: readonly Taking[],
   at: Instant,
 ): Quantity {
-  const counts = (taking: Taking): boolean =>
+  const countsTowardsQuota = (taking: Taking): boolean =>
     coversMaterial(clause, taking.material) && (taking.at === undefined || msOf(at) < addDurationMs(taking.at, window));
-  return takings.filter(counts).reduce((sum, { mass }) => add(sum, mass), { amount: '0', unit: quantity.unit });
+  return takings
+    .filter(countsTowardsQuota)
+    .reduce((sum, { mass }) => add(sum, mass), { amount: '0', unit: quantity.unit });
 }
 
 /** True if at least one quota applies to the movement and none would be exceeded. */
@@ -215,8 +220,8 @@ function findLockoutEnd(attempts: readonly Instant[], { closes }: BarrierRespons
 }
 
 /**
- * Drops the attempts that can no longer affect a lockout. For each closure, it keeps the most recent attempts and those
- * that triggered the last lockout. `attempts` must be oldest first.
+ * Drops the refused attempts that can no longer affect a lockout. For each lockout rule in `closures`, it keeps the
+ * most recent attempts and those that triggered the last lockout. `attempts` must be oldest first.
  */
 export function keepRelevantAttempts(attempts: readonly Instant[], closures: readonly Closure[]): readonly Instant[] {
   const ends = closures.flatMap((one) =>
@@ -229,8 +234,8 @@ export function keepRelevantAttempts(attempts: readonly Instant[], closures: rea
 }
 
 /**
- * Whether taken + mass > share × yielded, cross-multiplied to avoid rounding. A quantity without a mass always exceeds
- * the share.
+ * Whether receiving `mass` would take the recipient over its share: taken + mass > share × yielded. Cross-multiplies to
+ * avoid rounding. A quantity without a mass always counts as over the share.
  */
 function exceedsShare(
   { shares }: Allocation,
@@ -239,7 +244,7 @@ function exceedsShare(
   mass: Quantity | undefined,
 ): boolean {
   const { n, d } = shares.find((one) => one.to === to)?.share ?? { n: 0, d: 1 };
-  return mass === undefined || compare(times(add(taken, mass), d), times(yielded, n)) > 0;
+  return mass === undefined || compare(multiplyQuantity(add(taken, mass), d), multiplyQuantity(yielded, n)) > 0;
 }
 
 function clauseDeniesMovement(
@@ -322,8 +327,8 @@ function clauseDenies(
 }
 
 /**
- * A suspended clause normally does not apply. But a suspension must not let untouchable material out before there is a
- * vote, so every clause on such material still applies to external parties.
+ * Whether suspended clauses must be enforced anyway. They are if an external party would receive material that an
+ * `untouchable` clause covers. Otherwise a guardian could let that material out by suspending a clause, without a vote.
  */
 const mustIgnoreSuspensions = (protocols: readonly Binding[], subject: EvaluationSubject): boolean =>
   'external' in subject &&

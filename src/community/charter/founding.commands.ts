@@ -1,4 +1,3 @@
-// Commands for founding a community.
 import { IsBoolean, IsInt, IsLocale, IsTimeZone, IsUUID, Matches, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
 import { StatedRules } from './rules.commands.ts';

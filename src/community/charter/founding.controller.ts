@@ -34,7 +34,7 @@ import { InvitationAnswer } from '../people/invitation.controller.ts';
 import { withInvitationCode, type IssuedInvitation } from '../people/issued-invitation.ts';
 import { communityRejections } from '../rejections.ts';
 import { FOUNDING_RULES } from './rules.ts';
-import { listOf, responseSchemaFromRow } from '../directory/row-schema.ts';
+import { arraySchemaOf, responseSchemaFromRow } from '../directory/row-schema.ts';
 import { mintFirstToken, LinkedAnswer } from '../people/token.controller.ts';
 import { Doc, DocsFrom } from '#validation';
 
@@ -44,12 +44,15 @@ type Replaced = Extract<CharterEvent, { type: 'FounderInvitationReplaced' }>;
 const COMMUNITY = responseSchemaFromRow(
   rowOf(communityView.tables.community, {
     status: { enum: ['forming', 'in-force'], description: '`forming` until every founder has accepted the charter.' },
-    founders: { ...listOf({ type: 'string' }), description: 'Ids of the founders who have accepted the charter.' },
+    founders: {
+      ...arraySchemaOf({ type: 'string' }),
+      description: 'Ids of the founders who have accepted the charter.',
+    },
     charterRevision: {
       minimum: 1,
       description: 'The current revision of the rules, protocols and barriers. Proposals quote it in `writtenAgainst`.',
     },
-    // These three rules are optional, because older communities were founded without them.
+    // `outage`, `contest` and `disputes` are optional, because older communities were founded without these rules.
     rules: {
       allOf: [
         StatedRules,

@@ -1,8 +1,7 @@
-// Command handlers for founding a community.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';
-import { invitationCodeHasher, loadCommandInvitation } from '../people/people.context.ts';
+import { createInvitationCodeHasher, loadCommandInvitation } from '../people/people.context.ts';
 import { person, personStream } from '../people/person.ts';
 import { CHARTER_STREAM } from './charter.ts';
 import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from './founding.commands.ts';
@@ -11,7 +10,7 @@ import { foundingDecider } from './founding.ts';
 const foundingStreams: StreamsOf<typeof foundingDecider> = {
   stream: () => CHARTER_STREAM,
   context: (command, load, { actor }) => ({
-    codeHashOf: invitationCodeHasher(load),
+    codeHashOf: createInvitationCodeHasher(load),
     person: load(person, personStream(actor)),
     isTaken: loadCommandInvitation(command, load).status === 'accepted',
   }),

@@ -1,4 +1,3 @@
-// Texts for founding a community.
 import { message, pair } from '#messages';
 import type { Steps } from '../people/texts.ts';
 

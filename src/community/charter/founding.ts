@@ -20,11 +20,14 @@ export interface FoundingContext {
   readonly isTaken?: boolean;
 }
 
-const seatLabel = (seat: number): string => `founder ${seat}`;
+const founderSeatLabel = (seat: number): string => `founder ${seat}`;
 
-/** Derives the ids of the founders' invitations. Pass the command's `newId` to get the same ids as the decider. */
+/**
+ * Derives the ids of the founders' invitations. Given the same `newId` function as the `FoundCommunity` command, it
+ * returns the same ids as the decider.
+ */
 export const founderInvitationIds = (founders: number, newId: Act['newId']): readonly string[] =>
-  Array.from({ length: founders - 1 }, (_, index) => newId(seatLabel(index + 2)));
+  Array.from({ length: founders - 1 }, (_, index) => newId(founderSeatLabel(index + 2)));
 
 export const foundingDecider = decider<CharterEvent, Charter>()({
   name: charter.name,

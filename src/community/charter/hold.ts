@@ -1,14 +1,14 @@
-// Holds: during an incident, the lots at its place can only be moved and counted. Holds are kept in the charter because
-// every act on material is guarded on it already.
+// Holds: a hold protects the lots at the place of an incident, so that they can only be relocated or counted. Holds are
+// stored in the charter's stream, because every command on material already checks that stream.
 import { after, defineRejections, instantOf, type Event, type Instant, type Recorded, type Rejection } from '#kernel';
 import type { Rules } from './rules.ts';
 
 export const LONGEST_HOLD_HOURS = 72;
 
-/** For this long after a hold was ordered, another one at the same place needs a vote. */
+/** Once a hold is ordered, another hold at the same place needs a vote until this much time has passed. */
 const REPEAT_NEEDS_VOTE = { days: 30 };
 
-/** A place, a facility, or both. A missing one is null in view rows and absent in events. */
+/** Where a hold applies: a place, a facility, or both. The unused field is null in view rows and absent in events. */
 export interface HoldSite {
   readonly place?: string | null;
   readonly facility?: string | null;
@@ -66,7 +66,7 @@ export const holdRejections = defineRejections({
 });
 
 export interface Hold extends HoldIdentity, HoldSite {
-  /** The person who ordered the hold. After a vote repeats it, `proposal` is set instead. */
+  /** The person who ordered the hold. Absent once a vote has repeated the hold; `proposal` is then set instead. */
   readonly by?: string;
   readonly proposal?: string;
   readonly orderedAt: Instant;
@@ -77,9 +77,12 @@ export interface Hold extends HoldIdentity, HoldSite {
 export const isSameSite = (a: HoldSite, b: HoldSite): boolean =>
   (!!a.place && a.place === b.place) || (!!a.facility && a.facility === b.facility);
 
-export const needsVoteUntil = ({ orderedAt }: Pick<Hold, 'orderedAt'>): Instant => after(orderedAt, REPEAT_NEEDS_VOTE);
+export const repeatNeedsVoteUntil = ({ orderedAt }: Pick<Hold, 'orderedAt'>): Instant =>
+  after(orderedAt, REPEAT_NEEDS_VOTE);
 
-/** Keeps only the latest hold at each site, even if it has ended. */
+/**
+ * Applies an event to the list of holds. The list keeps only the latest hold at each site, even if that hold has ended.
+ */
 export function applyHoldEvent(holds: readonly Hold[], { type, data, time }: Recorded<HoldEvent>): readonly Hold[] {
   const now = instantOf(time);
   if (type === 'HoldOrdered') return [...holds.filter((one) => !isSameSite(one, data)), { ...data, orderedAt: now }];

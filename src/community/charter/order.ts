@@ -1,5 +1,5 @@
-// Orders: a vote's decisions about a person or a party. Each is recorded on the charter's stream first, then carried
-// out on theirs.
+// An order is a vote's decision about a person or a party. It is recorded on the charter's stream first, and then
+// carried out on the stream of that person or party.
 import type { Instant } from '#kernel';
 import type { Office } from '../membership/membership.ts';
 import type { PartyId, PartyKind } from '../parties/party.ts';

@@ -25,8 +25,11 @@ export interface PrivacyRule {
 
 /** The most trustee keys that a vote can be sealed for. Each key makes every ballot longer. */
 export const MOST_TRUSTEES = 15;
-/** The most trustees that can be required to open ballots. It leaves one spare. */
-export const MOST_OPENING = MOST_TRUSTEES - 1;
+/**
+ * The most trustees that a charter can require for opening ballots. It is one less than the maximum number of trustees,
+ * so that one can be missing.
+ */
+export const MOST_REQUIRED_TRUSTEES = MOST_TRUSTEES - 1;
 const [LEAST_RELEASE, MOST_RELEASE] = [3_600_000, 90 * 86_400_000];
 
 /** The default: votes on people are secret (Robert's Rules of Order, § 45), and all others are open. */
@@ -45,16 +48,17 @@ interface PrivacyRelatedRules {
 }
 
 /**
- * Returns a sentence if the privacy rules are invalid or clash with other rules. Anything that reveals the running
- * tally before certification would also reveal ballots.
+ * Returns an error message if the privacy rules are invalid or clash with other rules. For example, votes that are
+ * secret by default cannot be extended after a late swing, because the extension would reveal something about the
+ * ballots.
  */
 export function findPrivacyRuleFault({
   privacy: { usual, trustees, release } = USUAL_PRIVACY,
   lateSwing,
   delegation,
 }: PrivacyRelatedRules): string | undefined {
-  if (!Number.isSafeInteger(trustees) || trustees < 0 || trustees === 1 || trustees > MOST_OPENING)
-    return `sealed ballots are opened by 2 to ${MOST_OPENING} trustees together, or, with 0, by the service`;
+  if (!Number.isSafeInteger(trustees) || trustees < 0 || trustees === 1 || trustees > MOST_REQUIRED_TRUSTEES)
+    return `sealed ballots are opened by 2 to ${MOST_REQUIRED_TRUSTEES} trustees together, or, with 0, by the service`;
   const ms = msOfDuration(release);
   if (!(ms >= LEAST_RELEASE && ms <= MOST_RELEASE)) return 'trustees have between an hour and 90 days to open ballots';
   if (usual !== 'open' && lateSwing.n > 0)

@@ -1,4 +1,4 @@
-// The rule on what may be public, as a founding or a proposal states it.
+// Validates the publicity rule (what the community may publish) in a founding command or a proposal.
 import { IsBoolean } from 'class-validator';
 import { Doc, Optional } from '#validation';
 

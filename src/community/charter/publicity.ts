@@ -10,6 +10,9 @@ export interface Publicity {
 
 export const NOTHING_PUBLIC: Publicity = { totals: false, names: false, pictures: false };
 
-/** Accepts `visit.community` or the charter's state. By default, nothing is published. */
+/**
+ * Returns the community's publicity rule, given `visit.community` or the charter's state. By default, nothing is
+ * published.
+ */
 export const publicityOf = (community: { readonly rules: { readonly publicity?: Publicity } } | undefined): Publicity =>
   community?.rules.publicity ?? NOTHING_PUBLIC;

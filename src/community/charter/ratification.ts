@@ -5,21 +5,21 @@ import type { Barrier } from './barrier.ts';
 import type { CharterEvent } from './charter.events.ts';
 import type { ProtocolInForce } from './charter.ts';
 import {
-  isSameMatter,
-  matterOfClause,
-  matterOfScope,
-  RALLY_MATTER,
-  type Matter,
+  effectsOverlap,
+  effectOfClause,
+  effectOfBarrierScope,
+  RALLY_EFFECT,
+  type DecisionEffect,
   type RatifiedEffect,
   type Unratified,
 } from './emergency.ts';
 
 export interface EmergencyDecision extends Unratified {
-  /** The proposal that an emergency session passed, or a guardian's order. */
+  /** The id of the proposal that an emergency session passed, or of a guardian's order. */
   readonly proposal: string;
   /** The guardian who ordered it. */
   readonly by?: string;
-  readonly matters: readonly Matter[];
+  readonly matters: readonly DecisionEffect[];
   /** When the decision expires unless it is ratified. */
   readonly until: Instant;
 }
@@ -27,14 +27,15 @@ export interface EmergencyDecision extends Unratified {
 /** The parts of the charter that emergency decisions can change. */
 export interface EmergencyState {
   readonly protocols: readonly ProtocolInForce[];
-  /** Barriers whose end has not been recorded yet. Use `barriersRaised` to get those in force. */
+  /** Barriers whose end has not been recorded yet. Use `activeBarriersOf` to get those in force. */
   readonly barriers: readonly Barrier[];
   /** Emergency decisions that no ordinary vote has ratified, including expired ones. */
   readonly emergencies: readonly EmergencyDecision[];
 }
 
 /**
- * Returns the emergency decision in an event, or undefined for an ordinary one. Pass the state from before the event.
+ * Returns the emergency decision that an event records, or undefined if it records none. Pass the state from before the
+ * event.
  */
 export function emergencyDecisionOf(
   event: Recorded<CharterEvent>,
@@ -48,10 +49,10 @@ export function emergencyDecisionOf(
       if (ifRatified === undefined || until === undefined) return undefined;
       const matters =
         event.type === 'ProtocolEnacted'
-          ? event.data.clauses.map(matterOfClause)
+          ? event.data.clauses.map(effectOfClause)
           : event.type === 'BarrierRaised'
-            ? [matterOfScope('closes', event.data.scope)]
-            : [RALLY_MATTER];
+            ? [effectOfBarrierScope('closes', event.data.scope)]
+            : [RALLY_EFFECT];
       const by = event.type === 'BarrierRaised' ? event.data.by : undefined;
       return { proposal, matters, until, ifRatified, ...(by === undefined ? {} : { by }) };
     }
@@ -60,7 +61,7 @@ export function emergencyDecisionOf(
       const lifted = barriers.find((one) => one.barrier === barrier);
       // Lifting a barrier that was itself raised in an emergency needs no ratification.
       return until !== undefined && lifted && lifted.ifRatified === undefined
-        ? { proposal, matters: [matterOfScope('opens', lifted.scope)], until }
+        ? { proposal, matters: [effectOfBarrierScope('opens', lifted.scope)], until }
         : undefined;
     }
     default:
@@ -68,16 +69,19 @@ export function emergencyDecisionOf(
   }
 }
 
-/** Finds an unratified decision on the same matter, even if it has expired. */
+/** Finds an unratified emergency decision whose effects overlap with `matters`. Expired decisions count too. */
 export const findUnratifiedDecision = (
   { emergencies }: Pick<EmergencyState, 'emergencies'>,
-  matters: readonly Matter[],
+  matters: readonly DecisionEffect[],
 ): EmergencyDecision | undefined =>
   emergencies.find((decision) =>
-    decision.matters.some((matter) => matters.some((other) => isSameMatter(matter, other))),
+    decision.matters.some((matter) => matters.some((other) => effectsOverlap(matter, other))),
   );
 
-/** The part of a decision that is still in effect now, with the end time that ratification would give it. */
+/**
+ * Finds the part of an emergency decision that is still in effect. The result carries the end time that would apply
+ * after ratification.
+ */
 export function findRemainingEffect(
   { protocols, barriers }: EmergencyState,
   { proposal, matters, until, ifRatified }: EmergencyDecision,
@@ -91,7 +95,7 @@ export function findRemainingEffect(
   if (text) return { kind: 'protocol', protocol: text.protocol, until: ifRatified };
   if (barriers.some((one) => one.barrier === proposal))
     return { kind: 'barrier', barrier: proposal, until: ifRatified };
-  return matters.includes(RALLY_MATTER) ? { kind: 'rally', until: ifRatified } : undefined;
+  return matters.includes(RALLY_EFFECT) ? { kind: 'rally', until: ifRatified } : undefined;
 }
 
 export function applyRatification(

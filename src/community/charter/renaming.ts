@@ -1,5 +1,6 @@
-// Rules for correcting the name of a party or a material. Members relied on those names when they voted, so renaming
-// anything that a protocol names takes two stewards. One proposes the name, and another submits the same name.
+// Rules for correcting the name of a party or a material. If a protocol refers to it, members relied on the name when
+// they voted, so renaming takes two stewards. One proposes the new name, and another confirms by submitting the same
+// name.
 import type { Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import { holdsRole, membership, memberStream } from '../membership/membership.ts';
@@ -16,7 +17,7 @@ export interface ProposedName {
 
 export interface RenamingContext {
   readonly isNamedByProtocol: boolean;
-  /** If there is only one steward, no confirmation is needed. */
+  /** Whether there is a second steward who could confirm the new name. If not, no confirmation is needed. */
   readonly hasOtherSteward: boolean;
 }
 
@@ -35,7 +36,8 @@ export const loadRenamingContext = (id: string, actor: string, load: Load): Rena
 });
 
 /**
- * Decides what a rename request does. A new name replaces a pending one, and submitting the current name cancels it.
+ * Decides whether a rename request takes effect at once, waits for a second steward, or cancels a pending rename.
+ * Submitting the current name cancels a pending rename, and submitting another name replaces it.
  */
 export function decideRenamingStep(
   name: string,

@@ -13,9 +13,9 @@ import {
 } from 'class-validator';
 import { Doc, Nested, Optional } from '#validation';
 import { VETO_GROUNDS, type VetoGround } from './enactment-rules.ts';
-import { MOST_IN_A_FRACTION, TIE_RULES, type TieRule } from './decision-rule.ts';
+import { MAX_DENOMINATOR, TIE_RULES, type TieRule } from './decision-rule.ts';
 import { OFFICES, type Office } from '../membership/membership.ts';
-import { MOST_OPENING, PRIVACIES, USUAL_PRIVACY, type Privacy } from './privacy.ts';
+import { MOST_REQUIRED_TRUSTEES, PRIVACIES, USUAL_PRIVACY, type Privacy } from './privacy.ts';
 import { MOST_SPONSORS } from './rules.ts';
 import { StatedPublicity } from './publicity.commands.ts';
 
@@ -23,13 +23,13 @@ export class StatedFraction {
   @Doc('The numerator.')
   @IsInt()
   @Min(0)
-  @Max(MOST_IN_A_FRACTION)
+  @Max(MAX_DENOMINATOR)
   readonly n!: number;
 
   @Doc('The denominator.')
   @IsInt()
   @Min(1)
-  @Max(MOST_IN_A_FRACTION)
+  @Max(MAX_DENOMINATOR)
   readonly d!: number;
 }
 
@@ -76,7 +76,7 @@ export class StatedDecisionRules {
   readonly charter?: StatedDecisionRule;
 }
 
-/** The units are added together. */
+/** A length of time. The days, hours, minutes and seconds are added together. */
 export class StatedDuration {
   @Doc('Days, added to the other units.')
   @Optional()
@@ -243,7 +243,7 @@ export class StatedPrivacy {
   @Optional()
   @IsInt()
   @Min(0)
-  @Max(MOST_OPENING)
+  @Max(MOST_REQUIRED_TRUSTEES)
   readonly trustees: number = USUAL_PRIVACY.trustees;
 
   @Doc('How long trustees have to release their keys after the vote closes.')

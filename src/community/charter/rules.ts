@@ -22,7 +22,10 @@ export type VoteClass = (typeof VOTE_CLASSES)[number];
 
 export type DecisionRules = Readonly<Record<DecisionClass, DecisionRule>>;
 
-/** Whether members may delegate their votes. */
+/**
+ * The charter's rule on delegating votes: whether it is allowed, on which topics, and how many votes a delegate may
+ * carry.
+ */
 export interface DelegationRule {
   readonly allowed: boolean;
   /** Codes that a proposal may have as its topic. */
@@ -41,34 +44,41 @@ export interface Rules extends EnactmentRules {
   /** The minimum time that a vote stays open. */
   readonly voting: Duration;
   /**
-   * The final share of the voting period. If the outcome flips during it, the vote is extended once by the same length.
+   * The last part of the voting period, as a fraction of it. If the outcome flips during that part, the vote is
+   * extended once by the same length of time. With 1/10, a flip on the last day of a ten-day vote adds one day.
    */
   readonly lateSwing: Fraction;
   /**
-   * A vote is extended once if the service is down for longer than this, or for over half of a short vote. Absent or
-   * zero disables this.
+   * How long the service can be down before an open vote is extended. A short vote is also extended if the service was
+   * down for over half of it. A vote is extended only once. Absent or zero turns this off.
    */
   readonly outage?: Duration;
   /**
    * The number of stewards needed to admit an applicant, 1 by default. It cannot exceed the minimum number of stewards.
    */
   readonly admission?: number;
-  /** How long a person must have been a member at a proposal's freeze to be on its roll. Founders need not wait. */
+  /**
+   * To be on a proposal's roll, a person must have been a member for this long when the proposal is frozen. Founders
+   * need not wait.
+   */
   readonly membershipBeforeFreeze: Duration;
   /** How long an invitation can be accepted. */
   readonly invitation: Duration;
-  /** How long a token is valid. */
+  /** How long an access token is valid. */
   readonly token: Duration;
   /** The number of members, besides the reporter, needed to confirm a sabotage report. */
   readonly corroborations: number;
   /**
-   * The time after a vote closes for counting paper ballots and ruling on provisional ones. Absent or zero disables
-   * both.
+   * The time allowed after a vote closes for counting paper ballots and ruling on provisional ballots. If it is absent
+   * or zero, neither kind of ballot is allowed.
    */
   readonly canvass?: Duration;
   /** How long a roll or an imported register is open to objections. Absent or zero disables objections. */
   readonly objections?: Duration;
-  /** The number of members, besides the proposer, needed to admit a proposal. Read it with `requiredSponsors`. */
+  /**
+   * The number of sponsors, besides the proposer, needed to admit a proposal. Read it with `requiredSponsors`, which
+   * applies the default.
+   */
   readonly sponsors?: number;
   /** If absent, there are no emergency sessions. */
   readonly emergency?: EmergencyRule;
@@ -80,8 +90,8 @@ export interface Rules extends EnactmentRules {
   /** Who can read ballots, and when. Defaults to `USUAL_PRIVACY`. */
   readonly privacy?: PrivacyRule;
   /**
-   * A correction or stock count needs a second person if it changes the books by more than this many kilograms, litres
-   * or pieces.
+   * A correction or stock count needs a second person if it changes the recorded stock by more than this many
+   * kilograms, litres or pieces.
    */
   readonly largeDifference?: number;
   /** Whether a steward may close a vote early once everybody has voted. Off by default. */
@@ -94,19 +104,23 @@ export interface Rules extends EnactmentRules {
   readonly publicity?: Publicity;
 }
 
-/** About a pallet's load. */
+/** The default for `largeDifference`. 500 kg is about one pallet load. */
 export const USUAL_LARGE_DIFFERENCE = 500;
 
 export type RoleMinimum = Readonly<Partial<Record<Office, number>>>;
 
 /**
- * The number of members, besides the proposer, needed to admit a proposal: two if the charter gives none or zero.
- * Sponsoring cannot be switched off. Otherwise the last steward could never be recalled, because stewards cannot admit
- * proposals about themselves.
+ * The number of sponsors, besides the proposer, needed to admit a proposal. It is two if the charter's value is absent
+ * or zero.
+ * Sponsoring cannot be turned off. A steward cannot admit a proposal about themselves, so without sponsors the last
+ * steward could never be recalled.
  */
 export const requiredSponsors = ({ sponsors }: { readonly sponsors?: number | undefined }): number => sponsors || 2;
 
-/** There must always be one steward. Otherwise nobody could be invited and no proposal admitted. */
+/**
+ * The minimum number of holders of a role. There must always be at least one steward, or nobody could invite members or
+ * admit proposals.
+ */
 export const minimumHoldersOf = ({ roleMinimum = {} }: Rules, role: Office): number =>
   Math.max(roleMinimum[role] ?? 0, role === 'steward' ? 1 : 0);
 
@@ -142,7 +156,10 @@ export const FOUNDING_RULES: Rules = {
 /** A change to the rules. Omitted rules keep their values. */
 export type RulesChange = Partial<Omit<Rules, 'decision'>> & { readonly decision?: Partial<DecisionRules> };
 
-/** Rules that are set per class of proposal are merged, so omitted classes keep their values too. */
+/**
+ * Applies a change to the rules. `decision`, `contest` and `timelock` have a value for each class of proposal, and a
+ * class that the change omits keeps its old value.
+ */
 export const applyRulesChange = (rules: Rules, { decision, contest, timelock, ...change }: RulesChange): Rules => ({
   ...rules,
   ...change,
@@ -228,10 +245,16 @@ const DAY = 86_400_000;
 export const MOST_SPONSORS = 10_000;
 const LONGEST_WAIT = 90 * DAY;
 
-/** Heartbeats are recorded at half this interval, so a shorter one would flood the log. */
+/**
+ * The smallest allowed `outage` rule, in ms. The service logs a heartbeat twice per outage period, so a shorter period
+ * would flood the log.
+ */
 export const SHORTEST_OUTAGE = 600_000;
 
-/** The largest allowed role minimum. It is capped because a removal has to load that many memberships. */
+/**
+ * The largest allowed value in `roleMinimum`. To remove a role holder, the service must load that many other
+ * memberships.
+ */
 const MAX_ROLE_MINIMUM = 100;
 
 type DurationRuleName = keyof Omit<
@@ -274,13 +297,14 @@ function shortestOrdinaryDecisionMs({ reading, voting, contest, timelock, veto }
   return msOfDuration(reading) + msOfDuration(voting) + msOfDuration(contest?.ordinary ?? {}) + waiting;
 }
 
-/** Returns a sentence if emergency decisions would expire before an ordinary vote could ratify them. */
+/** Returns an error message if emergency decisions would expire before an ordinary vote could ratify them. */
 const findRatificationTimeFault = (rules: Rules): string | undefined =>
   findEmergencyEffectFault(rules.emergency, shortestOrdinaryDecisionMs(rules));
 
 /**
- * Returns a sentence that says what is wrong with the rules, or undefined if they are valid. `before` is the set being
- * replaced: if its emergency period was already too short, that fault is tolerated.
+ * Returns an error message if the rules are invalid, or undefined if they are valid.
+ * `before` is the set of rules being replaced. If its emergency decisions already expired too soon to be ratified, the
+ * new rules may have that fault too.
  */
 export function findRulesFault(rules: Rules, before?: Rules): string | undefined {
   for (const [name, [least, most]] of Object.entries(BOUNDS)) {

@@ -6,7 +6,7 @@ import { officeDecider, officeStream } from '../membership/office.ts';
 import type { Charter } from './charter.ts';
 import { USUAL_LARGE_DIFFERENCE } from './rules.ts';
 
-/** Whether a difference, up or down, is above the charter's threshold. */
+/** Whether a gain or loss of stock exceeds the charter's `largeDifference` rule. */
 export function isLargeDifference(charter: Charter, difference: Quantity): boolean {
   const threshold = (charter.status === 'absent' ? undefined : charter.rules.largeDifference) ?? USUAL_LARGE_DIFFERENCE;
   const size = inBaseUnit(isNegative(difference) ? negated(difference) : difference);
@@ -14,8 +14,8 @@ export function isLargeDifference(charter: Charter, difference: Quantity): boole
 }
 
 /**
- * Who can confirm an action by `first`: the other keepers or, failing that, the other stewards. A sole officer confirms
- * their own.
+ * Lists who can confirm an action by the person `first`. These are the other keepers or, if there are none, the other
+ * stewards. If `first` is the only keeper or steward, they may confirm their own action.
  */
 export function eligibleConfirmers(first: string, holdersOf: (role: Office) => readonly string[]): readonly string[] {
   const offices = [holdersOf('keeper'), holdersOf('steward')];
@@ -28,7 +28,7 @@ export function eligibleConfirmers(first: string, holdersOf: (role: Office) => r
 /**
  * `seconds` lists the people who can confirm the actor's action. It includes the actor only if there is nobody else.
  */
-export const isOnlyOfficer = ({
+export const isOnlyEligibleConfirmer = ({
   actor,
   seconds,
 }: {

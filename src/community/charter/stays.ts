@@ -10,12 +10,12 @@ export interface HeldMaterial {
   readonly since: Instant;
 }
 
-const laterOf = (a: Instant, b: Instant | undefined): Instant => (b !== undefined && b > a ? b : a);
+const laterInstant = (a: Instant, b: Instant | undefined): Instant => (b !== undefined && b > a ? b : a);
 
 /**
- * The earliest deadline that any time limit sets, or undefined if there is none. If the material arrived before the
- * clause came into force, time counts from then. A suspended clause's deadline moves to the end of its suspension at
- * the earliest.
+ * Finds the earliest deadline by which the party must hand the material on, or undefined if no time limit applies. The
+ * limit counts from when the material arrived or when the clause came into force, whichever is later. If the clause is
+ * suspended, the deadline is no earlier than the end of the suspension.
  */
 export function findDwellDeadline(
   state: Charter,
@@ -28,7 +28,7 @@ export function findDwellDeadline(
       if (clause.kind !== 'dwell' || !coversMaterial(clause, material) || (clause.exceptions ?? []).includes(party))
         return [];
       const suspended = suspensionOf(state, { protocol, clause: clause.id }, at);
-      return [laterOf(after(laterOf(since, clausesSince[clause.id]), clause.longest), suspended?.until)];
+      return [laterInstant(after(laterInstant(since, clausesSince[clause.id]), clause.longest), suspended?.until)];
     }),
   );
   return all.toSorted()[0];

@@ -1,4 +1,3 @@
-// Texts for the charter's rules.
 import { message } from '#messages';
 
 export const charter = {
@@ -42,7 +41,7 @@ export const charter = {
   }>(
     '{majority} of the yes and no votes{hasQuorum, select, true {, with at least {quorum} of the voters saying yes or no} other {}}{hasTurnout, select, true {, with at least {turnout} of them taking part} other {}}{hasFloor, select, true {, with at least {floor} of them saying yes} other {}}',
   ),
-  /** A duration or share is undefined if the rule is switched off. */
+  /** Sentences that describe each rule. A duration or fraction argument is undefined if the rule is turned off. */
   says: {
     sponsors: message<{ count: number }>(
       'A proposal is admitted by one steward, or by <spelled>{count}</spelled> {count, plural, =1 {member} other {members}} besides its author.',

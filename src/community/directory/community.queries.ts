@@ -55,7 +55,7 @@ export interface HolderShown {
   readonly grantedAt: Instant;
   /** Null if the role has no fixed term. */
   readonly until: Instant | null;
-  /** Id of the proposal that granted the role. Null if it came with the founding or with admission. */
+  /** Id of the proposal that granted the role. Null if the role was granted at the founding or on admission. */
   readonly proposal: string | null;
   /** True while the holder is suspended. */
   readonly resting: boolean;
@@ -75,7 +75,7 @@ export interface MemberShown {
   readonly admittedAt: Instant | null;
   readonly admittedBy: string | null;
   readonly endedAt: Instant | null;
-  /** Why two stewards are striking the member off. `endsAt` is when the membership will end. */
+  /** Why the member is being struck off (died or moved away). Null unless two stewards have agreed to it. */
   readonly gone: DepartureReason | null;
   readonly endsAt: Instant | null;
 }
@@ -97,7 +97,7 @@ export interface PartyShown {
   readonly proposedName?: ProposedName;
   readonly registeredAt: Instant;
   readonly standing: PartyStanding;
-  /** Ids of the parties that share its quotas. */
+  /** Ids of the parties that share this party's quotas. */
   readonly affiliates: readonly string[];
   /** Shown only to members and to the party itself. */
   readonly representatives?: readonly RepresentativeShown[];
@@ -110,7 +110,7 @@ export interface InvitationShown {
   readonly issuedBy: string;
   readonly issuedAt: Instant;
   readonly expiresAt: Instant;
-  /** True for a poster's invitation, which stays open however many people accept it. */
+  /** True for an invitation printed on a poster. It stays open however many people accept it. */
   readonly several: boolean;
 }
 
@@ -156,11 +156,17 @@ export function readAnyName(
   return self?.community === id ? self.name : undefined;
 }
 
-/** The admissions that decide which rolls a person is on. Empty if they resigned or were never a member. */
+/**
+ * The person's periods of membership, which decide which rolls they are on. Empty if they resigned or were never a
+ * member.
+ */
 export const admissionsOf = (tables: Pick<CommunityTables, 'member'>, person: string): readonly Admission[] =>
   (tables.member.get(person)?.admissions ?? []) as readonly Admission[];
 
-/** Lists the people on a proposal's roll. The tables must be read as of the freeze's log position. */
+/**
+ * Lists the people on a proposal's roll. The tables must be read as of the log position at which the proposal was
+ * frozen.
+ */
 export function listRollAtFreeze(
   { member }: Pick<CommunityTables, 'member'>,
   freeze: FreezePoint,
@@ -172,14 +178,14 @@ export function listRollAtFreeze(
   return persons;
 }
 
-/** A person's fixed terms of office, the earliest to end first. */
+/** A person's roles that have a fixed term, sorted by end date. */
 export function listTermsOfOffice(tables: CommunityTables, person: string): Term[] {
   const held = [...tables.role.scan({ person })] as { readonly role: string; readonly until: Instant | null }[];
   const terms = held.flatMap(({ role, until }) => (until === null ? [] : [{ role: role as Office, until }]));
   return terms.toSorted((a, b) => (a.until < b.until ? -1 : a.until > b.until ? 1 : a.role < b.role ? -1 : 1));
 }
 
-const showMember =
+const createMemberMapper =
   (tables: CommunityTables, viewer: Viewer, open: DecryptText) =>
   (row: Row<'member'>): MemberShown => {
     const { key: person, status, roles, as, appliedAt, admittedAt, admittedBy, endedAt, gone, endsAt } = row;
@@ -204,7 +210,7 @@ export function listMembers(
   open: DecryptText,
   filter: Paging & { readonly status?: string },
 ): Page<MemberShown> {
-  const show = showMember(tables, viewer, open);
+  const show = createMemberMapper(tables, viewer, open);
   const { status, ...paging } = filter;
   if (maySee(viewer, ['community']))
     return mapPage(tables.member.list({ ...paging, ...(status === undefined ? {} : { where: { status } }) }), show);
@@ -219,7 +225,7 @@ export function readMember(
   person: string,
 ): MemberShown | undefined {
   const row = maySee(viewer, ['community', { person }]) ? tables.member.get(person) : undefined;
-  return row && showMember(tables, viewer, open)(row);
+  return row && createMemberMapper(tables, viewer, open)(row);
 }
 
 /** Members and auditors see every role holder. Anyone else sees only their own roles. */
@@ -250,7 +256,7 @@ export function listRoleHolders(
   );
 }
 
-const showParty =
+const createPartyMapper =
   (tables: CommunityTables, viewer: Viewer, open: DecryptText) =>
   (row: Row<'party'>): PartyShown => {
     const { key: party, kind, name, registeredAt, standing, affiliates, formerNames } = row;
@@ -294,7 +300,7 @@ export function listParties(
   const where = { ...(kind === undefined ? {} : { kind }), ...(standing === undefined ? {} : { standing }) };
   return mapPage(
     tables.party.list({ ...paging, ...(Object.keys(where).length > 0 ? { where } : {}) }),
-    showParty(tables, viewer, open),
+    createPartyMapper(tables, viewer, open),
   );
 }
 
@@ -325,10 +331,10 @@ export function readParty(
   party: string,
 ): PartyShown | undefined {
   const row = tables.party.get(party);
-  return row && showParty(tables, viewer, open)(row);
+  return row && createPartyMapper(tables, viewer, open)(row);
 }
 
-const showInvitation = ({
+const toInvitationShown = ({
   key: invitation,
   purpose,
   party,
@@ -349,21 +355,21 @@ const showInvitation = ({
 /** Stewards and guardians see all open invitations. Anyone else sees only those they issued. */
 export function listOpenInvitations(tables: CommunityTables, viewer: Viewer, paging: Paging): Page<InvitationShown> {
   if (maySee(viewer, [{ role: 'steward' }, { role: 'guardian' }]))
-    return mapPage(tables.invitation.list(paging), showInvitation);
+    return mapPage(tables.invitation.list(paging), toInvitationShown);
   if (viewer.person === undefined) return { rows: [] };
-  return mapPage(tables.invitation.list({ ...paging, where: { issuedBy: viewer.person } }), showInvitation);
+  return mapPage(tables.invitation.list({ ...paging, where: { issuedBy: viewer.person } }), toInvitationShown);
 }
 
 /**
- * Reads an open invitation for anyone who has its link. Callers must not reveal who issued it unless the code is given
- * too.
+ * Reads an open invitation, whoever the viewer is. Callers must not reveal who issued it unless the viewer also has the
+ * invitation's code.
  */
 export function readOpenInvitation({ invitation }: CommunityTables, id: string): InvitationShown | undefined {
   const row = invitation.get(id);
-  return row && showInvitation(row);
+  return row && toInvitationShown(row);
 }
 
-/** What a person who has the code is told about an open invitation. */
+/** The details of an open invitation that are shown to anyone who has its code. */
 export interface InvitationPreview {
   /** The inviter's name, or null if it was erased. */
   readonly invitedBy: string | null;
@@ -385,7 +391,7 @@ export function readInvitationPreview(
   return { invitedBy: name === undefined ? null : (open(name) ?? null), purpose: purpose as Purpose, party, expiresAt };
 }
 
-/** Everything done by the person or in the person's name, newest first. */
+/** Lists the actions taken by a person or on their behalf, newest first. */
 export function listActsOfPerson(tables: ActsTables, person: string, paging: Omit<Paging, 'order'>): Page<ActShown> {
   return mapPage(
     tables.act.list({ ...paging, where: { person }, order: 'newest' }),

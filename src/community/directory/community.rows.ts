@@ -13,12 +13,15 @@ export const communityTables = {
     /** Ids of the founders who have accepted the charter. */
     founders: 'json',
     rules: 'json',
-    /** How many times the charter has changed, its founding included. */
+    /** The charter's revision number: 1 at the founding, plus one for each change. */
     charterRevision: 'integer',
     foundedAt: 'instant',
     inForceSince: 'instant?',
   }),
-  /** Founders who have taken their seats, keyed by invitation id. The first founder's key is `FIRST_SEAT`. */
+  /**
+   * The people who have joined as founders, keyed by invitation id. The first founder has no invitation, and uses the
+   * key `FIRST_SEAT`.
+   */
   seat: temporal({ person: 'text' }, [['person']]),
   person: temporal({
     /** Encrypted. */
@@ -27,14 +30,17 @@ export const communityTables = {
   }),
   /** Every name that anybody has had, encrypted. The pages build their index of names from it. */
   naming: facts({ person: 'text', name: 'text' }),
-  /** A new row tells the in-memory indexes of names that they are out of date. */
+  /**
+   * One row per corrected or erased name. The in-memory indexes of names watch this table to know when they are out of
+   * date.
+   */
   nameCorrection: facts({ person: 'text' }),
   member: temporal(
     {
       /** One of `MEMBERSHIP_STATES`. */
       status: 'text',
       roles: 'json',
-      /** `founder` or `admitted`. */
+      /** How the person became a member: `founder` or `admitted`. */
       as: 'text?',
       appliedAt: 'instant?',
       admittedAt: 'instant?',
@@ -43,7 +49,7 @@ export const communityTables = {
       admittedBy: 'text?',
       /** When the membership ended. */
       endedAt: 'instant?',
-      /** Why two stewards are striking the member off. `endsAt` is when the membership will end. */
+      /** Why the member is being struck off (died or moved away). Null unless two stewards have agreed to it. */
       gone: 'text?',
       endsAt: 'instant?',
       /** True for a member imported from a register who has never signed in. They vote on paper. */
@@ -57,13 +63,13 @@ export const communityTables = {
    */
   suspension: temporal(
     {
-      /** `moved`, then `suspended`, `appealed` or `confirmed`. */
+      /** `moved` while the suspension is only proposed, then `suspended`, `appealed` or `confirmed`. */
       state: 'text',
       ground: 'text',
       reasons: 'text',
       /** Ids of the stewards who proposed and confirmed it. */
       by: 'json',
-      /** When the suspension began or, until then, when it was proposed. */
+      /** When the suspension began. While it is only proposed, when it was proposed. */
       begunAt: 'instant',
       until: 'instant',
       /** The deadline for the next step: confirmation, appeal or ruling. */
@@ -73,7 +79,7 @@ export const communityTables = {
       lot: 'json?',
       /** A list of `{ judge, finding }`. */
       opinions: 'json',
-      /** Motions that await confirmation, as `SuspensionMotionRow`s. */
+      /** The proposed suspensions that await a second steward, as `SuspensionMotionRow`s. */
       motions: 'json',
     },
     [['state']],
@@ -86,14 +92,16 @@ export const communityTables = {
       grantedAt: 'instant',
       /** When the term expires. */
       until: 'instant?',
-      /** Id of the proposal that granted the role. Null if it came with the founding or with admission. */
+      /** Id of the proposal that granted the role. Null if the role was granted at the founding or on admission. */
       proposal: 'text?',
       /** True while the holder is suspended. */
       resting: 'boolean',
     },
     [['role'], ['person'], ['person', 'role']],
   ),
-  /** Relinkings in progress, keyed by person. */
+  /**
+   * Relinkings in progress, keyed by person. A relinking restores access for a person who has lost all their devices.
+   */
   relinking: temporal(
     {
       movedBy: 'text',
@@ -102,24 +110,27 @@ export const communityTables = {
       expiresAt: 'instant',
       /** Identities that have claimed to be the person. */
       claimedBy: 'json',
-      /** The confirmed identity, the steward who confirmed it, and when it takes effect. */
+      /**
+       * The identity that a second steward (`confirmedBy`) has confirmed as the person's. It takes over at
+       * `effectiveAt`.
+       */
       identity: 'text?',
       confirmedBy: 'text?',
       effectiveAt: 'instant?',
       /**
-       * `letterHash` finds the person from a letter's code. `letter` is the relinking's id, from which the code can be
-       * derived again.
+       * If the relinking uses a letter, the hash of the letter's code, used to look the person up. `letter` then holds
+       * the relinking's id, from which the code can be derived again.
        */
       letterHash: 'text?',
       letter: 'text?',
     },
     [['letterHash']],
   ),
-  /** Proposals to strike a member off that await a second steward, keyed by person. */
+  /** Proposals to strike off a member that await a second steward, keyed by person. */
   striking: temporal({ movedBy: 'text', because: 'text' }),
   /**
-   * Members who joined on their own and are also on a register. Keyed by the person id derived from their register
-   * number.
+   * Members who joined by invitation and also appear in an imported register. The key is the id derived from their
+   * register number, and `member` is their actual id.
    */
   registered: temporal({ member: 'text' }),
   /**
@@ -134,7 +145,7 @@ export const communityTables = {
       registeredAt: 'instant',
       /** One of `PARTY_STANDINGS`. */
       standing: 'text',
-      /** Ids of the parties that share its quotas. */
+      /** Ids of the parties that share this party's quotas. */
       affiliates: 'json',
       /** Former affiliates, as `{ party, until }`. */
       formerly: 'json',
@@ -154,7 +165,7 @@ export const communityTables = {
       issuedBy: 'text',
       issuedAt: 'instant',
       expiresAt: 'instant',
-      /** True for a poster's invitation, which stays open however many people accept it. */
+      /** True for an invitation printed on a poster. It stays open however many people accept it. */
       several: 'boolean',
     },
     [['issuedBy']],

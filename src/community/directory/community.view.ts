@@ -7,7 +7,7 @@ import type { PersonErased } from '../people/erasure.events.ts';
 import type { InvitationEvent } from '../people/invitation.ts';
 import type { Misconduct } from '../membership/member-suspension.ts';
 import {
-  admissionsAfter,
+  applyEventToAdmissions,
   OFFICES,
   type Admission,
   type MembershipEvent,
@@ -33,12 +33,12 @@ function removeRole(rows: Rows, { person, role }: { readonly person: string; rea
   rows.role.close(officeKey(role, person));
 }
 
-const officesOf = ({ roles }: { readonly roles: readonly Role[] }): Office[] =>
+const officesAmongRoles = ({ roles }: { readonly roles: readonly Role[] }): Office[] =>
   OFFICES.filter((role) => roles.includes(role));
 
 /** The person's admissions after an event that puts them on the roll or takes them off. */
 const admissionsAfterEvent = (rows: Rows, event: Recorded<MembershipEvent>): readonly Admission[] =>
-  admissionsAfter((rows.member.current(event.data.person)?.admissions ?? []) as readonly Admission[], event);
+  applyEventToAdmissions((rows.member.current(event.data.person)?.admissions ?? []) as readonly Admission[], event);
 
 function closeIfOpen<K extends string>(table: { current(key: K): unknown; close(key: K): void }, key: K): void {
   if (table.current(key)) table.close(key);
@@ -60,7 +60,10 @@ const pendingMotionsOf = (rows: Rows, person: string) =>
 
 type Ended = Recorded<Extract<MembershipEvent, { type: 'MemberLeft' | 'MemberExpelled' }>>;
 
-/** Every change to the charter creates a new revision, whether it comes from a vote, an emergency or an expiry. */
+/**
+ * Stores the new charter revision. Every change to the charter creates one, whether it comes from a vote, an emergency
+ * decision or an expiry.
+ */
 const updateCharterRevision = (
   { data: { charterRevision } }: { readonly data: { readonly charterRevision: number } },
   rows: Rows,
@@ -75,7 +78,7 @@ function endMembership(rows: Rows, event: Ended, status: 'left' | 'expelled'): v
     endedAt: instantOf(time),
     endsAt: null,
   });
-  for (const role of officesOf(data)) rows.role.close(officeKey(role, data.person));
+  for (const role of officesAmongRoles(data)) rows.role.close(officeKey(role, data.person));
   closeIfOpen(rows.suspension, data.person);
   closeIfOpen(rows.striking, data.person);
 }
@@ -148,7 +151,7 @@ export const communityView = view<
         several,
       });
     },
-    // An invitation accepted through a poster has no row of its own.
+    // Each person who uses a poster accepts a separate, derived invitation, which has no row to close.
     InvitationAccepted: ({ data }, rows) => closeIfOpen(rows.invitation, data.invitation),
     InvitationRevoked: ({ data }, rows) => rows.invitation.close(data.invitation),
 
@@ -211,7 +214,7 @@ export const communityView = view<
       if (rows.member.current(person)) rows.member.change(person, admitted);
       else rows.member.open(person, { appliedAt: null, ...admitted });
       closeIfOpen(rows.striking, person);
-      for (const role of officesOf(event.data)) {
+      for (const role of officesAmongRoles(event.data)) {
         rows.role.open(officeKey(role, person), {
           role,
           person,
@@ -266,7 +269,7 @@ export const communityView = view<
       else rows.striking.open(person, { movedBy: by, because });
     },
     StrikingConfirmed({ data: { person, because, effectiveAt } }, rows) {
-      // There is no pending motion if the member was struck off for being missing from a register.
+      // `striking` has no row if the member was struck off for being missing from an imported register.
       closeIfOpen(rows.striking, person);
       rows.member.change(person, { gone: because, endsAt: effectiveAt });
     },
@@ -313,7 +316,7 @@ export const communityView = view<
         nextUntil: appealUntil,
         motions: [],
       });
-      for (const role of officesOf(data)) rows.role.change(officeKey(role, person), { resting: true });
+      for (const role of officesAmongRoles(data)) rows.role.change(officeKey(role, person), { resting: true });
     },
     SuspensionAppealed({ data: { person, statement, rulingUntil } }, rows) {
       rows.suspension.change(person, { state: 'appealed', statement, nextUntil: rulingUntil });
@@ -332,7 +335,7 @@ export const communityView = view<
       const { person } = event.data;
       rows.member.change(person, { status: 'member', admissions: admissionsAfterEvent(rows, event) });
       rows.suspension.close(person);
-      for (const role of officesOf(event.data)) rows.role.change(officeKey(role, person), { resting: false });
+      for (const role of officesAmongRoles(event.data)) rows.role.change(officeKey(role, person), { resting: false });
     },
     RoleGranted({ data: { person, role, until = null, proposal }, time }, rows) {
       const roles = rows.member.current(person)?.roles as readonly Role[];

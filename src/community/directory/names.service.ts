@@ -1,6 +1,6 @@
-// Adds the names of parties and people to rows that hold their ids, if the caller may know them.
+// Adds the names of parties and people to rows that contain their ids. Names that the viewer may not see are left out.
 import { Injectable, Logger } from '@nestjs/common';
-import { answer, Secrets, timedAnswer, Views, type Answer } from '#http';
+import { answer, Secrets, timeDependentAnswer, Views, type Answer } from '#http';
 import type { Viewer } from '#kernel';
 import { KeyFileDamaged, KeyMissing, SealBroken, type Page } from '#runtime';
 import { readAnyName } from './community.queries.ts';
@@ -9,7 +9,7 @@ import { communityView } from './community.view.ts';
 type Ids<K extends string> = Readonly<Record<K, string | null>>;
 type Named<R> = R & { readonly names: Readonly<Record<string, string>> };
 
-/** Schema of `names`, for rows whose `columns` hold ids. */
+/** The JSON schema of a row's `names` property. `columns` lists the columns that hold ids. */
 export const namesSchema = (columns: readonly string[]): object => ({
   type: 'object',
   description:
@@ -20,10 +20,11 @@ export const namesSchema = (columns: readonly string[]): object => ({
 });
 
 /**
- * A representative's access ends with their term, and no event marks that moment, so their responses depend on the
- * time.
+ * Chooses how to wrap a viewer's response. A representative's access ends when their appointment expires, and no event
+ * records that. So responses to signed-in non-members are marked as depending on the time.
  */
-const answerFor = ({ linked, member }: Viewer): typeof timedAnswer => (linked && !member ? timedAnswer : answer);
+const chooseAnswerBuilder = ({ linked, member }: Viewer): typeof timeDependentAnswer =>
+  linked && !member ? timeDependentAnswer : answer;
 
 @Injectable()
 export class Names {
@@ -42,7 +43,7 @@ export class Names {
   ): Promise<<R extends Ids<K>>(row: R) => Named<R>> {
     const { tables } = await this.views.read(communityView, { asOf: position, waitFor: position });
     const known = new Map<string, string | undefined>();
-    const entryOf = (column: K, id: string | null): [K, string][] => {
+    const nameEntriesFor = (column: K, id: string | null): [K, string][] => {
       if (id === null) return [];
       if (!known.has(id))
         known.set(
@@ -52,7 +53,10 @@ export class Names {
       const name = known.get(id);
       return name === undefined ? [] : [[column, name]];
     };
-    return (row) => ({ ...row, names: Object.fromEntries(columns.flatMap((column) => entryOf(column, row[column]))) });
+    return (row) => ({
+      ...row,
+      names: Object.fromEntries(columns.flatMap((column) => nameEntriesFor(column, row[column]))),
+    });
   }
 
   async answerRow<K extends string>(
@@ -61,8 +65,8 @@ export class Names {
     columns: readonly K[],
     row: Ids<NoInfer<K>>,
   ): Promise<Answer> {
-    const named = await this.createNameAdder(position, viewer, columns);
-    return answerFor(viewer)(position, named(row));
+    const addNames = await this.createNameAdder(position, viewer, columns);
+    return chooseAnswerBuilder(viewer)(position, addNames(row));
   }
 
   async answerPage<K extends string>(
@@ -71,11 +75,11 @@ export class Names {
     columns: readonly K[],
     page: Page<Ids<NoInfer<K>>>,
   ): Promise<Answer> {
-    const named = await this.createNameAdder(position, viewer, columns);
-    return answerFor(viewer)(position, { ...page, rows: page.rows.map(named) });
+    const addNames = await this.createNameAdder(position, viewer, columns);
+    return chooseAnswerBuilder(viewer)(position, { ...page, rows: page.rows.map(addNames) });
   }
 
-  /** One lost or damaged key must not break a whole list. The logged warning says what to restore. */
+  /** Decrypts a name, or logs a warning and returns undefined. One lost or damaged key must not break a whole list. */
   private tryDecrypt(sealed: string): string | undefined {
     try {
       return this.secrets.open(sealed);

@@ -4,7 +4,8 @@ type Schema = Readonly<Record<string, unknown>>;
 const INTERNAL_COLUMNS = ['key', 'since'];
 
 /**
- * Takes a row's schema, drops the `without` columns and adds `properties`. Everything is required except `optional`.
+ * Builds a response schema from a row's schema. It drops the columns listed in `without`, and adds `properties`
+ * (required) and `optional`.
  */
 export function responseSchemaFromRow(
   row: Schema,
@@ -18,4 +19,4 @@ export function responseSchemaFromRow(
   return { type: 'object', properties: { ...required, ...optional }, required: Object.keys(required) };
 }
 
-export const listOf = (items: Schema): Schema => ({ type: 'array', items });
+export const arraySchemaOf = (items: Schema): Schema => ({ type: 'array', items });

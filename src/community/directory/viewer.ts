@@ -20,7 +20,7 @@ export const loadRepresentedParties = (id: string, load: LoadNow, now: Instant):
     return isKnownParty(of) && appointmentOf(of, id, now) ? of : [];
   });
 
-export function viewerOf(id: string | undefined, load: LoadNow, now: Instant): Viewer {
+export function loadViewer(id: string | undefined, load: LoadNow, now: Instant): Viewer {
   if (id === undefined) return PUBLIC;
   const known = load(person, personStream(id));
   const standing = load(membership, memberStream(id));

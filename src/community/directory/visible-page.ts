@@ -9,7 +9,7 @@ const MAX_SKIPPED_PAGES = 20;
  * Returns the rows of a page that the viewer may see, which may be fewer than the limit. It skips pages with nothing
  * visible, but can still return an empty page with a `next` cursor.
  */
-export function visiblePage<R>(
+export function readVisiblePage<R>(
   viewer: Viewer,
   audienceOf: (row: R) => readonly Audience[],
   read: (after?: string) => Page<R>,
@@ -36,7 +36,8 @@ export interface RequestedPage {
 }
 
 /**
- * Converts a page request into a table reader's options. `later` overrides the cursor when `visiblePage` skips ahead.
+ * Converts a page request into a table reader's options. If `later` is given, it replaces the request's cursor.
+ * `readVisiblePage` uses it to skip pages.
  */
 export function toPageOptions(
   { after, limit }: RequestedPage,

@@ -68,13 +68,13 @@ const extensionOf = (mediaType: string): string => KNOWN.find(([, types]) => typ
 export const EVIDENCE_TYPE_BY_EXTENSION = Object.fromEntries(KNOWN.map(([ending, [usual]]) => [ending, usual]));
 
 /**
- * Accepts any media type except URL-encoded forms. curl sends that type by default, and the body would be read as text,
- * corrupting the file.
+ * Accepts any media type except URL-encoded forms. curl sends that type by default, and the server would parse such a
+ * body as text, which would corrupt the file.
  */
 export const isEvidenceType = (mediaType: string): boolean =>
   mediaType.length <= 100 && /^[a-z]+\/[\w.+-]+$/.test(mediaType) && mediaType !== 'application/x-www-form-urlencoded';
 
-/** In bytes. Pictures are limited in size because their metadata is stripped in memory. */
+/** The largest picture whose metadata we strip, in bytes. There is a limit because the whole file is held in memory. */
 const LARGEST_PICTURE = 64 * 1024 * 1024;
 
 /** Whether we can make a copy of the file without metadata, in a format that every browser can display. */

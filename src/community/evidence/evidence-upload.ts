@@ -29,18 +29,18 @@ export async function receiveEvidence(
   limit: number,
 ): Promise<StoredBlob> {
   if (!isEvidenceType(mediaType)) throw evidenceRejections.MediaTypeNotTaken({ mediaType });
-  // The store destroys its input stream at the size limit. Give it a pass-through, because destroying the request would
-  // cut off our response.
+  // The blob store destroys its input stream when the size limit is reached. Give it a pass-through stream, because
+  // destroying the request itself would stop us from sending the error response.
   const passThrough = new PassThrough();
   // Avoids an unhandled error if the upload breaks off before the store starts reading.
   passThrough.on('error', () => {});
   let isTruncated = false;
-  const cutOff = (): void => {
+  const abortIfTruncated = (): void => {
     if (content.readableEnded || passThrough.destroyed) return;
     isTruncated = true;
     passThrough.destroy(new Error('the upload ended early'));
   };
-  content.once('error', cutOff).once('close', cutOff);
+  content.once('error', abortIfTruncated).once('close', abortIfTruncated);
   content.pipe(passThrough);
   try {
     return await blobs.put(passThrough, limit);

@@ -1,4 +1,3 @@
-// The command for filing evidence.
 import { IsInt, Matches, Max, Min } from 'class-validator';
 import { IsText } from '#validation';
 

@@ -1,4 +1,3 @@
-// Command handlers for evidence files.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { membership, memberStream } from '../membership/membership.ts';

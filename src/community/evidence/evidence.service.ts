@@ -7,7 +7,7 @@ import { downloadHeaders, canStripMetadata } from './evidence-types.ts';
 import { receiveEvidence } from './evidence-upload.ts';
 import { FileEvidence } from './evidence.commands.ts';
 import { evidenceRejections, evidenceStream, type EvidenceEvent } from './evidence.ts';
-import { withoutMetadata } from './picture.ts';
+import { stripPictureMetadata } from './picture.ts';
 
 interface Filing {
   readonly hash: string;
@@ -16,7 +16,7 @@ interface Filing {
   readonly position: number;
 }
 
-/** A file as the defence log lists it: its key is the hash. */
+/** An evidence file's row in the defence log view. `key` is the file's hash. */
 type FileOnRecord = Pick<Filing, 'size' | 'mediaType'> & { readonly key: string };
 
 @Injectable()
@@ -32,15 +32,15 @@ export class EvidenceFiles {
    * Stores an upload and records it as evidence. Members only.
    * @throws Rejection
    */
-  async file(file: FileContent, acting: Acting, viewer: Viewer): Promise<Filing> {
+  async fileEvidence(file: FileContent, acting: Acting, viewer: Viewer): Promise<Filing> {
     // Check before storing the upload. The decider checks again.
     if (!viewer.member) throw evidenceRejections.MayNotFileEvidence();
     return this.storeAndFile(new FileEvidence(), file, acting);
   }
 
   /**
-   * Stores an upload, fills in the empty command and runs it. If the same content was filed before, returns the first
-   * filing.
+   * Stores an upload, sets its hash, size and media type on `emptyCommand`, and runs that command. If the same content
+   * was filed before, returns the earlier filing.
    * @throws Rejection
    */
   async storeAndFile(emptyCommand: FileEvidence, file: FileContent, acting: Acting): Promise<Filing> {
@@ -51,7 +51,7 @@ export class EvidenceFiles {
       const { mediaType } = filed.dataOf<EvidenceEvent>('EvidenceFiled');
       return { hash, size, mediaType, position: filed.position };
     } catch (error) {
-      if (error instanceof Rejection && error.name === 'EvidenceAlreadyFiled') return this.firstFiling(hash);
+      if (error instanceof Rejection && error.name === 'EvidenceAlreadyFiled') return this.readFirstFiling(hash);
       throw error;
     }
   }
@@ -60,7 +60,7 @@ export class EvidenceFiles {
    * The file exactly as it was uploaded.
    * @throws Rejection EvidenceStoreUnavailable
    */
-  async original({ key: hash, mediaType }: FileOnRecord): Promise<StreamableFile> {
+  async downloadOriginal({ key: hash, mediaType }: FileOnRecord): Promise<StreamableFile> {
     const { content, size } = await this.loadBlob(hash);
     return new StreamableFile(content, { ...downloadHeaders(hash, mediaType), length: size });
   }
@@ -69,8 +69,9 @@ export class EvidenceFiles {
    * A copy of a photo without its GPS position or other metadata.
    * @throws Rejection PictureNotCleanable, EvidenceStoreUnavailable
    */
-  async picture(file: FileOnRecord): Promise<StreamableFile> {
-    const picture = canStripMetadata(file) && withoutMetadata(await buffer((await this.loadBlob(file.key)).content));
+  async downloadWithoutMetadata(file: FileOnRecord): Promise<StreamableFile> {
+    const picture =
+      canStripMetadata(file) && stripPictureMetadata(await buffer((await this.loadBlob(file.key)).content));
     if (!picture) throw evidenceRejections.PictureNotCleanable();
     return new StreamableFile(picture.bytes, { type: picture.type });
   }
@@ -82,7 +83,7 @@ export class EvidenceFiles {
   }
 
   /** Reads from the log rather than a view, because views may lag behind. */
-  private firstFiling(hash: string): Filing {
+  private readFirstFiling(hash: string): Filing {
     const filed = this.log.readStream(evidenceStream(hash)).find((event) => !event.void);
     if (!filed) throw new Error(`evidence ${hash} is filed and has no filing`);
     const { size, mediaType } = filed.data as EvidenceEvent['data'];

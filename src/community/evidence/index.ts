@@ -4,6 +4,6 @@ import { evidenceEvents } from './evidence.ts';
 
 export * from './evidence-types.ts';
 export * from './evidence.ts';
-export { withoutMetadata } from './picture.ts';
+export { stripPictureMetadata } from './picture.ts';
 
 export const evidenceRegistry: Registered = { events: [evidenceEvents] };

@@ -10,21 +10,21 @@ export interface Picture {
 const EXIF = 'Exif\0\0';
 const ORIENTATION = 0x0112;
 
-const textAt = (bytes: Buffer, at: number, length: number): string => bytes.toString('latin1', at, at + length);
-const startsWith = (bytes: Buffer, text: string): boolean => textAt(bytes, 0, text.length) === text;
+const readTextAt = (bytes: Buffer, at: number, length: number): string => bytes.toString('latin1', at, at + length);
+const startsWith = (bytes: Buffer, text: string): boolean => readTextAt(bytes, 0, text.length) === text;
 
 /** The Exif orientation, from 1 to 8, or undefined if it is missing or unreadable. */
 function readOrientation(exif: Buffer): number | undefined {
   const tiff = startsWith(exif, EXIF) ? exif.subarray(EXIF.length) : exif;
-  const read = (at: number, size: number): number => {
+  const readInteger = (at: number, size: number): number => {
     if (at + size > tiff.length) return 0;
     return startsWith(tiff, 'II') ? tiff.readUIntLE(at, size) : tiff.readUIntBE(at, size);
   };
-  const directory = read(4, 4);
-  const length = Math.min(read(directory, 2), Math.floor(tiff.length / 12));
+  const directory = readInteger(4, 4);
+  const length = Math.min(readInteger(directory, 2), Math.floor(tiff.length / 12));
   const entries = Array.from({ length }, (_, n) => directory + 2 + n * 12);
-  const entry = entries.find((at) => read(at, 2) === ORIENTATION);
-  const orientation = entry === undefined ? 0 : read(entry + 8, 2);
+  const entry = entries.find((at) => readInteger(at, 2) === ORIENTATION);
+  const orientation = entry === undefined ? 0 : readInteger(entry + 8, 2);
   return orientation >= 1 && orientation <= 8 ? orientation : undefined;
 }
 
@@ -37,7 +37,7 @@ function exifWithOrientationOnly(exif: Buffer): Buffer {
 
 const MARKER = { fill: 0xff, scan: 0xda, end: 0xd9, app0: 0xe0, app1: 0xe1, app2: 0xe2, app14: 0xee, comment: 0xfe };
 
-function jpegSegment(marker: number, content: Buffer): Buffer {
+function buildJpegSegment(marker: number, content: Buffer): Buffer {
   const head = Buffer.from([0xff, marker, 0, 0]);
   head.writeUInt16BE(content.length + 2, 2);
   return Buffer.concat([head, content]);
@@ -62,7 +62,7 @@ function cleanSegment(marker: number, content: Buffer): Buffer | undefined {
  * Finds the marker that ends the compressed data. Inside that data, 0xff is always followed by zero or a restart
  * marker.
  */
-function endOfScan(jpeg: Buffer, from: number): number {
+function findEndOfScan(jpeg: Buffer, from: number): number {
   for (let at = jpeg.indexOf(0xff, from); at !== -1; at = jpeg.indexOf(0xff, at + 1)) {
     const next = jpeg[at + 1] ?? 0;
     if (next !== 0 && (next < 0xd0 || next > 0xd7)) return at;
@@ -86,8 +86,8 @@ function cleanJpeg(jpeg: Buffer): Buffer | undefined {
     if (at + 4 > jpeg.length) return undefined;
     const end = at + 2 + jpeg.readUInt16BE(at + 2);
     const kept = cleanSegment(marker, jpeg.subarray(at + 4, end));
-    if (kept) parts.push(jpegSegment(marker, kept));
-    at = marker === MARKER.scan ? endOfScan(jpeg, end) : end;
+    if (kept) parts.push(buildJpegSegment(marker, kept));
+    at = marker === MARKER.scan ? findEndOfScan(jpeg, end) : end;
     parts.push(jpeg.subarray(end, at));
   }
   return undefined;
@@ -95,7 +95,7 @@ function cleanJpeg(jpeg: Buffer): Buffer | undefined {
 
 const PNG_DRAWING = new Set('IHDR PLTE IDAT IEND tRNS gAMA cHRM sRGB iCCP cICP sBIT acTL fcTL fdAT'.split(' '));
 
-function pngChunk(name: string, content: Buffer): Buffer {
+function buildPngChunk(name: string, content: Buffer): Buffer {
   const chunk = Buffer.concat([Buffer.alloc(4), Buffer.from(name), content, Buffer.alloc(4)]);
   chunk.writeUInt32BE(content.length);
   chunk.writeUInt32BE(crc32(chunk.subarray(4, -4)), chunk.length - 4);
@@ -105,10 +105,10 @@ function pngChunk(name: string, content: Buffer): Buffer {
 function cleanPng(png: Buffer): Buffer | undefined {
   const parts = [png.subarray(0, 8)];
   for (let n = 0, at = 8; n < MOST_PARTS && at + 12 <= png.length; n += 1) {
-    const name = textAt(png, at + 4, 4);
+    const name = readTextAt(png, at + 4, 4);
     const chunk = png.subarray(at, at + 12 + png.readUInt32BE(at));
     if (PNG_DRAWING.has(name)) parts.push(chunk);
-    if (name === 'eXIf') parts.push(pngChunk(name, exifWithOrientationOnly(chunk.subarray(8, -4))));
+    if (name === 'eXIf') parts.push(buildPngChunk(name, exifWithOrientationOnly(chunk.subarray(8, -4))));
     if (name === 'IEND') return Buffer.concat(parts);
     at += chunk.length;
   }
@@ -118,7 +118,7 @@ function cleanPng(png: Buffer): Buffer | undefined {
 const WEBP_DRAWING = new Set(['VP8 ', 'VP8L', 'VP8X', 'ALPH', 'ICCP', 'ANIM', 'ANMF']);
 const HAS_XMP = 0b100;
 
-function riffChunk(name: string, content: Buffer): Buffer {
+function buildRiffChunk(name: string, content: Buffer): Buffer {
   const chunk = Buffer.concat([Buffer.from(name), Buffer.alloc(4), content, Buffer.alloc(content.length % 2)]);
   chunk.writeUInt32LE(content.length, 4);
   return chunk;
@@ -128,15 +128,15 @@ function cleanWebp(file: Buffer): Buffer | undefined {
   const webp = file.subarray(0, 8 + file.readUInt32LE(4));
   const parts: Buffer[] = [Buffer.from('WEBP')];
   for (let n = 0, at = 12; at + 8 <= webp.length; n += 1) {
-    const [name, size] = [textAt(webp, at, 4), webp.readUInt32LE(at + 4)];
+    const [name, size] = [readTextAt(webp, at, 4), webp.readUInt32LE(at + 4)];
     const content = Buffer.from(webp.subarray(at + 8, at + 8 + size));
     if (content.length < size || n === MOST_PARTS) return undefined;
     if (name === 'VP8X') content[0] = (content[0] ?? 0) & ~HAS_XMP;
-    if (WEBP_DRAWING.has(name)) parts.push(riffChunk(name, content));
-    if (name === 'EXIF') parts.push(riffChunk(name, exifWithOrientationOnly(content)));
+    if (WEBP_DRAWING.has(name)) parts.push(buildRiffChunk(name, content));
+    if (name === 'EXIF') parts.push(buildRiffChunk(name, exifWithOrientationOnly(content)));
     at += 8 + size + (size % 2);
   }
-  return riffChunk('RIFF', Buffer.concat(parts));
+  return buildRiffChunk('RIFF', Buffer.concat(parts));
 }
 
 const toPicture = (type: string, bytes: Buffer | undefined): Picture | undefined => bytes && { type, bytes };
@@ -145,9 +145,9 @@ const toPicture = (type: string, bytes: Buffer | undefined): Picture | undefined
  * Detects the format from the content, not the declared media type. Returns undefined unless the file is an intact
  * JPEG, PNG or WebP.
  */
-export function withoutMetadata(file: Buffer): Picture | undefined {
+export function stripPictureMetadata(file: Buffer): Picture | undefined {
   if (startsWith(file, '\xff\xd8')) return toPicture('image/jpeg', cleanJpeg(file));
   if (startsWith(file, '\x89PNG\r\n\x1a\n')) return toPicture('image/png', cleanPng(file));
-  if (startsWith(file, 'RIFF') && textAt(file, 8, 4) === 'WEBP') return toPicture('image/webp', cleanWebp(file));
+  if (startsWith(file, 'RIFF') && readTextAt(file, 8, 4) === 'WEBP') return toPicture('image/webp', cleanWebp(file));
   return undefined;
 }

@@ -1,5 +1,5 @@
-// Works out which actions on a member to offer a viewer. It only chooses the forms to show: the deciders have the last
-// word.
+// Works out which actions a viewer can take on a member. This only decides which forms are shown. The deciders still
+// check every command.
 import type { Viewer, Instant } from '#kernel';
 import type { CommunityTables } from '../directory/community.queries.ts';
 import type { MembershipState, Office } from './membership.ts';
@@ -7,13 +7,13 @@ import type { MotionShown, RelinkingShown, StrikingShown, SuspensionShown } from
 import { BY_VOTE_ONLY } from './suspending.ts';
 
 export interface AvailableMemberActions {
-  /** Decide on the application. */
+  /** Admit or refuse the applicant. */
   readonly admit: boolean;
-  /** Propose a vote on a role, or on the membership. */
+  /** Propose a vote to grant or recall a role, or to expel the member. */
   readonly propose: boolean;
   /** Propose a suspension, which another steward must confirm. */
   readonly suspend: boolean;
-  /** Report that the member has died or moved away. The next two confirm and stop such a report. */
+  /** Propose striking the member off, because they have died or moved away. */
   readonly strike: boolean;
   readonly confirmStriking: boolean;
   readonly stopStriking: boolean;

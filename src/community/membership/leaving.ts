@@ -1,4 +1,4 @@
-// Decides refusing an application, reapplying and resigning from the community.
+// Decides three commands: a steward refuses an application, a person applies again, and a member resigns.
 import { accept, after, decider, instantOf, refuse, type Act } from '#kernel';
 import {
   isMemberOrSuspended,
@@ -14,27 +14,30 @@ import type { ApplyAnew, LeaveCommunity, RefuseApplication } from './standing.co
 export interface LeavingContext {
   /** The membership of the person who sends the command. */
   readonly officer: Membership;
-  /** The person's roles that would be left with too few holders. */
+  /** The roles that would have too few holders if this person left. */
   readonly indispensable: readonly Office[];
 }
 
 type Context = LeavingContext & Act;
 
-/** How long a person must wait to reapply after a refusal or an expulsion. */
+/** How long a person must wait to apply again after a refusal. */
 const AFTER_REFUSAL = { days: 30 };
 const AFTER_EXPULSION = { days: 365 };
 
 function earliestReapplication({ status, refusal, endedAt = 0, outlasting = instantOf(0) }: Membership): string {
   if (status === 'refused') return after(instantOf(refusal?.time ?? 0), AFTER_REFUSAL);
-  // A member who resigned while suspended must wait out the suspension. Otherwise one steward could undo what two
-  // decided.
+  // A member who resigned while suspended cannot apply again until the suspension would have ended. Otherwise one
+  // steward could readmit them, and so undo a suspension that took two stewards.
   return status === 'expelled' ? after(instantOf(endedAt), AFTER_EXPULSION) : outlasting;
 }
 
 export const leavingDecider = decider<MembershipEvent, Membership>()({
   ...membership,
   decide: {
-    /** After an appeal, only a different steward may refuse again. The first steward may still admit the applicant. */
+    /**
+     * If the applicant appealed against a refusal, the steward who refused cannot refuse again; another steward must.
+     * The first steward may still admit the applicant.
+     */
     RefuseApplication({ person, reasons }: RefuseApplication, state, { officer, actor }: Context) {
       if (!holdsRole(officer, 'steward')) return refuse(rejections.StewardRequired());
       if (state.status !== 'applied') return refuse(rejections.NotAnApplicant());
@@ -51,7 +54,7 @@ export const leavingDecider = decider<MembershipEvent, Membership>()({
       return accept({ type: 'MembershipApplied', data: { person: actor } });
     },
 
-    /** Founders resign like anyone else. They have no special claim on the community. */
+    /** A member resigns. The same rules apply to founders as to everybody else. */
     LeaveCommunity(_: LeaveCommunity, state, { actor, indispensable, onBehalfOf }: Context) {
       if (onBehalfOf !== undefined) return refuse(rejections.PersonRequired());
       if (!isMemberOrSuspended(state)) return refuse(rejections.NotAMember());

@@ -36,7 +36,7 @@ type WithRoles = OfPerson & { readonly roles: readonly Role[] };
 
 export type StandingEvent =
   | Event<'ApplicationRefused', OfPerson & { readonly by: PersonId; readonly reasons: Encrypted }>
-  /** Reopens the application, for another steward to decide. */
+  /** The applicant has appealed against the refusal. The application is open again, for another steward to decide. */
   | Event<'RefusalAppealed', OfPerson & { readonly statement: Encrypted }>
   /** One steward has proposed a suspension. It lapses unless a second steward confirms it by `lapsesAt`. */
   | Event<
@@ -59,7 +59,10 @@ export type StandingEvent =
       }
     >
   | Event<'SuspensionAppealed', OfPerson & { readonly statement: Encrypted; readonly rulingUntil: Instant }>
-  /** Anyone can repeat the draw from `seed` and `candidates`. */
+  /**
+   * The judges of an appeal have been drawn at random. Anyone can check the result by repeating the draw from `seed`
+   * and `candidates`.
+   */
   | Event<
       'JudgesDrawn',
       OfPerson & {
@@ -72,12 +75,12 @@ export type StandingEvent =
       'SuspensionJudged',
       OfPerson & { readonly judge: PersonId; readonly finding: AppealFinding; readonly reasons: Encrypted }
     >
-  /** The suspension is final. While it lasts, the person is left off new rolls. */
+  /** The suspension is final. While it lasts, the person is not on the roll of any newly frozen proposal. */
   | Event<'SuspensionConfirmed', OfPerson & { readonly because: 'no-appeal' | 'upheld' }>
   | Event<'MemberReinstated', WithRoles & { readonly because: ReinstatementReason }>
   /**
-   * A steward reports that a member has died or moved away. Once a second steward confirms, it can be stopped until
-   * `effectiveAt`.
+   * A steward proposes striking off a member who has died or moved away. A second steward must confirm this. Even then,
+   * it can be stopped until `effectiveAt`.
    */
   | Event<'StrikingMoved', OfPerson & { readonly by: PersonId; readonly because: DepartureReason }>
   | Event<
@@ -111,7 +114,7 @@ export const standingEvents = describeEvents<StandingEvent>({
 
 /** A suspension that one steward has proposed. */
 export interface Motion {
-  /** The log position of the motion, which serves as its id. */
+  /** The log position at which the suspension was proposed. It serves as the motion's id. */
   readonly motion: number;
   readonly by: PersonId;
   readonly ground: Misconduct;
@@ -129,7 +132,7 @@ export interface Appeal {
 
 export interface MemberSuspension {
   readonly by: readonly PersonId[];
-  /** Log time, ms. */
+  /** When the suspension began, as a log timestamp in ms. */
   readonly since: number;
   readonly until: Instant;
   readonly appealUntil: Instant;
@@ -138,7 +141,7 @@ export interface MemberSuspension {
   readonly confirmed?: true;
 }
 
-/** Times in ms. */
+/** The start and end of a past suspension, as timestamps in ms. */
 export interface TimeSuspended {
   readonly since: number;
   readonly until: number;
@@ -146,7 +149,7 @@ export interface TimeSuspended {
 
 /** The part of a membership's state that tracks suspensions. */
 export interface SuspensionState {
-  /** Each steward's latest pending motion. */
+  /** Proposed suspensions that await a second steward. Only each steward's latest one is kept. */
   readonly motions?: readonly Motion[];
   readonly suspension?: MemberSuspension;
   /** Past suspensions. */
@@ -196,10 +199,10 @@ function applyAppealEvent(suspension: MemberSuspension, event: Recorded<Standing
 }
 
 const YEAR = 365 * 86_400_000;
-/** At most 30 days of suspension in a year. Anything longer needs a vote on expulsion. */
+/** A member can be suspended for at most 30 days in a year. Excluding them for longer takes a vote to expel them. */
 const MAX_SUSPENSION_MS = 30 * 86_400_000;
 
-/** How much longer the member may be suspended from now, in ms. The limit is 30 days in any 365. */
+/** How much more suspension the member can be given now, in ms. The limit is 30 days in any 365 days. */
 export function remainingSuspensionAllowance({ suspended = [] }: SuspensionState, now: Instant): number {
   const from = msOf(now) - YEAR;
   return Math.max(

@@ -1,11 +1,10 @@
-// Commands on memberships.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, ValidateIf } from 'class-validator';
 import { Doc, Optional } from '#validation';
 import { NOT_A_NAMESAKE } from './membership.ts';
 import { ROLES, type Role } from '#kernel';
 import type { Entered } from '../people/relinking.events.ts';
 
-/** Sent by the service after an invited member is linked. */
+/** Sent by the service once a person has accepted an invitation to join and their identity is linked. */
 export class ApplyForMembership {
   @IsUUID()
   readonly person!: string;
@@ -20,7 +19,7 @@ export class AdmitFounder {
   readonly person!: string;
 }
 
-/** Sent by the service when a member imported from a register gets an identity of their own. */
+/** Sent by the service when a member who was imported from a register first gets a sign-in identity. */
 export class AdmitRegistered {
   @IsUUID()
   readonly person!: string;

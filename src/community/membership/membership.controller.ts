@@ -42,7 +42,7 @@ import {
 import { PARTY_KINDS, PARTY_STANDINGS, SCOPES, type PartyKind, type PartyStanding } from '../parties/party.ts';
 import { Namesakes } from '../register/namesakes.ts';
 import { communityRejections } from '../rejections.ts';
-import { listOf, responseSchemaFromRow } from '../directory/row-schema.ts';
+import { arraySchemaOf, responseSchemaFromRow } from '../directory/row-schema.ts';
 import { RefuseApplication } from './standing.commands.ts';
 import { ROLES, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
@@ -78,7 +78,10 @@ const name = {
 const MEMBER = responseSchemaFromRow(
   rowOf(communityView.tables.member, {
     status: { enum: MEMBERSHIP_STATES, description: 'The status of the membership.' },
-    roles: { ...listOf({ enum: ROLES }), description: 'The member’s roles. A suspended member cannot use them.' },
+    roles: {
+      ...arraySchemaOf({ enum: ROLES }),
+      description: 'The member’s roles. A suspended member cannot use them.',
+    },
     as: { enum: WAYS_IN, description: 'How the person became a member; null if they never did.' },
     gone: { enum: DEPARTURE_REASONS, description: 'Why two stewards are striking the member off, if they are.' },
     appliedAt: 'When the person applied; null if they did not.',
@@ -92,7 +95,7 @@ const MEMBER = responseSchemaFromRow(
     person: text(),
     name,
     terms: {
-      ...listOf({
+      ...arraySchemaOf({
         type: 'object',
         properties: {
           role: { enum: OFFICES, description: 'The role held.' },
@@ -107,7 +110,7 @@ const MEMBER = responseSchemaFromRow(
 
 const REPRESENTATIVE = responseSchemaFromRow(
   rowOf(communityView.tables.representative, {
-    scope: { ...listOf({ enum: SCOPES }), description: 'What the representative may do for the party.' },
+    scope: { ...arraySchemaOf({ enum: SCOPES }), description: 'What the representative may do for the party.' },
     until: 'When the appointment ends.',
   }),
   ['party'],
@@ -119,18 +122,18 @@ const PARTY = responseSchemaFromRow(
     kind: { enum: PARTY_KINDS, description: 'What kind of organisation or place the party is.' },
     standing: { enum: PARTY_STANDINGS, description: 'The party’s standing with the community.' },
     affiliates: {
-      ...listOf({ type: 'string', format: 'uuid' }),
+      ...arraySchemaOf({ type: 'string', format: 'uuid' }),
       description: 'Ids of the parties that share its quotas.',
     },
     name: 'The party’s name.',
     registeredAt: 'When the party was registered.',
-    formerNames: { ...listOf({ type: 'string' }), description: 'The names it had before, oldest first.' },
+    formerNames: { ...arraySchemaOf({ type: 'string' }), description: 'The names it had before, oldest first.' },
   }),
   ['formerly'],
   { party: text() },
   {
     representatives: {
-      ...listOf(REPRESENTATIVE),
+      ...arraySchemaOf(REPRESENTATIVE),
       description: 'The people who act for the party. Shown to members and to the party itself.',
     },
     proposedName: {
@@ -195,14 +198,14 @@ export class MemberController {
     'SupportedAdmission',
   )
   async admit(@Command(AdmitMember) command: AdmitMember, @Acting() acting: Acting, @Viewing() viewer: Viewer) {
-    // Check for a namesake only for stewards, because the answer reveals names. Skip a retry: it passed the check the
-    // first time.
+    // Check whether an imported member has the same name as the applicant. Only do so for stewards, because the
+    // rejection reveals names. A retried command passed this check the first time, so it is not checked again.
     if (
       viewer.roles.includes('steward') &&
       command.member !== NOT_A_NAMESAKE &&
       !this.log.findCommand(acting.commandId)
     )
-      await this.asksWhoItIs(command.person);
+      await this.rejectIfImportedNamesake(command.person);
     return this.commands.run(command, acting);
   }
 
@@ -214,7 +217,7 @@ export class MemberController {
     return this.commands.run(command, acting);
   }
 
-  private async asksWhoItIs(applicant: string): Promise<void> {
+  private async rejectIfImportedNamesake(applicant: string): Promise<void> {
     const now = await this.views.read(communityView, { waitFor: this.log.head().position });
     if (now.tables.member.get(applicant)?.status !== 'applied') return;
     const persons = await this.namesakes.findImportedNamesakes(applicant, now);

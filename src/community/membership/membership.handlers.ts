@@ -1,4 +1,3 @@
-// Command handlers for membership and offices.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';

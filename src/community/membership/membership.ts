@@ -23,8 +23,8 @@ import type { Entered } from '../people/relinking.events.ts';
 export const memberStream = (person: PersonId): string => `member-${person}`;
 
 /**
- * The roles that can be granted and recalled, with or without a fixed term. `member` is not one: it comes and goes with
- * the membership.
+ * The roles that can be granted and recalled, with or without a fixed term. `member` is not among them, because every
+ * member has it automatically.
  */
 export const OFFICES = [
   'steward',
@@ -37,7 +37,8 @@ export const OFFICES = [
 export type Office = (typeof OFFICES)[number];
 
 /**
- * The roles that stewards may grant at admission. Keeper is a job, so it is appointed. Every other role needs a vote.
+ * The roles that stewards may grant when they admit somebody. Keeper is a job, so stewards can appoint one. Every other
+ * role needs a vote.
  */
 export const ROLES_AT_ADMISSION = ['member', 'keeper'] as const satisfies readonly Role[];
 
@@ -51,9 +52,10 @@ export type MembershipEvent =
   /** One steward has agreed to the admission, but the charter requires more. */
   | Event<'AdmissionSupported', { readonly person: PersonId; readonly by: PersonId; readonly roles: readonly Role[] }>
   /**
-   * - `again`: the person had left or been expelled
-   * - `entered`: when they became a member, if they were imported from a register
-   * - `onPaper`: they vote on paper on proposals that are already frozen
+   * A person has become a member.
+   * - `again`: the person had previously left or been expelled
+   * - `entered`: for a member imported from a register, when the import made them a member
+   * - `onPaper`: the member must still use a paper ballot for proposals that were frozen before this event
    */
   | Event<
       'MemberAdmitted',
@@ -99,7 +101,9 @@ export interface Membership extends SuspensionState {
   readonly roles: readonly Role[];
   /** The end dates of roles held for a fixed term. */
   readonly terms?: Readonly<Partial<Record<Office, Instant>>>;
-  /** Ids of the proposals about this person that have been carried out. */
+  /**
+   * Ids of the proposals about this person (to grant or recall a role, or to expel them) that have been carried out.
+   */
   readonly carriedOut?: readonly string[];
   /** The periods of membership, which decide which rolls the person is on. */
   readonly admissions?: readonly Admission[];
@@ -124,18 +128,19 @@ export const isBarred = ({ status }: Membership): boolean => status === 'suspend
 export const holdsRole = (state: Membership, role: Role): boolean => isMember(state) && state.roles.includes(role);
 
 /**
- * A range of log positions during which a person counts for the roll. The fold, the view and a recount from the log all
- * use this shape.
+ * A period of membership, as a range of log positions. A person is on the roll of the proposals that were frozen within
+ * that range. The fold, the view and recounts from the log all use this type.
  */
 export interface Admission {
   readonly position: number;
-  /** When the membership began, in ms of log time. */
+  /** When the membership began, as a log timestamp in ms. */
   readonly time: number;
   readonly as: 'founder' | 'admitted';
-  /** The log position at which the person stopped counting. */
+  /** The log position at which this period ended. Absent while it lasts. */
   readonly until?: number;
   /**
-   * The log position at which an imported member got an identity. They vote on paper on proposals frozen before that.
+   * For a member imported from a register, the log position at which they first got a sign-in identity. For proposals
+   * frozen before then, they must use a paper ballot.
    */
   readonly onScreenSince?: number;
 }
@@ -143,13 +148,16 @@ export interface Admission {
 /** The log position and time at which a proposal was frozen. */
 export interface FreezePoint {
   readonly position: number;
-  /** Log time, ms. */
+  /** A log timestamp in ms. */
   readonly time: number;
 }
 
 const coversPosition = ({ position, until = Infinity }: Admission, at: number): boolean => position <= at && at < until;
 
-/** The admission must cover the freeze's position, and be at least `wait` old. Founders need not wait. */
+/**
+ * Whether a period of membership puts the person on a proposal's roll. The proposal must have been frozen during the
+ * period, and at least `wait` after the membership began. Founders need not wait.
+ */
 export const qualifiesForRoll = (admission: Admission, freeze: FreezePoint, wait: Duration): boolean =>
   coversPosition(admission, freeze.position) &&
   (admission.as === 'founder' || admission.time + msOfDuration(wait) <= freeze.time);
@@ -164,11 +172,14 @@ export const isOnRoll = (
   wait: Duration,
 ): boolean => admissions.some((admission) => qualifiesForRoll(admission, freeze, wait));
 
-/** Whether the person could be on a roll frozen now. That includes a member whose suspension is not yet final. */
-export const hasSuffrage = (admissions: readonly Admission[] = []): boolean =>
+/**
+ * Whether the person could be on the roll of a proposal that is frozen now. A suspended member could, until the
+ * suspension is final.
+ */
+export const isEligibleForNewRolls = (admissions: readonly Admission[] = []): boolean =>
   admissions.some(({ until }) => until === undefined);
 
-/** Events that move somebody on or off the roll. */
+/** The events that add a person to the roll or remove them from it. */
 export const ROLL_EVENTS = [
   'MemberAdmitted',
   'SuspensionConfirmed',
@@ -183,8 +194,9 @@ function closeLastAdmission(before: readonly Admission[], until: number): readon
 }
 
 /**
- * The admissions of an imported member who has just got an identity. `before` already has one if the caller has read
- * the register.
+ * Returns the periods of membership of an imported member who has just got a sign-in identity. If the caller has also
+ * read the register import, `before` already contains the period that began with it. Otherwise that period is created
+ * from `entered`.
  */
 function admissionsAfterFirstSignIn(
   before: readonly Admission[],
@@ -196,7 +208,10 @@ function admissionsAfterFirstSignIn(
   return onPaper ? own.map((one) => ({ ...one, onScreenSince: position })) : own;
 }
 
-export function admissionsAfter(before: readonly Admission[], event: Recorded<MembershipEvent>): readonly Admission[] {
+export function applyEventToAdmissions(
+  before: readonly Admission[],
+  event: Recorded<MembershipEvent>,
+): readonly Admission[] {
   const { position } = event;
   const last = before.at(-1);
   switch (event.type) {
@@ -210,7 +225,8 @@ export function admissionsAfter(before: readonly Admission[], event: Recorded<Me
     case 'MemberReinstated':
       return last?.until === undefined ? before : [...before, { position, time: last.time, as: last.as }];
     case 'MemberLeft':
-      // Only resigning gives up existing votes. A member who is struck off stays on earlier rolls.
+      // A member who resigns is removed from all rolls, even those of open votes. A member who is struck off stays on
+      // the rolls of proposals that were already frozen.
       return event.data.because ? closeLastAdmission(before, position) : [];
     default:
       return before;
@@ -227,7 +243,7 @@ const markCarriedOut = (state: Membership, proposal: string): Membership => ({
   carriedOut: [...(state.carriedOut ?? []), proposal],
 });
 
-/** Ends the membership, but keeps the record of which proposals were carried out. */
+/** Ends the membership, and clears the person's roles, terms of office and any pending striking off. */
 const endMembership = (state: Membership, status: 'left' | 'expelled', time: number): Membership => {
   const { terms: _, striking: __, ...rest } = state;
   return { ...rest, status, roles: [], endedAt: time };
@@ -236,7 +252,7 @@ const endMembership = (state: Membership, status: 'left' | 'expelled', time: num
 function evolve(before: Membership, event: Recorded<MembershipEvent>): Membership {
   const state = applyMembershipEvent(before, event);
   const admissions = before.admissions ?? [];
-  const after = admissionsAfter(admissions, event);
+  const after = applyEventToAdmissions(admissions, event);
   return after === admissions ? state : { ...state, admissions: after };
 }
 

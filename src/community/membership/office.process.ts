@@ -7,7 +7,7 @@ import { officeKey, type OfficeEvent } from './office.ts';
 
 type OfRole = { readonly data: { readonly person: string; readonly role: Office } };
 const officeKeyOf = ({ data: { person, role } }: OfRole): string => officeKey(role, person);
-const officeUpdateFor = (event: OfRole) => ({
+const toOfficeUpdate = (event: OfRole) => ({
   key: officeKeyOf(event),
   data: { person: event.data.person, role: event.data.role },
 });
@@ -15,19 +15,22 @@ const officeUpdateFor = (event: OfRole) => ({
 type WithRoles = { readonly data: { readonly person: string; readonly roles: readonly Role[] } };
 const officesIn = ({ data: { roles } }: WithRoles): Office[] => OFFICES.filter((role) => roles.includes(role));
 const officeUpdatesForAllRoles = (event: WithRoles) =>
-  officesIn(event).map((role) => officeUpdateFor({ data: { person: event.data.person, role } }));
+  officesIn(event).map((role) => toOfficeUpdate({ data: { person: event.data.person, role } }));
 const officeKeysOf = (event: WithRoles): string[] => officesIn(event).map((role) => officeKey(role, event.data.person));
 
-/** Admissions trigger it too, so that the lists also include roles granted before the lists existed. */
+/**
+ * Updates a role's list of holders whenever somebody gains or loses the role. It also runs on admissions, so that the
+ * lists include roles that were granted before the lists existed.
+ */
 export const officeKeepingProcess = process<MembershipEvent | OfficeEvent>()({
   name: 'office-keeping',
   version: 2,
   opens: {
     MemberAdmitted: officeUpdatesForAllRoles,
-    RoleGranted: officeUpdateFor,
-    RoleRecalled: officeUpdateFor,
-    RoleEnded: officeUpdateFor,
-    RoleLaidDown: officeUpdateFor,
+    RoleGranted: toOfficeUpdate,
+    RoleRecalled: toOfficeUpdate,
+    RoleEnded: toOfficeUpdate,
+    RoleLaidDown: toOfficeUpdate,
     MemberSuspended: officeUpdatesForAllRoles,
     MemberReinstated: officeUpdatesForAllRoles,
     MemberLeft: officeUpdatesForAllRoles,

@@ -1,6 +1,7 @@
-// An office is the list of who holds a role, with one stream per role. It lags behind the memberships, so a listed
-// person counts only if their own membership confirms the role. Removing a role is guarded on the memberships of as
-// many other holders as the charter requires. That stops two replicas from removing the last two holders at once.
+// An office is the list of who holds a role, with one stream per role. The list lags behind the memberships, so a
+// listed person counts only if their own membership confirms the role.
+// A command that removes a role loads the memberships of enough other holders to meet the charter's minimum. It is
+// written only if they are unchanged. That stops two replicas from removing the last two holders at once.
 import { accept, decider, describeEvents, type Act, type Decision, type Event, type Recorded } from '#kernel';
 import type { Load } from '#runtime';
 import { CHARTER_STREAM, charter } from '../charter/charter.ts';
@@ -44,7 +45,7 @@ export const officeDecider = decider<OfficeEvent, OfficeRegister>()({
   },
 });
 
-/** The person's roles that would be left with fewer holders than the charter requires. */
+/** Finds the roles that would have fewer holders than the charter requires if this person lost them. */
 export function findIndispensableRoles(roles: readonly string[], person: PersonId, load: Load): Office[] {
   const self = load(charter, CHARTER_STREAM);
   return OFFICES.filter((role) => roles.includes(role)).filter((role) => {

@@ -1,12 +1,12 @@
-// Decides the end of a role, by expiry or resignation. A holder who is needed for the charter's minimum stays in
-// office.
+// Decides when a person loses a role because their term expires or they resign. They keep the role if it would
+// otherwise have fewer holders than the charter requires.
 import { accept, decider, refuse, type Act } from '#kernel';
 import { holdsRole, isMember, membership, type Membership, type MembershipEvent, type Office } from './membership.ts';
 import type { EndRole, LayDownRole } from './office.commands.ts';
 import { communityRejections as rejections } from '../rejections.ts';
 
 export interface HoldingContext {
-  /** The person's roles that would be left with too few holders. */
+  /** The roles that would have too few holders if this person lost them. */
   readonly indispensable: readonly Office[];
 }
 
@@ -18,7 +18,7 @@ export const officeholdingDecider = decider<MembershipEvent, Membership>()({
   evolve: membership.evolve,
   decide: {
     EndRole({ person, role, until }: EndRole, state, { indispensable, now }: Context) {
-      // Check `roles` directly, because a suspended member's term still runs out.
+      // Do not use `holdsRole`, which is false for a suspended member. Their term must still expire.
       if (!state.roles.includes(role) || state.terms?.[role] !== until) return refuse(rejections.RoleNotHeld({ role }));
       if (now < until) return refuse(rejections.TermNotOver({ until }));
       if (isMember(state) && indispensable.includes(role)) return refuse(rejections.RoleMinimum({ role }));

@@ -1,4 +1,5 @@
-// Commands on a member's standing. Those without a route are sent by processes.
+// Commands that change a member's standing: refusal, suspension, appeal, resignation and striking off. Some have no
+// route, and are sent only by the service's own processes.
 import { IsIn, IsInt, IsUUID, Min } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, Optional } from '#validation';
@@ -26,10 +27,13 @@ export class ConfirmStriking extends OnMember {}
 
 export class StopStriking extends OnMember {}
 
-/** Sent by the service when the time to stop a striking off has run out. */
+/**
+ * Ends the membership of a member who is being struck off. Sent by the service once the deadline for objecting has
+ * passed.
+ */
 export class StrikeMember extends OnMember {}
 
-/** Sent by the service for a member who is missing from a newly confirmed register. */
+/** Starts striking off a member who is missing from a newly imported register. Sent by the service. */
 export class StrikeMissing extends OnMember {}
 
 export class RefuseApplication extends OnMember {
@@ -44,7 +48,7 @@ export class ApplyAnew {}
 
 export class LeaveCommunity {}
 
-/** Appeals against the sender's own refusal or suspension. */
+/** The sender appeals against their own suspension, or against the refusal of their application. */
 export class AppealDecision {
   @Doc('Why the decision should be reversed. Stored encrypted.')
   @Personal()

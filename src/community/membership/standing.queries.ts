@@ -1,4 +1,5 @@
-// Queries on suspensions, strikings off, relinkings and imports, including those that await the viewer's action.
+// Queries on suspensions, on striking members off, on relinkings and on register imports. Several list the cases that
+// are waiting for the viewer to act.
 import { maySee, type Instant, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import type { CommunityTables, DecryptText, Paging } from '../directory/community.queries.ts';
@@ -23,27 +24,30 @@ export interface SuspensionShown {
   readonly person: string;
   readonly state: SuspensionStage;
   readonly ground: Misconduct;
-  /** The stewards who imposed it, or the one who proposed it if it is unconfirmed. */
+  /** The two stewards who imposed the suspension. Until it is confirmed, only the steward who proposed it. */
   readonly by: readonly string[];
   readonly since: Instant;
   readonly until: Instant;
   /** The deadline to confirm, appeal or rule. Null if no step is pending. */
   readonly nextUntil: Instant | null;
   /**
-   * Both texts are null unless the viewer is the member, an officer or a judge. They are also null if the key was
-   * destroyed.
+   * The steward's reasons. Like the member's `statement`, this is null unless the viewer is the member, an officer or a
+   * judge. It is also null if the encryption key was destroyed.
    */
   readonly reasons: string | null;
   readonly statement: string | null;
   readonly lot: JudgesShown | null;
   readonly opinions: readonly { readonly judge: string; readonly finding: AppealFinding }[];
-  /** Motions that await confirmation. The other properties describe the latest one. */
+  /**
+   * The proposed suspensions that await a second steward. If there are several, this object's other properties describe
+   * the latest.
+   */
   readonly motions: readonly MotionShown[];
 }
 
 /**
- * Undefined if there is no suspension or the viewer may not see it. Only officers and the member see an unconfirmed
- * one.
+ * Reads a member's suspension. Returns undefined if there is none or the viewer may not see it. Until a second steward
+ * confirms it, only officers and the member may see it.
  */
 export function readMemberSuspension(
   { suspension }: CommunityTables,
@@ -61,17 +65,20 @@ export function readMemberSuspension(
     ...[person, ...judges].map((one) => ({ person: one })),
   ]);
   if (!inConfidence && (state === 'moved' || !maySee(viewer, ['community']))) return undefined;
-  const read = (sealed: string | null): string | null =>
+  const decryptIfAllowed = (sealed: string | null): string | null =>
     inConfidence && sealed !== null ? (open(sealed) ?? null) : null;
   return {
     person,
     since: begunAt,
     until,
     nextUntil,
-    reasons: read(reasons),
-    statement: read(statement),
+    reasons: decryptIfAllowed(reasons),
+    statement: decryptIfAllowed(statement),
     lot: lot as JudgesShown | null,
-    motions: (motions as readonly SuspensionMotionRow[]).map((one) => ({ ...one, reasons: read(one.reasons) })),
+    motions: (motions as readonly SuspensionMotionRow[]).map((one) => ({
+      ...one,
+      reasons: decryptIfAllowed(one.reasons),
+    })),
     ...({ state, ground, by, opinions } as Pick<SuspensionShown, 'state' | 'ground' | 'by' | 'opinions'>),
   };
 }
@@ -91,14 +98,14 @@ export interface AwaitedSuspension {
   readonly person: string;
   readonly state: SuspensionStage;
   readonly until: Instant;
-  /** The motion to confirm. Null if the suspension is waiting for a judge. */
+  /** The id of the proposed suspension to confirm. Null if the suspension is waiting for a judge. */
   readonly motion: number | null;
 }
 
-/** The first `limit` rows that match. It filters before it limits, so that other rows cannot crowd out the matches. */
-function takeMatching<R>(rows: Iterable<R>, limit: number, waits: (row: R) => boolean): R[] {
+/** Returns the first `limit` rows that match. Rows that do not match do not count towards the limit. */
+function takeMatching<R>(rows: Iterable<R>, limit: number, matches: (row: R) => boolean): R[] {
   const waiting: R[] = [];
-  for (const row of rows) if (waits(row) && waiting.push(row) === limit) break;
+  for (const row of rows) if (matches(row) && waiting.push(row) === limit) break;
   return waiting;
 }
 
@@ -109,18 +116,22 @@ export function listSuspensionsAwaiting(
   limit: number,
 ): AwaitedSuspension[] {
   const waiting: AwaitedSuspension[] = [];
-  const add = (key: string, state: SuspensionStage, until: Instant | null, motion: number | null = null): boolean =>
-    until !== null && waiting.push({ person: key, state, until, motion }) === limit;
+  const addAndCheckIfFull = (
+    key: string,
+    state: SuspensionStage,
+    until: Instant | null,
+    motion: number | null = null,
+  ): boolean => until !== null && waiting.push({ person: key, state, until, motion }) === limit;
   if (roles.includes('steward')) {
     for (const { key, motions } of suspension.scan({ state: 'moved' })) {
       for (const { by, nextUntil, motion } of motions as readonly SuspensionMotionRow[])
-        if (by !== person && nextUntil > now && add(key, 'moved', nextUntil, motion)) return waiting;
+        if (by !== person && nextUntil > now && addAndCheckIfFull(key, 'moved', nextUntil, motion)) return waiting;
     }
   }
   for (const { key, lot, opinions, nextUntil } of suspension.scan({ state: 'appealed' })) {
     const isJudge = (lot as JudgesShown | null)?.judges.includes(person) ?? false;
     const hasJudged = (opinions as SuspensionShown['opinions']).some(({ judge }) => judge === person);
-    if (isJudge && !hasJudged && add(key, 'appealed', nextUntil)) return waiting;
+    if (isJudge && !hasJudged && addAndCheckIfFull(key, 'appealed', nextUntil)) return waiting;
   }
   return waiting;
 }
@@ -134,7 +145,7 @@ export interface StrikingShown {
   readonly endsAt: Instant | null;
 }
 
-/** Shown only to members and to the person concerned. */
+/** Reads a pending proposal to strike the person off. Only members and the person concerned may see it. */
 export function readStrikingOff(
   { striking, member }: CommunityTables,
   viewer: Viewer,
@@ -162,7 +173,7 @@ export interface RelinkingShown {
 
 type RelinkingRow = NonNullable<ReturnType<CommunityTables['relinking']['get']>>;
 
-const showRelinking = ({
+const toRelinkingShown = ({
   key: person,
   movedBy,
   movedAt,
@@ -184,18 +195,19 @@ const showRelinking = ({
 
 export function relinkingOf({ relinking }: CommunityTables, person: string): RelinkingShown | null {
   const row = relinking.get(person);
-  return row ? showRelinking(row) : null;
+  return row ? toRelinkingShown(row) : null;
 }
 
 /** Finds the relinking that an identity has claimed, so that its device can show the progress. */
 export function findRelinkingClaimedBy({ relinking }: CommunityTables, identity: string): RelinkingShown | undefined {
   for (const row of relinking.scan())
-    if ((row.claimedBy as readonly string[]).includes(identity)) return showRelinking(row);
+    if ((row.claimedBy as readonly string[]).includes(identity)) return toRelinkingShown(row);
   return undefined;
 }
 
 /**
- * The people whose new identity this steward can confirm. A steward cannot confirm their own, or one that they started.
+ * Lists the people whose new identity this steward can confirm. A steward cannot confirm their own relinking, or one
+ * that they started.
  */
 export function listRelinkingsAwaiting(
   { relinking }: CommunityTables,
@@ -204,16 +216,16 @@ export function listRelinkingsAwaiting(
   limit: number,
 ): string[] {
   if (!roles.includes('steward')) return [];
-  const waits = ({ key, movedBy, expiresAt, claimedBy, identity }: RelinkingRow): boolean =>
+  const awaitsThisSteward = ({ key, movedBy, expiresAt, claimedBy, identity }: RelinkingRow): boolean =>
     identity === null &&
     expiresAt > now &&
     movedBy !== person &&
     key !== person &&
     (claimedBy as readonly string[]).length > 0;
-  return takeMatching(relinking.scan(), limit, waits).map(({ key }) => key);
+  return takeMatching(relinking.scan(), limit, awaitsThisSteward).map(({ key }) => key);
 }
 
-/** The people whom another steward has proposed to strike off, for this steward to confirm. */
+/** Lists the people whose striking off this steward can confirm, because another steward has proposed it. */
 export function listStrikingsAwaiting(
   { striking }: CommunityTables,
   { person, roles }: Somebody,
@@ -247,7 +259,8 @@ export function listImportsAwaiting(
 const mayReadRelinkings = (viewer: Viewer): boolean => maySee(viewer, [{ role: 'steward' }, { role: 'guardian' }]);
 
 /**
- * Relinkings of members who have lost every device. It leaves out the far more numerous letters to imported members.
+ * Lists the relinkings of members who have lost all their devices. Relinkings by printed letter, which are for imported
+ * members and far more numerous, are left out.
  */
 export function listLostDeviceRelinkings(
   tables: CommunityTables,
@@ -255,11 +268,14 @@ export function listLostDeviceRelinkings(
   limit: number,
 ): readonly RelinkingShown[] {
   return mayReadRelinkings(viewer)
-    ? tables.relinking.list({ where: { letterHash: null }, limit }).rows.map(showRelinking)
+    ? tables.relinking.list({ where: { letterHash: null }, limit }).rows.map(toRelinkingShown)
     : listRelinkings(tables, viewer, {}).rows;
 }
 
-/** Imported members who have answered their letter and are waiting for a steward to confirm them. */
+/**
+ * Lists the imported members who have entered the code from their letter, and are waiting for a steward to confirm
+ * their identity.
+ */
 export function listAnsweredLetters(
   { relinking }: CommunityTables,
   { person, roles }: Somebody,
@@ -267,18 +283,18 @@ export function listAnsweredLetters(
   limit: number,
 ): readonly RelinkingShown[] {
   if (!roles.includes('steward')) return [];
-  const waits = ({ key, letter, identity, expiresAt, claimedBy }: RelinkingRow): boolean =>
+  const awaitsConfirmation = ({ key, letter, identity, expiresAt, claimedBy }: RelinkingRow): boolean =>
     letter !== null &&
     identity === null &&
     expiresAt > now &&
     key !== person &&
     (claimedBy as readonly string[]).length > 0;
-  return takeMatching(relinking.scan(), limit, waits).map(showRelinking);
+  return takeMatching(relinking.scan(), limit, awaitsConfirmation).map(toRelinkingShown);
 }
 
 /** Stewards and guardians see all relinkings in progress. Anyone else sees only their own. */
 export function listRelinkings(tables: CommunityTables, viewer: Viewer, paging: Paging): Page<RelinkingShown> {
-  if (mayReadRelinkings(viewer)) return mapPage(tables.relinking.list(paging), showRelinking);
+  if (mayReadRelinkings(viewer)) return mapPage(tables.relinking.list(paging), toRelinkingShown);
   const own = viewer.person === undefined ? null : relinkingOf(tables, viewer.person);
   return { rows: own ? [own] : [] };
 }

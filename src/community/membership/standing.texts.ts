@@ -32,7 +32,7 @@ export const standing = {
     registered: 'Became a member through the register',
     left: { left: 'Left', expelled: 'Expelled by vote' },
 
-    /** Roles are granted and removed by a vote of all members. */
+    /** Heading for the links that propose a vote on this member's roles. */
     vote: 'Grant or remove a role',
     voteHow: 'Everybody votes on it. Explain why, then submit your proposal.',
     grant: 'Propose a role',
@@ -142,7 +142,7 @@ export const standing = {
       impersonation: 'impersonated somebody else',
       disruption: 'kept others from their work',
     } as Readonly<Record<Misconduct, string>>,
-    /** The same grounds, worded as options in a form. */
+    /** The grounds for a suspension, worded as options in a form. */
     done: {
       'threat-or-violence': 'Threatened or hurt somebody',
       harassment: 'Harassed somebody',

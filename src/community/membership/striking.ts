@@ -24,7 +24,7 @@ export interface StrikingContext {
   readonly officer: Membership;
   /** When the person was imported, if they are a member only through a register. */
   readonly entered: Entered | undefined;
-  /** The person's roles that would be left with too few holders. */
+  /** The roles that would have too few holders if this person were struck off. */
   readonly indispensable: readonly Office[];
 }
 
@@ -56,8 +56,8 @@ export const strikingOffDecider = decider<MembershipEvent, Membership>()({
     },
 
     /**
-     * For a member who is no longer on the town's register. It needs no confirmation, because stewards already
-     * confirmed the register.
+     * Starts striking off a member who is no longer on the town's register. No second steward is needed, because
+     * stewards have already confirmed the register's import.
      */
     StrikeMissing({ person }: StrikeMissing, state, { entered, actor, now }: Context): Decision<MembershipEvent> {
       if (actor !== SYSTEM_ACTOR || (!isMemberOrSuspended(state) && !entered)) return refuse(rejections.NotAMember());
@@ -74,7 +74,10 @@ export const strikingOffDecider = decider<MembershipEvent, Membership>()({
         : refuse(rejections.NoStriking());
     },
 
-    /** A member who is needed for a role's minimum stays until there is a successor. */
+    /**
+     * Ends the membership. If that would leave a role with fewer holders than the charter requires, it is refused until
+     * there is a successor.
+     */
     StrikeMember({ person }: StrikeMember, state, { indispensable, actor, now }: Context): Decision<MembershipEvent> {
       const { because, effectiveAt } = state.striking ?? {};
       if (actor !== SYSTEM_ACTOR || because === undefined || effectiveAt === undefined || now < effectiveAt)
@@ -98,7 +101,7 @@ export const strikingOffProcess = process<MembershipEvent>()({
   run: ({ key }) => commandToRun<StrikeMember>('StrikeMember', { person: key }),
 });
 
-/** Starts striking off members who are missing from a register, unless they have left in the meantime. */
+/** Starts striking off the members who are missing from an imported register, unless they have left in the meantime. */
 export const missingMembersProcess = process<MembershipEvent | RegisterEvent>()({
   name: 'missing-striking',
   version: 1,

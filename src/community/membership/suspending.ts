@@ -1,6 +1,7 @@
-// Decides suspensions. Two stewards suspend a member for a limited time, on a listed ground. Randomly drawn judges hear
-// an appeal, and the member is reinstated if they do not rule in time. A suspension cannot be used to win a vote: the
-// member stays on existing rolls, and on new ones until it is final.
+// Decides suspensions. Two stewards can suspend a member for a limited time, on one of the grounds in `MISCONDUCT`.
+// Randomly drawn judges hear any appeal. If they do not rule in time, the member is reinstated.
+// A suspension cannot be used to win a vote. The member can still vote on every proposal that is frozen before the
+// suspension becomes final.
 import { hash } from 'node:crypto';
 import {
   accept,
@@ -16,7 +17,7 @@ import {
   type Rejection,
 } from '#kernel';
 import type { Load } from '#runtime';
-import { drawOf } from './sortition.ts';
+import { drawCandidates } from './sortition.ts';
 import {
   remainingSuspensionAllowance,
   type Appeal,
@@ -48,7 +49,7 @@ import type {
 export interface SuspendingContext {
   /** The membership of the person who sends the command. */
   readonly officer: Membership;
-  /** The person's roles that would be left with too few holders. */
+  /** The roles that would have too few holders if this person were suspended. */
   readonly indispensable: readonly Office[];
   /** Ids of the people who could judge the appeal. */
   readonly candidates: readonly string[];
@@ -63,29 +64,34 @@ const TIME_TO_RULE = { days: 7 };
 const JUDGES = 3;
 
 /**
- * These roles share or check the stewards' power, so stewards cannot suspend their holders. Only a vote can remove
- * them.
+ * Stewards cannot suspend anyone who holds one of these roles, because these roles share or oversee the stewards'
+ * power. Only a vote can remove such a person.
  */
 export const BY_VOTE_ONLY: readonly Office[] = ['steward', 'guardian', 'arbiter', 'auditor'];
 
-/** The arbiters who are not involved in the suspension or, if there are none, the uninvolved stewards. */
+/**
+ * Lists who could judge an appeal: the arbiters who are not involved in the suspension. If there are none, the stewards
+ * who are not involved.
+ */
 export function loadJudgeCandidates({ suspension }: Membership, person: string, load: Load): string[] {
-  const impartial = (role: Office): string[] =>
+  const listImpartialHolders = (role: Office): string[] =>
     load(officeDecider, officeStream(role)).filter(
       (one) => one !== person && !suspension?.by.includes(one) && holdsRole(load(membership, memberStream(one)), role),
     );
-  const arbiters = suspension ? impartial('arbiter') : [];
-  return arbiters.length > 0 || !suspension ? arbiters : impartial('steward');
+  const arbiters = suspension ? listImpartialHolders('arbiter') : [];
+  return arbiters.length > 0 || !suspension ? arbiters : listImpartialHolders('steward');
 }
 
 /**
- * SHA-256 of three lines: the person, the appeal's log position and its time in ms. The appellant cannot choose those.
+ * The seed for drawing the judges. It is the SHA-256 of three lines: the person's id, the appeal's log position and its
+ * time in ms. The appellant cannot choose any of these.
  */
-const seedOf = (person: string, { filed }: Appeal): string =>
+const deriveJudgeDrawSeed = (person: string, { filed }: Appeal): string =>
   hash('sha256', [person, filed.position, filed.time].join('\n'), 'hex');
 
 /**
- * The suspension's end time, which defaults to the latest allowed. Returns a rejection if `until` is past or too late.
+ * Returns the suspension's end time: `until`, or the latest time allowed if that is undefined. Returns a rejection if
+ * `until` is in the past or later than allowed.
  */
 function resolveSuspensionEnd(state: Membership, until: Instant | undefined, now: Instant): Instant | Rejection {
   const latest = instantOf(msOf(now) + remainingSuspensionAllowance(state, now));
@@ -93,7 +99,7 @@ function resolveSuspensionEnd(state: Membership, until: Instant | undefined, now
   return ends > now && ends <= latest ? ends : rejections.SuspensionLimit({ latest });
 }
 
-/** Returns a rejection if no steward could suspend this member. */
+/** Returns a rejection if this member cannot be suspended, whichever steward asks. */
 function whyCannotSuspend(state: Membership, indispensable: readonly Office[]): Rejection | undefined {
   if (state.status === 'suspended') return rejections.SuspendedAlready();
   if (!isMember(state)) return rejections.NotAMember();
@@ -107,15 +113,18 @@ const reinstatementEvent = (person: string, { roles }: Membership, because: Rein
   data: { person, roles, because },
 });
 
-/** The judges' majority finding, as soon as the remaining opinions can no longer change it. */
-function rulingOf({ judges = [], opinions }: Appeal): AppealFinding | undefined {
+/** Returns the judges' majority finding, or undefined while the remaining judges could still change the outcome. */
+function findMajorityRuling({ judges = [], opinions }: Appeal): AppealFinding | undefined {
   const upheld = opinions.filter(({ finding }) => finding === 'upheld').length;
   const needed = Math.floor(judges.length / 2) + 1;
   if (upheld >= needed) return 'upheld';
   return opinions.length - upheld > judges.length - needed ? 'overturned' : undefined;
 }
 
-/** The event to record for a deadline that has passed, or undefined if none has. */
+/**
+ * Returns the event to record if one of the suspension's deadlines has passed: its end, the deadline to appeal, or the
+ * deadline to rule.
+ */
 function eventForPassedDeadline(
   person: string,
   state: Membership,
@@ -205,10 +214,10 @@ export const memberSuspensionDecider = decider<MembershipEvent, Membership>()({
     DrawJudges({ person }: DrawJudges, state, { candidates }: Context): Decision<MembershipEvent> {
       const appeal = state.suspension?.appeal;
       if (!appeal || appeal.judges) return refuse(rejections.NothingToAppeal());
-      const seed = seedOf(person, appeal);
+      const seed = deriveJudgeDrawSeed(person, appeal);
       const sorted = candidates.toSorted();
       // Draw an odd number of judges, so that there is always a majority.
-      const judges = drawOf(seed, sorted, sorted.length < JUDGES ? 1 : JUDGES);
+      const judges = drawCandidates(seed, sorted, sorted.length < JUDGES ? 1 : JUDGES);
       const drawn: MembershipEvent = { type: 'JudgesDrawn', data: { person, seed, candidates: sorted, judges } };
       return judges.length > 0 ? accept(drawn) : accept(drawn, reinstatementEvent(person, state, 'no-judge'));
     },
@@ -224,7 +233,7 @@ export const memberSuspensionDecider = decider<MembershipEvent, Membership>()({
       if (!appeal.judges?.includes(actor) || !isMember(officer)) return refuse(rejections.NotAJudge());
       if (appeal.opinions.some(({ judge }) => judge === actor)) return refuse(rejections.JudgedAlready());
       const judged: MembershipEvent = { type: 'SuspensionJudged', data: { person, judge: actor, finding, reasons } };
-      const ruling = rulingOf({ ...appeal, opinions: [...appeal.opinions, { judge: actor, finding }] });
+      const ruling = findMajorityRuling({ ...appeal, opinions: [...appeal.opinions, { judge: actor, finding }] });
       if (ruling === undefined) return accept(judged);
       return accept(
         judged,

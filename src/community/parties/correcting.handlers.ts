@@ -1,4 +1,5 @@
-// Corrects a party's name. RetireParty is handled by custody, which knows whether a party was ever used.
+// The handler that renames a party. The handler for `RetireParty` is in the custody module, which knows whether a party
+// was ever used.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { loadRenamingContext } from '../charter/renaming.ts';

@@ -16,7 +16,10 @@ interface ByOfficer {
 
 export interface RetiringContext extends ByOfficer {
   readonly isNamedByProtocol: boolean;
-  /** Whether the party appears in the stock records. Only custody knows this, so it has the handler. */
+  /**
+   * Whether the party appears in the stock records. Only the custody module knows this, so the command's handler is
+   * there.
+   */
   readonly isUsed: boolean;
 }
 
@@ -25,8 +28,8 @@ export const loadRetiringContext = (id: string, actor: string, load: Load): Omit
   isNamedByProtocol: isNamedByProtocol(load(charter, CHARTER_STREAM), id),
 });
 
-/** Anyone who may register this kind of party may also correct it. */
-const mayCorrect = (officer: Membership, { kind }: KnownParty): boolean =>
+/** Whoever may register a party of this kind may also rename or retire it. */
+const mayCorrectParty = (officer: Membership, { kind }: KnownParty): boolean =>
   isMember(officer) && registrablePartyKinds(officer.roles).includes(kind);
 
 export const partyRenamingDecider = decider<PartyEvent, Party>()({
@@ -38,7 +41,7 @@ export const partyRenamingDecider = decider<PartyEvent, Party>()({
       context: ByOfficer & RenamingContext & Act,
     ): Decision<PartyEvent> {
       if (!isKnownParty(state)) return refuse(rejections.PartyNotRegistered());
-      if (!mayCorrect(context.officer, state)) return refuse(rejections.StewardRequired());
+      if (!mayCorrectParty(context.officer, state)) return refuse(rejections.StewardRequired());
       if (state.status === 'retired') return refuse(rejections.PartyRetired());
       const step = decideRenamingStep(name, state, { ...context, isSteward: holdsRole(context.officer, 'steward') });
       switch (step) {
@@ -60,7 +63,7 @@ export const partyRetirementDecider = decider<PartyEvent, Party>()({
   decide: {
     RetireParty({ party: id }: RetireParty, state, context: RetiringContext & Act) {
       if (!isKnownParty(state)) return refuse(rejections.PartyNotRegistered());
-      if (!mayCorrect(context.officer, state)) return refuse(rejections.StewardRequired());
+      if (!mayCorrectParty(context.officer, state)) return refuse(rejections.StewardRequired());
       if (state.status === 'retired') return refuse(rejections.PartyRetired());
       if (context.isUsed || context.isNamedByProtocol || state.carriedOut.length > 0)
         return refuse(rejections.PartyInUse());

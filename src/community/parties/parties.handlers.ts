@@ -1,4 +1,3 @@
-// Command handlers for parties and their representatives.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';

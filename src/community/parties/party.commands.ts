@@ -1,4 +1,3 @@
-// Commands on parties and their representatives.
 import { IsIn, IsUUID } from 'class-validator';
 import { PARTY_KINDS, type PartyKind } from './party.ts';
 import { Doc, IsText } from '#validation';

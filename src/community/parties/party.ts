@@ -1,5 +1,5 @@
-// A party is anyone besides the community and its members who can hold material. Its state includes its
-// representatives.
+// A party is an organisation or a facility that can hold material. The community itself and its members are not
+// registered as parties. A party's state includes its representatives.
 import { describeEvents, instantOf, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { PersonId } from '../people/person.ts';
 
@@ -25,9 +25,9 @@ export type PartyEvent =
       { readonly party: PartyId; readonly kind: PartyKind; readonly name: string; readonly proposal?: string }
     >
   | Event<'PartyRenamed', { readonly party: PartyId; readonly name: string }>
-  /** A protocol names the party, so the new name waits for a second steward. */
+  /** A steward wants to rename a party that a protocol refers to. A second steward must confirm the new name. */
   | Event<'PartyNameProposed', { readonly party: PartyId; readonly name: string; readonly by: PersonId }>
-  /** The proposed name was dropped. */
+  /** A steward has discarded the proposed new name, so the party keeps its current one. */
   | Event<'PartyNameKept', { readonly party: PartyId }>
   /** The party was entered by mistake and never used. */
   | Event<'PartyRetired', { readonly party: PartyId }>
@@ -82,7 +82,7 @@ export interface FormerAffiliate {
   readonly until: Instant;
 }
 
-/** Keeps only the latest removal of each affiliate. */
+/** Adds a removed affiliate to the list of former affiliates, replacing any earlier entry for it. */
 export const addFormerAffiliate = (
   before: readonly FormerAffiliate[],
   { data: { affiliate }, time }: Recorded<Extract<PartyEvent, { type: 'AffiliateStruckOff' }>>,
@@ -102,7 +102,7 @@ export type Party =
       readonly representatives: readonly Representative[];
       /** Ids of the parties that share this party's quotas. */
       readonly affiliates: readonly PartyId[];
-      /** Former affiliates. What they took before their removal still counts towards the quotas. */
+      /** Former affiliates. Material that they took before their removal still counts towards this party's quotas. */
       readonly formerly: readonly FormerAffiliate[];
       /** Ids of the proposals about this party that have been carried out. */
       readonly carriedOut: readonly string[];
@@ -116,7 +116,7 @@ export type KnownParty = Exclude<Party, { status: 'absent' }>;
 /** True if the party was ever registered, even if it is now expelled or retired. */
 export const isKnownParty = (state: Party): state is KnownParty => state.status !== 'absent';
 
-/** Whether a party can still be dealt with, and so belongs in the lists to choose from. */
+/** Whether the party is neither expelled nor retired. Forms offer only such parties as choices. */
 export const isActiveParty = ({ standing }: { readonly standing: string }): boolean =>
   standing === 'registered' || standing === 'allied';
 

@@ -31,7 +31,10 @@ export interface RepresentationContext {
   readonly affiliate: Party;
 }
 
-/** Stewards register any party. Keepers register buyers, so that a sale never waits for a steward. */
+/**
+ * The kinds of party that a person with these roles may register. Stewards may register any kind. Keepers may register
+ * external parties, so that a sale to a new buyer need not wait for a steward.
+ */
 export const registrablePartyKinds = (roles: readonly Role[]): readonly PartyKind[] =>
   roles.includes('steward') ? PARTY_KINDS : roles.includes('keeper') ? ['external'] : [];
 

@@ -1,4 +1,4 @@
-// A view of everything that each person did, or that was done in their name, in log order.
+// A view of every action that a person took, or that was taken on their behalf, in log order.
 import { instantOf, isUuid } from '#kernel';
 import { facts, view } from '#runtime';
 import type { PersonEvent } from './person.ts';
@@ -9,7 +9,10 @@ export const actsView = view<PersonEvent>()({
   tables: {
     act: facts(
       {
-        /** The person in whose name it was done. That is the actor, unless somebody else minted a token for them. */
+        /**
+         * The person whose list this row appears in. Normally this is the actor. If somebody mints a token for another
+         * person, that person gets a row too.
+         */
         person: 'text',
         actor: 'text',
         onBehalfOf: 'text?',

@@ -1,5 +1,5 @@
-// A person's notice settings: their email address, language and chosen notices. The address is encrypted with the
-// person's key, and is used only after they confirm it.
+// A person's notice settings: their email address, their language and the notices that they want. The address is
+// encrypted with the person's key, and is used only after they confirm it.
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import {
   accept,
@@ -22,7 +22,7 @@ import type { PersonId } from './person.ts';
 
 export const contactStream = (person: PersonId): string => `contact-${person}`;
 
-/** Notices that cannot be turned off, because a procedure is valid only if the person was notified. */
+/** Notices that a person cannot turn off. Each belongs to a procedure that is valid only if the person was notified. */
 export const BINDING_NOTICES = [
   'hearing',
   'arbiter',
@@ -73,7 +73,10 @@ export function noticeLocaleOf(language: string): string {
 }
 
 export type ContactEvent =
-  /** The address must be confirmed by `until`. Any earlier address stays in use until it is. */
+  /**
+   * The person has entered an email address, and must confirm it by `until`. Until they confirm it, any earlier address
+   * stays in use.
+   */
   | Event<
       'ContactEntered',
       { readonly person: PersonId; readonly contact: string; readonly address: Encrypted; readonly until: Instant }
@@ -90,7 +93,10 @@ const visibleToOwner = ({ person }: { readonly person: PersonId }) => [{ person 
 
 type NoticesChosen = Extract<ContactEvent, { type: 'NoticesChosen' }>['data'];
 
-/** Version 1 had no `result` notice. Turn it off for people who had turned off both vote notices. */
+/**
+ * Upgrades a version 1 event, which had no `result` notice. That notice is turned off for people who had turned off
+ * both `vote-opens` and `vote-closes`.
+ */
 const upcastNoticesChosenV1 = (before: NoticesChosen): NoticesChosen =>
   before.off.includes('vote-opens') && before.off.includes('vote-closes')
     ? { ...before, off: [...before.off, 'result'] }
@@ -164,11 +170,11 @@ export const contact = { name: 'contact', initial: { off: [], entered: [] } as C
 export const wantsNotice = ({ inUse, off }: Contact, notice: OptionalNotice): boolean =>
   inUse !== undefined && !off.includes(notice);
 
-/** Names the service-wide key from which confirmation codes are derived. */
+/** The name of the service-wide secret key from which confirmation codes are derived. */
 export const CONTACT_KEY = 'contact';
 
 /** The confirmation code sent to a new address: 12 hexadecimal digits derived from the contact's id. */
-export const contactCode = (key: Uint8Array, id: string): string =>
+export const deriveContactCode = (key: Uint8Array, id: string): string =>
   createHmac('sha256', key).update(id).digest('hex').slice(0, 12);
 
 const isEqualInConstantTime = (a: string, b: string): boolean =>

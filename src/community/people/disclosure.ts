@@ -1,12 +1,12 @@
-// Disclosures record who has read information that is not open to every member. There is one entry per reader, kind of
-// information, subject and day, however often it is read.
+// A disclosure is a record that somebody has read confidential information, meaning anything that not every member may
+// see. There is one entry per reader, kind of information, person concerned and day, however often it is read.
 import { accept, decider, describeEvents, type Decision, type Event, type Instant, type Recorded } from '#kernel';
 import type { RecordDisclosure } from './disclosure.commands.ts';
 import type { PersonId } from './person.ts';
 
 /**
- * Information that concerns everybody: an imported register, the restricted parts of the log, and the disclosures
- * themselves.
+ * The kinds of confidential information that are not about one person: an imported register, the restricted parts of
+ * the log, and the list of disclosures itself.
  */
 export const COMMON_MATTERS = ['register', 'log', 'disclosures'] as const;
 /** All kinds of confidential information. The first five each concern one person. */
@@ -17,8 +17,8 @@ export type DisclosedMatter = (typeof MATTERS)[number];
 export const disclosureStream = (reader: PersonId, now: Instant): string => `disclosure-${reader}-${now.slice(0, 10)}`;
 
 /**
- * `persons` lists the people that it is about, except those already recorded that day. It is empty if it concerns
- * everybody.
+ * Records that `reader` has read confidential information. `persons` lists the people that the information is about,
+ * except those already recorded that day. It is empty if the information concerns everybody.
  */
 export type DisclosureEvent = Event<
   'MatterDisclosed',
@@ -26,11 +26,12 @@ export type DisclosureEvent = Event<
 >;
 
 export const disclosureEvents = describeEvents<DisclosureEvent>({
-  // Hidden from members, because one event can name several people. Each reads only their own entry, through the view.
+  // Members cannot see this event in the log, because it can name several people. Each person reads their own entry
+  // through the disclosures view instead.
   MatterDisclosed: { wire: 'community.matter-disclosed.v1', visibility: () => [] },
 });
 
-/** The day's entries so far, as built by `disclosureKey`. */
+/** The disclosures already recorded for one reader on one day, as `disclosureKey` strings. */
 type Disclosed = ReadonlySet<string>;
 
 const disclosureKey = (matter: DisclosedMatter, person = 'everybody'): string => `${matter} ${person}`;

@@ -7,7 +7,10 @@ import { COMMON_MATTERS, type DisclosedMatter, type DisclosureEvent } from './di
 import type { PersonId } from './person.ts';
 
 const tables = {
-  /** `person` is who it is about, or null for everybody. `at` is when it was first read that day. */
+  /**
+   * `person` is who the information is about, or null if it concerns everybody. `at` is when the reader first read it
+   * that day.
+   */
   disclosure: temporal({ reader: 'text', matter: 'text', person: 'text?', at: 'instant' }, [
     ['reader'],
     ['matter'],

@@ -6,8 +6,11 @@ import { instantOf, Rejection, SYSTEM_ACTOR, type Viewer } from '#kernel';
 import { CommandExecutor } from '#runtime';
 import type { DisclosedMatter } from './disclosure.ts';
 
-/** The size limit of the cache of recorded disclosures. On a miss, the log decides. */
-const MOST_REMEMBERED = 10_000;
+/**
+ * The size limit of the in-memory cache of recorded disclosures. On a cache miss, the decider checks the log for a
+ * duplicate.
+ */
+const MAX_CACHED_DISCLOSURES = 10_000;
 
 @Injectable()
 export class Disclosures implements LogDisclosures {
@@ -18,19 +21,22 @@ export class Disclosures implements LogDisclosures {
     private readonly clock: ServiceClock,
   ) {}
 
-  /** The date in UTC. Reading the same thing on another day is recorded again. */
+  /** Today's date in UTC. A disclosure is recorded once per day. */
   today(): string {
     return instantOf(this.clock.now()).slice(0, 10);
   }
 
   /**
-   * Records a disclosure about `persons`, or about everybody if that is absent. Reading one's own data is not recorded.
-   * @throws Rejection Unavailable if it cannot be recorded. The information must then not be shown.
+   * Records that the viewer is reading confidential information about `persons`, or about everybody if that argument is
+   * absent. Reading one's own data is not recorded.
+   * @throws Rejection Unavailable if the record cannot be written. The caller must then not show the information.
    */
   async record({ person: reader }: Viewer, matter: DisclosedMatter, persons?: readonly string[]): Promise<void> {
     const day = this.today();
-    const entryOf = (person: string): string => `${day} ${reader} ${matter} ${person}`;
-    const entries = (persons ?? ['']).filter((person) => person !== reader && !this.remembered.has(entryOf(person)));
+    const cacheKeyFor = (person: string): string => `${day} ${reader} ${matter} ${person}`;
+    const entries = (persons ?? ['']).filter(
+      (person) => person !== reader && !this.remembered.has(cacheKeyFor(person)),
+    );
     if (entries.length === 0) return;
     const command = this.executor.commandNamed('RecordDisclosure', { reader, matter, persons: persons ? entries : [] });
     try {
@@ -40,7 +46,7 @@ export class Disclosures implements LogDisclosures {
       // `NothingToDo` means that it was already recorded, before a restart or by another replica.
       if (error.name !== 'NothingToDo') throw edgeRejections.Unavailable({ why: 'log' });
     }
-    if (this.remembered.size >= MOST_REMEMBERED) this.remembered.clear();
-    for (const person of entries) this.remembered.add(entryOf(person));
+    if (this.remembered.size >= MAX_CACHED_DISCLOSURES) this.remembered.clear();
+    for (const person of entries) this.remembered.add(cacheKeyFor(person));
   }
 }

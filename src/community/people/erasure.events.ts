@@ -5,7 +5,8 @@ import { describeEvents, type Audience, type Event } from '#kernel';
 interface Step {
   readonly person: string;
   /**
-   * Who acted: a person's id. An erasure can also be by the operator, or by the service when it finds a key destroyed.
+   * The id of the person who acted. For an erasure it can also be the operator, or the service itself if it finds that
+   * the person's key has been destroyed.
    */
   readonly by: string;
 }

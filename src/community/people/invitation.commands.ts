@@ -1,4 +1,3 @@
-// Commands on invitations.
 import { ArrayNotEmpty, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID } from 'class-validator';
 import { derivedId } from '#kernel';
 import { Personal } from '#runtime';
@@ -60,8 +59,8 @@ export class AcceptInvitation {
 }
 
 /**
- * Accepts a poster's invitation. Each person gets a new invitation of their own, so that every invitation is accepted
- * only once.
+ * Accepts the invitation on a poster. This creates and accepts a new invitation for the person, so that the poster's
+ * own invitation stays open and no invitation is accepted twice.
  */
 export class AnswerPoster extends AcceptInvitation {
   /** Id of the poster's invitation. */
@@ -69,14 +68,15 @@ export class AnswerPoster extends AcceptInvitation {
 }
 
 /**
- * Builds the command that accepts an invitation or answers a poster. A retry with the same id builds the same command.
+ * Builds an `AcceptInvitation` command, or an `AnswerPoster` command if the invitation is a poster's. The same
+ * `commandId` always gives the same command, so retries are safe.
  */
 export function buildAcceptanceCommand(
-  said: Pick<AcceptInvitation, 'invitation' | 'code' | 'name'>,
+  fields: Pick<AcceptInvitation, 'invitation' | 'code' | 'name'>,
   isPoster: boolean,
   commandId: string,
 ): AcceptInvitation {
-  const { invitation, code, name } = said;
+  const { invitation, code, name } = fields;
   if (!isPoster) return Object.assign(new AcceptInvitation(), { invitation, code, name });
   return Object.assign(new AnswerPoster(), {
     invitation: derivedId(commandId, 'invitation'),

@@ -38,7 +38,7 @@ import {
   ReadInvitation,
   RevokeInvitation,
 } from './invitation.commands.ts';
-import { POSTER_ANSWERS_PER_HOUR, invitationCode, INVITATION_KEY, type InvitationEvent } from './invitation.ts';
+import { POSTER_ANSWERS_PER_HOUR, deriveInvitationCode, INVITATION_KEY, type InvitationEvent } from './invitation.ts';
 import { toListOptions } from '../directory/listing.ts';
 import { withInvitationCode, type IssuedInvitation } from './issued-invitation.ts';
 import { PURPOSES } from './person.ts';
@@ -146,7 +146,7 @@ export class InvitationController {
   @Answers(READ)
   @Rejects('InvitationNotValid')
   async read(@Command(ReadInvitation) { invitation, code }: ReadInvitation) {
-    const isProven = isSameCode(code, invitationCode(this.secrets.key(INVITATION_KEY), invitation));
+    const isProven = isSameCode(code, deriveInvitationCode(this.secrets.key(INVITATION_KEY), invitation));
     const { tables } = await this.views.read(communityView);
     const read = isProven
       ? readInvitationPreview(tables, (sealed) => this.secrets.open(sealed), invitation)

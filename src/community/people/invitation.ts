@@ -1,4 +1,5 @@
-// An invitation works once and expires. Its holder proves it with a code that only they and the service know.
+// An invitation can be accepted once, until it expires. The invited person proves that it is theirs with a secret code,
+// known only to them and the service.
 import { createHmac, hash } from 'node:crypto';
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Encrypted } from '#runtime';
@@ -28,7 +29,7 @@ export type InvitationEvent =
         readonly several?: true;
       } & InvitationTerms
     >
-  /** `poster` is the id of the poster's invitation, if the person came through one. */
+  /** `poster` is set if the person used the code on a poster. It is the id of the poster's invitation. */
   | Event<
       'InvitationAccepted',
       {
@@ -104,19 +105,19 @@ export const invitation: Fold<InvitationEvent, Invitation> = {
 };
 
 /**
- * The hourly limit on poster responses from one IP address. It is high because a whole assembly may share an address,
- * and stewards review every applicant anyway.
+ * How many times per hour one IP address may accept a poster's invitation. The limit is high because a whole meeting
+ * may share one address, and stewards review every applicant anyway.
  */
 export const POSTER_ANSWERS_PER_HOUR = 100;
 
-/** Names the service-wide key from which invitation codes are derived. */
+/** The name of the service-wide secret key from which invitation codes are derived. */
 export const INVITATION_KEY = 'invitation';
 
 /**
- * An invitation's secret code: 43 base64url characters. The service can derive it again, but nobody can without the
- * key.
+ * Derives an invitation's secret code, which is 43 base64url characters. The service can derive it again at any time,
+ * but nobody can without the key.
  */
-export const invitationCode = (key: Uint8Array, invitation: string): string =>
+export const deriveInvitationCode = (key: Uint8Array, invitation: string): string =>
   createHmac('sha256', key).update(invitation).digest('base64url');
 
 /**
@@ -124,7 +125,7 @@ export const invitationCode = (key: Uint8Array, invitation: string): string =>
  * it.
  */
 export const joinPath = (key: Uint8Array, invitation: string): string =>
-  `/join/${invitation}#${invitationCode(key, invitation)}`;
+  `/join/${invitation}#${deriveInvitationCode(key, invitation)}`;
 
 /** A code's SHA-256, in hexadecimal. Events store only this hash. */
-export const codeHash = (code: string): string => hash('sha256', code, 'hex');
+export const hashSecretCode = (code: string): string => hash('sha256', code, 'hex');

@@ -8,7 +8,13 @@ import type {
   InviteRepresentative,
   RevokeInvitation,
 } from './invitation.commands.ts';
-import { codeHash, invitation, type Invitation, type InvitationEvent, type InvitationTerms } from './invitation.ts';
+import {
+  hashSecretCode,
+  invitation,
+  type Invitation,
+  type InvitationEvent,
+  type InvitationTerms,
+} from './invitation.ts';
 import { holdsRole, type Membership } from '../membership/membership.ts';
 import { isRegistered, type Party } from '../parties/party.ts';
 import { isLinkedAs, type Person } from './person.ts';
@@ -81,7 +87,7 @@ export interface AcceptingContext {
   /** The person who sends the command. */
   readonly person: Person;
   readonly membership: Membership;
-  /** The poster's invitation, if the command answers a poster. */
+  /** The poster's invitation, if the person is using the code on a poster. */
   readonly poster?: Invitation;
 }
 
@@ -91,7 +97,10 @@ interface Offer {
   readonly expiresAt: Instant;
 }
 
-/** A founder's invitation is stored in the charter. Every other invitation has its own stream. */
+/**
+ * Finds an invitation's terms, code hash and expiry. A founder's invitation is stored in the charter, and every other
+ * invitation has its own stream.
+ */
 function findInvitationOffer(id: string, state: Invitation, charter: Charter): Offer | undefined {
   if (state.status === 'open' || state.status === 'revoked') return state;
   if (state.status !== 'absent' || charter.status === 'absent') return undefined;
@@ -112,7 +121,10 @@ function hasAlreadyJoined(
   return membership.status !== 'none' || isLinkedAs(person, 'founder') || isLinkedAs(person, 'member');
 }
 
-/** `offered` is the invitation that the code belongs to, which may be a poster's. */
+/**
+ * Checks the code and accepts the invitation. `state` is the invitation being accepted. `offered` is the invitation
+ * that the code belongs to, which differs from `state` only for a poster.
+ */
 function decideInvitationAcceptance(
   command: AcceptInvitation,
   state: Invitation,
@@ -124,7 +136,7 @@ function decideInvitationAcceptance(
   const { actor, now } = context;
   if (!isUuid(actor)) return refuse(rejections.PersonRequired());
   if (state.status === 'accepted') return refuse(rejections.InvitationSpent());
-  if (!offer || codeHash(command.code) !== offer.codeHash) return refuse(rejections.InvitationNotValid());
+  if (!offer || hashSecretCode(command.code) !== offer.codeHash) return refuse(rejections.InvitationNotValid());
   if (offered.status === 'revoked') return refuse(rejections.InvitationRevoked());
   const { terms, expiresAt } = offer;
   if (now >= expiresAt || (terms.purpose === 'representative' && now >= terms.until))

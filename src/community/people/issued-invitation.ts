@@ -1,7 +1,7 @@
 // A new invitation with its secret code. Only the issuer ever sees this.
 import type { Instant } from '#kernel';
 import type { Secrets } from '#runtime';
-import { invitationCode, INVITATION_KEY } from './invitation.ts';
+import { deriveInvitationCode, INVITATION_KEY } from './invitation.ts';
 
 export interface IssuedInvitation {
   readonly invitation: string;
@@ -12,4 +12,4 @@ export interface IssuedInvitation {
 export const withInvitationCode = (
   { invitation, expiresAt }: { readonly invitation: string; readonly expiresAt: Instant },
   secrets: Pick<Secrets, 'key'>,
-): IssuedInvitation => ({ invitation, code: invitationCode(secrets.key(INVITATION_KEY), invitation), expiresAt });
+): IssuedInvitation => ({ invitation, code: deriveInvitationCode(secrets.key(INVITATION_KEY), invitation), expiresAt });

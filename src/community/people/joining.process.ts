@@ -11,7 +11,10 @@ import type { PersonEvent } from './person.ts';
 
 const FIRST_FOUNDER = 'first-founder';
 
-/** Links a person once they accept an invitation. The first founder is linked when they found the community. */
+/**
+ * Links a person's identity to the community once they accept an invitation. The first founder is linked when they
+ * found the community.
+ */
 export const personLinkingProcess = process<InvitationEvent | CharterEvent | PersonEvent>()({
   name: 'linking-persons',
   version: 1,

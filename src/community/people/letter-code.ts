@@ -7,13 +7,13 @@ const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const LENGTH = 16;
 
 /** The code as it is printed: `K7QF-2MXR-9TPA-H3WD`. `key` is the service's invitation key. */
-export function letterCode(key: Uint8Array, relinking: string): string {
+export function deriveLetterCode(key: Uint8Array, relinking: string): string {
   const bytes = createHmac('sha256', key).update(`letter ${relinking}`).digest().subarray(0, LENGTH);
   const signs = [...bytes].map((byte) => ALPHABET[byte % ALPHABET.length]).join('');
   return (signs.match(/.{4}/g) as string[]).join('-');
 }
 
-/** Normalises a typed code, so that case, separators and lookalike letters do not matter. */
+/** Normalises a code that somebody has typed in, so that case, separators and lookalike letters do not matter. */
 export const normaliseLetterCode = (text: string): string =>
   text
     .toUpperCase()

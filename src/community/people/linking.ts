@@ -1,4 +1,4 @@
-// Linking a person to the community, and minting tokens for linked persons.
+// Decides linking a person's identity to the community, and minting access tokens for people who are linked.
 import { accept, after, decider, OPERATOR, refuse, type Act } from '#kernel';
 import type { Charter } from '../charter/charter.ts';
 import { wantsNotice, type Contact } from './contact.ts';
@@ -66,8 +66,8 @@ export const tokenDecider = decider<PersonEvent, Person>()({
       if (actor !== command.person && actor !== OPERATOR) return refuse(rejections.NotOwnToken());
       if ((!isLinked(state) && !state.claims) || charter.status === 'absent')
         return refuse(rejections.PersonNotLinked());
-      // A token for an unconfirmed claim gives no access yet. Record it against the claimed person, so that they hear
-      // of it.
+      // If this identity has an unconfirmed claim to be another person, its token gives no access yet. Record the token
+      // under the claimed person, so that they are notified.
       const claimed = isLinked(state) ? undefined : state.claims?.person;
       const identity = claimed === undefined ? state.identity : command.person;
       return accept({

@@ -36,8 +36,8 @@ export class NamingController {
   @Rejects('NotFound', 'PersonNotLinked', 'NotYourName')
   async correct(@Command(CorrectName) command: CorrectName, @Acting() acting: Acting, @Viewing() viewer: Viewer) {
     const { tables } = await this.views.read(communityView, { waitFor: this.log.head().position });
-    // The name is encrypted before the command is decided. Check first, so that no key is created for an unknown or
-    // erased person.
+    // Encrypting the name creates a key for the person, and that happens before the decider runs. So check here first
+    // that the person exists and has not been erased.
     if (readPersonName(tables, command.person, viewer, (sealed) => this.secrets.open(sealed)) === null)
       notFound('person', command.person);
     return this.commands.run(command, acting);

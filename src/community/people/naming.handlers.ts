@@ -1,4 +1,3 @@
-// Corrects a person's name.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { membership, memberStream } from '../membership/membership.ts';

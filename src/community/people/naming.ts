@@ -1,4 +1,5 @@
-// People correct their own names. A steward does it for imported members who have no account.
+// Decides name corrections. People correct their own names. A steward corrects the name of an imported member who has
+// no account.
 import { accept, decider, refuse, type Act } from '#kernel';
 import { holdsRole, type Membership } from '../membership/membership.ts';
 import { communityRejections as rejections } from '../rejections.ts';
@@ -8,7 +9,7 @@ import { isLinked, person, type Person, type PersonEvent } from './person.ts';
 export interface NamingContext {
   /** The membership of the person who sends the command. */
   readonly officer: Membership;
-  /** Whether the person is or was a member, including through a register. */
+  /** Whether the person has a membership record of any kind, or was imported from a register. */
   readonly isOnRecord: boolean;
 }
 

@@ -1,13 +1,13 @@
-// Loads the state that the decisions in people.handlers.ts need.
+// Loaders for the state that command handlers pass to the community's deciders.
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
 import { membership, memberStream } from '../membership/membership.ts';
 import {
-  codeHash,
+  hashSecretCode,
   invitation,
   INVITATION_KEY,
-  invitationCode,
+  deriveInvitationCode,
   invitationStream,
   type Invitation,
 } from './invitation.ts';
@@ -16,10 +16,10 @@ export const loadCharter = (load: Load) => load(charter, CHARTER_STREAM);
 
 export const loadActorMembership = (load: Load, { actor }: Act) => load(membership, memberStream(actor));
 
-export const invitationCodeHasher =
+export const createInvitationCodeHasher =
   (load: Load) =>
   (id: string): string =>
-    codeHash(invitationCode(load.key(INVITATION_KEY), id));
+    hashSecretCode(deriveInvitationCode(load.key(INVITATION_KEY), id));
 
 export const loadCommandInvitation = (command: object, load: Load): Invitation =>
   'invitation' in command && typeof command.invitation === 'string'

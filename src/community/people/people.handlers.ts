@@ -7,7 +7,7 @@ import { membership, memberStream } from '../membership/membership.ts';
 import { party, partyStream } from '../parties/party.ts';
 import { loadImportEntry } from '../register/imported-member.ts';
 import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from './contact.commands.ts';
-import { contact, CONTACT_KEY, contactCode, contactDecider, contactStream } from './contact.ts';
+import { contact, CONTACT_KEY, deriveContactCode, contactDecider, contactStream } from './contact.ts';
 import { RecordDisclosure } from './disclosure.commands.ts';
 import { disclosureDecider, disclosureStream } from './disclosure.ts';
 import {
@@ -17,11 +17,16 @@ import {
   InviteRepresentative,
   RevokeInvitation,
 } from './invitation.commands.ts';
-import { codeHash, invitation, INVITATION_KEY, invitationStream } from './invitation.ts';
+import { hashSecretCode, invitation, INVITATION_KEY, invitationStream } from './invitation.ts';
 import { invitationAcceptanceDecider, invitationDecider } from './inviting.ts';
-import { letterCode, normaliseLetterCode } from './letter-code.ts';
+import { deriveLetterCode, normaliseLetterCode } from './letter-code.ts';
 import { personLinkingDecider, tokenDecider } from './linking.ts';
-import { invitationCodeHasher, loadActorMembership, loadCharter, loadCommandInvitation } from './people.context.ts';
+import {
+  createInvitationCodeHasher,
+  loadActorMembership,
+  loadCharter,
+  loadCommandInvitation,
+} from './people.context.ts';
 import { LinkPerson, MintToken } from './person.commands.ts';
 import { person, personStream, type Person } from './person.ts';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, ReplaceIdentity, StopRelinking } from './relinking.commands.ts';
@@ -35,7 +40,7 @@ const invitationStreams: StreamsOf<typeof invitationDecider> = {
     charter: loadCharter(load),
     membership: loadActorMembership(load, act),
     party: 'party' in command ? load(party, partyStream(command.party)) : party.initial,
-    codeHashOf: invitationCodeHasher(load),
+    codeHashOf: createInvitationCodeHasher(load),
   }),
 };
 
@@ -118,8 +123,8 @@ const relinkingStreams: StreamsOf<typeof relinkingDecider> = {
       other: other === undefined ? person.initial : load(person, personStream(other)),
       claimed: claims && load(person, personStream(claims.person)),
       entered: await loadImportEntry(command.person, load),
-      codeHashOf: invitationCodeHasher(load),
-      letterHashOf: (id) => codeHash(normaliseLetterCode(letterCode(load.key(INVITATION_KEY), id))),
+      codeHashOf: createInvitationCodeHasher(load),
+      letterHashOf: (id) => hashSecretCode(normaliseLetterCode(deriveLetterCode(load.key(INVITATION_KEY), id))),
     };
   },
 };
@@ -138,7 +143,7 @@ export class StopRelinkingHandler extends DeciderHandler(relinkingDecider, StopR
 
 const contactStreams: StreamsOf<typeof contactDecider> = {
   stream: (_, { actor }) => contactStream(actor),
-  context: (_, load) => ({ codeOf: (id) => contactCode(load.key(CONTACT_KEY), id) }),
+  context: (_, load) => ({ codeOf: (id) => deriveContactCode(load.key(CONTACT_KEY), id) }),
 };
 
 @CommandHandler(EnterContact)

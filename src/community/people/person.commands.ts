@@ -1,4 +1,3 @@
-// Commands on persons.
 import { IsUUID } from 'class-validator';
 import { Doc, Optional } from '#validation';
 

@@ -1,5 +1,5 @@
-// A person in this community: the identity behind their opaque id, how they were linked, and the tokens minted for
-// them.
+// A person's state: which sign-in identity belongs to their id, which invitations linked them to the community, and the
+// tokens minted for them.
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Encrypted } from '#runtime';
 import type { PersonErased } from './erasure.events.ts';
@@ -20,7 +20,7 @@ export type PersonEvent =
       {
         readonly person: PersonId;
         readonly purpose: Purpose;
-        /** Absent for the first founder, who needed none. */
+        /** The invitation that the person accepted. Absent for the first founder, who needs none. */
         readonly invitation?: string;
         /** The party's id, for a representative. */
         readonly party?: string;
@@ -41,8 +41,8 @@ export type PersonEvent =
         /** Set if the person has a confirmed address and wants to be notified of new tokens. */
         readonly told?: true;
         /**
-         * The identity that the token proves, if it differs from the person's id. That happens after a relinking, or
-         * during a claim.
+         * The identity that the token is issued for, if that differs from the person's id. It differs after a
+         * relinking, and while a new identity is claiming to be the person.
          */
         readonly identity?: string;
       }
@@ -62,7 +62,7 @@ export interface Link {
 }
 
 export interface Person {
-  /** Oldest first. Empty if the person never accepted an invitation to this community. */
+  /** One entry for each time the person was linked to the community, oldest first. Empty if they never joined. */
   readonly links: readonly Link[];
   readonly name?: Encrypted;
   /** The identity that signs in as this person after a relinking. If absent, the person's id is their identity. */
@@ -106,7 +106,10 @@ export const isLinked = (state: Person): boolean => state.links.length > 0 || st
 export const isLinkedAs = (state: Person, purpose: Purpose): boolean =>
   state.links.some((link) => link.purpose === purpose);
 
-/** The parties that the person was ever invited to represent. Only each party's stream says whether they still do. */
+/**
+ * The parties that the person was ever invited to represent. To find out whether they still represent one, check that
+ * party's stream.
+ */
 export const partiesEverRepresented = (state: Person): readonly string[] => [
   ...new Set(state.links.flatMap(({ party }) => party ?? [])),
 ];
@@ -133,7 +136,7 @@ function applyRelinkingEvent(state: Person, event: Recorded<Exclude<PersonEvent,
       return {
         ...rest,
         identity: event.data.identity,
-        former: identitiesOf(state),
+        former: relinkedIdentitiesOf(state),
       };
     default:
       return state;
@@ -141,11 +144,11 @@ function applyRelinkingEvent(state: Person, event: Recorded<Exclude<PersonEvent,
 }
 
 /** The identities that the person was relinked to, oldest first. */
-const identitiesOf = ({ former = [], identity }: Person): readonly string[] =>
+const relinkedIdentitiesOf = ({ former = [], identity }: Person): readonly string[] =>
   identity === undefined ? former : [...former, identity];
 
 function evolve(state: Person, event: Recorded<PersonEvent | PersonErased>): Person {
-  if (event.type === 'PersonErased') return { links: [], former: identitiesOf(state), isErased: true };
+  if (event.type === 'PersonErased') return { links: [], former: relinkedIdentitiesOf(state), isErased: true };
   if (event.type === 'NameCorrected') return { ...state, name: event.data.name };
   if (event.type !== 'PersonLinked') return applyRelinkingEvent(state, event);
   const { purpose, invitation, party, name } = event.data;

@@ -1,14 +1,14 @@
 // The recovery link that a steward gives to a member who has lost every device. Only that steward can see it again.
 import type { LogReader } from '#event-log';
-import { invitationCode } from './invitation.ts';
+import { deriveInvitationCode } from './invitation.ts';
 import { personStream, type PersonId } from './person.ts';
 import { relinkingEvents, type RelinkingEvent } from './relinking.events.ts';
 
 type Moved = Extract<RelinkingEvent, { type: 'RelinkingMoved' }>['data'];
 
 /**
- * The path at which somebody claims to be the person. Undefined unless this steward started the latest relinking. The
- * code follows the #, so the browser never sends it.
+ * Builds the path of the recovery link. Returns undefined unless this steward started the person's latest relinking.
+ * The code follows the #, so the browser never sends it to the server.
  */
 export function recoveryLinkPath(
   log: Pick<LogReader, 'readStream'>,
@@ -19,5 +19,5 @@ export function recoveryLinkPath(
   const last = log
     .readStream(personStream(person))
     .findLast((entry) => !entry.void && entry.type === relinkingEvents.RelinkingMoved.wire)?.data as Moved | undefined;
-  return last?.by === steward ? `/return/${person}#${invitationCode(key, last.relinking)}` : undefined;
+  return last?.by === steward ? `/return/${person}#${deriveInvitationCode(key, last.relinking)}` : undefined;
 }

@@ -16,7 +16,7 @@ export class MoveRelinking extends OnPerson {
   readonly byLetter?: boolean;
 }
 
-/** Sent by the new identity. */
+/** Sent by a new identity, to claim that it belongs to an existing person. */
 export class ClaimPerson extends OnPerson {
   @Doc('The code from the steward or the letter.')
   @IsString()
@@ -33,5 +33,8 @@ export class ConfirmRelinking extends OnPerson {
 
 export class StopRelinking extends OnPerson {}
 
-/** Sent by the service when the time to stop a relinking has run out. */
+/**
+ * Switches the person to their new identity. Sent by the service once the deadline for stopping the relinking has
+ * passed.
+ */
 export class ReplaceIdentity extends OnPerson {}

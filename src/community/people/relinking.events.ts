@@ -14,7 +14,7 @@ export type RelinkingEvent =
         /** Hash of the code in a printed letter. */ readonly letterHash?: string;
       }
     >
-  /** Goes in the new identity's own stream. */
+  /** A new identity claims to be the person. This event goes in the new identity's stream, not the person's. */
   | Event<'PersonClaimed', { readonly identity: string; readonly person: PersonId; readonly relinking: string }>
   | Event<
       'RelinkingConfirmed',

@@ -1,9 +1,9 @@
-// Relinking gives a new identity to a person who has lost theirs. Two stewards must agree. The person and everybody who
-// could object are notified, and have a week to stop it. The person keeps their id, and so everything they own and
-// every role.
+// Relinking gives a new sign-in identity to a person who has lost theirs. Two stewards must agree. The person, and
+// everybody else who could object, is then notified and has a week to stop it. The person keeps their id, so they keep
+// their roles and everything they own.
 import { accept, after, decider, isUuid, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { commandToRun, process } from '#runtime';
-import { codeHash } from './invitation.ts';
+import { hashSecretCode } from './invitation.ts';
 import { normaliseLetterCode } from './letter-code.ts';
 import type { AdmitRegistered } from '../membership/membership.commands.ts';
 import { holdsRole, isBarred, type Membership, type MembershipEvent } from '../membership/membership.ts';
@@ -20,11 +20,14 @@ import type {
 } from './relinking.commands.ts';
 import { personIdOf } from '../membership/person-id.ts';
 
-/** How long there is for the person to claim the relinking and for a second steward to confirm it. */
+/** The time allowed for the person to claim the relinking and for a second steward to confirm it. */
 const TIME_TO_CONFIRM = { days: 7 };
-/** A letter needs longer, because it has to be printed, delivered and opened. */
+/** The time allowed if the code is sent by letter, which has to be printed, delivered and opened. */
 const TIME_TO_CONFIRM_BY_LETTER = { days: 42 };
-/** How long any steward, or the person if they never lost their identity, has to stop the relinking. */
+/**
+ * How long a confirmed relinking can still be stopped. Any steward can stop it, and so can the person if they still
+ * have their old identity.
+ */
 const TIME_TO_STOP = { days: 7 };
 
 export interface RelinkingContext {
@@ -34,7 +37,7 @@ export interface RelinkingContext {
   readonly standing: Membership;
   /** For a claim, the person being claimed. For a confirmation, the identity that made the claim. */
   readonly other: Person;
-  /** The person that the sender's identity claimed to be earlier, if any. */
+  /** If the sender's identity has claimed to be somebody before, that person's state. */
   readonly claimed: Person | undefined;
   /** When the person was imported from a register, if they have no identity yet. */
   readonly entered: Entered | undefined;
@@ -73,7 +76,10 @@ export const relinkingDecider = decider<PersonEvent, Person>()({
       });
     },
 
-    /** Recorded in the identity's stream, so that the identity cannot be used for anyone else. */
+    /**
+     * A new identity claims to be the person. The claim is recorded in the identity's own stream, so that one identity
+     * cannot be used for two people.
+     */
     ClaimPerson(
       { person: of, code }: ClaimPerson,
       state,
@@ -83,7 +89,7 @@ export const relinkingDecider = decider<PersonEvent, Person>()({
       const moved = other.relinking;
       const isRight =
         moved !== undefined &&
-        (codeHash(code) === moved.codeHash || codeHash(normaliseLetterCode(code)) === moved.letterHash);
+        (hashSecretCode(code) === moved.codeHash || hashSecretCode(normaliseLetterCode(code)) === moved.letterHash);
       if (!isRight || moved.confirmed || now >= moved.expiresAt) return refuse(rejections.RelinkingNotValid());
       const isAnothers = claimed !== undefined && isIdentityOf(actor, claimed);
       if (isLinked(state) || isAnothers || actor === of || state.claims?.relinking === moved.relinking)
@@ -98,7 +104,8 @@ export const relinkingDecider = decider<PersonEvent, Person>()({
       if (!moved || moved.confirmed || now >= moved.expiresAt || other.claims?.relinking !== moved.relinking)
         return refuse(rejections.NoRelinking());
       if (moved.by === actor) return refuse(rejections.AnotherSteward());
-      // A first identity takes effect at once, because there is no earlier one whose holder could object.
+      // An imported member's first identity takes effect at once. The waiting week exists so that the holder of the old
+      // identity can object, and they have no old identity.
       return accept({
         type: 'RelinkingConfirmed',
         data: {
@@ -111,8 +118,8 @@ export const relinkingDecider = decider<PersonEvent, Person>()({
     },
 
     /**
-     * A thief with the old identity could stop every relinking. So while the member is suspended, only stewards can
-     * stop it.
+     * A steward or the person stops a relinking. A thief who has the person's old identity could stop every attempt. So
+     * while the member is suspended, only stewards can stop it.
      */
     StopRelinking({ person: of }: StopRelinking, state, { officer, standing, actor }: Context): Decision<PersonEvent> {
       if (!holdsRole(officer, 'steward') && (actor !== of || isBarred(standing)))

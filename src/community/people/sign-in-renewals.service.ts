@@ -1,4 +1,5 @@
-// Renews a browser's sign-in in the log, when the guard finds that it is due.
+// Extends a browser's sign-in by writing a renewal to the log. The authentication guard calls this when a renewal is
+// due.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Injectable, Logger } from '@nestjs/common';
 import type { Renewals } from '#http';
@@ -15,8 +16,8 @@ export class SignInRenewals implements Renewals {
   constructor(private readonly executor: CommandExecutor) {}
 
   /**
-   * A failure is only logged, so that pages stay readable while the log cannot be written. The next request tries
-   * again.
+   * Renews the sign-in. A failure only produces a warning, so that people can still read pages while the event log
+   * cannot be written. The next request tries again.
    */
   async renew(person: string, signIn: string, expiresAt: number): Promise<void> {
     const command = this.executor.commandNamed('RenewSignIn', { person, signIn });

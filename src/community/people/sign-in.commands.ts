@@ -1,4 +1,3 @@
-// Commands for signing a browser in and out.
 import { IsISO8601, IsUUID, Matches } from 'class-validator';
 import { Doc, IsText, Optional, WithoutSpaces } from '#validation';
 
@@ -27,7 +26,7 @@ export class SignInByLink extends SignIn {
   readonly code!: string;
 }
 
-/** Sent by the service while the browser is in use. */
+/** Extends a browser's sign-in. Sent by the service while the browser is in use. */
 export class RenewSignIn {
   @IsUUID()
   readonly person!: string;

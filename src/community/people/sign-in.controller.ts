@@ -54,7 +54,7 @@ export class SignInController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Acknowledgement> {
     const ack = await this.commands.run(command, acting);
-    void reply.header('set-cookie', this.browsers.cookie(request, ack.dataOf<SignedIn>('SignedIn')));
+    void reply.header('set-cookie', this.browsers.signInCookieHeader(request, ack.dataOf<SignedIn>('SignedIn')));
     return ack;
   }
 

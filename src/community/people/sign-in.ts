@@ -1,5 +1,5 @@
-// The browsers that a person is signed in on. Each holds a cookie signed by the service, which works only while the
-// browser is listed here.
+// Tracks the browsers that a person is signed in on. Each browser holds a cookie signed by the service. The cookie
+// works only while the browser is still listed in this state.
 import {
   accept,
   after,
@@ -12,7 +12,7 @@ import {
   msOf,
   OPERATOR,
   refuse,
-  signedCode,
+  computeSignedCode,
   type Act,
   type Event,
   type Instant,
@@ -41,12 +41,12 @@ export type SignInEvent =
   | Event<'SignInRenewed', { readonly person: PersonId; readonly signIn: string; readonly expiresAt: Instant }>
   | Event<'SignedOut', { readonly person: PersonId; readonly signIn: string }>;
 
-const own = ({ person }: { readonly person: PersonId }) => [{ person }];
+const visibleToOwner = ({ person }: { readonly person: PersonId }) => [{ person }];
 
 export const signInEvents = describeEvents<SignInEvent>({
-  SignedIn: { wire: 'community.signed-in.v1', visibility: own },
-  SignInRenewed: { wire: 'community.sign-in-renewed.v1', visibility: own },
-  SignedOut: { wire: 'community.signed-out.v1', visibility: own },
+  SignedIn: { wire: 'community.signed-in.v1', visibility: visibleToOwner },
+  SignInRenewed: { wire: 'community.sign-in-renewed.v1', visibility: visibleToOwner },
+  SignedOut: { wire: 'community.signed-out.v1', visibility: visibleToOwner },
 });
 
 export const signInRejections = defineRejections({
@@ -69,11 +69,11 @@ export interface SignInLink {
 
 /** The secret code of a sign-in link. */
 export const signInLinkCode = (key: Uint8Array, { person, link, until }: SignInLink): string =>
-  signedCode(key, 'link', person, link, until);
+  computeSignedCode(key, 'link', person, link, until);
 
 const LINK = /^([0-9a-f-]{36})\.([0-9a-f-]{36})\.([0-9a-z]{1,7})$/;
 
-/** A link's path stores its expiry in whole seconds. */
+/** Rounds down to whole seconds, because that is how a link's path stores its expiry. */
 const floorToSeconds = (at: Instant): Instant => instantOf(Math.floor(msOf(at) / 1000) * 1000);
 
 /** A sign-in link's path. The code follows the #, so the browser never sends it and no access log records it. */
@@ -83,9 +83,10 @@ export function signInPath(key: Uint8Array, { person, link, until: exactly }: Si
 }
 
 /**
- * The first founder's sign-in link. Its id is derived from the person and the expiry, so it can be recognised later.
+ * Builds the first founder's sign-in link. Its id is derived from the person and the expiry, so that the decider can
+ * later tell a founding link from an ordinary one.
  */
-export function foundingLink(person: PersonId, exactly: Instant): SignInLink {
+export function createFoundingLink(person: PersonId, exactly: Instant): SignInLink {
   const until = floorToSeconds(exactly);
   return { person, link: derivedId(person, until), until };
 }
@@ -108,11 +109,14 @@ export interface Device {
 export interface SignIns {
   /** Oldest first. */
   readonly devices: readonly Device[];
-  /** The most recently used links, newest last. Older ones have expired anyway. */
+  /**
+   * Ids of the most recently used sign-in links, newest last, kept so that no link works twice. Older links have
+   * expired anyway.
+   */
   readonly links: readonly string[];
 }
 
-/** The most browsers per person. A new sign-in pushes out the oldest. */
+/** The most browsers that a person can be signed in on. A further sign-in replaces the oldest. */
 const MOST_DEVICES = 30;
 const MOST_LINKS = 100;
 
@@ -143,7 +147,7 @@ export interface SigningInContext {
 /** How long a sign-in lasts before the founding, when there is no charter to set the period. */
 const LIFETIME_BEFORE_FOUNDING = { days: 30 };
 
-const expiryOf = ({ charter, now }: SigningInContext & Act): Instant =>
+const signInExpiryOf = ({ charter, now }: SigningInContext & Act): Instant =>
   after(now, charter.status === 'absent' ? LIFETIME_BEFORE_FOUNDING : charter.rules.token);
 
 export const signInDecider = decider<SignInEvent, SignIns>()({
@@ -162,11 +166,12 @@ export const signInDecider = decider<SignInEvent, SignIns>()({
       if (!isSameCode(code, context.linkCodeOf({ person, link, until })))
         return refuse(signInRejections.SignInLinkNotValid());
       if (context.now >= until) return refuse(signInRejections.SignInLinkExpired({ until }));
-      // Until the founding, the service prints a founding link at every start. All of them stop working once it is
-      // founded.
-      const isOver = context.charter.status !== 'absent' && link === foundingLink(person, until).link;
+      // Until the community is founded, the service prints a founding link every time it starts. All those links stop
+      // working after the founding.
+      const isOver = context.charter.status !== 'absent' && link === createFoundingLink(person, until).link;
       if (isOver || state.links.includes(link)) return refuse(signInRejections.SignInLinkUsed());
-      // An imported member must get an identity from two stewards. The operator cannot bypass that with a link.
+      // An imported member gets their first identity only when two stewards confirm it. The operator must not be able
+      // to bypass that by issuing a sign-in link.
       if (context.charter.status !== 'absent' && !isLinked(context.of))
         return refuse(signInRejections.SignInLinkNotValid());
       return acceptSignIn(command, context, link);
@@ -175,7 +180,7 @@ export const signInDecider = decider<SignInEvent, SignIns>()({
     RenewSignIn({ person, signIn }: RenewSignIn, state, context: SigningInContext & Act) {
       if (!state.devices.some((one) => one.signIn === signIn && context.now < one.expiresAt))
         return refuse(signInRejections.NotSignedIn());
-      return accept({ type: 'SignInRenewed', data: { person, signIn, expiresAt: expiryOf(context) } });
+      return accept({ type: 'SignInRenewed', data: { person, signIn, expiresAt: signInExpiryOf(context) } });
     },
 
     SignOut({ signIn }: SignOut, state, { actor }: SigningInContext & Act) {
@@ -191,7 +196,7 @@ function acceptSignIn({ person, device }: SignIn, context: SigningInContext & Ac
     person,
     signIn: newId(),
     identity: of.identity ?? person,
-    expiresAt: expiryOf(context),
+    expiresAt: signInExpiryOf(context),
     ...(device === undefined ? {} : { device }),
     ...(link === undefined ? {} : { link }),
   };

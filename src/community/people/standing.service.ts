@@ -1,9 +1,10 @@
-// Tells the guard what the log says about a person now. A token only says who they are.
+// Looks up a caller's current roles, parties and sign-ins for the authentication guard. A token only proves who they
+// are.
 import type { EventLog } from '#event-log';
 import { edgeRejections, type CallerStanding, type Identity } from '#http';
 import { instantOf, OPERATOR, type Clock, type Viewer } from '#kernel';
 import type { StreamCache } from '#runtime';
-import { viewerOf, type LoadNow } from '../directory/viewer.ts';
+import { loadViewer, type LoadNow } from '../directory/viewer.ts';
 import { isLinked, person, resolvePersonOfIdentity, personStream } from './person.ts';
 import { signInDecider, signInStream, type Device } from './sign-in.ts';
 
@@ -18,22 +19,22 @@ export class Standing implements CallerStanding {
     this.clock = clock;
   }
 
-  /** Reads everything that other replicas have already acknowledged. @throws LogUnavailable */
+  /** Reads all events that other replicas have already committed. @throws LogUnavailable */
   catchUp(): Promise<void> {
     return this.log.catchUp();
   }
 
   /**
-   * Returns the identity with the person it now signs in as. @throws Rejection InvalidToken (401) if it was replaced or
-   * erased
+   * Returns the identity with `person` set to the person that it now signs in as.
+   * @throws Rejection InvalidToken (401) if the identity was replaced or the person was erased
    */
   proven(identity: Identity): Identity {
     const person = this.personBehind(identity);
-    if (person === undefined) throw edgeRejections.InvalidToken({ why: this.whyEnded(identity) });
+    if (person === undefined) throw edgeRejections.InvalidToken({ why: this.describeWhyIdentityEnded(identity) });
     return person === identity.person ? identity : { ...identity, person };
   }
 
-  private whyEnded({ id }: Identity): string {
+  private describeWhyIdentityEnded({ id }: Identity): string {
     const of = this.claimOf(id) ?? id;
     return this.load(person, personStream(of)).isErased ? 'the person was erased' : 'replaced by another identity';
   }
@@ -43,21 +44,27 @@ export class Standing implements CallerStanding {
     return id === OPERATOR ? id : resolvePersonOfIdentity(id, this.load);
   }
 
-  /** The person's signed-in browsers, including those that signed in before their relinking took effect. */
+  /**
+   * The person's signed-in browsers. It includes browsers that signed in with the person's new identity before a
+   * relinking took effect.
+   */
   devicesOf(id: string): readonly Device[] {
-    return this.streamsOf(id).flatMap((one) => this.load(signInDecider, signInStream(one)).devices);
+    return this.signInOwnerIdsOf(id).flatMap((one) => this.load(signInDecider, signInStream(one)).devices);
   }
 
-  /** The id whose stream holds this sign-in: the person's own, or that of their new identity. */
-  signedInAs(id: string, signIn: string): string {
+  /**
+   * Finds which id a sign-in was recorded under: the person's own id, or the id of their new identity after a
+   * relinking.
+   */
+  findSignInOwner(id: string, signIn: string): string {
     return (
-      this.streamsOf(id).find((one) =>
+      this.signInOwnerIdsOf(id).find((one) =>
         this.load(signInDecider, signInStream(one)).devices.some((device) => device.signIn === signIn),
       ) ?? id
     );
   }
 
-  private streamsOf(id: string): readonly string[] {
+  private signInOwnerIdsOf(id: string): readonly string[] {
     const { identity } = this.load(person, personStream(id));
     return identity === undefined || identity === id ? [id] : [id, identity];
   }
@@ -73,7 +80,7 @@ export class Standing implements CallerStanding {
 
   /** The viewer for filtering responses. An undefined id means the public. */
   viewerOf(id: string | undefined): Viewer {
-    return viewerOf(id, this.load, instantOf(this.clock.now()));
+    return loadViewer(id, this.load, instantOf(this.clock.now()));
   }
 
   /** Whether the person represents the party, in any scope. */

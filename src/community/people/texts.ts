@@ -78,7 +78,7 @@ export const joining = {
   join: {
     title: 'Invitation',
     invited: sentence<{ community: string }>('You are <b>invited</b> to {community}.'),
-    /** The parts of the sentence that follows the inviter's name. */
+    /** The heading that follows the inviter's name, split into three parts. The middle part is shown in bold. */
     invitedBy: sentence<{ community: string }>('<b>invites you</b> to {community}.'),
     actFor: message<{ party: string }>('You will represent {party} there.'),
     name: 'Your name',

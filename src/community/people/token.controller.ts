@@ -83,7 +83,7 @@ async function mintToken(
  */
 export async function mintFirstToken(acting: Acting, commands: Commands, issuer: LocalIssuer): Promise<MintedToken> {
   const command = Object.assign(new MintToken(), { person: acting.actor });
-  // Drop If-Match, which referred to the linking command's stream.
+  // Drop the request's If-Match position. It applied to the linking command's stream, not to this one.
   const { ifPosition: _, ...own } = acting;
   return mintToken(command, { ...own, commandId: derivedId(acting.commandId, 'token') }, commands, issuer);
 }

@@ -1,5 +1,5 @@
-// Normalises register numbers as people and spreadsheets write them: `12345678-z` is 12345678Z, and 4711 is 04711
-// without its zero.
+// Normalises register numbers, which people and spreadsheets write in various ways. `12345678-z` is the same number as
+// `12345678Z`, and `04711` is the same as `4711`.
 
 const MONTH = '(?:jan|jän|feb|mar|märz?|mrz|apr|ma[iy]|jun[ei]?|jul[iy]?|aug|sept?|o[ck]t|nov|de[cz])';
 
@@ -19,7 +19,7 @@ const SPOILED = [
 const KEPT_AS_TEXT = /^(?:="(.*)"|'(.*))$/;
 
 /** A cell's text without spreadsheet escaping. Line breaks and unusual spaces become single plain spaces. */
-export function cellText(cell: string): string {
+export function cleanCellText(cell: string): string {
   const [, formula, quoted] = KEPT_AS_TEXT.exec(cell) ?? [];
   return (formula ?? quoted ?? cell).replace(/[\s\p{Cc}]+/gu, ' ').trim();
 }
@@ -39,7 +39,10 @@ export function normaliseRegisterNumber(number: string): string {
 /** Registers pad their numbers with zeros to at most this many digits. */
 const MAX_PADDED_DIGITS = 20;
 
-/** The forms under which a number may be stored, the likeliest first. Early imports kept only the written form, zeros included. */
+/**
+ * Lists the spellings under which a number may have been imported, most likely first. Early imports stored a number
+ * only as it was written, so this includes every amount of zero padding.
+ */
 export function possibleStoredNumbers(number: string): readonly string[] {
   const plain = normaliseRegisterNumber(number);
   const padded = /^\d+$/.test(plain)

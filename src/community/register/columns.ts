@@ -6,7 +6,8 @@ export const REGISTER_MEANINGS = ['number', 'name', 'firstName', 'lastName', 'me
 export type Column = (typeof REGISTER_MEANINGS)[number];
 
 /**
- * Compared without spaces, punctuation or letter case. Row numbers are left out, because they change between exports.
+ * The known headings for each column. They are compared without spaces, punctuation or letter case. Headings for row
+ * numbers are deliberately not listed, because row numbers change between exports.
  */
 const HEADINGS: Readonly<Record<Column, readonly string[]>> = {
   number: [
@@ -111,7 +112,7 @@ export const columnForHeading = (head: string): Column | undefined => KNOWN.get(
 export interface Columns {
   /** Each column's index, from 0. */
   readonly at: ReadonlyMap<Column, number>;
-  /** Headings that compete for the same column, where none has the column's exact name. */
+  /** Ambiguous headings: several fit the same column, and none of them is that column's exact name. */
   readonly unclear: readonly string[];
   /** Required columns that the header row lacks. */
   readonly missing: readonly ('number' | 'name')[];
@@ -122,7 +123,10 @@ export const findMissingColumns = (has: (column: Column) => boolean): ('number' 
   ...(has('name') || has('lastName') ? [] : ['name' as const]),
 ];
 
-/** If several headings fit a column, the one with the column's exact name wins. */
+/**
+ * Works out which heading is which column. If several headings fit one column, the heading that is the column's exact
+ * name wins.
+ */
 export function matchColumns(heads: readonly string[]): Columns {
   const at = new Map<Column, number>();
   const unclear: string[] = [];
@@ -144,7 +148,7 @@ function containsAllWords(name: string, part: string): boolean {
 /** Joins the first and last name, without repeating a part if one column already holds both. */
 export function readFullName(cell: (column: Column) => string): string {
   const last = cell('lastName') || cell('name');
-  // Beside a column of surnames, `Name` holds the first name or the whole name.
+  // If there is a separate surname column, the `Name` column holds the first name or the whole name.
   const first = cell('firstName') || cell('name');
   if (last === '' || containsAllWords(last, first)) return last;
   return containsAllWords(first, last) ? first : `${first} ${last}`;

@@ -1,12 +1,13 @@
-// Guesses what the columns of a register hold. A known heading is trusted. For anything else, the steward is asked.
+// Guesses what each column of a register holds. A known heading is accepted without asking. Any other guess must be
+// confirmed by the steward.
 import { isUuid } from '#kernel';
 import { wordsOf } from '#runtime';
 import { NOT_A_NAMESAKE } from '../membership/membership.ts';
-import { FILTER, warningWordsPattern, type Guess, type SurveyedColumn, type TableKind } from '../sheets/index.ts';
+import { FILTER, buildWarningWordsPattern, type Guess, type SurveyedColumn, type TableKind } from '../sheets/index.ts';
 import { columnForHeading, matchColumns, findMissingColumns, REGISTER_MEANINGS, type Column } from './columns.ts';
 
-/** Cells that suggest that somebody should not get a vote. */
-export const WARNING_WORDS = warningWordsPattern({
+/** Words in a cell, such as "deceased", that suggest that the person on that line should not get a vote. */
+export const WARNING_WORDS = buildWarningWordsPattern({
   anywhere: `deceased resigned lapsed expired inactive cancel+ed terminated suspended archived moved.away non.?member verstorben
     gestorben ausgetreten verzogen weggezogen abgemeldet gekündigt inaktiv ehemalig ausgeschieden falecid inativ inactiv desistiu`,
   alone:
@@ -14,8 +15,8 @@ export const WARNING_WORDS = warningWordsPattern({
 });
 
 /**
- * Patterns that suggest what an unknown heading means. The first match wins. A hint only ever leads to a question for
- * the steward.
+ * Patterns that suggest what an unknown heading means. The first match wins. A match is never applied directly: the
+ * steward is asked to confirm it.
  */
 const HINTS = {
   other:
@@ -29,7 +30,10 @@ const HINTS = {
 } as const;
 type Hint = keyof typeof HINTS;
 
-/** Checked before the hints: "Deceased since" is not a joining date, and "Moved to town" is not an address. */
+/**
+ * Headings that say whether somebody still belongs, such as "Deceased since" or "Moved to town". They are checked
+ * before `HINTS`, which would mistake those two for a joining date and an address.
+ */
 const ABOUT_STANDING =
   /death|deceas|sterbe|\btod|verstorb|obito|falec|austritt|ausgetr|wegzug|auszug|kundig|resign|\b(left|moved|dead)\b|lapsed|ina[ck]?tiv|suspend|entitled|eligib|stimmrecht/;
 
@@ -49,9 +53,10 @@ function hintForHeading(heading: string): Hint | undefined {
   return (Object.keys(HINTS) as Hint[]).find((hint) => HINTS[hint].test(words));
 }
 
-const holdsNames = (column: SurveyedColumn): boolean => column.mostly((cell) => /^\p{L}[^\d@]+$/u.test(cell));
+const holdsNames = (column: SurveyedColumn): boolean => column.mostSamplesMatch((cell) => /^\p{L}[^\d@]+$/u.test(cell));
 const holdsNumbers = (column: SurveyedColumn): boolean =>
-  column.isDistinct && column.mostly((cell) => /\d/.test(cell) && !DATE.test(cell) && !/@|\p{Ll}{3}/u.test(cell));
+  column.isDistinct &&
+  column.mostSamplesMatch((cell) => /\d/.test(cell) && !DATE.test(cell) && !/@|\p{Ll}{3}/u.test(cell));
 
 function mayBeFilterColumn(column: SurveyedColumn): boolean {
   const { heading, samples, varies, hasWarnings } = column;
@@ -59,7 +64,7 @@ function mayBeFilterColumn(column: SurveyedColumn): boolean {
     samples.every((cell) => SAYS_NO.test(cell)) && /deceas|dead|verstorb|falec|archiv|delet|suspend/i.test(heading);
   if (samples.length === 0 || saysNobodyLeft) return false;
   // A date that only some people have is often the day they left.
-  const marksSome = column.holdsFlags || (column.hasGaps && column.mostly((cell) => DATE.test(cell)));
+  const marksSome = column.holdsFlags || (column.hasGaps && column.mostSamplesMatch((cell) => DATE.test(cell)));
   if (marksSome && hintForHeading(heading) !== 'other' && !samples.every((cell) => /^[mfw]$/i.test(cell))) return true;
   const mayMatter = hintForHeading(heading) === 'filter' || columnForHeading(heading) === 'member';
   return hasWarnings || (mayMatter && (varies || !samples.every((cell) => IN_GOOD_STANDING.test(cell))));
@@ -67,63 +72,79 @@ function mayBeFilterColumn(column: SurveyedColumn): boolean {
 
 function guessColumns(columns: readonly SurveyedColumn[]): Guess<Column>[] {
   const guesses: Guess<Column>[] = columns.map(() => ({}));
-  const set = (column: SurveyedColumn | undefined, guess: Guess<Column>): void => {
+  const setGuess = (column: SurveyedColumn | undefined, guess: Guess<Column>): void => {
     if (column) guesses[columns.indexOf(column)] = guess;
   };
-  const holder = (meaning: Column) => columns[guesses.findIndex((guess) => (guess.meaning ?? guess.doubt) === meaning)];
-  const free = () =>
+  const findColumnWithMeaning = (meaning: Column) =>
+    columns[guesses.findIndex((guess) => (guess.meaning ?? guess.doubt) === meaning)];
+  const unassignedColumns = () =>
     columns.filter(({ filled }, index) => filled > 0 && !guesses[index]?.meaning && !guesses[index]?.doubt);
-  const hinted = (hint: Hint | undefined) => free().filter(({ heading }) => hintForHeading(heading) === hint);
-  /** Suggests a single candidate as the answer. If there are several, the steward chooses. */
-  const ask = (meaning: Column, candidates: readonly SurveyedColumn[]): void => {
+  const unassignedColumnsWithHint = (hint: Hint | undefined) =>
+    unassignedColumns().filter(({ heading }) => hintForHeading(heading) === hint);
+  /**
+   * Marks columns for the steward to confirm. A single candidate is preselected. If there are several, the steward
+   * chooses.
+   */
+  const askAboutColumns = (meaning: Column, candidates: readonly SurveyedColumn[]): void => {
     for (const column of candidates)
-      set(column, candidates.length === 1 ? { meaning, doubt: meaning } : { doubt: meaning });
+      setGuess(column, candidates.length === 1 ? { meaning, doubt: meaning } : { doubt: meaning });
   };
 
   const { at } = matchColumns(columns.map(({ heading }) => heading));
   for (const [meaning, index] of at) guesses[index] = { meaning };
   for (const meaning of REGISTER_MEANINGS.filter((one) => !at.has(one)))
-    ask(
+    askAboutColumns(
       meaning,
       columns.filter(({ heading }) => columnForHeading(heading) === meaning),
     );
 
-  // Other programs put a name, a number or "yes" under "Member".
-  const member = holder('member');
-  if (member?.filled && !member.samples.some((cell) => cell === NOT_A_NAMESAKE || isUuid(cell))) set(member, {});
+  // Our `member` column holds a member's id or `new`. Ignore a "Member" column with anything else in it, such as a
+  // name, a number or "yes".
+  const member = findColumnWithMeaning('member');
+  if (member?.filled && !member.samples.some((cell) => cell === NOT_A_NAMESAKE || isUuid(cell))) setGuess(member, {});
 
-  const number = holder('number');
-  const numbers = hinted('number').filter((column) => holdsNumbers(column) && !columnForHeading(column.heading));
-  if (!number) ask('number', numbers.length > 0 ? numbers : hinted(undefined).filter(holdsNumbers).slice(0, 1));
+  const number = findColumnWithMeaning('number');
+  const numbers = unassignedColumnsWithHint('number').filter(
+    (column) => holdsNumbers(column) && !columnForHeading(column.heading),
+  );
+  if (!number)
+    askAboutColumns(
+      'number',
+      numbers.length > 0 ? numbers : unassignedColumnsWithHint(undefined).filter(holdsNumbers).slice(0, 1),
+    );
   else if (ANY_NUMBER.test(splitHeadingWords(number.heading))) {
     const followsStreet = STREET.test(splitHeadingWords(columns[columns.indexOf(number) - 1]?.heading ?? ''));
-    if (numbers.length > 0 || followsStreet) ask('number', [number, ...numbers]);
+    if (numbers.length > 0 || followsStreet) askAboutColumns('number', [number, ...numbers]);
   }
 
-  const hasWholeNames = holder('name')?.mostly((cell) => cell.includes(' ')) === true;
+  const hasWholeNames = findColumnWithMeaning('name')?.mostSamplesMatch((cell) => cell.includes(' ')) === true;
   for (const part of ['firstName', 'lastName'] as const)
-    if (!holder(part) && !hasWholeNames) ask(part, hinted(part).filter(holdsNames).slice(0, 1));
-  const unknownNames = [...hinted('name'), ...hinted(undefined)].filter(holdsNames);
-  if (!holder('name') && !holder('lastName')) {
-    if (holder('firstName')) ask('lastName', unknownNames.slice(0, 1));
-    else if (unknownNames[0]?.mostly((cell) => cell.includes(' '))) ask('name', unknownNames.slice(0, 1));
-    else for (const column of unknownNames.slice(0, 2)) set(column, { doubt: 'name' });
+    if (!findColumnWithMeaning(part) && !hasWholeNames)
+      askAboutColumns(part, unassignedColumnsWithHint(part).filter(holdsNames).slice(0, 1));
+  const unknownNames = [...unassignedColumnsWithHint('name'), ...unassignedColumnsWithHint(undefined)].filter(
+    holdsNames,
+  );
+  if (!findColumnWithMeaning('name') && !findColumnWithMeaning('lastName')) {
+    if (findColumnWithMeaning('firstName')) askAboutColumns('lastName', unknownNames.slice(0, 1));
+    else if (unknownNames[0]?.mostSamplesMatch((cell) => cell.includes(' ')))
+      askAboutColumns('name', unknownNames.slice(0, 1));
+    else for (const column of unknownNames.slice(0, 2)) setGuess(column, { doubt: 'name' });
   } else if (
     !hasWholeNames &&
-    ['name', 'firstName', 'lastName'].filter((part) => holder(part as Column)).length === 1
+    ['name', 'firstName', 'lastName'].filter((part) => findColumnWithMeaning(part as Column)).length === 1
   ) {
     // Only half of the name was found, so ask whether another column holds the rest.
-    set(
+    setGuess(
       unknownNames.find((column) => !mayBeFilterColumn(column)),
       { doubt: 'firstName' },
     );
   }
 
-  for (const column of free().filter(mayBeFilterColumn)) set(column, { meaning: FILTER });
+  for (const column of unassignedColumns().filter(mayBeFilterColumn)) setGuess(column, { meaning: FILTER });
   return guesses;
 }
 
-export const registerTableKind = (columns: readonly SurveyedColumn[]): TableKind<Column> => ({
+export const describeRegisterTable = (columns: readonly SurveyedColumn[]): TableKind<Column> => ({
   meanings: REGISTER_MEANINGS,
   guesses: guessColumns(columns),
   missing: (meanings) => findMissingColumns((meaning) => meanings.includes(meaning)),

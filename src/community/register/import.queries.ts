@@ -1,6 +1,6 @@
 // Queries on a register import: what it would change, and how that affects the quorum.
 import type { Instant } from '#kernel';
-import { quorumOf } from '../charter/decision-rule.ts';
+import { ballotsNeededForQuorum } from '../charter/decision-rule.ts';
 import type { Rules } from '../charter/rules.ts';
 import { SELF } from '../directory/community.view.ts';
 import type { CommunityTables } from '../directory/community.queries.ts';
@@ -25,7 +25,10 @@ export interface ImportEffect {
   readonly quorum: BeforeAndAfter;
 }
 
-/** Shown as a warning: importing many people who cannot vote yet can make every vote miss its quorum. */
+/**
+ * Works out how an import would change the number of members and the quorum. Stewards see this as a warning, because
+ * importing many people who cannot vote online yet can make every vote miss its quorum.
+ */
 export function computeImportEffect(
   { community, member }: CommunityTables,
   { persons, missing }: ImportCounts,
@@ -36,7 +39,7 @@ export function computeImportEffect(
   const afterwards = now + persons - missing;
   return {
     members: { now, afterwards },
-    quorum: { now: quorumOf(ordinary, now), afterwards: quorumOf(ordinary, afterwards) },
+    quorum: { now: ballotsNeededForQuorum(ordinary, now), afterwards: ballotsNeededForQuorum(ordinary, afterwards) },
   };
 }
 
@@ -44,7 +47,7 @@ export interface ImportShown extends ImportCounts, ImportEffect {
   readonly import: string;
   /** The steward who uploaded it, and those who have confirmed it. */
   readonly by: readonly string[];
-  /** When it takes effect. Null until enough stewards have confirmed it. */
+  /** When the import takes effect. Null until enough stewards have confirmed it. */
   readonly entersAt: Instant | null;
 }
 

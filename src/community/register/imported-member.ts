@@ -1,4 +1,5 @@
-// Members imported from a register have no stream of their own yet, so decisions about them read the view.
+// A member imported from a register has no membership stream until they sign in. Commands about them must look them up
+// in the community view.
 import type { Load } from '#runtime';
 import { admissionsOf } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
@@ -6,7 +7,10 @@ import { membership, memberStream } from '../membership/membership.ts';
 import type { Entered } from '../people/relinking.events.ts';
 import { registerFold, REGISTER_STREAM } from './register.ts';
 
-/** When the person was imported, if they are a member only through a register. */
+/**
+ * Returns the log position and time at which the person was imported. Undefined if they were not imported, or if they
+ * now have a membership stream of their own.
+ */
 export async function loadImportEntry(id: string, load: Load): Promise<Entered | undefined> {
   const { enteredAt } = load(registerFold, REGISTER_STREAM);
   if (enteredAt === undefined || load(membership, memberStream(id)).status !== 'none') return undefined;

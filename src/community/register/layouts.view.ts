@@ -1,4 +1,5 @@
-// Remembers how stewards mapped each set of headings, and how many lines each import skipped.
+// Remembers how stewards mapped the columns for each set of headings, so that the next file needs no questions. Also
+// records how many lines each import skipped.
 import { temporal, view } from '#runtime';
 import type { ImportEvent } from './register.ts';
 

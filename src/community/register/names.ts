@@ -28,11 +28,12 @@ const TITLES = new Set([
   'miss',
   'sir',
 ]);
-/** Longer names are compared only as a whole. */
+/** A name with more words than this is compared only as a whole, not by its parts. */
 const MOST_WORDS = 5;
 
 /**
- * A name's words without titles, sorted because registers put the last name first. "ü", "ue" and "u" are treated alike.
+ * Splits a name into words and drops titles. The words are sorted, because registers often put the last name first.
+ * "ü", "ue" and "u" are treated alike.
  */
 function normaliseNameWords(name: string): readonly string[] {
   const words = [...new Set(wordsOf(name).map((word) => word.replace(/([aou])e/g, '$1')))];
@@ -54,19 +55,20 @@ function partialNamesOf(words: readonly string[]): string[] {
 export interface NameForms {
   readonly words: readonly string[];
   readonly whole: string;
-  /** The name with some forenames left out. */
+  /** Shorter forms of the name, each with one or more words left out. */
   readonly parts: readonly string[];
 }
 
 /**
- * Two names may be the same person's if their `whole` forms match, or if one's `whole` is among the other's `parts`.
+ * Builds the forms by which names are compared. Two names may belong to the same person if their `whole` forms are
+ * equal, or if the `whole` of one is among the `parts` of the other.
  */
-export function nameForms(name: string): NameForms {
+export function buildNameForms(name: string): NameForms {
   const words = normaliseNameWords(name);
   return { words, whole: words.join(' '), parts: partialNamesOf(words) };
 }
 
-const sortedSpelling = (name: string): string =>
+const toComparableSpelling = (name: string): string =>
   (
     name
       .normalize('NFC')
@@ -77,4 +79,5 @@ const sortedSpelling = (name: string): string =>
     .join(' ');
 
 /** Whether a name has really changed. Word order, case and punctuation do not count. */
-export const isRenamed = (before: string, now: string): boolean => sortedSpelling(before) !== sortedSpelling(now);
+export const isRenamed = (before: string, now: string): boolean =>
+  toComparableSpelling(before) !== toComparableSpelling(now);

@@ -1,16 +1,19 @@
-// Finds namesakes, so that nobody gets a second vote. A register does not show who already joined by invitation or
-// under another number. So when names match, the steward who imports the register, or who later admits an applicant,
-// must say whether they are the same person.
+// Finds people with the same name, so that nobody gets a second vote. A register does not show who has already joined
+// by invitation or under another number. So when two names match, a steward must say whether they are the same person.
+// This is asked when a register is imported and when an applicant is admitted.
 import { hmacOf, isUuid } from '#kernel';
 import { runInSteps, type Snapshot } from '#runtime';
 import type { CommunityTables, DecryptText } from '../directory/community.queries.ts';
 import type { communityView } from '../directory/community.view.ts';
 import type { MembershipState } from '../membership/membership.ts';
-import { nameForms } from './names.ts';
+import { buildNameForms } from './names.ts';
 import type { RegisterRow, RowFault } from './register-file.ts';
 import type { PartAsked, StagedPart } from './staged-persons.ts';
 
-/** People who have a vote or may get one, plus expelled members, who must not return through a register. */
+/**
+ * The membership states that are checked for namesakes: everybody who has a vote or may get one. Expelled members are
+ * included, so that they cannot return through a register.
+ */
 const STATES_TO_MATCH: readonly MembershipState[] = ['applied', 'member', 'suspended', 'expelled'];
 
 /** How many rows to process before yielding to the event loop. */
@@ -20,8 +23,8 @@ const STEP = 200;
 const MAX_NAMESAKES_REPORTED = 10;
 
 /**
- * A member who joined as just "Zara" could be any Zara on the register. If more lines than this match, none is
- * reported.
+ * A member who joined as just "Zara" could be any Zara on the register. If such a name matches more lines than this,
+ * the steward is not asked about any of them.
  */
 const MAX_SINGLE_NAME_MATCHES = 5;
 
@@ -34,8 +37,8 @@ const isMatchCandidate = (row: MemberRow | undefined): boolean =>
   row !== undefined && STATES_TO_MATCH.includes(row.status as MembershipState);
 
 /**
- * Takes the person id derived from a register number, and returns the member's id. They differ if the member joined on
- * their own.
+ * Finds a member by the id derived from their register number. For an imported member, that id is their own. A member
+ * who joined by invitation has a different id, which the `registered` table supplies.
  */
 export const findMemberByRegisterId = ({ member, registered }: CommunityTables, person: string): string | undefined =>
   member.get(person) ? person : registered.get(person)?.member;
@@ -52,8 +55,10 @@ type Names = Map<number, string | string[]>;
 type Now = Snapshot<typeof communityView.tables>;
 
 /**
- * An index of people's names. Each name is decrypted once, so an admission costs the same however large the community
- * is. A name that changes without a correction, such as on becoming a representative, is picked up at the next import.
+ * An in-memory index of people's names. Each name is decrypted only once, so checking an applicant takes the same time
+ * however large the community is.
+ * A name can change without a `NameCorrected` event, for example when a member accepts an invitation to represent a
+ * party. The index picks that up only at the next import.
  */
 export class Namesakes {
   private readonly open: DecryptText;
@@ -61,7 +66,7 @@ export class Namesakes {
   private readonly staged: (asked: PartAsked, asOf: number) => Promise<StagedPart | undefined>;
   /** Holds only keyed hashes, so that an erased person's name does not stay in memory. */
   private readonly named: Names = new Map();
-  /** The last person indexed, and the log position that the index reflects. */
+  /** The id of the last person indexed. The next update continues from there. */
   private last: string | undefined;
   private position = 0;
   /** The index of the pending import's names. */
@@ -91,7 +96,10 @@ export class Namesakes {
       this.expectsRenaming = Boolean(onItsWay?.renamed);
       await runInSteps(this.updateIndex(position, tables));
       if (onItsWay?.key !== this.coming?.import)
-        this.coming = onItsWay && { import: onItsWay.key, named: await this.readImport(onItsWay.key, position) };
+        this.coming = onItsWay && {
+          import: onItsWay.key,
+          named: await this.indexImportedNames(onItsWay.key, position),
+        };
     });
     const name = this.open(tables.person.get(applicant)?.name ?? '');
     if (name === undefined) return [];
@@ -102,7 +110,10 @@ export class Namesakes {
     return [...new Set([...here, ...(this.coming ? lookUpInIndex(this.coming.named, marks) : [])])];
   }
 
-  /** Finds lines that may refer to an existing member, or that name a member who does not exist. */
+  /**
+   * Finds lines that the steward must clarify: the name matches an existing member's, or the `member` column refers to
+   * somebody who is not a member.
+   */
   async findAmbiguousLines(rows: readonly RegisterRow[], { position, tables }: Now): Promise<readonly RowFault[]> {
     await this.runExclusively(() => {
       // Rebuild the index to pick up changed names. Imports are rare enough to afford this.
@@ -128,7 +139,7 @@ export class Namesakes {
           faults.push({ line, fault: 'no-such-member' });
         continue;
       }
-      // A line whose number is already known needs no question.
+      // If the line's number already belongs to a member, there is nothing to ask.
       if (findMemberForLine(tables, row) !== undefined) continue;
       const persons = this.findByHashes(this.lookupHashesFor(name), tables, {
         but: numbered,
@@ -150,7 +161,7 @@ export class Namesakes {
 
   /** Members with a one-word name that is one of the words in `name`. */
   private findSingleNameMatches(name: string, tables: CommunityTables, but: ReadonlySet<string>): readonly string[] {
-    const { words } = nameForms(name);
+    const { words } = buildNameForms(name);
     return words.length < 2
       ? []
       : this.findByHashes(
@@ -161,8 +172,8 @@ export class Namesakes {
   }
 
   /**
-   * The people under these hashes who could have a vote and are not erased. `most` caps the list, as thousands may
-   * share a name.
+   * Looks up name hashes in the index. It returns only people who could have a vote and have not been erased, and skips
+   * those in `but`. `most` limits the result, because thousands may share a name.
    */
   private findByHashes(
     marks: readonly number[],
@@ -202,38 +213,41 @@ export class Namesakes {
     let read = 0;
     for (const { key, name } of person.scan(undefined, this.last)) {
       if (++read % STEP === 0) yield;
-      this.add(this.named, key, name);
+      this.indexName(this.named, key, name);
       this.last = key;
     }
     this.position = position;
   }
 
-  private async readImport(id: string, position: number): Promise<Names> {
+  private async indexImportedNames(id: string, position: number): Promise<Names> {
     const named: Names = new Map();
     for (let part: number | null = 0; part !== null;) {
       const staged: StagedPart | undefined = await this.staged({ import: id, part }, position);
       for (const { person, name, member } of staged?.rows ?? [])
-        if (member === undefined) this.add(named, person, name);
+        if (member === undefined) this.indexName(named, person, name);
       part = staged?.next ?? null;
     }
     return named;
   }
 
-  private add(named: Names, person: string, sealed: string): void {
+  private indexName(named: Names, person: string, sealed: string): void {
     const name = this.open(sealed);
     if (name === undefined) return;
-    const { whole, parts } = nameForms(name);
+    const { whole, parts } = buildNameForms(name);
     addToIndex(named, this.hashName(whole), person);
     for (const part of parts) addToIndex(named, this.hashName(asPartialName(part)), person);
   }
 
-  /** The hashes to look up for a name. They match people with the same, more or fewer forenames. */
+  /**
+   * The hashes to look up for a name. They find people with the same name, and people whose name has extra or fewer
+   * forenames.
+   */
   private lookupHashesFor(name: string): readonly number[] {
-    const { whole, parts } = nameForms(name);
+    const { whole, parts } = buildNameForms(name);
     return [whole, asPartialName(whole), ...parts].map((form) => this.hashName(form));
   }
 
-  /** 48 bits is enough: collisions are rare even among a million names, and only cause one extra question. */
+  /** Hashes a name to 48 bits. Collisions are rare even among a million names, and only cause one extra question. */
   private hashName(form: string): number {
     return Number.parseInt(hmacOf(this.key(), form, 'hex').slice(0, 12), 16);
   }

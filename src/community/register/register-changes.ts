@@ -5,12 +5,15 @@ import { isImportedMember, findMemberByRegisterId, findMemberForLine } from './n
 import { isRenamed } from './names.ts';
 import type { RegisterRow } from './register-file.ts';
 
-/** `plain` adds the normalised number to a member who was imported before numbers were normalised. */
+/**
+ * `number` gives an existing member a register number. `plain` adds the normalised form of the number for a member who
+ * was imported before numbers were normalised.
+ */
 export type ChangeKind = 'new' | 'renamed' | 'number' | 'plain' | 'missing';
 
 export interface Change {
   readonly kind: ChangeKind;
-  /** The person's id. For `number` and `plain`, it is the id derived from the number. */
+  /** The person's id. For the kinds `number` and `plain`, it is the id derived from the register number. */
   readonly person: string;
   /** The name in the file or, for a missing member, the name on record. */
   readonly name: string;
@@ -21,7 +24,10 @@ export interface Change {
   readonly before?: string;
 }
 
-/** Stewards read an import a thousand people at a time, so the gravest changes come first. */
+/**
+ * The sort order of changes. Stewards review an import a thousand people at a time, so the most serious changes come
+ * first.
+ */
 const RANK: Readonly<Record<ChangeKind, number>> = { missing: 0, renamed: 1, new: 2, number: 2, plain: 3 };
 
 const ENDED = ['left', 'expelled'];
@@ -29,13 +35,13 @@ const ENDED = ['left', 'expelled'];
 /** How many rows to process before yielding to the event loop. */
 const STEP = 200;
 
-/** The existing member that the line says it refers to, if any. */
-const statedMemberOf = ({ member }: RegisterRow): string | undefined =>
+/** The id of the existing member given in the line's `member` column, if any. */
+const referencedMemberOf = ({ member }: RegisterRow): string | undefined =>
   member === NOT_A_NAMESAKE ? undefined : member;
 
 function changeForRow(row: RegisterRow, tables: CommunityTables, open: DecryptText): Change | undefined {
   const { person, name, plain } = row;
-  const [said, known] = [statedMemberOf(row), findMemberForLine(tables, row)];
+  const [said, known] = [referencedMemberOf(row), findMemberForLine(tables, row)];
   if (known === undefined || (known !== person && said !== undefined && said !== known)) {
     return {
       kind: said === undefined ? 'new' : 'number',
@@ -54,7 +60,10 @@ function changeForRow(row: RegisterRow, tables: CommunityTables, open: DecryptTe
     : undefined;
 }
 
-/** If `isWhole`, the file lists everybody, so members who are not in it count as missing. */
+/**
+ * Compares the register's rows with the current members. If `isWhole` is set, the file lists everybody, so members from
+ * earlier registers who are not in it count as missing.
+ */
 export function* findRegisterChanges(
   rows: readonly RegisterRow[],
   tables: CommunityTables,
@@ -67,7 +76,7 @@ export function* findRegisterChanges(
     if (at % STEP === STEP - 1) yield;
     const change = changeForRow(row, tables, open);
     if (change) changes.push(change);
-    here.add(statedMemberOf(row) ?? findMemberForLine(tables, row) ?? row.person);
+    here.add(referencedMemberOf(row) ?? findMemberForLine(tables, row) ?? row.person);
   }
   if (isWhole) yield* findMissingMembers(here, tables, open, changes);
   return changes.toSorted((a, b) => RANK[a.kind] - RANK[b.kind]);
@@ -90,7 +99,7 @@ function* findMissingMembers(
   }
 }
 
-/** Somebody on a register whose membership has ended. A register does not readmit them. */
+/** A person listed in the file whose membership has ended. An import does not readmit them. */
 export interface FormerMember {
   readonly person: string;
   readonly name: string;
@@ -105,14 +114,14 @@ export function* findFormerMembers(
   if (ENDED.every((status) => tables.member.count({ status }) === 0)) return former;
   for (const [at, row] of rows.entries()) {
     if (at % STEP === STEP - 1) yield;
-    const person = statedMemberOf(row) ?? findMemberForLine(tables, row);
+    const person = referencedMemberOf(row) ?? findMemberForLine(tables, row);
     if (person !== undefined && ENDED.includes(tables.member.get(person)?.status ?? ''))
       former.push({ person, name: row.name, line: row.line });
   }
   return former;
 }
 
-/** A `plain` change is internal bookkeeping that nobody sees. */
+/** Stewards see every kind of change except `plain`, which only stores the normalised form of a number. */
 export const isVisibleChange = ({ kind }: Change): boolean => kind !== 'plain';
 
 export const countChanges = (changes: readonly Change[], kind: ChangeKind): number =>

@@ -2,7 +2,7 @@
 import { createHmac, type Hmac } from 'node:crypto';
 import { isUuid } from '#kernel';
 import { NOT_A_NAMESAKE } from '../membership/membership.ts';
-import { cellText, isMangledNumber, normaliseRegisterNumber } from './card-number.ts';
+import { cleanCellText, isMangledNumber, normaliseRegisterNumber } from './card-number.ts';
 import { readFullName, type Column } from './columns.ts';
 import type { UploadLimit } from '../sheets/index.ts';
 import { TOTAL, forEachRecord, type RegisterTable } from './register-table.ts';
@@ -38,7 +38,7 @@ export const ROW_FAULTS = [
 export type RowFaultKind = (typeof ROW_FAULTS)[number];
 
 export interface RowFault {
-  /** Counted from 1, including the header row. */
+  /** The line number, counted from 1 and including the header row. */
   readonly line: number;
   readonly fault: RowFaultKind;
   /** The other line with the same number. */
@@ -54,11 +54,14 @@ export interface RowFault {
 export interface RegisterRow {
   /** The person id derived from the number as it is written. */
   readonly person: string;
-  /** The id derived from the normalised number, if that differs. */
+  /** The person id derived from the normalised number. Absent if the number was already written in normalised form. */
   readonly plain?: string;
   readonly name: string;
   readonly line: number;
-  /** Id of the existing member that this line refers to, or `new` if the person only shares a member's name. */
+  /**
+   * Id of the existing member that this line refers to. The value `new` means that this is a different person, even if
+   * a member has the same name.
+   */
   readonly member?: string;
 }
 
@@ -79,7 +82,7 @@ export const REGISTER_UPLOAD: UploadLimit = {
 };
 export const MOST_PERSONS = 500_000;
 export const MAX_FAULTS_REPORTED = 1_000;
-/** Letters that were saved in one encoding and read in another: `MÃ¼ller`, `M\uFFFDller`, `K”nig`. */
+/** Matches letters that were saved in one encoding and read in another: `MÃ¼ller`, `M\uFFFDller`, `K”nig`. */
 const GARBLED =
   /[\uFFFD\u0080-\u009F]|[ÃÂ][\u00A0-\u00BF\u0152\u0153\u0160\u0161\u0178\u017D\u017E\u0192\u02C6\u02DC\u2013-\u2122]|\p{L}[„”]\p{L}/u;
 
@@ -91,7 +94,7 @@ export type NamesakeAnswers = ReadonlyMap<number, string>;
 interface ReadRegisterOptions {
   /** Checks the well-formed lines against existing members. */
   readonly unclearIn?: (rows: readonly RegisterRow[]) => Promise<readonly RowFault[]>;
-  /** Overrides the `member` column. */
+  /** The steward's answers about namesakes. They override the file's `member` column. */
   readonly answers?: NamesakeAnswers | undefined;
 }
 
@@ -100,7 +103,10 @@ class RegisterReader {
   readonly faults: RowFault[] = [];
   total = 0;
   skipped = 0;
-  /** Lines with an extra empty field. Some programs end every line with a separator. */
+  /**
+   * The numbers of the lines that have an extra empty field. This can be harmless, because some programs end every line
+   * with a separator.
+   */
   private readonly wider: number[] = [];
   private readonly table: RegisterTable;
   private readonly key: Uint8Array;
@@ -117,47 +123,54 @@ class RegisterReader {
     this.digest = createHmac('sha256', key);
   }
 
-  fault(fault: RowFault): void {
+  addFault(fault: RowFault): void {
     this.total += 1;
     if (this.faults.length < MAX_FAULTS_REPORTED) this.faults.push(fault);
   }
 
-  /** Call after the last line. An extra empty field can mean that a comma in a name shifted the other fields. */
-  end(): void {
+  /**
+   * Call this after the last line. It reports lines with an extra empty field, because an unquoted comma in a name may
+   * have shifted their fields. They are accepted if every line has one, or if the name is the last column.
+   */
+  finishReading(): void {
     const { width, step } = this.table;
     const isEach = this.wider.length > 1 && this.wider.length === this.rows.length + this.total + this.skipped;
     const isLast = Math.max(...NAMES.map((column) => step.meanings.indexOf(column))) === width - 1;
-    if (!isEach && !isLast) for (const line of this.wider) this.fault({ line, fault: 'malformed' });
+    if (!isEach && !isLast) for (const line of this.wider) this.addFault({ line, fault: 'malformed' });
   }
 
-  take(record: readonly string[], line: number): void {
+  readRecord(record: readonly string[], line: number): void {
     const { width, step } = this.table;
     if (this.rows.length + this.total === MOST_PERSONS)
       throw registerRejections.RegisterTooLarge({ persons: MOST_PERSONS });
-    const cell = (column: Column): string => cellText(record[step.meanings.indexOf(column)] ?? '');
-    const [number, name, member] = [cell('number'), readFullName(cell), this.answers.get(line) ?? cell('member')];
+    const readCell = (column: Column): string => cleanCellText(record[step.meanings.indexOf(column)] ?? '');
+    const [number, name, member] = [
+      readCell('number'),
+      readFullName(readCell),
+      this.answers.get(line) ?? readCell('member'),
+    ];
     if (isTotalLine(record, number, name)) return;
     // Extra fields usually mean an unquoted comma in a name, and only half of the name would be read.
-    if (record.slice(width).some((more) => more !== '')) return this.fault({ line, fault: 'malformed' });
+    if (record.slice(width).some((more) => more !== '')) return this.addFault({ line, fault: 'malformed' });
     if (record.length > width) this.wider.push(line);
-    if (step.objecting((index) => cellText(record[index] ?? '')).length > 0) {
+    if (step.objecting((index) => cleanCellText(record[index] ?? '')).length > 0) {
       this.skipped += 1;
       return;
     }
-    if (number === '' || name === '') return this.fault({ line, fault: number === '' ? 'no-number' : 'no-name' });
+    if (number === '' || name === '') return this.addFault({ line, fault: number === '' ? 'no-number' : 'no-name' });
     if (number.length > MAX_CELL_LENGTH || name.length > MAX_CELL_LENGTH)
-      return this.fault({ line, fault: 'too-long' });
-    if (isMangledNumber(number)) return this.fault({ line, fault: 'spoiled-number', text: number });
-    if (GARBLED.test(name)) return this.fault({ line, fault: 'not-utf-8' });
+      return this.addFault({ line, fault: 'too-long' });
+    if (isMangledNumber(number)) return this.addFault({ line, fault: 'spoiled-number', text: number });
+    if (GARBLED.test(name)) return this.addFault({ line, fault: 'not-utf-8' });
     if (member !== '' && member !== NOT_A_NAMESAKE && !isUuid(member))
-      return this.fault({ line, fault: 'no-such-member' });
+      return this.addFault({ line, fault: 'no-such-member' });
     const person = personIdForNumber(this.key, number);
     const plain =
       normaliseRegisterNumber(number) === number
         ? person
         : personIdForNumber(this.key, normaliseRegisterNumber(number));
     const sameAs = this.lines.get(plain);
-    if (sameAs !== undefined) return this.fault({ line, fault: 'duplicate', sameAs });
+    if (sameAs !== undefined) return this.addFault({ line, fault: 'duplicate', sameAs });
     this.lines.set(plain, line);
     this.rows.push({
       person,
@@ -173,7 +186,7 @@ class RegisterReader {
 /** Detects a "Total" line, which is not a person. */
 function isTotalLine(record: readonly string[], number: string, name: string): boolean {
   const [label] = TOTAL.exec(record.find((cell) => cell !== '') ?? '') ?? [];
-  // Count Basie is a person, even where his number is missing.
+  // The label alone is not enough: "Count Basie" is a person's name, even on a line with no number.
   return label !== undefined && (name === '' || name === label || /\d/.test(name) || number === label);
 }
 
@@ -187,12 +200,12 @@ export async function readRegister(
   { unclearIn, answers }: ReadRegisterOptions = {},
 ): Promise<RegisterFile> {
   const reading = new RegisterReader(table, key, answers);
-  const { brokenAt } = await forEachRecord(table.csv, (record, line) => reading.take(record, line));
+  const { brokenAt } = await forEachRecord(table.csv, (record, line) => reading.readRecord(record, line));
   if (brokenAt === undefined) {
-    reading.end();
+    reading.finishReading();
     // Check for namesakes only if the whole file was readable, because the result depends on every line.
-    for (const fault of (await unclearIn?.(reading.rows)) ?? []) reading.fault(fault);
-  } else reading.fault({ line: brokenAt, fault: 'malformed' });
+    for (const fault of (await unclearIn?.(reading.rows)) ?? []) reading.addFault(fault);
+  } else reading.addFault({ line: brokenAt, fault: 'malformed' });
   if (reading.rows.length + reading.total === 0) throw registerRejections.EmptyRegister();
   if (reading.total > 0)
     throw registerRejections.InvalidRegister({

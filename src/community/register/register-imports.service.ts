@@ -35,12 +35,12 @@ import { MOST_NAMED, type ImportResult, type AffectedPerson } from './register.s
 import { IMPORT_PART_SIZE, REGISTER_KEY, registerRejections, type ImportEvent, type StagedRow } from './register.ts';
 import { stagedPersonsInquiry } from './staged-persons.ts';
 
-/** How many parts are staged in one commit of the log. */
+/** How many parts of an import are written to the log in one commit. */
 const PARTS_PER_COMMIT = 4;
 
 export interface RegisterUpload {
   readonly table: RegisterTable;
-  /** True if the file lists everybody, so that missing members are struck off. */
+  /** True if the file lists every resident. Members who are missing from it are then struck off. */
   readonly isWhole: boolean;
   /** The steward's answers, by line, about which people are existing members. */
   readonly answers?: NamesakeAnswers;
@@ -79,8 +79,8 @@ export class RegisterImports {
   }
 
   /**
-   * Lists what the import would change, with names, and records nothing. @throws Rejection InvalidRegister, NobodyNew,
-   * ImportUnderWay …
+   * Lists what the import would change, with names, and records nothing.
+   * @throws Rejection such as InvalidRegister, NobodyNew or ImportUnderWay
    */
   async dryRun({ table, isWhole, answers }: RegisterUpload, viewer: Viewer): Promise<ImportResult> {
     assertSteward(viewer);
@@ -91,13 +91,14 @@ export class RegisterImports {
     const { position, tables } = await this.views.read(communityView);
     const barred = whyCannotBeginImport(tables);
     if (barred) throw barred;
-    const { changes, known, former } = await this.compare(rows, tables, isWhole);
-    const changed = countsOf(changes);
-    const of = (kind: ChangeKind): readonly Change[] => changes.filter((one) => one.kind === kind).slice(0, MOST_NAMED);
+    const { changes, known, former } = await this.compareWithMembers(rows, tables, isWhole);
+    const changed = countImportChanges(changes);
+    const changesOfKind = (kind: ChangeKind): readonly Change[] =>
+      changes.filter((one) => one.kind === kind).slice(0, MOST_NAMED);
     const names = {
-      new: of('new').map(({ name }) => name),
-      renamed: of('renamed').map(({ before = '', name }) => ({ from: before, to: name })),
-      missing: of('missing').map(({ name }) => name),
+      new: changesOfKind('new').map(({ name }) => name),
+      renamed: changesOfKind('renamed').map(({ before = '', name }) => ({ from: before, to: name })),
+      missing: changesOfKind('missing').map(({ name }) => name),
     };
     return {
       import: null,
@@ -112,7 +113,10 @@ export class RegisterImports {
     };
   }
 
-  /** Stages the import and proposes it to the other stewards. A retry resumes where it stopped. */
+  /**
+   * Writes the import's rows to the log, and proposes the import to the other stewards. A retry resumes where the
+   * earlier attempt stopped.
+   */
   async stageAndPropose(
     { table, isWhole, answers }: RegisterUpload,
     acting: Acting,
@@ -123,9 +127,12 @@ export class RegisterImports {
     const proposing = withStepId(acting, 'proposed');
     // Skip the namesake check on a retry of an import that was already proposed.
     const isProposed = this.log.findCommand(proposing.commandId) !== undefined;
-    const unclearIn = async (some: readonly RegisterRow[]): Promise<readonly RowFault[]> =>
+    const checkForNamesakes = async (some: readonly RegisterRow[]): Promise<readonly RowFault[]> =>
       isProposed ? [] : this.findAmbiguousLines(some);
-    const { rows, digest, skipped } = await readRegister(table, this.secrets.key(REGISTER_KEY), { unclearIn, answers });
+    const { rows, digest, skipped } = await readRegister(table, this.secrets.key(REGISTER_KEY), {
+      unclearIn: checkForNamesakes,
+      answers,
+    });
     const begun = await this.commands.run(
       Object.assign(new BeginImport(), {
         digest: isWhole ? `${digest} whole` : digest,
@@ -138,11 +145,11 @@ export class RegisterImports {
     const { tables } = await retryWhileLagging(() =>
       this.views.read(communityView, { asOf: begun.position, waitFor: begun.position }),
     );
-    const { changes, known, former } = await this.compare(rows, tables, isWhole);
+    const { changes, known, former } = await this.compareWithMembers(rows, tables, isWhole);
     const parts = Math.ceil(changes.length / IMPORT_PART_SIZE);
     const staging: Promise<void>[] = [];
     for (let part = 0; part < parts; part += 1) {
-      const staged = this.stage(
+      const staged = this.stagePart(
         id,
         part,
         changes.slice(part * IMPORT_PART_SIZE, (part + 1) * IMPORT_PART_SIZE),
@@ -155,11 +162,12 @@ export class RegisterImports {
       await (staging.length === PARTS_PER_COMMIT ? Promise.all(staging.splice(0)) : turn());
     }
     await Promise.all(staging);
-    // Check again, because people may have joined meanwhile. Later applicants are checked at their admission.
-    const faults = await unclearIn(rows);
+    // Check for namesakes again, because people may have joined while the rows were being written. Anyone who applies
+    // after this is checked when they are admitted.
+    const faults = await checkForNamesakes(rows);
     if (faults.length > 0)
       throw registerRejections.InvalidRegister({ faults: faults.slice(0, MAX_FAULTS_REPORTED), total: faults.length });
-    const changed = countsOf(changes);
+    const changed = countImportChanges(changes);
     const proposed = await this.commands.run(
       Object.assign(new ProposeImport(), { import: id, parts, ...changed }),
       proposing,
@@ -175,7 +183,10 @@ export class RegisterImports {
     };
   }
 
-  /** Lists the people that one part of an import affects, and records the disclosure. */
+  /**
+   * Lists the people in one part of an import. Their names are confidential, so it records that the viewer has read
+   * them.
+   */
   async listAffectedPeople(
     id: string,
     part: number,
@@ -191,17 +202,21 @@ export class RegisterImports {
     const rows = found.rows.flatMap((row): AffectedPerson[] => {
       const { person, name, member, change = member === undefined ? 'new' : 'number' } = row;
       if (change === 'plain') return [];
-      const before = change === 'renamed' ? this.open(tables.person.get(person)?.name ?? '') : undefined;
-      return [{ person: member ?? person, name: this.open(name) ?? null, change, before: before ?? null }];
+      const before = change === 'renamed' ? this.decrypt(tables.person.get(person)?.name ?? '') : undefined;
+      return [{ person: member ?? person, name: this.decrypt(name) ?? null, change, before: before ?? null }];
     });
     return { rows, next: found.next };
   }
 
-  private readonly open = (sealed: string): string | undefined => this.secrets.open(sealed);
+  private readonly decrypt = (sealed: string): string | undefined => this.secrets.open(sealed);
 
-  /** @throws Rejection NobodyNew */
-  private async compare(rows: readonly RegisterRow[], tables: CommunityTables, isWhole: boolean): Promise<Comparison> {
-    const changes = await runInSteps(findRegisterChanges(rows, tables, this.open, isWhole));
+  /** Compares the file's rows with the current members. @throws Rejection NobodyNew if nothing would change */
+  private async compareWithMembers(
+    rows: readonly RegisterRow[],
+    tables: CommunityTables,
+    isWhole: boolean,
+  ): Promise<Comparison> {
+    const changes = await runInSteps(findRegisterChanges(rows, tables, this.decrypt, isWhole));
     const former = await runInSteps(findFormerMembers(rows, tables));
     const found = {
       known: rows.length - countChanges(changes, 'new') - former.length,
@@ -218,8 +233,8 @@ export class RegisterImports {
     return this.namesakes.findAmbiguousLines(rows, await retryWhileLagging(() => this.views.read(communityView, now)));
   }
 
-  /** Skips a part that an earlier request already staged. */
-  private async stage(id: string, part: number, changes: readonly Change[], acting: Acting): Promise<void> {
+  /** Encrypts one part of the changes and writes it to the log, unless an earlier attempt already did. */
+  private async stagePart(id: string, part: number, changes: readonly Change[], acting: Acting): Promise<void> {
     const step = withStepId(acting, `part ${part}`);
     if (this.log.findCommand(step.commandId)?.events.some((event) => !event.void)) return;
     const names = this.secrets.sealAll(
@@ -242,13 +257,13 @@ export class RegisterImports {
     try {
       await this.commands.run(Object.assign(new StageRows(), { import: id, part, rows }), step);
     } catch (error) {
-      // The same file is being uploaded twice at once.
+      // Ignore a duplicate: it means that a concurrent upload of the same file has written this part.
       if (!(error instanceof Rejection && error.name === 'IdempotencyKeyReused')) throw error;
     }
   }
 }
 
-const countsOf = (changes: readonly Change[]): ImportCounts => ({
+const countImportChanges = (changes: readonly Change[]): ImportCounts => ({
   persons: countChanges(changes, 'new'),
   renamed: countChanges(changes, 'renamed'),
   missing: countChanges(changes, 'missing'),

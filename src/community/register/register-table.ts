@@ -13,12 +13,12 @@ import {
   type LayoutMemory,
   type TableFault,
 } from '../sheets/index.ts';
-import { cellText } from './card-number.ts';
+import { cleanCellText } from './card-number.ts';
 import { columnForHeading, matchColumns, type Column } from './columns.ts';
-import { registerTableKind, WARNING_WORDS } from './guesses.ts';
+import { describeRegisterTable, WARNING_WORDS } from './guesses.ts';
 import { registerRejections } from './register.ts';
 
-/** In bytes. */
+/** The longest line that the parser accepts, in bytes. */
 const LONGEST_LINE = 10_000;
 /** How many lines to parse before yielding to the event loop. A file may have hundreds of thousands. */
 const LINES_PER_TURN = 500;
@@ -87,14 +87,17 @@ export async function forEachRecord(
   }
 }
 
-const invalidRegister = (
+const invalidRegisterRejection = (
   fault: { readonly line: number; readonly fault: string; readonly columns?: readonly string[] },
   more: object = {},
 ) => registerRejections.InvalidRegister({ faults: [fault], total: 1, ...more });
 
-const unreadableRegister = (fault: TableFault) => invalidRegister({ line: 1, fault });
+const unreadableRegisterRejection = (fault: TableFault) => invalidRegisterRejection({ line: 1, fault });
 
-/** Builds the rejection for missing or ambiguous columns. Its `question` holds all that the steward needs to answer. */
+/**
+ * Builds the rejection for missing or ambiguous columns. Its `question` holds the column report, from which the steward
+ * can choose what each column means.
+ */
 function unclearColumnsRejection(
   { headings, headLine: line }: ScanResult,
   { report }: ColumnStep<Column>,
@@ -104,31 +107,35 @@ function unclearColumnsRejection(
   const missing = isAnswered || report.remembered ? report.missing : known.missing;
   const open = report.columns.filter(({ question }) => question).map(({ heading }) => heading);
   const isLacking = missing.length > 0 && known.unclear.length === 0;
-  return invalidRegister(
+  return invalidRegisterRejection(
     isLacking ? { line, fault: 'no-such-column', columns: missing } : { line, fault: 'unclear-column', columns: open },
     { question: report },
   );
 }
 
-/** @throws Rejection EmptyRegister; InvalidRegister, with `sheets` to choose from or a `question` about the columns */
+/**
+ * Finds the table in an uploaded file and works out what its columns hold.
+ * @throws Rejection EmptyRegister, or InvalidRegister with `sheets` to choose from or a `question` about the columns
+ */
 export async function openRegister(
   bytes: Buffer,
   answers: ColumnAnswers & { readonly sheet?: string | undefined } = {},
   { layouts, today }: { readonly layouts?: LayoutMemory; readonly today?: string } = {},
 ): Promise<RegisterTable> {
   const table = await openTable(bytes, answers.sheet);
-  if ('fault' in table) throw unreadableRegister(table.fault);
-  if ('sheets' in table) throw invalidRegister({ line: 1, fault: 'unclear-sheet' }, { sheets: table.sheets });
+  if ('fault' in table) throw unreadableRegisterRejection(table.fault);
+  if ('sheets' in table) throw invalidRegisterRejection({ line: 1, fault: 'unclear-sheet' }, { sheets: table.sheets });
   let columns: SurveyedColumn[] | undefined;
   const walked = await forEachRecord(table.csv, (record, _, headings) => {
-    if (headings.length > MOST_COLUMNS) throw unreadableRegister('too-large');
-    columns ??= headings.map((heading) => new SurveyedColumn(cellText(heading), WARNING_WORDS, today));
+    if (headings.length > MOST_COLUMNS) throw unreadableRegisterRejection('too-large');
+    columns ??= headings.map((heading) => new SurveyedColumn(cleanCellText(heading), WARNING_WORDS, today));
     if (TOTAL.test(record.find(Boolean) ?? '') && record.filter(Boolean).length <= 2) return;
-    for (const [index, column] of columns.entries()) column.take(cellText(record[index] ?? ''));
+    for (const [index, column] of columns.entries()) column.addCell(cleanCellText(record[index] ?? ''));
   });
-  if (walked.brokenAt !== undefined && !columns) throw invalidRegister({ line: walked.brokenAt, fault: 'malformed' });
+  if (walked.brokenAt !== undefined && !columns)
+    throw invalidRegisterRejection({ line: walked.brokenAt, fault: 'malformed' });
   if (!columns) throw registerRejections.EmptyRegister();
-  const step = resolveColumns(columns, registerTableKind(columns), answers, layouts);
+  const step = resolveColumns(columns, describeRegisterTable(columns), answers, layouts);
   if (!step.isClear) throw unclearColumnsRejection(walked, step, step.layout !== undefined);
   return { csv: table.csv, width: columns.length, step };
 }

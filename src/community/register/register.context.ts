@@ -1,23 +1,24 @@
-// Loads the state that the decisions in register.handlers.ts need.
+// Loads the state that the import's command handlers pass to the decider.
 import type { Load } from '#runtime';
 import { communityView } from '../directory/community.view.ts';
 import { holdsRole, membership, memberStream, type Membership } from '../membership/membership.ts';
 import { officeDecider, officeStream } from '../membership/office.ts';
 import { importStagingFold, partStream, type Register, type StagedRow } from './register.ts';
 
-/** `none` is the status of a member who exists only through a register. */
+/** The statuses of members who can be struck off. An imported member who has never signed in has the status `none`. */
 const STRIKABLE: readonly Membership['status'][] = ['none', 'member', 'suspended'];
 
 /**
- * The next part's rows that still applied when the import was confirmed: new people who were not yet members, and
- * existing members to rename or strike off.
+ * Loads the rows of the import's next part. It drops rows that were already obsolete when the import was confirmed,
+ * such as a new person who had become a member by then.
  */
 export async function loadNextImportRows({ last }: Register, load: Load): Promise<readonly StagedRow[]> {
   if (last?.confirmedAt === undefined) return [];
   const staged = load(importStagingFold, partStream(last.import, last.entered));
   // A missing member may have left while the import waited for objections.
-  const hasGone = (person: string): boolean => !STRIKABLE.includes(load(membership, memberStream(person)).status);
-  const rows = staged.rows.filter(({ person, change }) => change !== 'missing' || !hasGone(person));
+  const hasLeftCommunity = (person: string): boolean =>
+    !STRIKABLE.includes(load(membership, memberStream(person)).status);
+  const rows = staged.rows.filter(({ person, change }) => change !== 'missing' || !hasLeftCommunity(person));
   return load.closedSet(communityView, last.confirmedAt, ({ member }) =>
     rows.filter(({ person, change }) => isChangeStillNeeded(change, member.get(person))),
   );
@@ -31,7 +32,10 @@ function isChangeStillNeeded(
   return (change === 'renamed') === (row !== undefined);
 }
 
-/** Counts the stewards who back the proposed import, including the sender, and all stewards. */
+/**
+ * Counts the stewards who support the proposed import, including the sender (`wantedBy`), and the total number of
+ * stewards.
+ */
 export const countImportSupport = ({ last }: Register, actor: string, load: Load) => ({
   wantedBy: [...(last?.by ?? []), actor].filter((one) => holdsRole(load(membership, memberStream(one)), 'steward'))
     .length,

@@ -1,4 +1,3 @@
-// Handlers for commands on imports.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';

@@ -21,7 +21,7 @@ export interface ImportResult extends ImportCounts, ImportEffect {
   readonly known: number;
   readonly former: readonly FormerMember[];
   readonly position: number;
-  /** Set only for a dry run. Otherwise the names are read from the import. */
+  /** The affected names, in a dry run. Null for a real import, whose names are fetched separately. */
   readonly names: AffectedNames | null;
   readonly columns?: readonly ReadColumn[];
   readonly skipped?: number;

@@ -1,5 +1,5 @@
-// Decides the import of a register of residents. The file is staged in full, confirmed by a majority of stewards, then
-// entered in parts. No roll can be frozen while it is being entered.
+// Decides the import of a register of residents. First all its rows are written to the log (staged). Then a majority of
+// stewards confirms it, and it takes effect in parts. No proposal can be frozen until the last part has taken effect.
 import {
   accept,
   after,
@@ -34,7 +34,7 @@ import type {
 
 /** All decisions on imports share one stream, so that only one import runs at a time. */
 export const REGISTER_STREAM = 'register';
-/** One stream records who began an import. Each part of its rows has a stream of its own. */
+/** The stream that records who began an import. The rows are stored separately, with one stream per part. */
 export const importStream = (id: string): string => `register-${id}`;
 export const partStream = (id: string, part: number): string => `${importStream(id)}-${part}`;
 
@@ -42,26 +42,34 @@ export const partStream = (id: string, part: number): string => `${importStream(
 export interface StagedRow {
   readonly person: PersonId;
   readonly name: Encrypted;
-  /** Id of the existing member that this row refers to. If set, only the number is new. */
+  /** Set if the person is already a member: that member's id. The row then only gives them a register number. */
   readonly member?: PersonId;
-  /** The id derived from the normalised number, if that differs. */
+  /** The person id derived from the normalised number. Absent if the number was already written in normalised form. */
   readonly plain?: PersonId;
-  /** Set for existing members. `plain` means that only the normalised form of their number is new. */
+  /**
+   * What changes for an existing member:
+   * - renamed: the register has a different name for them
+   * - missing: they are no longer on the register
+   * - plain: they were imported before numbers were normalised, and now get the normalised number too
+   */
   readonly change?: 'renamed' | 'missing' | 'plain';
 }
 
 const REGISTER_ID_NAMESPACE = '5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7b04';
 
 /**
- * Names the service's key for deriving person ids from register numbers. Without it, nobody can find an id by trying
- * numbers.
+ * The name of the secret key used to derive person ids from register numbers. The key stops outsiders from working out
+ * ids by trying every possible number.
  */
 export const REGISTER_KEY = 'register';
 
 export const personIdForNumber = (key: Uint8Array, number: string): PersonId =>
   derivedId(REGISTER_ID_NAMESPACE, keyedHash(key, number));
 
-/** The number of people per event. Even with the longest names, the event stays small enough to append. */
+/**
+ * How many people each part of an import holds. A part is one event, which must stay small enough to append even if
+ * every name has the maximum length.
+ */
 export const IMPORT_PART_SIZE = 1_000;
 
 interface OfImport {
@@ -70,8 +78,10 @@ interface OfImport {
 
 export type ImportEvent =
   /**
-   * `digest` is a keyed hash of the file's contents. `layout` says how to read the next file with these headings.
-   * `skipped` counts the lines filtered out.
+   * A steward has started uploading a register.
+   * - `digest`: a keyed hash of the file's contents
+   * - `layout`: the column mapping, remembered for the next file with the same headings
+   * - `skipped`: how many lines were filtered out
    */
   | Event<
       'ImportBegun',
@@ -93,7 +103,10 @@ export type RegisterEvent =
     >
   /** Another steward has backed the import, but more are needed. */
   | Event<'ImportSupported', OfImport & { readonly by: PersonId }>
-  /** `by` is the steward who completed the majority. The import can still be rejected until `entersAt`. */
+  /**
+   * Enough stewards have confirmed the import, and `by` was the last of them. The import can still be rejected until it
+   * takes effect at `entersAt`.
+   */
   | Event<'ImportConfirmed', OfImport & { readonly by: PersonId; readonly entersAt: Instant }>
   | Event<'ImportRejected', OfImport & { readonly by: PersonId; readonly reason: string }>
   /**
@@ -244,10 +257,10 @@ export interface Register {
     readonly entersAt?: Instant;
     /** The log position at which it was confirmed. */
     readonly confirmedAt?: number;
-    /** How many parts have been entered. */
+    /** How many parts of the import have taken effect. */
     readonly entered: number;
   };
-  /** The log position at which members were last entered. */
+  /** The log position at which a part of an import last took effect. */
   readonly enteredAt?: number;
 }
 
@@ -281,15 +294,15 @@ function evolve(state: Register, event: Recorded<RegisterEvent>): Register {
 export const registerFold = { name: 'register', initial: {} as Register, evolve };
 
 /**
- * Whether an import is being entered right now. Once a part is in, the time is ignored, because another replica's clock
- * may be behind.
+ * Whether an import is taking effect right now. Once its first part has been applied, `entersAt` is no longer checked,
+ * because this replica's clock may be behind the one that applied it.
  */
-export const isBeingEntered = ({ last }: Register, now: Instant): boolean =>
+export const isImportTakingEffect = ({ last }: Register, now: Instant): boolean =>
   last?.status === 'confirmed' && (last.entered > 0 || (last.entersAt !== undefined && now >= last.entersAt));
 
 interface Context extends ImporterContext {
   readonly begun: Staged['begun'];
-  /** How many stewards back the import, including the sender. `stewards` is the total. */
+  /** How many stewards support the import, including the sender. */
   readonly wantedBy: number;
   readonly stewards: number;
   /** The rows of the next part that still need to be applied. */
@@ -346,14 +359,14 @@ export const registerImportDecider = decider<RegisterEvent, Register>()({
       if (barred) return refuse(barred);
       const isOpen =
         last?.import === id &&
-        (last.status === 'proposed' || (last.status === 'confirmed' && !isBeingEntered({ last }, context.now)));
+        (last.status === 'proposed' || (last.status === 'confirmed' && !isImportTakingEffect({ last }, context.now)));
       return isOpen
         ? accept({ type: 'ImportRejected', data: { import: id, by: context.actor, reason } })
         : refuse(registerRejections.NoSuchImport());
     },
 
     EnterMembers({ import: id }: EnterMembers, { last }, { rows, now }: Context & Act): Decision<RegisterEvent> {
-      if (last?.import !== id || !isBeingEntered({ last }, now)) return refuse(registerRejections.NoSuchImport());
+      if (last?.import !== id || !isImportTakingEffect({ last }, now)) return refuse(registerRejections.NoSuchImport());
       const members = rows.filter(({ member, change }) => member === undefined && change === undefined);
       const also = {
         known: rows.flatMap(numberAliasesOf),

@@ -4,7 +4,7 @@ import { importStream, partStream, importStagingFold, type StagedRow } from './r
 
 export interface PartAsked {
   readonly import: string;
-  /** From 0. */
+  /** The part's number, starting at 0. */
   readonly part: number;
 }
 

@@ -3,7 +3,9 @@ import { message, pair } from '#messages';
 import type { RowFaultKind } from '../index.ts';
 import { columns } from '../sheets/texts.ts';
 
-/** The faults that are shown as errors. Unclear sheets and columns lead to a question instead. */
+/**
+ * The faults that are shown to the steward as errors. For an unclear sheet or column, the page asks a question instead.
+ */
 export type ToldFault = Exclude<RowFaultKind, 'unclear-sheet' | 'no-such-column' | 'unclear-column'>;
 type FaultTexts = Readonly<Record<ToldFault, (of: { readonly sameAs: string; readonly text: string }) => string>>;
 

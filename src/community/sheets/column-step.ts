@@ -1,9 +1,13 @@
-// The column step of every import. It decides what each column means, which lines count and what to ask the user. The
-// user's answer beats a remembered layout, which beats a guess. A doubtful guess is never used without asking.
+// The step of an import that maps the file's columns. It decides what each column means, which lines to import and what
+// to ask the user. The user's answers come first, then a remembered layout, then a guess. An uncertain guess is never
+// used without asking.
 import { keyedHash } from '#kernel';
 import type { SurveyedColumn, ValueGroup } from './survey.ts';
 
-/** Two meanings that every table supports: a filter column decides which lines count, and an unused one is ignored. */
+/**
+ * Any column can have one of two special meanings. The values in a `FILTER` column decide which lines are imported. An
+ * `UNUSED` column is ignored.
+ */
 export const FILTER = 'filter';
 export const UNUSED = '-';
 
@@ -20,30 +24,42 @@ export interface TableKind<M extends string> {
   readonly meanings: readonly M[];
   /** Meanings that several columns can have. */
   readonly repeatable?: readonly M[];
-  /** One for each column. */
+  /** The guessed meaning of each column, in column order. */
   readonly guesses: readonly Guess<M>[];
   /** Returns the required meanings that no column has. */
   readonly missing: (meanings: readonly Meaning<M>[]) => M[];
-  /** Whether a line with this cell counts. Returns undefined if that is not obvious. */
+  /**
+   * Whether a line with this value in a filter column should be imported. Returns undefined if the user must decide.
+   */
   readonly counts?: (heading: string, cell: string) => boolean | undefined;
 }
 
-/** A column is named by its heading, or by its number from 1. */
+/**
+ * The user's answers about a file's columns. An answer identifies a column by its heading, or by its number counted
+ * from 1.
+ */
 export interface ColumnAnswers {
-  /** `COLUMN=MEANING` */
+  /** What columns mean. Each entry has the form `COLUMN=MEANING`. */
   readonly column?: readonly string[] | undefined;
-  /** `COLUMN=VALUE=take` or `COLUMN=VALUE=skip` */
+  /** Which lines to import. Each entry has the form `COLUMN=VALUE=take` or `COLUMN=VALUE=skip`. */
   readonly lines?: readonly string[] | undefined;
 }
 
 /**
- * The remembered way to read a file. Headings and cells are stored only as keyed hashes, because they may be personal.
+ * A saved column mapping, reused for files with the same headings. Headings and cell values are stored only as keyed
+ * hashes, because they may contain personal data.
  */
 export interface Layout {
   readonly key: string;
-  /** One per column. It is '' for a column that was ignored while it was empty. */
+  /**
+   * Each column's meaning. It is '' if the user ignored the column while it was empty, so that it is guessed again next
+   * time.
+   */
   readonly meanings: readonly string[];
-  /** Whether lines count, by column and value. */
+  /**
+   * For each value in a filter column, whether lines with that value are imported. The key is a hash of the column and
+   * value.
+   */
   readonly values: Readonly<Record<string, boolean>>;
 }
 
@@ -57,7 +73,7 @@ export const NO_MEMORY: LayoutMemory = { hashKey: new Uint8Array(32), recall: ()
 export interface ReadValue {
   readonly value: string;
   readonly lines: number;
-  /** Null until the user decides. */
+  /** Whether lines with this value are imported. Null until the user decides. */
   readonly counts: boolean | null;
 }
 
@@ -70,11 +86,11 @@ export interface ReadValue {
 export const COLUMN_QUESTIONS = ['meaning', 'twice', 'values'] as const;
 
 export interface ReadColumn {
-  /** From 1. */
+  /** The column's number, counted from 1. */
   readonly column: number;
   readonly heading: string;
   readonly samples: readonly string[];
-  /** Null if there is not even a suggestion. */
+  /** The column's chosen or suggested meaning. Null if there is no suggestion and the user must choose. */
   readonly meaning: string | null;
   readonly question?: (typeof COLUMN_QUESTIONS)[number];
   readonly values?: readonly ReadValue[];
@@ -84,14 +100,17 @@ export interface ReadColumn {
 export interface ColumnReport {
   readonly columns: readonly ReadColumn[];
   readonly missing: readonly string[];
-  /** Answers that name an unknown column or meaning, or a value that cannot be selected on its own. */
+  /**
+   * The user's answers that could not be applied. They name an unknown column or meaning, or a value that cannot be
+   * selected on its own.
+   */
   readonly unmatched: readonly string[];
   readonly remembered: boolean;
 }
 
 export interface ColumnStep<M extends string> {
   readonly report: ColumnReport;
-  /** True if no question is open. Lines must not be read until then. */
+  /** True if there is nothing left to ask the user. Do not read the file's lines while it is false. */
   readonly isClear: boolean;
   readonly meanings: readonly Meaning<M>[];
   /** The layout to remember, if the user answered anything. */
@@ -117,7 +136,7 @@ function parseColumnAnswers<M extends string>(
   const values = new Map<string, boolean>();
   const filters = new Set<number>();
   const unmatched: string[] = [];
-  const indexOf = (name: string): number => {
+  const findColumnIndex = (name: string): number => {
     if (/^[1-9]\d*$/.test(name) && Number(name) <= columns.length) return Number(name) - 1;
     const named = columns.flatMap(({ heading }, index) =>
       normaliseText(heading) === normaliseText(name) ? [index] : [],
@@ -127,12 +146,12 @@ function parseColumnAnswers<M extends string>(
   for (const answer of answers.column ?? []) {
     const [, name = '', said] = /^(.*)=(.*)$/s.exec(answer) ?? [];
     const meaning = [...kind.meanings, FILTER, UNUSED].find((one): one is Meaning<M> => one === said);
-    if (meaning === undefined || indexOf(name) < 0) unmatched.push(answer);
-    else meanings.set(indexOf(name), meaning);
+    if (meaning === undefined || findColumnIndex(name) < 0) unmatched.push(answer);
+    else meanings.set(findColumnIndex(name), meaning);
   }
   for (const answer of answers.lines ?? []) {
     const [, name = '', value = '', verdict] = /^(.*?)=(.*)=(take|skip)$/s.exec(answer) ?? [];
-    const index = indexOf(name);
+    const index = findColumnIndex(name);
     if (verdict === undefined || index < 0) unmatched.push(answer);
     else if ((meanings.get(index) ?? FILTER) === FILTER) {
       if (verdict === 'skip' && columns[index]?.isLumpedWithOthers(value)) unmatched.push(answer);
@@ -161,11 +180,11 @@ class ColumnResolver<M extends string> {
     this.said = parseColumnAnswers(columns, kind, answers);
     this.grouped = columns.map((column) => column.grouped());
     this.hashKey = layouts.hashKey;
-    this.key = this.hash(columns.map(({ heading }) => normaliseText(heading)).join('\n'));
+    this.key = this.hashForLayout(columns.map(({ heading }) => normaliseText(heading)).join('\n'));
     this.memory = layouts.recall(this.key);
   }
 
-  step(): ColumnStep<M> {
+  resolveAllColumns(): ColumnStep<M> {
     const settled = this.columns.map((_, index) => this.resolveColumn(index));
     const meanings = settled.map(({ meaning }) => meaning ?? UNUSED);
     const read = settled.map((one, index) => this.describeColumn(index, one, meanings));
@@ -174,8 +193,9 @@ class ColumnResolver<M extends string> {
     const columns = read.filter(({ heading, samples, meaning }) => heading || samples.length > 0 || meaning !== UNUSED);
     const skipping = read.flatMap(({ values = [] }, index) => {
       const skipped = new Set(values.filter(({ counts }) => counts === false).map(({ value }) => normaliseText(value)));
-      const skips = (cell: string): boolean => skipped.has(normaliseText(this.grouped[index]?.valueOf(cell) ?? ''));
-      return skipped.size > 0 ? [{ index, skips }] : [];
+      const isSkippedValue = (cell: string): boolean =>
+        skipped.has(normaliseText(this.grouped[index]?.valueOf(cell) ?? ''));
+      return skipped.size > 0 ? [{ index, skips: isSkippedValue }] : [];
     });
     return {
       report: { columns, missing, unmatched, remembered: this.memory !== undefined },
@@ -189,11 +209,11 @@ class ColumnResolver<M extends string> {
   private resolveColumn(index: number): ResolvedColumn<M> {
     const answer = this.said.meanings.get(index);
     if (answer !== undefined) return { meaning: answer };
-    const isOpen = (one: Meaning<M> | undefined): one is Meaning<M> =>
-      one !== undefined && !(this.isSingle(one) && [...this.said.meanings.values()].includes(one));
+    const isStillAvailable = (one: Meaning<M> | undefined): one is Meaning<M> =>
+      one !== undefined && !(this.allowsOnlyOneColumn(one) && [...this.said.meanings.values()].includes(one));
     const { meaning, doubt } = this.recallOrGuess(index);
-    if (isOpen(doubt)) return { meaning: meaning ?? null, question: 'meaning' };
-    return { meaning: isOpen(meaning) ? meaning : UNUSED };
+    if (isStillAvailable(doubt)) return { meaning: meaning ?? null, question: 'meaning' };
+    return { meaning: isStillAvailable(meaning) ? meaning : UNUSED };
   }
 
   private recallOrGuess(index: number): Guess<M> {
@@ -201,12 +221,14 @@ class ColumnResolver<M extends string> {
     const meaning = this.memory?.meanings[index] as Meaning<M> | '' | undefined;
     if (!meaning) return guess;
     if (meaning === FILTER) return { meaning };
-    // Without headings, only the number of columns matches, so treat the remembered meaning as a suggestion.
+    // A file without headings matches a saved layout by its number of columns alone. That is weak evidence, so ask the
+    // user to confirm the saved meaning.
     const hasHeadings = this.columns.filter(({ heading }) => heading !== '').length > 1;
     if (meaning !== UNUSED) return hasHeadings ? { meaning } : { meaning, doubt: meaning };
     // Ask again if an ignored column now has new values, such as "void".
     const hasNews =
-      guess.meaning === FILTER && this.groupsOf(index).some(({ value }) => !this.recallVerdict(index, value));
+      guess.meaning === FILTER &&
+      this.valueGroupsOf(index).some(({ value }) => !this.recallWhetherLineCounts(index, value));
     return hasNews ? guess : {};
   }
 
@@ -219,12 +241,12 @@ class ColumnResolver<M extends string> {
       ...settled,
     };
     const meaning = settled.meaning ?? UNUSED;
-    if (this.isSingle(meaning) && meanings.indexOf(meaning) !== meanings.lastIndexOf(meaning))
+    if (this.allowsOnlyOneColumn(meaning) && meanings.indexOf(meaning) !== meanings.lastIndexOf(meaning))
       return { question: 'twice', ...shown };
     if (meaning !== FILTER) return shown;
-    const values = this.groupsOf(index).map(({ value, lines, cells }): ReadValue => {
+    const values = this.valueGroupsOf(index).map(({ value, lines, cells }): ReadValue => {
       const [obvious, ...others] = new Set(cells.map((cell) => this.kind.counts?.(heading, cell)));
-      const counts = this.said.values.get(valueKey(index, value)) ?? this.recallVerdict(index, value);
+      const counts = this.said.values.get(valueKey(index, value)) ?? this.recallWhetherLineCounts(index, value);
       return { value, lines, counts: counts ?? (others.length === 0 ? obvious : undefined) ?? null };
     });
     return values.some(({ counts }) => counts === null)
@@ -232,40 +254,46 @@ class ColumnResolver<M extends string> {
       : { ...shown, values };
   }
 
-  /** Ignoring an empty column is not remembered, because a later file may fill it. */
+  /**
+   * Builds the layout to save. If an ignored column is empty, that choice is not saved, because a later file may have
+   * data in it.
+   */
   private buildLayout(meanings: readonly Meaning<M>[], read: readonly ReadColumn[]): Layout {
-    const isUntried = (index: number): boolean =>
+    const isEmptyAndNew = (index: number): boolean =>
       this.columns[index]?.filled === 0 && this.memory?.meanings[index] !== UNUSED;
     return {
       key: this.key,
-      meanings: meanings.map((meaning, index) => (meaning === UNUSED && isUntried(index) ? '' : meaning)),
+      meanings: meanings.map((meaning, index) => (meaning === UNUSED && isEmptyAndNew(index) ? '' : meaning)),
       values: this.valuesToRemember(read),
     };
   }
 
-  /** If the user ignores a column that looks like a filter, remember that all its current values count. */
+  /**
+   * The take-or-skip choices to save. If the user ignores a column that looks like a filter, all its current values are
+   * saved as "take", so that only a new value raises the question again.
+   */
   private valuesToRemember(read: readonly ReadColumn[]): Layout['values'] {
     const verdicts = read.flatMap(({ meaning, values = [] }, index) => {
       const isDismissed = meaning === UNUSED && this.kind.guesses[index]?.meaning === FILTER;
-      const known = isDismissed ? this.groupsOf(index).map(({ value }) => ({ value, counts: true })) : values;
-      return known.map(({ value, counts }) => [this.hash(valueKey(index, value)), counts === true] as const);
+      const known = isDismissed ? this.valueGroupsOf(index).map(({ value }) => ({ value, counts: true })) : values;
+      return known.map(({ value, counts }) => [this.hashForLayout(valueKey(index, value)), counts === true] as const);
     });
     return { ...this.memory?.values, ...Object.fromEntries(verdicts) };
   }
 
-  private isSingle(meaning: Meaning<M>): boolean {
+  private allowsOnlyOneColumn(meaning: Meaning<M>): boolean {
     return meaning !== FILTER && meaning !== UNUSED && !this.kind.repeatable?.includes(meaning);
   }
 
-  private groupsOf(index: number): readonly ValueGroup[] {
+  private valueGroupsOf(index: number): readonly ValueGroup[] {
     return this.grouped[index]?.groups ?? [];
   }
 
-  private recallVerdict(index: number, value: string): boolean | undefined {
-    return this.memory?.values[this.hash(valueKey(index, value))];
+  private recallWhetherLineCounts(index: number, value: string): boolean | undefined {
+    return this.memory?.values[this.hashForLayout(valueKey(index, value))];
   }
 
-  private hash(text: string): string {
+  private hashForLayout(text: string): string {
     return keyedHash(this.hashKey, text).slice(0, 22);
   }
 }
@@ -275,4 +303,4 @@ export const resolveColumns = <M extends string>(
   kind: TableKind<M>,
   answers: ColumnAnswers = {},
   layouts: LayoutMemory = NO_MEMORY,
-): ColumnStep<M> => new ColumnResolver(columns, kind, answers, layouts).step();
+): ColumnStep<M> => new ColumnResolver(columns, kind, answers, layouts).resolveAllColumns();

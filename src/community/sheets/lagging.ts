@@ -1,10 +1,13 @@
 // Retries reads while a view is behind. A large upload makes views lag for a while, and that must not fail the upload.
 import { Rejection } from '#kernel';
 
-/** Each try waits five seconds. */
+/** How often to try a read. Each attempt waits up to five seconds for the view. */
 const TRIES = 12;
 
-/** False for a view that has failed, which will never catch up. */
+/**
+ * Whether the error means that a view is temporarily behind. False if the view has failed, because it will never catch
+ * up.
+ */
 export const isLagging = (error: unknown): boolean =>
   error instanceof Rejection && error.name === 'ViewLagging' && error.details['state'] !== 'failed';
 

@@ -1,7 +1,7 @@
 // Detects an uploaded table's encoding, header row and delimiter.
 import { isUtf8 } from 'node:buffer';
 
-/** What a heading means, if the reader knows it. */
+/** Returns what a heading means, or undefined if the heading is unknown. */
 type ColumnOf = (heading: string) => string | undefined;
 
 /** How many bytes to decode at a time. */
@@ -9,7 +9,7 @@ const PIECE = 64 * 1024;
 /** How many lines to search for the header row, which may follow a title. */
 const LINES_ABOVE = 30;
 const LONGEST_HEAD = 100_000;
-/** The delimiter varies with the spreadsheet's country. */
+/** The CSV delimiters to try. Spreadsheets use different ones in different countries. */
 const DELIMITERS = [',', ';', '\t', '|'];
 const LINE = /\r\n|\n|\r/;
 const UTF16 = [
@@ -17,20 +17,23 @@ const UTF16 = [
   [0xfe, 0xff, 'utf-16be'],
 ] as const;
 
-/** Many spreadsheets save in Windows-1252. Some use UTF-16, which starts with a byte order mark. */
-export function encodingOf(bytes: Buffer): string {
+/**
+ * Detects a file's encoding: UTF-16 if it has a byte order mark, else UTF-8 if it is valid, else Windows-1252, which
+ * many spreadsheets use.
+ */
+export function detectEncoding(bytes: Buffer): string {
   const marked = UTF16.find(([first, second]) => bytes[0] === first && bytes[1] === second);
   return marked?.[2] ?? (isUtf8(bytes) ? 'utf-8' : 'windows-1252');
 }
 
 function* decodeInChunks(bytes: Buffer): Generator<string> {
-  const decoder = new TextDecoder(encodingOf(bytes));
+  const decoder = new TextDecoder(detectEncoding(bytes));
   for (let from = 0; from < bytes.length; from += PIECE)
     yield decoder.decode(bytes.subarray(from, from + PIECE), { stream: true });
   yield decoder.decode();
 }
 
-const declaredSeparator = (line: string): string | undefined => /^"?sep=(.)"?/i.exec(line)?.[1];
+const readDeclaredSeparator = (line: string): string | undefined => /^"?sep=(.)"?/i.exec(line)?.[1];
 
 export interface SheetText {
   readonly delimiter: string;
@@ -38,34 +41,36 @@ export interface SheetText {
   readonly above: number;
   /** The filled cells of the last non-empty line above the table. */
   readonly title: readonly string[];
-  /** False if the table's first line is already a record. */
+  /** False if the table has no header row, so that its first line is data. */
   readonly hasHeadings: boolean;
   /** The text from the table's first line on, in chunks. */
   readonly text: Iterable<string>;
-  /** False if the file has no line break, and so only a header row. */
+  /** False if the file has no line break, which means that it has at most a header row. */
   readonly hasLines: boolean;
 }
 
 /** A rough split, good enough to find the table. A real CSV parser reads it afterwards. */
-const roughCells = (line: string, delimiter: string): string[] =>
+const splitCellsRoughly = (line: string, delimiter: string): string[] =>
   line
     .replace(/"([^"]*)"/g, (_, quoted: string) => quoted.replaceAll(delimiter, ' '))
     .split(delimiter)
     .map((cell) => cell.trim());
 
 /** Whether a cell is a number, a code or a date. Headings rarely are. */
-const isFigure = (cell: string): boolean => cell.replace(/\D/g, '').length * 2 >= cell.length && /\d/.test(cell);
+const isMostlyDigits = (cell: string): boolean => cell.replace(/\D/g, '').length * 2 >= cell.length && /\d/.test(cell);
 
 /**
- * The delimiter that gives the most lines the same number of cells. A comma loses a tie, because it may be a decimal
- * mark.
+ * Picks the delimiter that splits the most lines into the same number of cells. In a tie, any other delimiter beats the
+ * comma, which may be a decimal mark.
  */
 function detectDelimiter(lines: readonly string[], delimiters: readonly string[]): string {
-  const steadiness = (delimiter: string): number => {
-    const widths = lines.map((line) => roughCells(line, delimiter).length).filter((width) => width > 1);
+  const countLinesOfEqualWidth = (delimiter: string): number => {
+    const widths = lines.map((line) => splitCellsRoughly(line, delimiter).length).filter((width) => width > 1);
     return Math.max(0, ...[...Map.groupBy(widths, (width) => width).values()].map(({ length }) => length));
   };
-  return delimiters.reduce((best, one) => (steadiness(one) >= Math.max(1, steadiness(best)) ? one : best));
+  return delimiters.reduce((best, one) =>
+    countLinesOfEqualWidth(one) >= Math.max(1, countLinesOfEqualWidth(best)) ? one : best,
+  );
 }
 
 interface Head {
@@ -75,17 +80,17 @@ interface Head {
 }
 
 /**
- * Picks the line with the most known headings. Failing that, it picks the first line that fills most of the table's
- * width.
+ * Finds the header row: the line with the most known headings. If no line has enough, it takes the first line in which
+ * most columns are filled.
  */
 function findHeaderRow(all: readonly string[], columnOf: ColumnOf): Head {
-  const said = declaredSeparator(all[0] ?? '');
+  const said = readDeclaredSeparator(all[0] ?? '');
   const [lines, delimiters] = said === undefined ? [all, DELIMITERS] : [all.with(0, ''), [said]];
   const candidates = lines.flatMap((text, line) =>
     delimiters.map((delimiter) => {
-      const cells = roughCells(text, delimiter).filter(Boolean);
+      const cells = splitCellsRoughly(text, delimiter).filter(Boolean);
       const known = new Set(cells.flatMap((cell) => columnOf(cell) ?? [])).size;
-      return { line, delimiter, known, filled: cells.length, figures: cells.filter(isFigure).length };
+      return { line, delimiter, known, filled: cells.length, figures: cells.filter(isMostlyDigits).length };
     }),
   );
   const steady = detectDelimiter(lines, delimiters);
@@ -96,7 +101,7 @@ function findHeaderRow(all: readonly string[], columnOf: ColumnOf): Head {
     .toSorted((a, b) => b.known - a.known || b.filled - a.filled);
   if (named) return { line: named.line, delimiter: named.delimiter, hasHeadings: true };
   const wide = parted.filter(({ filled }) => filled * 2 > width);
-  // A line such as "From, 1 May, To, 31 May" may come before the headings.
+  // Prefer a line without numbers, because a title such as "From, 1 May, To, 31 May" may come before the headings.
   const worded = wide.slice(0, 3).find(({ figures }) => figures === 0);
   const first = worded && worded.filled >= (wide[0]?.filled ?? 0) ? worded : wide[0];
   return { line: first?.line ?? 0, delimiter: steady, hasHeadings: !first || first.figures === 0 || first.known > 1 };
@@ -116,7 +121,7 @@ export function readSheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
   for (let above = 0; above < line; above += 1)
     from +=
       (lines[above] as string).length + (beginning.startsWith('\r\n', from + (lines[above] as string).length) ? 2 : 1);
-  const titles = lines.slice(0, line).map((text) => roughCells(text, delimiter).filter(Boolean));
+  const titles = lines.slice(0, line).map((text) => splitCellsRoughly(text, delimiter).filter(Boolean));
   return {
     delimiter,
     above: line,

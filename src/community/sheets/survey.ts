@@ -3,15 +3,18 @@ import { classifyDate } from './past-or-future.ts';
 
 /** If a column has more distinct values than this, the user chooses among groups of them. */
 const MOST_VALUES = 20;
-/** Dates, amounts and sentences differ from file to file, so it is pointless to ask about each one. */
+/** Matches dates, amounts and long texts. They differ from file to file, so the user is not asked about each value. */
 const ONE_OFF = /\d{3}|\d[./-]\d+[./-]\d|.{40}/;
-/** Matches codes such as 101 for a receipt and 601 for a delivery. Unlike amounts, codes are few or they repeat. */
+/**
+ * Matches values that may be codes, such as 101 for a receipt and 601 for a delivery. They are treated as codes, not
+ * amounts, only if the column has few of them or they repeat.
+ */
 const CODE = /^[\p{L} -]{0,20}\d{3,4}[\p{L} -]{0,20}$/u;
 const FEW_CODES = 3;
 
 const FLAG = /^([^2-9]|-1|yes|no|true|false|ja|nein|wahr|falsch|sim|não|oui|non)$/iu;
 
-/** The group of all filled cells that belong to no other. */
+/** The name of the catch-all group, for non-empty cells that fit no other group. */
 export const OTHER_VALUES = '(other)';
 
 export interface ValueGroup {
@@ -29,7 +32,7 @@ export class SurveyedColumn {
   private readonly counts = new Map<string, number>();
   /** Cells that contain a warning word, grouped by that word. */
   private readonly warnings = new Map<string, string[]>();
-  /** How many dates are past, and how many are still to come. */
+  /** How many cells hold a past date and how many a future date, keyed by the result of `classifyDate`. */
   private readonly dates = new Map<string, number>();
   private readonly warningWords: RegExp;
   private readonly today: string | undefined;
@@ -44,7 +47,7 @@ export class SurveyedColumn {
     this.warningWords = warningWords;
   }
 
-  take(cell: string): void {
+  addCell(cell: string): void {
     if (cell === '') {
       this.empty += 1;
       return;
@@ -52,7 +55,7 @@ export class SurveyedColumn {
     this.filled += 1;
     const count = this.counts.get(cell);
     if (count !== undefined || this.counts.size <= MOST_VALUES) this.counts.set(cell, (count ?? 0) + 1);
-    const word = this.warningIn(cell);
+    const word = this.findWarningWord(cell);
     if (word !== undefined && !this.warnings.get(word)?.push(cell)) this.warnings.set(word, [cell]);
     const when = word === undefined ? this.dateGroupOf(cell) : undefined;
     if (when !== undefined) this.dates.set(when, (this.dates.get(when) ?? 0) + 1);
@@ -85,8 +88,8 @@ export class SurveyedColumn {
     return [...this.counts.values()].every((count) => count === 1);
   }
 
-  /** Whether three quarters of the samples fit, which allows for a few typing errors. */
-  mostly(fits: (cell: string) => unknown): boolean {
+  /** Whether at least three quarters of the sample values pass the test. The margin allows for a few typing errors. */
+  mostSamplesMatch(fits: (cell: string) => unknown): boolean {
     return this.filled > 0 && this.samples.filter((cell) => fits(cell)).length >= this.counts.size * 0.75;
   }
 
@@ -96,26 +99,28 @@ export class SurveyedColumn {
    */
   grouped(): { readonly groups: readonly ValueGroup[]; readonly valueOf: (cell: string) => string } {
     const empty = { value: '', lines: this.empty, cells: [''] };
-    const present = (groups: readonly ValueGroup[]) => [...groups, empty].filter(({ lines }) => lines > 0);
+    const addEmptyGroupAndDropUnused = (groups: readonly ValueGroup[]) =>
+      [...groups, empty].filter(({ lines }) => lines > 0);
     if (this.listsEachValue) {
       const groups = [...Map.groupBy(this.samples, (cell) => cell.toLowerCase()).values()].map((cells) => ({
         value: cells[0] ?? '',
         lines: cells.reduce((sum, cell) => sum + (this.counts.get(cell) ?? 0), 0),
         cells,
       }));
-      return { groups: present(groups), valueOf: (cell) => cell };
+      return { groups: addEmptyGroupAndDropUnused(groups), valueOf: (cell) => cell };
     }
     const named = [
       ...[...this.warnings].map(([value, cells]) => ({ value, lines: cells.length, cells })),
       ...[...this.dates].map(([value, lines]) => ({ value, lines, cells: [] })),
     ];
-    const valueOf = (cell: string): string => cell && (this.warningIn(cell) ?? this.dateGroupOf(cell) ?? OTHER_VALUES);
+    const valueOf = (cell: string): string =>
+      cell && (this.findWarningWord(cell) ?? this.dateGroupOf(cell) ?? OTHER_VALUES);
     const other = {
       value: OTHER_VALUES,
       lines: named.reduce((rest, { lines }) => rest - lines, this.filled),
       cells: this.samples.filter((cell) => valueOf(cell) === OTHER_VALUES),
     };
-    return { groups: present([...named, other]), valueOf };
+    return { groups: addEmptyGroupAndDropUnused([...named, other]), valueOf };
   }
 
   private dateGroupOf(cell: string): string | undefined {
@@ -124,7 +129,7 @@ export class SurveyedColumn {
 
   /** True if this value falls into the `(other)` group, and so cannot be selected on its own. */
   isLumpedWithOthers(value: string): boolean {
-    const namesGroup = /^(\(.+\))?$/.test(value) || this.dates.has(value) || this.warningIn(value) !== undefined;
+    const namesGroup = /^(\(.+\))?$/.test(value) || this.dates.has(value) || this.findWarningWord(value) !== undefined;
     return !this.listsEachValue && !namesGroup;
   }
 
@@ -134,21 +139,25 @@ export class SurveyedColumn {
     return this.counts.size <= MOST_VALUES && this.dates.size === 0 && this.samples.every(isListed);
   }
 
-  private warningIn(cell: string): string | undefined {
+  private findWarningWord(cell: string): string | undefined {
     return this.warningWords.exec(cell)?.[0].toLowerCase();
   }
 }
 
-const anyOf = (words: string): string => words.trim().split(/\s+/).join('|');
+const toRegexAlternatives = (words: string): string => words.trim().split(/\s+/).join('|');
 
 /**
  * Builds the pattern of warning words. `anywhere` lists prefixes that match anywhere in a cell. `alone` lists words
  * that must be the whole cell.
  */
-export const warningWordsPattern = ({
+export const buildWarningWordsPattern = ({
   anywhere,
   alone,
 }: {
   readonly anywhere: string;
   readonly alone: string;
-}): RegExp => new RegExp(String.raw`(?<!\p{L})(?:${anyOf(anywhere)})\p{L}{0,12}|^(?:${anyOf(alone)})(?=[.!]?$)`, 'iu');
+}): RegExp =>
+  new RegExp(
+    String.raw`(?<!\p{L})(?:${toRegexAlternatives(anywhere)})\p{L}{0,12}|^(?:${toRegexAlternatives(alone)})(?=[.!]?$)`,
+    'iu',
+  );

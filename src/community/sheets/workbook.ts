@@ -2,7 +2,10 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { Unzip, UnzipInflate, zipSync } from 'fflate';
 
-/** `not-csv`: neither CSV nor a readable .xlsx. `too-large`: beyond one of the limits below. */
+/**
+ * Why a file cannot be read. `not-csv`: it is neither CSV nor a readable .xlsx file. `too-large`: it exceeds one of the
+ * size limits below.
+ */
 export type TableFault = 'not-csv' | 'too-large';
 
 export type OpenedTable =
@@ -16,16 +19,19 @@ const MOST_UNPACKED = 64 * 1024 * 1024;
 const MOST_CELLS = 5_000_000;
 /** Excel's own limit. */
 const MOST_ROWS = 2 ** 20;
-/** Compressed bytes per step. They can expand to 16 MiB at most. */
+/** How many compressed bytes to unzip at a time. They can expand to 16 MiB at most. */
 const PIECE = 16 * 1024;
 
 const ZIP = 'PK\x03\x04';
-/** Old or encrypted workbooks, PDFs, and the web pages that some programs save as .xls. */
+/**
+ * Matches the first bytes of formats that we cannot read: old or encrypted workbooks, PDFs, and the web pages that some
+ * programs save as .xls.
+ */
 const OTHER_FORMAT = /^(\xD0\xCF.\xE0|%PDF|(\xEF\xBB\xBF)?\s*<(\?xml|!doctype|html|table))/i;
 
 /**
- * Counts the bytes actually unpacked, because an archive can lie about its sizes. Returns undefined if there are too
- * many.
+ * Unzips the XML files in a workbook. Returns undefined if they exceed the size limit. It counts the bytes as it
+ * unpacks them, because an archive can lie about its sizes.
  */
 async function unzipXmlParts(bytes: Buffer): Promise<Map<string, Buffer> | undefined> {
   const parts = new Map<string, Uint8Array[]>();
@@ -51,7 +57,8 @@ async function unzipXmlParts(bytes: Buffer): Promise<Map<string, Buffer> | undef
 }
 
 /**
- * Counts the cells that the library would create. It fills every gap, so one cell in a far corner could cost gigabytes.
+ * Counts the cells that the Excel library would allocate for a sheet. The library also allocates every empty cell in
+ * between, so one value in a far corner could cost gigabytes.
  */
 function countSheetCells(xml: Buffer): number {
   let [row, lastRow, lastColumn] = [0, 0, 0];
@@ -69,24 +76,25 @@ function countSheetCells(xml: Buffer): number {
   return Math.max(row, lastRow * lastColumn);
 }
 
-function dateText(date: Date): string {
+function formatExcelDate(date: Date): string {
   if (Number.isNaN(date.getTime())) return '#VALUE!';
   const [day = '', time = ''] = new Date(Math.round(date.getTime() / 1000) * 1000).toISOString().split(/[T.]/);
-  // A time without a date falls on the first day of Excel's calendar.
+  // Excel stores a time without a date as a time on the first day of its calendar. Return only the time.
   if (day < '1904-01-02') return time;
   return time === '00:00:00' ? day : `${day} ${time}`;
 }
 
-function numberText(number: number): string {
-  // Excel keeps fifteen digits. The exponent shows that the others are lost.
+function formatExcelNumber(number: number): string {
+  // Excel keeps only fifteen significant digits. Write a longer number with an exponent, so that it is recognised as
+  // damaged.
   if (Math.abs(number) >= 1e15) return number.toExponential().toUpperCase();
   // Add a fourth decimal, so that the point in 1.125 is not read as a thousands separator.
   return String(Number(number.toPrecision(15))).replace(/\.\d{3}$/, '$&0');
 }
 
 function toCsvCell(cell: unknown): string {
-  if (cell instanceof Date) return `"${dateText(cell)}"`;
-  if (typeof cell === 'number') return `"${numberText(cell)}"`;
+  if (cell instanceof Date) return `"${formatExcelDate(cell)}"`;
+  if (typeof cell === 'number') return `"${formatExcelNumber(cell)}"`;
   if (typeof cell === 'boolean') return `"${cell}"`;
   return typeof cell === 'string' ? `"${cell.replace(/\s+/g, ' ').replaceAll('"', '""')}"` : '""';
 }
@@ -97,12 +105,16 @@ async function readSheets(bytes: Buffer) {
     return 'too-large';
   // Loaded lazily, because every thread of the service imports this file.
   const { default: readWorkbook } = await import('read-excel-file/universal');
-  // Zip it again without compression, so that the library sees only the parts that were measured.
+  // Zip the unpacked files again, without compression, so that the library reads only the data whose size we have
+  // checked.
   const sheets = await readWorkbook(new Blob([zipSync(Object.fromEntries(parts), { level: 0 })]));
   return sheets.filter(({ data }) => data.length > 0);
 }
 
-/** @param sheet needed only if several sheets have data */
+/**
+ * Opens a CSV or .xlsx file as CSV.
+ * @param sheet the name of the sheet to read, needed only if several sheets have data
+ */
 export async function openTable(bytes: Buffer, sheet?: string): Promise<OpenedTable> {
   const start = bytes.toString('latin1', 0, 100);
   if (OTHER_FORMAT.test(start)) return { fault: 'not-csv' };
@@ -116,7 +128,8 @@ export async function openTable(bytes: Buffer, sheet?: string): Promise<OpenedTa
   const lines: string[] = [];
   let size = 0;
   for (const cells of chosen.data) {
-    // Check the size again, because many cells can refer to one long shared text.
+    // Check the size again. A workbook stores a repeated text only once, so the CSV can be far larger than the unzipped
+    // file.
     size += cells.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
     if (size > MOST_UNPACKED) return { fault: 'too-large' };
     if (lines.push(cells.map(toCsvCell).join('\t')) % 1_000 === 0) await turn();

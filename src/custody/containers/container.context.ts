@@ -36,7 +36,10 @@ export function loadNewContainerContext({ lots = [], place }: RegisterContainer,
   };
 }
 
-/** The holder is read from the lots inside, so that the container follows them if the community takes them in trust. */
+/**
+ * Reads the holder from the lots inside, not from the container. The two differ when the community has taken the lots
+ * into trust.
+ */
 export function loadContainerContext(
   { lots = [], place }: Partial<PackLots & MoveContainer>,
   load: Load,

@@ -1,5 +1,5 @@
 // Container queries. A container is visible to members, its holder and the party that it is offered to.
-import { toPageOptions, visiblePage, type RequestedPage } from '#community';
+import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
@@ -15,7 +15,7 @@ export const listVisibleContainers = (
   viewer: Viewer,
   page: RequestedPage,
 ): Page<ContainerRow> =>
-  visiblePage(viewer, audienceOf, (later) => container.list({ ...toPageOptions(page, later), order: 'newest' }));
+  readVisiblePage(viewer, audienceOf, (later) => container.list({ ...toPageOptions(page, later), order: 'newest' }));
 
 export function containerById({ container }: ReaderOf<Tables>, viewer: Viewer, id: string): ContainerRow | undefined {
   const row = container.get(id);

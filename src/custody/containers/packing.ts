@@ -31,13 +31,13 @@ function beginContainerMovement(context: PackingContext): Movement {
   return new Movement(context, lots);
 }
 
-const placementOf = (container: string, context: PackingContext) => ({
+const requireContainerPlacement = (container: string, context: PackingContext) => ({
   container,
   custodian: context.holder.id,
   ...placeFieldsOf(requireAllowedPlace(context.holder, context)),
 });
 
-function pack(container: string, ids: readonly LotId[], context: PackingContext): readonly AnyLotEvent[] {
+function packLots(container: string, ids: readonly LotId[], context: PackingContext): readonly AnyLotEvent[] {
   const { holder, contents, place } = context;
   const movement = beginContainerMovement(context);
   if (ids.length === 0) throw rejections.NoLotChosen();
@@ -58,15 +58,15 @@ export const packingDecider = decider<PackingEvent, Container>()({
   decide: {
     RegisterContainer({ name, lots = [] }: RegisterContainer, _, context: PackingContext) {
       const container = context.newId();
-      const packed = pack(container, lots, context);
+      const packed = packLots(container, lots, context);
       return accept<PackingEvent>(
-        { type: 'ContainerRegistered', data: { ...placementOf(container, context), name: name.trim() } },
+        { type: 'ContainerRegistered', data: { ...requireContainerPlacement(container, context), name: name.trim() } },
         ...packed,
       );
     },
 
     PackLots: ({ container, lots = [] }: PackLots, _, context: PackingContext) =>
-      accept(...pack(container, lots, context)),
+      accept(...packLots(container, lots, context)),
 
     UnpackLots({ lots = [] }: UnpackLots, _, context: PackingContext) {
       const movement = beginContainerMovement(context);
@@ -82,7 +82,7 @@ export const packingDecider = decider<PackingEvent, Container>()({
       const movement = beginContainerMovement(context);
       for (const { lot } of context.contents) movement.move(lot, context.place);
       return accept<PackingEvent>(
-        { type: 'ContainerMoved', data: placementOf(container, context) },
+        { type: 'ContainerMoved', data: requireContainerPlacement(container, context) },
         ...movement.events,
       );
     },

@@ -1,4 +1,3 @@
-// Rejections of container commands.
 import { defineRejections } from '#kernel';
 
 export const containerRejections = defineRejections({

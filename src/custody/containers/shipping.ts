@@ -27,8 +27,8 @@ interface ContainerAnswerContext extends Act {
 }
 
 /**
- * Accepts only if every lot is accepted. Otherwise returns the first refusal, with the lot's id and any events that
- * record it.
+ * Runs `decide` for each lot, and accepts only if every lot is accepted. Otherwise returns the first refusal, with that
+ * lot's id and any events that record the refusal.
  */
 function decideAllOrNone<T extends { readonly lot: HeldLot }>(
   contents: readonly T[],
@@ -52,8 +52,9 @@ function decideAllOrNone<T extends { readonly lot: HeldLot }>(
 }
 
 /**
- * Whether the lot would count towards a quota or share. Such a lot cannot travel in a container, because quotas and
- * shares are reserved one transfer at a time, not atomically for several lots.
+ * Whether the lot would count towards a limit on what the recipient may take (a quota or an allotted share). If so, it
+ * cannot travel in a container, because limits are reserved for one transfer at a time, not atomically for several
+ * lots.
  */
 export function countsTowardsQuotaOrShare(
   { material, madeOf, quantity }: HeldLot,

@@ -17,7 +17,7 @@ import type { HeldLot } from '../lots/lot.ts';
 import { explainedPartOf } from '../movements/late-entry.ts';
 import type { Booking } from '../movements/movement.events.ts';
 import type { EntryCause } from './correction.events.ts';
-import { arrivalOf, correctedChanges, type Entry, type Step, type Trail } from './history.ts';
+import { findArrivalDetails, correctedChanges, type Entry, type Step, type Trail } from './history.ts';
 
 export const absoluteQuantity = (change: Quantity): Quantity => (isNegative(change) ? negated(change) : change);
 
@@ -28,7 +28,8 @@ const negativePartOf = (difference: Quantity): Quantity =>
   isNegative(difference) ? difference : { ...difference, amount: '0' };
 
 /**
- * The bookings that adjust the difference found by a count or weighing. A loss can turn into a find, or the reverse.
+ * The bookings that change the loss or find recorded by a count or weighing. A large enough change turns a loss into a
+ * find, or the reverse.
  */
 function lostAndFoundBookings(trail: Trail, measurement: Entry, change: Quantity): Booking[] {
   const difference = correctedChanges(trail).get(measurement.position) ?? measurement.change;
@@ -41,28 +42,35 @@ function lostAndFoundBookings(trail: Trail, measurement: Entry, change: Quantity
 }
 
 function bookingsForEntry(trail: Trail, change: Quantity): Booking[] {
-  const arrival = arrivalOf(trail);
+  const arrival = findArrivalDetails(trail);
   if (!arrival) return [{ cause: trail.entry.cause, change }];
   const reweighed = { transfer: arrival.transfer, arrived: add(arrival.arrived, change) };
   return lostAndFoundBookings(trail, trail.entry, change).map((one) => ({ ...one, reweighed }));
 }
 
-/** When a late entry is corrected, returns the change in how much of a count's difference that entry explains. */
+/**
+ * A late entry (one recorded after a count, for something that happened before it) explains part of the difference that
+ * the count found. Returns how much that part changes when the entry is corrected.
+ */
 function changeInExplainedAmount(trail: Trail, change: Quantity): Quantity {
   const { entry, explained } = trail;
   if (!explained) return { ...change, amount: '0' };
   const grows = isNegative(change) === isNegative(entry.change);
-  // The count's difference reappears only once the late entries' total no longer exceeds it.
+  // The late entries may add up to more than the count's difference. A reduction uses up that excess first, and only
+  // the remainder leaves part of the difference unexplained again.
   return grows
     ? explainedPartOf(explained.rest, change)
     : add(change, explainedPartOf(explained.excess, negated(change)));
 }
 
-/** The part of a correction that affects the lot's later amounts. The rest only re-explains a count's difference. */
+/**
+ * The part of a correction that changes the lot's later amounts. It leaves out any part that only changes how much of a
+ * stock count's difference the entry explains.
+ */
 export const amountCarriedForward = (trail: Trail, change: Quantity): Quantity =>
   subtract(change, changeInExplainedAmount(trail, change));
 
-/** The handovers between the entry and the next measurement. These passed on the wrong amount. */
+/** The handovers that recorded a wrong amount: those after the entry and before the next measurement. */
 const affectedHandovers = ({ since, measurement }: Trail) =>
   since
     .filter((step) => step.kind === 'handed-over')
@@ -74,7 +82,7 @@ const affectedHandovers = ({ since, measurement }: Trail) =>
  */
 export function correctionBookings(trail: Trail, change: Quantity): Booking[] {
   const { entry, measurement, explained, end } = trail;
-  const correcting = ({ lot, position }: Pick<Entry, 'lot' | 'position'>) => ({
+  const referenceToCorrectedEntry = ({ lot, position }: Pick<Entry, 'lot' | 'position'>) => ({
     corrects: position,
     ...(lot === end ? {} : { load: lot }),
   });
@@ -86,21 +94,21 @@ export function correctionBookings(trail: Trail, change: Quantity): Booking[] {
   const explains = explained && { position: explained.position, change: more };
   const own = bookingsForEntry(trail, change).map((one) => ({
     ...one,
-    ...correcting(entry),
+    ...referenceToCorrectedEntry(entry),
     ...passed,
     ...defined({ explains }),
   }));
   const others: Booking[] = measurement
     ? lostAndFoundBookings(trail, measurement, subtract(more, change)).map((one) => ({
         ...one,
-        ...correcting(measurement),
+        ...referenceToCorrectedEntry(measurement),
       }))
     : [];
   if (explained && more.amount !== '0') {
     others.push({
       cause: isNegative(entry.change) ? 'lost' : 'found',
       change: negated(more),
-      ...correcting(explained),
+      ...referenceToCorrectedEntry(explained),
       ...passed,
     });
   }
@@ -110,14 +118,14 @@ export function correctionBookings(trail: Trail, change: Quantity): Booking[] {
 
 /** Whether the receiver still holds the lot, and the corrected arrival is no more than was offered. */
 export function isWithinOffer(trail: Trail, lot: HeldLot, change: Quantity): boolean {
-  const arrival = arrivalOf(trail);
+  const arrival = findArrivalDetails(trail);
   if (!trail.entry.weighed || arrival?.receiver !== lot.custodian) return false;
   const offered = subtract(trail.entry.weighed.arrived, trail.entry.change);
   return compare(add(arrival.arrived, change), offered) <= 0;
 }
 
 /** Lists each affected handover once for every quota or share account that it counted against. */
-export const affectedTakings = (trail: Trail) =>
+export const affectedHandoversByAccount = (trail: Trail) =>
   affectedHandovers(trail).flatMap(({ lot, transfer, accounts }) =>
     accounts.map((party) => ({ party, lot, transfer })),
   );
@@ -125,7 +133,10 @@ export const affectedTakings = (trail: Trail) =>
 export function takingCorrectionEvents(trail: Trail, change: Quantity): AccountEvent[] {
   const mass = massOf(amountCarriedForward(trail, change));
   return mass
-    ? affectedTakings(trail).map((taking) => ({ type: 'TakingCorrected', data: { ...taking, change: mass } }))
+    ? affectedHandoversByAccount(trail).map((taking) => ({
+        type: 'TakingCorrected',
+        data: { ...taking, change: mass },
+      }))
     : [];
 }
 
@@ -138,7 +149,10 @@ export function outflowsSinceEntry(trail: Trail): Step[] {
   });
 }
 
-/** The recoveries that block reducing a theft: more material cannot have come back than was taken. */
+/**
+ * If a correction would reduce a theft to less than has already been recovered, returns those recoveries. They block
+ * the correction.
+ */
 function findBlockingRecoveries({ entry, since }: Trail, change: Quantity): Step[] {
   if (entryCauseOf(entry) !== 'taken' || isNegative(change)) return [];
   const bookings = [entry, ...since].filter((step) => 'cause' in step).filter(({ cause }) => cause === 'taken');
@@ -148,9 +162,9 @@ function findBlockingRecoveries({ entry, since }: Trail, change: Quantity): Step
 
 /** The later steps that block the correction, or undefined if it can be made. */
 export function findBlockingSteps(trail: Trail, lot: HeldLot, change: Quantity): readonly Step[] | undefined {
-  const latest = (kind: Step['kind']) => trail.since.filter((step) => step.kind === kind).slice(-1);
-  if (lot.offer) return latest('offered');
-  if (lot.container !== undefined) return latest('packed');
+  const latestStepOfKind = (kind: Step['kind']) => trail.since.filter((step) => step.kind === kind).slice(-1);
+  if (lot.offer) return latestStepOfKind('offered');
+  if (lot.container !== undefined) return latestStepOfKind('packed');
   const recoveries = findBlockingRecoveries(trail, change);
   if (recoveries.length > 0) return recoveries;
   return !trail.measurement && isNegative(add(lot.quantity, amountCarriedForward(trail, change)))

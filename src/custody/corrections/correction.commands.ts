@@ -1,4 +1,3 @@
-// Commands for correcting entries.
 import { IsInt, IsUUID, Min } from 'class-validator';
 import { Doc, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';

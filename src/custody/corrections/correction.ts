@@ -1,6 +1,6 @@
 // Decides on corrections. An entry's author may correct it alone if the change is small and nothing later depends on
 // it. Otherwise a second person must confirm.
-import { holdsRole, isLargeDifference, isMember, isOnlyOfficer, type PartyId } from '#community';
+import { holdsRole, isLargeDifference, isMember, isOnlyEligibleConfirmer, type PartyId } from '#community';
 import {
   accept,
   compare,
@@ -32,7 +32,7 @@ import {
   outflowsSinceEntry,
   absoluteQuantity,
   findBlockingSteps,
-  affectedTakings,
+  affectedHandoversByAccount,
 } from './correction-effects.ts';
 import type { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
 import {
@@ -42,10 +42,13 @@ import {
   type CorrectionTerms,
   type ConfirmationReason,
 } from './correction.events.ts';
-import { arrivalOf, correctedChanges, entryPartyOf, type Step, type Trail } from './history.ts';
+import { findArrivalDetails, correctedChanges, entryPartyOf, type Step, type Trail } from './history.ts';
 import { correctionRejections as rejections } from './rejections.ts';
 
-/** `membership` belongs to the proposer. `lot`, `owner` and `custodian` describe where the material is now. */
+/**
+ * The context of an intake, loaded for the correction's proposer and for the lot that holds the material now. So
+ * `membership` is the proposer's, and `owner` and `custodian` are the current ones.
+ */
 export interface TrailContext extends IntakeContext {
   readonly trail: Trail;
   readonly lot: HeldLot;
@@ -64,7 +67,7 @@ type Events = CorrectionEvent | AnyLotEvent | AccountEvent;
 const MAX_BLOCKING_STEPS = 20;
 
 const currentEntryAmount = (trail: Trail): Quantity =>
-  arrivalOf(trail)?.arrived ??
+  findArrivalDetails(trail)?.arrived ??
   absoluteQuantity(correctedChanges(trail).get(trail.entry.position) ?? trail.entry.change);
 export const changesHands = ({ kind }: Step): boolean => kind === 'handed-over' || kind === 'passed';
 
@@ -73,7 +76,7 @@ function whyConfirmationIsNeeded(
   { trail, charter, actor }: CorrectionContext,
 ): ConfirmationReason | undefined {
   const { entry, since } = trail;
-  if (arrivalOf(trail)) return 'arrival';
+  if (findArrivalDetails(trail)) return 'arrival';
   // Also compare with the original amount, so that many small corrections cannot add up to a large one.
   if ([was, absoluteQuantity(entry.change)].some((from) => isLargeDifference(charter, subtract(quantity, from))))
     return 'large';
@@ -98,9 +101,11 @@ function checkIncrease(quantity: Quantity, context: TrailContext): Violations | 
     reckoning: { takings },
   } = context;
   const isUnderQuota =
-    affectedTakings(trail).some(({ party }) => party === holder.id) && (owner.id === holder.id || !isOutside(owner));
+    affectedHandoversByAccount(trail).some(({ party }) => party === holder.id) &&
+    (owner.id === holder.id || !isOutside(owner));
   if (!isUnderQuota) return findIntakeViolations(lot, context);
-  // Skip the quota check, or a receiver could understate a load, use up the quota and so block the correction.
+  // The corrected arrival is within what was offered, so skip the quota check. Otherwise a receiver could understate a
+  // load, use up the rest of the quota, and make the correction impossible.
   if (isWithinOffer(trail, lot, quantity)) return undefined;
   const gets = owner.id === holder.id ? 'ownership-and-custody' : 'custody';
   const check = {
@@ -137,8 +142,10 @@ export function assertIncreaseAllowed(change: Quantity, context: TrailContext): 
 }
 
 /**
- * The parties to notify: later holders, the giver of a reweighed load, and any owner or holder for whom the proposer
- * does not speak.
+ * The parties to notify of a correction:
+ * - everyone who has held the material since the entry
+ * - the giver, if the weight of a handover is corrected
+ * - the current owner and holder, unless the proposer speaks for them
  */
 function partiesToNotify({ proposedBy }: CorrectionTerms, context: TrailContext): PartyId[] {
   const { trail, owner, custodian, membership, charter } = context;
@@ -147,7 +154,7 @@ function partiesToNotify({ proposedBy }: CorrectionTerms, context: TrailContext)
     (party) => party.kind !== 'community' && !speaksFor(party, proposer, 'transfers'),
   );
   const isCommunity = (party: PartyId) => charter.status !== 'absent' && party === charter.community;
-  const givers = arrivalOf(trail)
+  const givers = findArrivalDetails(trail)
     ? [trail.entry.custodian, trail.entry.owner].filter((party) => !isCommunity(party))
     : [];
   return [
@@ -182,7 +189,7 @@ function buildCorrectionTerms(
   { trail, newId, actor }: CorrectionContext,
 ): CorrectionTerms {
   const { position: entry, material, partOf, corrects } = trail.entry;
-  const [arrival, custodian] = [arrivalOf(trail), entryPartyOf(trail)];
+  const [arrival, custodian] = [findArrivalDetails(trail), entryPartyOf(trail)];
   const cause = arrival ? 'arrival' : entryCauseOf(trail.entry);
   if (cause === 'made' || (partOf && !arrival) || corrects !== undefined) throw rejections.NoEntryToCorrect();
   const was = currentEntryAmount(trail);
@@ -225,7 +232,7 @@ export const correctionDecider = decider<Events, Correction>()({
       // correction.
       const events = carryOutCorrection(terms, context);
       const because = whyConfirmationIsNeeded(terms, context);
-      if (because === undefined || isOnlyOfficer(context)) return accept(...events);
+      if (because === undefined || isOnlyEligibleConfirmer(context)) return accept(...events);
       return accept<Events>({ type: 'CorrectionProposed', data: { ...terms, because } });
     },
 

@@ -4,11 +4,11 @@ import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { accountFold, accountStream } from '../limits/account.events.ts';
 import { loadHolder } from '../lots/holder.ts';
-import { loadIntake } from '../lots/intake.ts';
+import { loadIntakeContext } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
 import { custodyRejections } from '../rejections.ts';
-import { affectedTakings } from './correction-effects.ts';
+import { affectedHandoversByAccount } from './correction-effects.ts';
 import type { CorrectionContext, TrailContext } from './correction.ts';
 import { entryPartyOf, loadTrail } from './history.ts';
 import { correctionRejections } from './rejections.ts';
@@ -22,8 +22,8 @@ export function loadTrailContext(target: EntryToCorrect, load: Load, act: Act): 
   if (lot.status === 'absent') throw custodyRejections.NoSuchLot();
   if (!trail) throw correctionRejections.NoEntryToCorrect();
   // The correction changes these accounts. Loading them makes the append fail if one changes concurrently.
-  for (const { party } of affectedTakings(trail)) load(accountFold, accountStream(party));
-  return { ...act, ...loadIntake(lot, load, { ...act, actor: proposedBy }), trail, lot };
+  for (const { party } of affectedHandoversByAccount(trail)) load(accountFold, accountStream(party));
+  return { ...act, ...loadIntakeContext(lot, load, { ...act, actor: proposedBy }), trail, lot };
 }
 
 export function loadCorrectionContext(target: EntryToCorrect, load: Load, act: Act): CorrectionContext {

@@ -1,4 +1,3 @@
-// API routes for corrections.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
 import {

@@ -1,6 +1,5 @@
-// Command handlers for corrections.
 import { CommandHandler } from '@nestjs/cqrs';
-import { charter, CHARTER_STREAM, viewerOf } from '#community';
+import { charter, CHARTER_STREAM, loadViewer } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
 import { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
@@ -31,7 +30,7 @@ export class AcknowledgeCorrectionHandler extends DeciderHandler(
   AcknowledgeCorrection,
   {
     stream: ({ correction }) => correctionStream(correction),
-    context: (_, load, { actor, now }) => ({ parties: [actor, ...viewerOf(actor, load, now).parties] }),
+    context: (_, load, { actor, now }) => ({ parties: [actor, ...loadViewer(actor, load, now).parties] }),
   },
 ) {}
 

@@ -1,5 +1,11 @@
 // Queries for entries and corrections. Members see them all. Others see those that concern a party they act for.
-import { toPageOptions, eligibleConfirmers, visiblePage, type CommunityTables, type RequestedPage } from '#community';
+import {
+  toPageOptions,
+  eligibleConfirmers,
+  readVisiblePage,
+  type CommunityTables,
+  type RequestedPage,
+} from '#community';
 import { maySee, type Quantity, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
@@ -22,9 +28,9 @@ export type CorrectionRow = RowIn<'correction'> & {
   readonly told: readonly string[];
 };
 
-const entryAudience = ({ custodian }: EntryRow) => membersAnd(custodian);
-const correctionAudience = ({ custodian, told }: CorrectionRow) => membersAnd(custodian, ...told);
-const partiesOf = ({ person, parties }: Viewer): readonly string[] =>
+const whoMaySeeEntry = ({ custodian }: EntryRow) => membersAnd(custodian);
+const whoMaySeeCorrection = ({ custodian, told }: CorrectionRow) => membersAnd(custodian, ...told);
+const partiesViewerActsFor = ({ person, parties }: Viewer): readonly string[] =>
   person === undefined ? [] : [person, ...parties];
 
 /** Finds an entry by its log position. If no position is given, finds the lot's intake. */
@@ -38,7 +44,7 @@ export function findLotEntry(
   const row = (position === undefined || intake?.entry === position ? intake : entry.get(String(position))) as
     | EntryRow
     | undefined;
-  return row?.lot === lot && maySee(viewer, entryAudience(row)) ? row : undefined;
+  return row?.lot === lot && maySee(viewer, whoMaySeeEntry(row)) ? row : undefined;
 }
 
 /** A lot's own entries and the loads that went into it, newest first. */
@@ -48,9 +54,9 @@ export function listLotEntries(
   lot: string,
   asked: RequestedPage = {},
 ): Page<EntryRow> {
-  const read = (later?: string) =>
+  const readEntryPage = (later?: string) =>
     tables.entry.list({ where: { listedOn: lot }, order: 'newest', ...toPageOptions(asked, later) });
-  const page = visiblePage(viewer, entryAudience, (later) => read(later) as Page<EntryRow>);
+  const page = readVisiblePage(viewer, whoMaySeeEntry, (later) => readEntryPage(later) as Page<EntryRow>);
   const intake = findLotEntry(tables, viewer, lot);
   return intake && intake.listedOn !== lot && page.next === undefined ? { rows: [...page.rows, intake] } : page;
 }
@@ -61,7 +67,7 @@ export function correctionById(
   id: string,
 ): CorrectionRow | undefined {
   const row = correction.get(id) as CorrectionRow | undefined;
-  return row && maySee(viewer, correctionAudience(row)) ? row : undefined;
+  return row && maySee(viewer, whoMaySeeCorrection(row)) ? row : undefined;
 }
 
 type Filter = Partial<Pick<CorrectionRow, 'state' | 'lot' | 'entry' | 'bookedOn'>>;
@@ -73,24 +79,24 @@ export const findCorrections = (
   where: Filter,
   asked: RequestedPage = {},
 ): Page<CorrectionRow> =>
-  visiblePage(
+  readVisiblePage(
     viewer,
-    correctionAudience,
+    whoMaySeeCorrection,
     (later) => correction.find({ where, order: 'newest', ...toPageOptions(asked, later) }) as Page<CorrectionRow>,
   );
 
-export const unreadCorrections = (tables: CorrectionTables, viewer: Viewer): CorrectionRow[] => {
-  const ids = partiesOf(viewer).flatMap((party) =>
+export const listUnreadCorrections = (tables: CorrectionTables, viewer: Viewer): CorrectionRow[] => {
+  const ids = partiesViewerActsFor(viewer).flatMap((party) =>
     tables.unread.list({ where: { party } }).rows.map(({ correction }) => correction),
   );
   return [...new Set(ids)].flatMap((id) => correctionById(tables, viewer, id) ?? []);
 };
 
 export const isUnread = ({ unread }: CorrectionTables, viewer: Viewer, correction: string): boolean =>
-  partiesOf(viewer).some((party) => unread.get(unreadKey(correction, party)));
+  partiesViewerActsFor(viewer).some((party) => unread.get(unreadKey(correction, party)));
 
 export const mayCorrect = (viewer: Viewer, { custodian }: EntryRow): boolean =>
-  viewer.roles.includes('keeper') || partiesOf(viewer).includes(custodian);
+  viewer.roles.includes('keeper') || partiesViewerActsFor(viewer).includes(custodian);
 
 export const possibleConfirmersOf = (
   people: CommunityTables,

@@ -1,4 +1,3 @@
-// API schemas for entries and corrections.
 import { quantity, rowOf } from '#http';
 import { UNITS } from '#kernel';
 import { ENTRY_CAUSES, CONFIRMATION_REASONS } from './correction.events.ts';

@@ -9,7 +9,10 @@ import type { CorrectionEvent, CorrectionTerms } from './correction.events.ts';
 const about = { lot: 'text', entry: 'integer', cause: 'text', material: 'text', custodian: 'text' } as const;
 
 const tables = {
-  /** Keyed by lot id for a registration, and by log position for a booking. A merged load is listed on its heap. */
+  /**
+   * One row per entry, keyed by lot id for a registration and by log position for a booking. When a lot is merged into
+   * a heap, `listedOn` in its registration's row becomes the heap's id.
+   */
   entry: temporal({ ...about, listedOn: 'text', amount: 'text', unit: 'text', by: 'text', at: 'instant' }, [
     ['listedOn'],
   ]),
@@ -31,8 +34,8 @@ const tables = {
     [['state'], ['lot'], ['bookedOn']],
   ),
   /**
-   * The log position of a difference found on arrival, keyed by transfer. Kept until `OfferAccepted` names the
-   * receiver.
+   * The log position of the booking for a difference found on arrival, keyed by transfer id. The row is kept until
+   * `OfferAccepted` says who received the lot.
    */
   weighed: temporal({ entry: 'integer' }),
   /**

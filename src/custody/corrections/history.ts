@@ -11,7 +11,7 @@ interface StepHeader {
   readonly position: number;
   readonly at: Instant;
   readonly by: string;
-  /** The owner and custodian after the step. */
+  /** The lot's owner after the step. */
   readonly owner: PartyId;
   readonly custodian: PartyId;
 }
@@ -59,7 +59,11 @@ interface History {
   readonly lot: Lot;
   readonly registeredAt?: number;
   readonly steps?: Steps;
-  /** How far this lot's late entries exceed a count's difference, keyed by the log position of the count's booking. */
+  /**
+   * A late entry is recorded after a stock count but happened before it, so it explains part of the count's difference.
+   * This is the amount by which the lot's late entries exceed that difference, keyed by the log position of the count's
+   * booking.
+   */
   readonly excess?: Readonly<Record<number, Quantity>> | undefined;
   readonly merged?: Pick<Entry, 'position' | 'occurredAt' | 'explains'> & { readonly into: LotId };
 }
@@ -128,7 +132,7 @@ function toStep({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lo
   }
 }
 
-function excessAfter(before: History['excess'], { type, data }: AnyLotEvent): History['excess'] {
+function updateLateEntryExcess(before: History['excess'], { type, data }: AnyLotEvent): History['excess'] {
   if ((type !== 'LotMerged' && type !== 'QuantityBooked') || !data.explains) return before;
   const { position, change: explained } = data.explains;
   const [earlier, beyond] = [
@@ -145,7 +149,7 @@ const historyFold: Fold<AnyLotEvent, History> = {
     const lot = evolveLot(before.lot, event);
     if (lot.status === 'absent') return before;
     const changedLot = event.type === 'LotMerged' ? event.data.into : event.data.lot;
-    const excess = changedLot === lot.lot ? excessAfter(before.excess, event) : before.excess;
+    const excess = changedLot === lot.lot ? updateLateEntryExcess(before.excess, event) : before.excess;
     if (event.data.lot !== lot.lot) return { ...before, lot, excess };
     const history = { ...before, lot, excess, ...(event.type === 'LotRegistered' && { registeredAt: event.position }) };
     if (event.type === 'LotMerged') {
@@ -157,15 +161,15 @@ const historyFold: Fold<AnyLotEvent, History> = {
   },
 };
 
-function stepsFrom({ steps }: History, position: number): Step[] {
+function stepsSincePosition({ steps }: History, position: number): Step[] {
   const found = [];
   for (let next = steps; next && next.last.position >= position; next = next.earlier) found.push(next.last);
   return found.toReversed();
 }
 
 /**
- * Returns the step as a correctable entry. A handover accepted as offered has no booking, so it is treated as a
- * difference of zero.
+ * Returns the step as an entry that can be corrected, if it is one. A handover where exactly the offered amount arrived
+ * has no booking, so it becomes an entry with a loss of zero.
  */
 function toCorrectableEntry(step: Step, corrections: readonly Entry[]): Entry | undefined {
   if ('cause' in step) return step;
@@ -179,7 +183,7 @@ function toCorrectableEntry(step: Step, corrections: readonly Entry[]): Entry | 
   return { lot, position, at, by, ...giver, material, occurredAt, ...nothingLost, weighed: { transfer, arrived } };
 }
 
-/** One lot's steps since the entry's material came into that lot. */
+/** The part of a trail spent in one lot: the steps since the entry's material came into that lot. */
 interface Leg {
   readonly lot: LotId;
   readonly start: Pick<Entry, 'position' | 'occurredAt' | 'explains'>;
@@ -199,8 +203,8 @@ function findMeasurement({ start, steps }: Leg, corrections: readonly Entry[]): 
 }
 
 /**
- * Finds the count whose difference a late entry explains. A merge into a heap counts only if the merged lot held just
- * that load.
+ * If the entry was recorded late and explains a stock count's difference, finds that count. The count may be of the
+ * heap that the load was merged into, provided that the load's amount had not changed before the merge.
  */
 function findExplainedCount(entry: Entry, legs: readonly Leg[], end: HeldLot): Trail['explained'] {
   const [own, heap] = legs;
@@ -217,13 +221,13 @@ export interface Trail {
   readonly entry: Entry;
   readonly since: readonly Step[];
   /**
-   * The first later count or arrival weighing that found a difference. After it, the lot's amount no longer depends on
-   * the entry.
+   * The first stock count or weighing on arrival, after the entry, that found a difference. From then on the lot's
+   * amount comes from that measurement, not from the entry.
    */
   readonly measurement: Entry | undefined;
   /**
-   * Set for a late entry that explains a count's difference. `rest` is the part still unexplained, and `excess` is how
-   * far all late entries together exceed the difference.
+   * Set if the entry was recorded late and explains a stock count's difference. `rest` is the part of the difference
+   * that is still unexplained. `excess` is the amount by which all late entries together exceed the difference.
    */
   readonly explained:
     | (Pick<Entry, 'lot' | 'position'> & { readonly rest: Quantity; readonly excess: Quantity })
@@ -236,14 +240,19 @@ export interface Trail {
 export function loadTrail(lot: LotId, position: number | undefined, load: Load): Trail | undefined {
   let history = load(historyFold, lotStream(lot));
   const start = position ?? history.registeredAt;
-  const [first, ...later] = start === undefined ? [] : stepsFrom(history, start);
+  const [first, ...later] = start === undefined ? [] : stepsSincePosition(history, start);
   if (!first || first.position !== start || !('occurredAt' in first)) return undefined;
   const legs: Leg[] = [
     { lot, start: first, steps: first.kind === 'handed-over' ? [first, ...later] : later, excess: history.excess },
   ];
   for (let { merged } = history; merged; { merged } = history) {
     history = load(historyFold, lotStream(merged.into));
-    legs.push({ lot: merged.into, start: merged, steps: stepsFrom(history, merged.position), excess: history.excess });
+    legs.push({
+      lot: merged.into,
+      start: merged,
+      steps: stepsSincePosition(history, merged.position),
+      excess: history.excess,
+    });
   }
   const since = legs.flatMap(({ steps }) => steps);
   const corrections = since.filter((step) => 'cause' in step).filter(({ corrects }) => corrects !== undefined);
@@ -254,7 +263,7 @@ export function loadTrail(lot: LotId, position: number | undefined, load: Load):
 }
 
 /** If the entry is a weight on arrival, returns the handover's details. `arrived` includes all corrections so far. */
-export function arrivalOf({ entry, since }: Trail) {
+export function findArrivalDetails({ entry, since }: Trail) {
   const acceptance = since.find((step) => step.kind === 'handed-over');
   if (!entry.weighed || entry.corrects !== undefined || !acceptance) return undefined;
   const corrected = since
@@ -268,7 +277,7 @@ export function arrivalOf({ entry, since }: Trail) {
 }
 
 /** The party that the entry belongs to: the receiver of an arrival, or else the custodian at the time. */
-export const entryPartyOf = (trail: Trail): PartyId => arrivalOf(trail)?.receiver ?? trail.entry.custodian;
+export const entryPartyOf = (trail: Trail): PartyId => findArrivalDetails(trail)?.receiver ?? trail.entry.custodian;
 
 /** Each step's change in quantity after all corrections, keyed by the step's log position. */
 export function correctedChanges({ entry, since }: Trail): ReadonlyMap<number, Quantity> {

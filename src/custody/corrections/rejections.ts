@@ -1,4 +1,3 @@
-// Rejections of correction commands.
 import { defineRejections } from '#kernel';
 
 export const correctionRejections = defineRejections({

@@ -1,5 +1,5 @@
-// Updates shares when a booking, including a run's, is corrected. The amount to share out is revised for the day on
-// which the wrong amount was counted.
+// An allocation clause shares out the material that the community takes in. When a booking is corrected, this file
+// revises the amount to share out, for the day on which the wrong amount was counted. Corrections to runs are included.
 import type { Charter } from '#community';
 import { accept, decider, instantOf, massOf, type Act, type Quantity } from '#kernel';
 import { commandToRun, process } from '#runtime';

@@ -1,4 +1,3 @@
-// Commands for stock counts.
 import { ArrayUnique, IsUUID } from 'class-validator';
 import { Doc, IsInstant, ListOf, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';

@@ -1,4 +1,3 @@
-// API routes for stock counts.
 import { Controller, Get, Post } from '@nestjs/common';
 import type { Viewer } from '#kernel';
 import {

@@ -1,10 +1,9 @@
-// Command handlers for stock counts.
 import { CommandHandler } from '@nestjs/cqrs';
 import { loadEligibleConfirmers } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
-import { loadIntake } from '../lots/intake.ts';
+import { loadIntakeContext } from '../lots/intake.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { occurredAtField } from '../movements/movement.ts';
 import { placeFold, placeStream } from '../movements/place.ts';
@@ -26,7 +25,7 @@ function loadCountLine(id: LotId, tally: Tally, load: Load, act: Act): Line {
     lot,
     book,
     whenCounted,
-    context: { ...counter, ...loadIntake({ ...whenCounted, material: lot.material }, load, counter) },
+    context: { ...counter, ...loadIntakeContext({ ...whenCounted, material: lot.material }, load, counter) },
   };
 }
 

@@ -1,8 +1,8 @@
-// Decides on stock counts. Each lot is compared with the books as of the time of the count, and any difference is
-// booked at that time.
-// No difference is booked twice: a later count finds it already in the books, and an earlier count that is entered late
-// is marked as superseded.
-import { isLargeDifference, isOnlyOfficer } from '#community';
+// Decides on stock counts. Each lot is compared with the books as they were at the time of the count, and any
+// difference is booked with that date.
+// A difference is never booked twice. A later count finds it already in the books. A count that is entered after a more
+// recent one is marked as superseded.
+import { isLargeDifference, isOnlyEligibleConfirmer } from '#community';
 import {
   accept,
   add,
@@ -41,7 +41,7 @@ export interface Line {
 
 type Events = readonly (CountEvent | AnyLotEvent)[];
 
-function outcomeOf({ tally, lot, book, whenCounted, context }: Line, difference: Quantity): Outcome {
+function decideCountOutcome({ tally, lot, book, whenCounted, context }: Line, difference: Quantity): Outcome {
   if (book.countedAt !== undefined && book.countedAt > tally.occurredAt) return 'superseded';
   if (difference.amount === '0') return 'agrees';
   const hasChangedHands = lot.custodian !== whenCounted.custodian || lot.owner !== whenCounted.owner;
@@ -60,7 +60,7 @@ function compareWithBooks(line: Line): Comparison {
   } = line;
   const stated = quantity(tally.counted.amount, tally.counted.unit);
   const counted = convert(isPositive(stated) ? requireValidQuantity(stated) : stated, book.unit);
-  const outcome = outcomeOf(line, subtract(counted, book));
+  const outcome = decideCountOutcome(line, subtract(counted, book));
   return { count: tally.count, lot, material, owner, custodian, occurredAt: tally.occurredAt, counted, book, outcome };
 }
 
@@ -123,7 +123,10 @@ export const stockCountDecider = decider<Events[number], null>()({
       if (!first) throw rejections.NothingCounted();
       const { count, countedBy, occurredAt } = first.tally;
       const header: CountEvent = { type: 'PlaceCounted', data: { count, ...place, countedBy, occurredAt } };
-      return accept(header, ...context.lines.flatMap((line) => countLot(line, place, isOnlyOfficer(context))));
+      return accept(
+        header,
+        ...context.lines.flatMap((line) => countLot(line, place, isOnlyEligibleConfirmer(context))),
+      );
     },
   },
 });

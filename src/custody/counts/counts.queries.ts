@@ -24,8 +24,8 @@ export function countById({ count, line }: ReaderOf<Tables>, viewer: Viewer, id:
 }
 
 /**
- * Adds the lines from a count's other sheets. A large place is counted on several sheets, each recorded as a separate
- * count with the same time.
+ * A large place is counted on several sheets, and each sheet is recorded as a separate count with the same time.
+ * Returns the count with the lines from its other sheets added.
  */
 export function withOtherSheets({ count, line }: ReaderOf<Tables>, own: Count): Count {
   const others = [...count.scan({ occurredAt: own.occurredAt })]

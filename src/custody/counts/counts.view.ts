@@ -24,11 +24,11 @@ const tables = {
     },
     [['count'], ['lot', 'outcome']],
   ),
-  /** Maps a booking's log position to the line whose difference it booked. */
+  /** Maps the log position of a booking to the key of the `line` row that it was booked for. */
   booking: temporal({ line: 'text' }),
 } as const;
 
-const keyOf = (count: string, lot: string): string => `${count}.${lot}`;
+const countLineKey = (count: string, lot: string): string => `${count}.${lot}`;
 
 const toComparisonColumns = ({ counted, book, outcome }: Comparison) => ({
   unit: book.unit,
@@ -53,7 +53,7 @@ export const stockCountsView = view<CountEvent | QuantityBooked>()({
 
     LotCounted({ data }, rows) {
       const { count, lot, material, outcome, supersedes } = data;
-      rows.line.open(keyOf(count, lot), {
+      rows.line.open(countLineKey(count, lot), {
         count,
         lot,
         material,
@@ -63,13 +63,13 @@ export const stockCountsView = view<CountEvent | QuantityBooked>()({
       });
       if (outcome === 'waiting') adjustWaitingCount(rows, count, 1);
       if (supersedes === undefined) return;
-      rows.line.change(keyOf(supersedes, lot), { outcome: 'superseded' });
+      rows.line.change(countLineKey(supersedes, lot), { outcome: 'superseded' });
       adjustWaitingCount(rows, supersedes, -1);
     },
 
     QuantityBooked({ data: { lot, change, partOf, corrects }, position }, rows) {
       if (corrects === undefined && partOf?.kind === 'count')
-        rows.booking.open(String(position), { line: keyOf(partOf.id, lot) });
+        rows.booking.open(String(position), { line: countLineKey(partOf.id, lot) });
       const key = rows.booking.current(String(corrects ?? position))?.line;
       const line = key && rows.line.current(key);
       if (!line) return;
@@ -78,7 +78,7 @@ export const stockCountsView = view<CountEvent | QuantityBooked>()({
     },
 
     CountedLotReviewed({ data, actor }, rows) {
-      rows.line.change(keyOf(data.count, data.lot), { ...toComparisonColumns(data), reviewedBy: actor });
+      rows.line.change(countLineKey(data.count, data.lot), { ...toComparisonColumns(data), reviewedBy: actor });
       adjustWaitingCount(rows, data.count, -1);
     },
   },

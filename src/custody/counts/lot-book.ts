@@ -39,20 +39,20 @@ export interface LotBook {
   readonly waiting?: (Comparison & Tally) | undefined;
 }
 
-const statedTimeOf = ({ data, time }: Recorded<AnyLotEvent>): Instant =>
+const occurredOrRecordedAt = ({ data, time }: Recorded<AnyLotEvent>): Instant =>
   ('occurredAt' in data ? data.occurredAt : undefined) ?? instantOf(time);
 
 /**
- * When a change happened. A correction takes the time of the corrected entry, or undefined if that entry is older than
- * all the kept changes.
+ * When a change happened. A correction is dated to the time of the entry that it corrects. Returns undefined if that
+ * entry is too old to be in `changes`.
  */
 function effectiveTimeOf(event: Recorded<AnyLotEvent>, changes: readonly Change[]): Instant | undefined {
-  if (event.type !== 'QuantityBooked' || event.data.corrects === undefined) return statedTimeOf(event);
+  if (event.type !== 'QuantityBooked' || event.data.corrects === undefined) return occurredOrRecordedAt(event);
   const { corrects, load } = event.data;
   return changes.find((change) => change.position === corrects || (load !== undefined && change.load === load))?.at;
 }
 
-function withChange(book: LotBook, change: Change): LotBook {
+function appendChange(book: LotBook, change: Change): LotBook {
   const [oldest] = book.changes;
   if (!oldest || book.changes.length < MOST_CHANGES) return { ...book, changes: [...book.changes, change] };
   const { forgottenUpTo = oldest.at } = book;
@@ -63,17 +63,17 @@ function withChange(book: LotBook, change: Change): LotBook {
   };
 }
 
-function afterLotEvent(book: LotBook, event: Recorded<AnyLotEvent>): LotBook {
+function applyLotEvent(book: LotBook, event: Recorded<AnyLotEvent>): LotBook {
   const lot = evolveLot(book.lot, event);
   if (lot === book.lot || lot.status === 'absent') return book;
-  if (book.lot.status === 'absent') return { ...book, lot, begunAt: statedTimeOf(event) };
+  if (book.lot.status === 'absent') return { ...book, lot, begunAt: occurredOrRecordedAt(event) };
   const { owner, custodian, location, place, quantity } = book.lot;
   const hasMoved =
     owner !== lot.owner || custodian !== lot.custodian || location !== lot.location || place !== lot.place;
   const [at, by] = [effectiveTimeOf(event, book.changes), subtract(lot.quantity, quantity)];
   if (at === undefined || (by.amount === '0' && !hasMoved)) return { ...book, lot };
   const from = hasMoved ? { owner, custodian, location, place } : undefined;
-  return withChange(
+  return appendChange(
     { ...book, lot },
     { position: event.position, at, by, from, load: event.type === 'LotMerged' ? event.data.lot : undefined },
   );
@@ -84,7 +84,7 @@ export const lotBookFold: Fold<AnyLotEvent | Exclude<CountEvent, { type: 'PlaceC
   initial: { lot: lotFold.initial, changes: [] },
   evolve(book, event) {
     if (event.type === 'CountedLotReviewed') return { ...book, waiting: undefined };
-    if (event.type !== 'LotCounted') return afterLotEvent(book, event);
+    if (event.type !== 'LotCounted') return applyLotEvent(book, event);
     const { supersedes: _, ...comparison } = event.data;
     const { outcome, occurredAt } = comparison;
     if (outcome === 'superseded') return book;

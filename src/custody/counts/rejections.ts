@@ -1,4 +1,3 @@
-// Rejections of stock count commands.
 import { defineRejections } from '#kernel';
 
 export const countRejections = defineRejections({

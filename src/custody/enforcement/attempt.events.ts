@@ -45,8 +45,8 @@ interface RefusalFields {
 
 export type AttemptEvent =
   /**
-   * A party requested material or tried to accept an offer, and a protocol denied it. Users see it as a "refused
-   * request" until it is upheld.
+   * A party requested material or tried to accept an offer, and a protocol denied it. Pages call this a "refused
+   * request" until it is upheld as a siphon attempt.
    */
   | Event<
       'SiphonAttempted',
@@ -58,13 +58,10 @@ export type AttemptEvent =
         readonly party: string;
         /** The person who acted for the party. */
         readonly actor: string;
-        /**
-         * The offer that the party tried to accept, and whether it would pass custody or ownership too. Both are
-         * omitted for a request.
-         */
+        /** The id of the offer that the party tried to accept. Omitted for a request, as is `passes`. */
         readonly transfer?: string;
         readonly passes?: Passes;
-        /** Set if a clause in force counts the party's attempts on this material. */
+        /** Set if a clause in force counts attempts on this material, in order to bar a party that makes too many. */
         readonly counts?: true;
       }
     >

@@ -2,8 +2,8 @@
 // event that records it.
 import {
   coversMaterialOrInputs,
-  barriersRaised,
-  bindingsOf,
+  activeBarriersOf,
+  protocolBindingsAt,
   bindsProducts,
   evaluateClauses,
   holdsRole,
@@ -48,7 +48,7 @@ export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'made
   readonly taker?: Membership;
   /** The membership of each other person who has confirmed the transfer. */
   readonly seconds?: readonly Membership[];
-  /** The amount, if a quota or share could apply. */
+  /** The amount, if a quota or an allocation clause could limit it. */
   readonly quantity?: Quantity;
   /** The amounts already taken under the quotas that the receiver can use. */
   readonly takings?: Takings;
@@ -56,7 +56,10 @@ export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'made
   readonly overdue?: readonly string[];
   /** The times of the receiver's earlier siphon attempts, if a clause counts them. */
   readonly attempts?: readonly Instant[];
-  /** The share that the transfer would use, if the community is giving the material away. */
+  /**
+   * If the community is giving away material that an allocation clause divides among recipients: whose allocation the
+   * transfer would count against, and how much of it is used.
+   */
   readonly allotted?: AllocationUsage | undefined;
   /**
    * Set only if the material would leave the community. `inTransitSince` is the log position at which a carrier took it
@@ -66,8 +69,8 @@ export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'made
 }
 
 /**
- * Returns the `leaves` field of a check. It is set if a lot that is owned or held inside the community would go to an
- * outside party.
+ * Returns the `leaves` field for a `TransferCheck`. The field is set if a lot that is owned or held inside the
+ * community would go to an outside party.
  */
 export function leavesCommunity(
   { heldSince }: HeldLot,
@@ -131,7 +134,7 @@ function findViolations(
 ): Violations | undefined {
   if (charter.status === 'absent') return undefined;
   const brokenClauses = new Map<string, Denial>();
-  const raised = barriersRaised(charter, at);
+  const raised = activeBarriersOf(charter, at);
   for (const check of checks) {
     const keptIn = raised.some((barrier) =>
       materialAndInputs(check).some((material) => barrierCoversMaterial(barrier, material)),
@@ -165,7 +168,7 @@ export const checkTransfer = (
   charter: Charter,
   at: Instant,
   ...checks: readonly TransferCheck[]
-): Violations | undefined => findViolations(bindingsOf(charter, at), charter, at, checks);
+): Violations | undefined => findViolations(protocolBindingsAt(charter, at), charter, at, checks);
 
 /** The kinds of clause that limit how much a party may take. */
 const LIMITING_CLAUSE_KINDS: readonly ClauseKind[] = ['untouchable', 'allocation'];
@@ -173,7 +176,7 @@ const LIMITING_CLAUSE_KINDS: readonly ClauseKind[] = ['untouchable', 'allocation
 /** Like `checkTransfer`, but applies only the clauses that limit how much a party may take. Barriers still apply. */
 export const checkTransferLimits = (charter: Charter, at: Instant, check: TransferCheck): Violations | undefined =>
   findViolations(
-    bindingsOf(charter, at).map((one) => ({
+    protocolBindingsAt(charter, at).map((one) => ({
       ...one,
       clauses: one.clauses.filter(({ kind }) => LIMITING_CLAUSE_KINDS.includes(kind)),
     })),
@@ -195,7 +198,10 @@ export const isPartyBarred = (charter: Charter, { clauses, barriers }: Violation
     findProtocolInForce(charter, protocol)?.clauses.some((clause) => clause.id === id && barsParties(clause)),
   );
 
-/** Builds the rejection for a forbidden transfer. `attempt` is the id under which the refusal is recorded, if it is. */
+/**
+ * Builds the rejection for a forbidden transfer. If the refusal is recorded as an event, pass that record's id as
+ * `attempt`.
+ */
 export const toRejection = (violations: Violations, attempt?: string): Rejection =>
   custodyRejections[violations.clauses.length > 0 ? 'DeniedByProtocol' : 'DeniedByBarrier'](
     attempt === undefined ? { ...violations } : { ...violations, attempt },
@@ -215,23 +221,24 @@ const clausesThatCountAttempts = (charter: Charter): readonly BarrierResponse[] 
     clauses.flatMap((clause) => (clause.kind === 'barrier-response' && clause.closes ? clause : [])),
   );
 
-export const countsAttempts = (charter: Charter, material: string, madeOf?: readonly string[]): boolean =>
+export const areAttemptsCounted = (charter: Charter, material: string, madeOf?: readonly string[]): boolean =>
   clausesThatCountAttempts(charter).some((clause) => coversMaterialOrInputs(clause, { material, madeOf }));
 
 /**
- * Whether repeated siphon attempts could bar a party from a lot of this material, directly or through its ingredients.
+ * Whether repeated siphon attempts could bar a party from a lot of this material. A clause may cover the material
+ * itself, or a material that the lot was made from.
  */
-export const canCloseAfterAttempts = (charter: Charter, material: string): boolean =>
+export const canBarAfterAttempts = (charter: Charter, material: string): boolean =>
   clausesThatCountAttempts(charter).some((clause) => coversMaterial(clause, material) || bindsProducts(clause));
 
 /** The rules in force for barring a party after repeated siphon attempts. */
-export const closuresIn = (charter: Charter): readonly Closure[] =>
+export const attemptLimitsInForce = (charter: Charter): readonly Closure[] =>
   clausesThatCountAttempts(charter).flatMap(({ closes }) => closes ?? []);
 
 /** The fields that all siphon attempts share. */
 const siphonAttemptFields = (lot: HeldLot, violations: Violations, act: Act & { readonly charter: Charter }) => ({
   ...refusalFields(lot, violations, act),
-  ...(countsAttempts(act.charter, lot.material, lot.madeOf) ? { counts: true as const } : {}),
+  ...(areAttemptsCounted(act.charter, lot.material, lot.madeOf) ? { counts: true as const } : {}),
   kind: 'automatic' as const,
 });
 

@@ -3,7 +3,7 @@ import { Controller, Get } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
 import type { Viewer } from '#kernel';
 import { Answers, Describes, ForLinkedPersons, Listing, Paging, Reading, Viewing, Views, answer, rowOf } from '#http';
-import { grandfatheredView, grandfatheredHoldings } from './grandfathered.view.ts';
+import { grandfatheredView, listGrandfatheredHoldings } from './grandfathered.view.ts';
 import { HELD_AS } from './grandfathering.ts';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 import { Doc, Optional } from '#validation';
@@ -54,6 +54,6 @@ export class GrandfatheredController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(grandfatheredView, at);
-    return answer(position, grandfatheredHoldings(tables, viewer, { ...filter, after: cursor }));
+    return answer(position, listGrandfatheredHoldings(tables, viewer, { ...filter, after: cursor }));
   }
 }

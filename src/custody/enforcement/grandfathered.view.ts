@@ -1,5 +1,5 @@
 // The view of grandfathered holdings: lots that a party already had when a protocol forbidding them came into force.
-import { toPageOptions, visiblePage, type RequestedPage } from '#community';
+import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import type { Viewer } from '#kernel';
 import { facts, view, type Page, type Read, type ReaderOf } from '#runtime';
 import type { GrandfatheringEvent } from './grandfathering.ts';
@@ -43,7 +43,7 @@ export interface GrandfatheredFilter {
  * Lists holdings in the order they were found, optionally by lot, party or protocol. Members see them all, others only
  * their own.
  */
-export function grandfatheredHoldings(
+export function listGrandfatheredHoldings(
   { holding }: ReaderOf<typeof tables>,
   viewer: Viewer,
   { protocol, party, lot, ...page }: RequestedPage & GrandfatheredFilter = {},
@@ -56,7 +56,7 @@ export function grandfatheredHoldings(
         : protocol !== undefined
           ? { where: { protocol } }
           : {};
-  return visiblePage(
+  return readVisiblePage(
     viewer,
     (row) => ['community', { party: row.party }],
     (later) => {

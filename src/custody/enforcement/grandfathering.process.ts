@@ -40,21 +40,24 @@ const requestKey = (request: string): string => `request ${request}`;
 type OfferEndedEvent = { readonly data: { readonly transfer: string; readonly request?: string } };
 const endedOfferKey = ({ data }: OfferEndedEvent): string => offerKey(data.transfer);
 
-/** Lapses offers first, because a request cannot lapse while an offer for it is open. */
+/**
+ * Lapses the offers and requests that a new protocol forbids. Offers go first, because a request cannot lapse while an
+ * offer for it is open.
+ */
 export const lapseForbiddenProcess = process<GrandfatheringEvent | LotEvent | RequestEvent>()({
   name: 'lapsing-forbidden',
   version: 1,
   opens: {
     Grandfathered: ({ data: { protocol, charterRevision, offers, requests } }) => {
-      const because = (clauses: readonly string[]): LapseReason => ({ protocol, charterRevision, clauses });
+      const toLapseReason = (clauses: readonly string[]): LapseReason => ({ protocol, charterRevision, clauses });
       return [
         ...offers.map(({ lot, transfer, clauses }) => ({
           key: offerKey(transfer),
-          data: { lot, transfer, because: because(clauses) },
+          data: { lot, transfer, because: toLapseReason(clauses) },
         })),
         ...requests.map(({ request, clauses }) => ({
           key: requestKey(request),
-          data: { request, because: because(clauses) },
+          data: { request, because: toLapseReason(clauses) },
         })),
       ];
     },

@@ -35,7 +35,7 @@ import { collectQuotaTakings } from '../limits/account.ts';
 import type { ReviewEnactment } from './grandfathering.commands.ts';
 import type { LotId, Passes, RequestId, TransferId, LapseReason } from '../lots/lot.events.ts';
 import { dayOf, allocationClausesFor } from '../limits/yield.ts';
-import { reportsRequired } from '../limits/report.ts';
+import { listRequiredReports } from '../limits/report.ts';
 import type { CustodyTables, LotRow, RequestRow } from '../lots/material-custody.queries.ts';
 
 /** The API schema of the `because` column, which names the protocol that made an offer or request lapse. */
@@ -78,13 +78,13 @@ export interface Findings {
     readonly clauses: readonly string[];
   }[];
   /**
-   * Lots that have been with their holder from `since` and must be checked at `leaveBy`. Includes lots that are already
-   * overdue.
+   * Lots that have a time limit on staying with one holder, including lots that are already overdue. `since` is when
+   * the holder got the lot, and `leaveBy` is when to check whether it has left.
    */
   readonly stays?: readonly { readonly lot: LotId; readonly since: Instant; readonly leaveBy: Instant }[];
   /** The parties that hold material on which a clause requires reports. */
   readonly reporters?: readonly { readonly party: string; readonly clause: string }[];
-  /** The community's current stock of the materials that an allocation clause now shares out. */
+  /** The community's current stock of the materials that a new allocation clause divides among recipients. */
   readonly stock?: readonly {
     readonly clause: string;
     readonly mass: Quantity;
@@ -173,8 +173,8 @@ const reviewedClausesOf = (state: CharterInForce, protocol: string): readonly Re
   (findProtocolInForce(state, protocol)?.clauses ?? []).filter(needsStockReview);
 
 /**
- * Bindings with only this protocol's `untouchable` clauses. Other protocols are included without clauses, because a
- * mandate can depend on one being in force.
+ * The protocols to evaluate during the review. Only the reviewed protocol keeps any clauses, and only its `untouchable`
+ * ones. The others are listed without clauses, because a mandate can depend on one of them being in force.
  */
 function untouchableBindings(state: CharterInForce, protocol: string): readonly Binding[] {
   const untouchable = reviewedClausesOf(state, protocol).filter(({ kind }) => kind === 'untouchable');
@@ -188,8 +188,8 @@ function untouchableBindings(state: CharterInForce, protocol: string): readonly 
 type Goods = Pick<LotRow, 'material' | 'madeOf' | 'amount' | 'unit'>;
 
 /**
- * Returns a function that lists the protocol's clauses forbidding a party to get a lot. Quotas start unused, so only a
- * lot larger than the whole quota breaks one.
+ * Returns a function that lists the ids of the protocol's clauses that forbid a party to get a lot. Quotas are treated
+ * as unused, so a lot breaks a quota only if it is larger than the whole quota.
  */
 function createClauseCheck(
   { isExternal, affiliatesOf }: Omit<Stock, 'tables'>,
@@ -227,8 +227,8 @@ function createClauseCheck(
 type ClauseCheck = ReturnType<typeof createClauseCheck>;
 
 /**
- * The clauses that forbid a request. Returns none while the request has an open offer for a part that the party may
- * still have.
+ * The ids of the clauses that forbid a request. Returns none if the request already has an open offer that the clauses
+ * allow, such as an offer of a smaller amount.
  */
 function clausesForbiddingRequest(
   { lot, transfer }: Stock['tables'],
@@ -243,7 +243,8 @@ function clausesForbiddingRequest(
 }
 
 /**
- * Finds forbidden requests for an amount of a material, up to the limit for one event. Keepers can decline the rest.
+ * Finds the forbidden requests that ask for an amount of a material rather than a specific lot. Returns only as many as
+ * fit in one event. Keepers can decline the rest by hand.
  */
 function findForbiddenAmountRequests(
   tables: Stock['tables'],
@@ -270,8 +271,8 @@ function findForbiddenAmountRequests(
 const LOTS_PER_TURN = 100;
 
 /**
- * Reviews the stock against a newly enacted protocol, starting after the lot `after`, until the findings fill one
- * event. Yields regularly so that other work can run.
+ * Reviews the stock against a newly enacted protocol. Starts after the lot whose id is `after`, and stops when the
+ * findings fill one event. Yields regularly so that other work can run.
  */
 export function* reviewStock(
   { tables, ...parties }: Stock,
@@ -334,7 +335,7 @@ export function* reviewStock(
       stays.push({ lot, since: heldFrom, leaveBy: deadline !== undefined && deadline < at ? deadline : at });
     else if (deadline !== undefined) stays.push({ lot, since: heldFrom, leaveBy: deadline });
     const kind = custodian === state.community ? 'community' : 'member';
-    for (const asked of reportsRequired(state, { id: custodian, kind }, material)) {
+    for (const asked of listRequiredReports(state, { id: custodian, kind }, material)) {
       if (asked.protocol === protocol)
         reporters.set(`${asked.clause} ${custodian}`, { party: custodian, clause: asked.clause });
     }
@@ -354,8 +355,9 @@ export function* reviewStock(
 }
 
 /**
- * Yields the lots of the clauses' materials, then the products, starting after `after`. Yields undefined for each lot
- * it skips.
+ * Yields the lots of the materials that the clauses name, then the lots of products made from other materials. Resumes
+ * after the lot whose id is `after`. Yields undefined for each skipped lot, so that the caller can still pause
+ * regularly.
  */
 function* scanLotsToReview(
   { lot }: Stock['tables'],

@@ -1,8 +1,8 @@
 // Checks whether lots may leave the community, with a dry run of a handover to an outsider. Nothing is recorded.
 import {
   coversMaterialOrInputs,
-  barriersRaised,
-  bindingsOf,
+  activeBarriersOf,
+  protocolBindingsAt,
   barrierCoversMaterial,
   materialAndInputs,
   type Charter,
@@ -65,8 +65,8 @@ const STRANGER: Holder = {
 };
 
 /**
- * Dry-runs an offer and its acceptance. Uses the terms of the lot's open offer if it is to the same party, and
- * otherwise `passes`.
+ * Dry-runs an offer and its acceptance, and returns the rejection, if any. If the lot already has an open offer to
+ * `to`, that offer's terms are used instead of `passes`.
  */
 function whyHandoverWouldFail(lot: HeldLot, to: string, passes: Passes, load: Load, act: Act): Rejection | undefined {
   const { offer, ...unoffered } = lot;
@@ -90,8 +90,8 @@ function whyHandoverWouldFail(lot: HeldLot, to: string, passes: Passes, load: Lo
 }
 
 /**
- * Checks only the barriers, since the clauses already allowed the handover. A newer barrier still stops goods that the
- * community owns.
+ * Checks a lot that an outsider already holds. The clauses allowed the handover, so only barriers are checked. A
+ * barrier raised since then still stops goods that the community owns.
  */
 function checkBarriersAfterHandover(lot: HeldLot, context: TransferContext): Rejection | undefined {
   const { material, madeOf } = lot;
@@ -115,9 +115,9 @@ function dependsOnRecipient(clause: Clause): boolean {
 }
 
 function isForbiddenToSomeOutsiders(lot: HeldLot, charter: Charter, now: Instant): boolean {
-  const clauses = bindingsOf(charter, now).flatMap((binding) => binding.clauses);
+  const clauses = protocolBindingsAt(charter, now).flatMap((binding) => binding.clauses);
   return (
-    barriersRaised(charter, now).some((barrier) =>
+    activeBarriersOf(charter, now).some((barrier) =>
       materialAndInputs(lot).some((one) => barrierCoversMaterial(barrier, one)),
     ) || clauses.some((clause) => dependsOnRecipient(clause) && coversMaterialOrInputs(clause, lot))
   );
@@ -126,24 +126,24 @@ function isForbiddenToSomeOutsiders(lot: HeldLot, charter: Charter, now: Instant
 function checkLotMayLeave(lot: HeldLot, namedRecipient: string | undefined, load: Load, act: Act): LotLeaving {
   const context = { ...act, ...loadAnswerContext(lot, { transfer: NIL }, load, act) };
   const to = namedRecipient ?? [context.recipient, context.custodian].find(isOutside)?.id;
-  const answer = (ground: LotLeaving['ground'], refusal?: Rejection): LotLeaving => ({
+  const toLotLeaving = (ground: LotLeaving['ground'], refusal?: Rejection): LotLeaving => ({
     lot: lot.lot,
     ground: refusal ? 'refused' : ground,
     to: to ?? null,
     refusal: refusal?.toJSON() ?? null,
   });
   if (to === lot.custodian && isOutside(context.custodian) && !isEmpty(lot))
-    return answer('handed-over', rejectionIfOnHold(lot, context) ?? checkBarriersAfterHandover(lot, context));
-  const refusalOf = (passes: Passes) => whyHandoverWouldFail(lot, to ?? ANY_OUTSIDER, passes, load, act);
-  const refusal = refusalOf('custody');
-  if (refusal || lot.offer) return answer('offered', refusal);
-  if (to === undefined && isForbiddenToSomeOutsiders(lot, context.charter, act.now)) return answer('depends');
-  return answer(refusalOf('ownership-and-custody')?.name === 'DeniedByProtocol' ? 'not-for-sale' : 'free');
+    return toLotLeaving('handed-over', rejectionIfOnHold(lot, context) ?? checkBarriersAfterHandover(lot, context));
+  const whyRefused = (passes: Passes) => whyHandoverWouldFail(lot, to ?? ANY_OUTSIDER, passes, load, act);
+  const refusal = whyRefused('custody');
+  if (refusal || lot.offer) return toLotLeaving('offered', refusal);
+  if (to === undefined && isForbiddenToSomeOutsiders(lot, context.charter, act.now)) return toLotLeaving('depends');
+  return toLotLeaving(whyRefused('ownership-and-custody')?.name === 'DeniedByProtocol' ? 'not-for-sale' : 'free');
 }
 
 /**
- * A loader that reads each fold from the log only once, however many lots are checked. Custody's contexts need only
- * folds.
+ * A loader that reads each fold from the log only once, however many lots are checked. It can load nothing but folds,
+ * which is all that these checks need.
  */
 function createCachingLoader(log: WholeLog): Load {
   const states = new Map<string, unknown>();

@@ -22,7 +22,7 @@ import {
   Rejects,
   ServiceClock,
   text,
-  timedAnswer,
+  timeDependentAnswer,
   uuid,
   Viewing,
   Views,
@@ -138,7 +138,7 @@ export class PreviewController {
     if (!findVisibleProposal(tables, viewer, proposal)) notFound('proposal', proposal);
     const now = msOf(momentOf(at, this.log, this.clock));
     const since = instantOf(now - days * DAY);
-    return timedAnswer(
+    return timeDependentAnswer(
       position,
       await this.inquiries.answer(
         previewInquiry,

@@ -1,6 +1,6 @@
 // Replays the log for a preview, so that each movement is checked against the state at the time it happened.
 import {
-  bindingsOf,
+  protocolBindingsAt,
   charter,
   charterEvents,
   findProtocolConflicts,
@@ -29,7 +29,7 @@ import type { AttemptEvent } from './attempt.events.ts';
 import { instantOf, massOf, type Event, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import { collectQuotaTakings } from '../limits/account.ts';
 import type { TransferCheck } from './check-transfer.ts';
-import { holderOf } from '../lots/holder.ts';
+import { classifyHolder } from '../lots/holder.ts';
 import type { LotEvent } from '../lots/lot.events.ts';
 import type { RequestEvent } from '../lots/request.events.ts';
 import { quantitiesAfter, QUANTITY_EVENTS, type QuantityEvent } from '../movements/quantities.ts';
@@ -66,12 +66,12 @@ export type ReplayedEvent =
   | SiphonAttemptEvent
   | QuantityEvent;
 
-const typesOf = <T extends string>(described: Readonly<Record<T, unknown>>): readonly T[] =>
+const eventTypesOf = <T extends string>(described: Readonly<Record<T, unknown>>): readonly T[] =>
   Object.keys(described) as T[];
 const [CHARTER_EVENT_TYPES, MEMBERSHIP_EVENT_TYPES, PARTY_EVENT_TYPES] = [
-  typesOf(charterEvents),
-  typesOf(membershipEvents),
-  typesOf(partyEvents),
+  eventTypesOf(charterEvents),
+  eventTypesOf(membershipEvents),
+  eventTypesOf(partyEvents),
 ];
 const LOT_EVENT_TYPES = [
   'LotRegistered',
@@ -141,10 +141,10 @@ export class ReplayState {
   }
 
   /**
-   * The proposed protocol, plus the other protocols in force without their clauses. Those matter only because a mandate
-   * can depend on one being in force.
+   * The protocols to evaluate: the proposed one, plus the others in force with their clauses removed. The others are
+   * needed only because a mandate can depend on one of them being in force.
    */
-  bindings(proposed: Binding): readonly Binding[] {
+  bindingsWithProposal(proposed: Binding): readonly Binding[] {
     const others =
       this.charter.status === 'absent'
         ? []
@@ -152,10 +152,10 @@ export class ReplayState {
     return [proposed, ...others.map(({ protocol, title }) => ({ protocol, title, clauses: [] }))];
   }
 
-  conflicts(proposed: Binding, at: Instant): Conflict[] {
+  findConflictsWith(proposed: Binding, at: Instant): Conflict[] {
     return findProtocolConflicts(
       proposed,
-      bindingsOf(this.charter, at),
+      protocolBindingsAt(this.charter, at),
       (id) => isExternal(this.parties.stateOf(partyStream(id))),
       at,
     );
@@ -212,8 +212,8 @@ export class ReplayState {
           material,
           madeOf,
           gets,
-          holder: this.holder(id),
-          taker: this.member(event.actor),
+          holder: this.holderById(id),
+          taker: this.membershipOf(event.actor),
         });
         const asked =
           owner === custodian
@@ -227,7 +227,12 @@ export class ReplayState {
           act: 'request' as const,
           moves: event,
           asked: [
-            { act: 'request' as const, ...this.goodsOf(event.data), gets: 'custody' as const, holder: this.holder(id) },
+            {
+              act: 'request' as const,
+              ...this.materialAndQuantityOf(event.data),
+              gets: 'custody' as const,
+              holder: this.holderById(id),
+            },
           ],
         };
       }
@@ -236,21 +241,30 @@ export class ReplayState {
         return {
           act: 'offer' as const,
           moves: event,
-          asked: [{ act: 'offer' as const, ...this.goodsOf(event.data), gets: passes, holder: this.holder(to) }],
+          asked: [
+            {
+              act: 'offer' as const,
+              ...this.materialAndQuantityOf(event.data),
+              gets: passes,
+              holder: this.holderById(to),
+            },
+          ],
         };
       }
       case 'OfferAccepted': {
         const { lot, material, from, to, passes, transfer, entered } = event.data;
         if (from !== to) this.stays.set(lot, { material, party: to, since: instantOf(event.time) });
         const taker = entered?.by ?? event.actor;
-        const seconds = (this.confirmed.get(transfer) ?? []).flatMap((by) => (by === taker ? [] : [this.member(by)]));
+        const seconds = (this.confirmed.get(transfer) ?? []).flatMap((by) =>
+          by === taker ? [] : [this.membershipOf(by)],
+        );
         this.confirmed.delete(transfer);
         const asked = {
           act: 'acceptance' as const,
-          ...this.goodsOf(event.data),
+          ...this.materialAndQuantityOf(event.data),
           gets: passes,
-          holder: this.holder(to),
-          ...(entered?.for.includes(to) ? {} : { taker: this.member(taker) }),
+          holder: this.holderById(to),
+          ...(entered?.for.includes(to) ? {} : { taker: this.membershipOf(taker) }),
           seconds,
         };
         return { act: 'acceptance' as const, moves: event, asked: [asked] };
@@ -278,7 +292,7 @@ export class ReplayState {
     }
   }
 
-  private goodsOf(of: {
+  private materialAndQuantityOf(of: {
     readonly lot?: string;
     readonly material: string;
     readonly quantity?: Quantity;
@@ -289,11 +303,14 @@ export class ReplayState {
     return quantity ? { material, madeOf, quantity } : { material, madeOf };
   }
 
-  private member(person: string): Membership {
+  private membershipOf(person: string): Membership {
     return this.members.stateOf(memberStream(person));
   }
 
-  private holder(id: string) {
-    return holderOf(id, this.charter, { party: this.parties.stateOf(partyStream(id)), membership: this.member(id) });
+  private holderById(id: string) {
+    return classifyHolder(id, this.charter, {
+      party: this.parties.stateOf(partyStream(id)),
+      membership: this.membershipOf(id),
+    });
   }
 }

@@ -1,4 +1,5 @@
-// Tracks shares for a preview, as if the proposed clauses had come into force at the start of the previewed period.
+// Tracks how much of their allocation each recipient would have used, had the proposed clauses come into force at the
+// start of the previewed period.
 import { clauseKey, coversMaterial, type Allocation, type AllocationUsage, type Binding } from '#community';
 import { add, instantOf, massOf, msOf, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { AccountTaking } from '../limits/account.events.ts';
@@ -30,10 +31,10 @@ export class PreviewedShares {
   }
 
   /** When the replay reaches the previewed period, adds the community's existing stock to the amount to share out. */
-  begin(time: number): void {
+  addOpeningStockOnce(time: number): void {
     if (this.begun || time < msOf(this.from)) return;
     this.begun = true;
-    for (const one of this.own.values()) this.addToYield(one, this.from);
+    for (const one of this.own.values()) this.addToAmountToShare(one, this.from);
   }
 
   recordStockChange(event: RegistrationEvent | Recorded<QuantityEvent>, community: string): void {
@@ -43,12 +44,12 @@ export class PreviewedShares {
     for (const [id, quantity] of lots) this.own.set(id, { material, mass: massOf(quantity) });
     const isCorrected = event.type === 'QuantityBooked' && ['intake', 'made'].includes(event.data.cause);
     const came = event.type === 'LotRegistered' ? event.data.quantity : isCorrected ? event.data.change : undefined;
-    if (this.begun && came) this.addToYield({ material, mass: massOf(came) }, instantOf(event.time));
+    if (this.begun && came) this.addToAmountToShare({ material, mass: massOf(came) }, instantOf(event.time));
   }
 
   /**
-   * The share that this transfer would use. Undefined unless the community is giving away material that a clause shares
-   * out.
+   * Whose allocation this transfer would count against, and how much of it is used. Undefined unless the community is
+   * giving away material that a proposed allocation clause covers.
    */
   shareUsedBy(
     { data: { lot, to, passes, purpose }, time }: OfferOrAcceptance,
@@ -76,8 +77,8 @@ export class PreviewedShares {
   }
 
   /**
-   * Records that the community gave a lot away. It uses up a share only if `counts` is true, meaning that the clauses
-   * allow it.
+   * Records that the community gave a lot away. Pass `counts` as true if the proposed clauses allow the transfer. Only
+   * then does it use up a share.
    */
   recordGivenAway({ data: { lot, to, passes, purpose, transfer }, time }: OfferOrAcceptance, counts: boolean): void {
     const owned = this.own.get(lot);
@@ -91,7 +92,7 @@ export class PreviewedShares {
       ]);
   }
 
-  private addToYield({ material, mass }: Owned, at: Instant): void {
+  private addToAmountToShare({ material, mass }: Owned, at: Instant): void {
     const day = dayOf(at);
     for (const { clause, days } of this.shared)
       if (mass && coversMaterial(clause, material)) days[day] = add(days[day] ?? { amount: '0', unit: 'KGM' }, mass);

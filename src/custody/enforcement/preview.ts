@@ -106,20 +106,20 @@ export const previewInquiry: Inquiry<PreviewQuery, Preview> = {
     const refused = zeroCounts();
     const byClause = new Map(clauses.map(({ id }) => [id, 0]));
     const cases: PreviewCase[] = [];
-    const refuse = (found: PreviewCase): void => {
+    const recordRefusedCase = (found: PreviewCase): void => {
       refused[found.act] += 1;
       for (const clause of found.clauses) byClause.set(clause, (byClause.get(clause) ?? 0) + 1);
       if (cases.length < MOST_CASES) cases.push(found);
     };
     /** The proposed protocol, as if its clauses had come into force at the start of the previewed period. */
     const backdated = { ...proposed, since: Object.fromEntries(clauses.map(({ id }) => [id, since])) };
-    const judgeStay = (lot: string, held: HeldMaterial | undefined, position: number, time: number): void => {
+    const checkStayLength = (lot: string, held: HeldMaterial | undefined, position: number, time: number): void => {
       if (!held || time < from) return;
       const at = instantOf(time);
       judged.stay += 1;
       const verdict = evaluateClauses([backdated], { act: 'stay', ...held, at });
       if (!verdict.allowed)
-        refuse({
+        recordRefusedCase({
           position,
           at,
           act: 'stay',
@@ -133,7 +133,7 @@ export const previewInquiry: Inquiry<PreviewQuery, Preview> = {
     let last = { position: 0, time: from };
     for (const event of log.events<ReplayedEvent>(REPLAYED_EVENT_TYPES, 0, Infinity)) {
       last = event;
-      shares.begin(event.time);
+      shares.addOpeningStockOnce(event.time);
       if (event.type === 'LotRegistered' || isEventOfType<QuantityEvent>(QUANTITY_EVENTS, event))
         shares.recordStockChange(event, replay.community);
       const allotted =
@@ -141,7 +141,7 @@ export const previewInquiry: Inquiry<PreviewQuery, Preview> = {
           ? shares.shareUsedBy(event, replay.community)
           : undefined;
       if (event.type === 'OfferAccepted' || event.type === 'CustodyEntrusted' || event.type === 'CustodyReturned')
-        judgeStay(event.data.lot, replay.stays.get(event.data.lot), event.position, event.time);
+        checkStayLength(event.data.lot, replay.stays.get(event.data.lot), event.position, event.time);
       const moved = replay.apply(event);
       if (!moved || event.time < from) {
         if (event.type === 'OfferAccepted') shares.recordGivenAway(event, false);
@@ -150,7 +150,7 @@ export const previewInquiry: Inquiry<PreviewQuery, Preview> = {
       const { act, moves, asked } = moved;
       const at = instantOf(event.time);
       judged[act] += 1;
-      const bindings = replay.bindings(proposed);
+      const bindings = replay.bindingsWithProposal(proposed);
       const violations = checkAgainstProposal(
         bindings,
         clauses,
@@ -165,10 +165,10 @@ export const previewInquiry: Inquiry<PreviewQuery, Preview> = {
         continue;
       }
       const { lot = null, material } = moves.data;
-      refuse({ position: event.position, at, act, lot, material, ...violations });
+      recordRefusedCase({ position: event.position, at, act, lot, material, ...violations });
     }
     for (const [lot, held] of replay.stays)
-      judgeStay(lot, held, last.position, until === undefined ? last.time : msOf(until));
+      checkStayLength(lot, held, last.position, until === undefined ? last.time : msOf(until));
     const found = clauses.map((clause) => ({
       clause: clause.id,
       words: describeClause(clause, title),
@@ -182,7 +182,7 @@ export const previewInquiry: Inquiry<PreviewQuery, Preview> = {
       refused,
       clauses: found,
       cases,
-      conflicts: replay.conflicts(proposed, instantOf(last.time)),
+      conflicts: replay.findConflictsWith(proposed, instantOf(last.time)),
     };
   },
 };

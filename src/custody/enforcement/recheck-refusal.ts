@@ -51,8 +51,8 @@ function recheckRefusal(refusal: Recorded<AttemptEvent>, state: Lot, load: Load)
 
 /**
  * Whether every clause and barrier named in a refusal really forbids the transfer. `before` is the log up to just
- * before the refusal. If the lot is absent, the transfer is checked like a request for an amount.
- * A refusal does not record the offer's purpose, so `false` does not prove that the refusal was wrong.
+ * before the refusal. If there is no lot, the transfer is checked as a request for an amount of material.
+ * The result can be `false` for a correct refusal, because the record leaves out the offer's purpose.
  */
 export function isRefusalReproducible(refusal: Recorded<AttemptEvent>, lot: Lot, before: WholeLog): boolean {
   // The cast is safe because custody's context loaders only load folds.

@@ -40,7 +40,7 @@ const readRaisedBarriers = (
       since,
     }));
 
-export function requestableMaterials(
+export function listRequestableMaterials(
   party: string,
   materials: readonly string[],
   governance: Pick<GovernanceTables, 'protocol'>,

@@ -9,7 +9,7 @@ import {
   isPositive,
   negated,
   subtract,
-  times,
+  multiplyQuantity,
   type Quantity,
 } from '#kernel';
 import type { Arrival, LotId, TransferId } from '../lots/lot.events.ts';
@@ -26,7 +26,9 @@ export function classifyDifference(offered: Quantity, arrived: Quantity): Arriva
   const change = subtract(arrived, offered);
   const size = isNegative(change) ? negated(change) : change;
   if (!isPositive(size)) return undefined;
-  return compare(times(size, 100), times(offered, tolerancePercent(offered))) > 0 ? 'open' : 'tolerated';
+  return compare(multiplyQuantity(size, 100), multiplyQuantity(offered, tolerancePercent(offered))) > 0
+    ? 'open'
+    : 'tolerated';
 }
 
 /** The receiver's report on a load. */
@@ -38,18 +40,18 @@ export interface StatedArrival {
 }
 
 /**
- * Validates the receiver's amounts and converts them to the offer's unit. @throws Rejection if the amounts cannot be
- * right
+ * Validates the receiver's amounts and converts them to the offer's unit.
+ * @throws Rejection if the amounts are impossible
  */
 export function checkArrivalAmounts(
   offered: Quantity,
   stated: StatedArrival,
 ): Pick<Arrival, 'arrived' | 'refused' | 'difference'> {
-  const read = (amount?: Quantity) =>
+  const toOfferUnit = (amount?: Quantity) =>
     amount && isPositive(amount) ? convert(requireValidQuantity(amount), offered.unit) : undefined;
-  const [arrived, refused] = [stated.arrived ? read(stated.arrived) : offered, read(stated.refused)];
+  const [arrived, refused] = [stated.arrived ? toOfferUnit(stated.arrived) : offered, toOfferUnit(stated.refused)];
   if (!arrived || (refused && compare(refused, arrived) >= 0)) throw rejections.NothingAccepted();
-  if (compare(arrived, times(offered, 2)) > 0) throw rejections.FarMoreThanOffered({ offered });
+  if (compare(arrived, multiplyQuantity(offered, 2)) > 0) throw rejections.FarMoreThanOffered({ offered });
   if (refused && compare(refused, offered) > 0) throw rejections.RefusedMoreThanOffered({ offered });
   return { arrived, ...defined({ refused, difference: classifyDifference(offered, arrived) }) };
 }

@@ -21,8 +21,8 @@ export function loadDestination(id: string | null | undefined, load: Load): Dest
 }
 
 /**
- * Returns the destination if the holder may move material there without a handover. @throws Rejection
- * PlaceIsInOtherHands
+ * Returns the destination if the holder may move material there without a handover.
+ * @throws Rejection PlaceIsInOtherHands
  */
 export function requireAllowedPlace(holder: Holder, { place, host }: Destination): Place {
   if (host && host.id !== holder.id && [host, holder].some(isOutside)) throw heapRejections.PlaceIsInOtherHands();

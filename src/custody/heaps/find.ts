@@ -43,7 +43,7 @@ interface FindContext extends HeapContext {
 }
 
 /** Found or recovered material is checked against the protocols like an intake. */
-function assertMayHaveMore(lot: HeldLot, context: FindContext): void {
+function assertMayAddMaterial(lot: HeldLot, context: FindContext): void {
   if (!canHold(context.intake.custodian)) throw custodyRejections.CannotHold({ party: lot.custodian });
   const violations = findIntakeViolations(lot, { ...context, ...context.intake });
   if (violations) throw toRejection(violations);
@@ -57,7 +57,7 @@ export const foundMaterialDecider = decider<AnyLotEvent, null>()({
       const lot = movement.lot(command.lot);
       if (isOutside(context.intake.custodian)) throw custodyRejections.MayNotTakeIn();
       if (!canHold(context.intake.owner)) throw custodyRejections.CannotHold({ party: lot.owner });
-      assertMayHaveMore(lot, context);
+      assertMayAddMaterial(lot, context);
       movement.book(lot.lot, {
         cause: 'found',
         change: requireValidQuantity(command.quantity),
@@ -76,7 +76,7 @@ export const foundMaterialDecider = decider<AnyLotEvent, null>()({
       if (!missing || !isPositive(missing)) throw heapRejections.NothingIsMissing();
       const change = command.quantity ? requireValidQuantity(command.quantity) : missing;
       if (compare(change, missing) > 0) throw heapRejections.MoreThanWasTaken({ missing });
-      assertMayHaveMore(lot, context);
+      assertMayAddMaterial(lot, context);
       movement.book(lot.lot, { cause: 'taken', change, ...defined({ reason: command.reason }) });
       return accept(...movement.events);
     },

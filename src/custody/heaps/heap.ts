@@ -13,7 +13,7 @@ export type HeapContext = MovementContext & Act;
 /** Each command appends to a new stream, so there is no state to fold. */
 export const statelessHeapFold = { name: 'heap-act', initial: null, evolve: () => null };
 
-/** The id of a part that is split off. The first part gets the id that is returned to the caller. */
+/** The id for a part that is split off a lot. The first part gets the command's main id, which the API returns. */
 export const partId = (act: Act, index = 0): LotId => (index === 0 ? act.newId() : act.newId(`part ${index}`));
 
 /** Starts a movement, after checking that the actor acts for the lot's holder and that the lot is free to change. */

@@ -3,7 +3,7 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import type { StreamsOf } from '#runtime';
-import { loadIntake } from '../lots/intake.ts';
+import { loadIntakeContext } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
 import { loadMovementContext } from '../movements/in-hand.ts';
@@ -52,7 +52,7 @@ const foundMaterialStreams: StreamsOf<typeof foundMaterialDecider> = {
     if (lot.status === 'absent') throw custodyRejections.NoSuchLot({ lot: id });
     return {
       ...loadMovementContext([id], load, act),
-      intake: loadIntake(lot, load, act),
+      intake: loadIntakeContext(lot, load, act),
       missing: load(missingFold, lotStream(id)),
     };
   },

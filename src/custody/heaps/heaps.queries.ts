@@ -1,5 +1,5 @@
 // Queries for thefts, places and lots that could be merged.
-import { toPageOptions, visiblePage, type RequestedPage } from '#community';
+import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { dimensionOf, maySee, type Quantity, type Unit, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
@@ -12,7 +12,7 @@ export type TheftRow = Read<Tables['theft']['columns']> & { readonly taken: Quan
 export type PlaceRow = NonNullable<ReturnType<CustodyTables['place']['get']>>;
 
 /** A theft is visible to members, and to the parties that owned or held the lot at the time. */
-const theftAudience = ({ owner, custodian }: TheftRow) => membersAnd(owner, custodian);
+const whoMaySeeTheft = ({ owner, custodian }: TheftRow) => membersAnd(owner, custodian);
 
 /**
  * Whether a lot contains several loads. Pages check this before showing a lot's source, which is only that of its first
@@ -21,19 +21,19 @@ const theftAudience = ({ owner, custodian }: TheftRow) => membersAnd(owner, cust
 export const isMixed = ({ mixed }: HeapTables, lot: string): boolean => mixed.get(lot) !== undefined;
 
 export const listThefts = ({ theft }: HeapTables, viewer: Viewer, page: RequestedPage): Page<TheftRow> =>
-  visiblePage<TheftRow>(
+  readVisiblePage<TheftRow>(
     viewer,
-    theftAudience,
+    whoMaySeeTheft,
     (later) => theft.list({ order: 'newest', ...toPageOptions(page, later) }) as Page<TheftRow>,
   );
 
-export function theftOf(
+export function findTheftFromLot(
   { theft }: HeapTables,
   viewer: Viewer,
   { key, owner }: Pick<LotRow, 'key' | 'owner'>,
 ): TheftRow | undefined {
   const row = theft.get(theftKey(key, owner)) as TheftRow | undefined;
-  return row && maySee(viewer, theftAudience(row)) ? row : undefined;
+  return row && maySee(viewer, whoMaySeeTheft(row)) ? row : undefined;
 }
 
 export const maySeePlace = (viewer: Viewer, { party }: PlaceRow): boolean => maySee(viewer, membersAnd(party));
@@ -42,11 +42,12 @@ export const maySeePlace = (viewer: Viewer, { party }: PlaceRow): boolean => may
 export function findMergeableLots({ lot }: CustodyTables, heap: LotRow, limit: number): readonly LotRow[] {
   const { material, owner, custodian, model } = heap;
   if (model === 'identity-preserved') return [];
-  const isFree = (row: LotRow): boolean => row.key !== heap.key && row.transfer === null && row.container === null;
-  const mixes = (row: LotRow): boolean =>
+  const isOtherAvailableLot = (row: LotRow): boolean =>
+    row.key !== heap.key && row.transfer === null && row.container === null;
+  const canMixWithHeap = (row: LotRow): boolean =>
     row.inTrustFor === heap.inTrustFor && dimensionOf(row.unit as Unit) === dimensionOf(heap.unit as Unit);
   return lot
     .find({ where: { material, owner, custodian, model }, order: 'newest', limit })
-    .rows.filter(isFree)
-    .filter(mixes);
+    .rows.filter(isOtherAvailableLot)
+    .filter(canMixWithHeap);
 }

@@ -1,5 +1,5 @@
 // Queries for holds and the lots that they cover.
-import { isHoldActive, needsVoteUntil } from '#community';
+import { isHoldActive, repeatNeedsVoteUntil } from '#community';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
@@ -9,21 +9,24 @@ import { isAtHoldSite } from './on-hold.ts';
 export type HoldTables = ReaderOf<typeof holdsView.tables>;
 export type HoldRow = NonNullable<ReturnType<HoldTables['hold']['get']>>;
 
-/** The most lots to find by location name. This search finds the lots that have no registered place. */
+/**
+ * A lot without a registered place is matched to a hold by its location name. This caps how many lots that search
+ * returns.
+ */
 const MAX_LOTS_BY_LOCATION = 500;
 
 /**
- * The holds that are active, or were ordered so recently that only a vote can repeat them. There is at most one per
- * place.
+ * The holds that are active, or were ordered so recently that a new hold on the same place would need a vote. There is
+ * at most one per place.
  */
 export const recentHolds = ({ hold }: HoldTables, now: Instant): HoldRow[] =>
-  [...hold.scan()].filter((row) => now < needsVoteUntil(row));
+  [...hold.scan()].filter((row) => now < repeatNeedsVoteUntil(row));
 
 const holdsLotWasMovedUnder = ({ moved }: HoldTables, lot: string) =>
   (moved.get(lot)?.holds ?? []) as readonly string[];
 
 /** The lot's active hold that ends last, or undefined if it has none. */
-export function holdOfLot(tables: HoldTables, lot: LotRow, now: Instant): HoldRow | undefined {
+export function findActiveHoldOnLot(tables: HoldTables, lot: LotRow, now: Instant): HoldRow | undefined {
   const moved = holdsLotWasMovedUnder(tables, lot.key);
   return [...tables.hold.scan()]
     .filter((row) => isHoldActive(row, now) && (moved.includes(row.key) || isAtHoldSite(lot, row)))

@@ -1,4 +1,4 @@
 // What other features may use of holds.
 export * from './holds.queries.ts';
 export { holdsView } from './holds.view.ts';
-export { holdsOn, rejectionIfOnHold } from './on-hold.ts';
+export { activeHoldsOnLot, rejectionIfOnHold } from './on-hold.ts';

@@ -21,7 +21,7 @@ export const isAtHoldSite = (lot: Whereabouts, site: HoldSite & { readonly locat
   lot.custodian === site.facility || (lot.place ? lot.place === site.place : lot.location === site.location);
 
 /** The active holds on the lot's current site, and on any site from which it was moved to safety. */
-export const holdsOn = (lot: HeldLot, { charter, now }: Moment): readonly Hold[] =>
+export const activeHoldsOnLot = (lot: HeldLot, { charter, now }: Moment): readonly Hold[] =>
   charter.status === 'absent'
     ? []
     : (charter.holds ?? []).filter(
@@ -30,7 +30,7 @@ export const holdsOn = (lot: HeldLot, { charter, now }: Moment): readonly Hold[]
 
 /** The `LotOnHold` rejection for the hold that ends last, or undefined if the lot is not on hold. */
 export function rejectionIfOnHold(lot: HeldLot, moment: Moment): Rejection | undefined {
-  const [last] = holdsOn(lot, moment).toSorted((a, b) => b.until.localeCompare(a.until));
+  const [last] = activeHoldsOnLot(lot, moment).toSorted((a, b) => b.until.localeCompare(a.until));
   if (!last) return undefined;
   const { hold, location, by, proposal, until } = last;
   return holdRejections.LotOnHold({ lot: lot.lot, hold, location, ...defined({ by, proposal }), until });

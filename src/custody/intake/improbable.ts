@@ -1,5 +1,5 @@
 // Spots loads that are probably typing mistakes: over 40 tonnes net, or over a hundred times the material's usual load.
-import { compare, convert, dimensionOf, inBaseUnit, times, type Quantity, type Unit } from '#kernel';
+import { compare, convert, dimensionOf, inBaseUnit, multiplyQuantity, type Quantity, type Unit } from '#kernel';
 import { loadsKey, type YardTables } from './yard.view.ts';
 
 const HEAVIEST: Quantity = { amount: '40', unit: 'TNE' };
@@ -15,7 +15,11 @@ export interface LoadLimit {
 }
 
 /** The median of the latest loads. Unlike the mean, it is not skewed by a single typing mistake. */
-export function usualLoad({ loads }: Pick<YardTables, 'loads'>, material: string, unit: Unit): Quantity | undefined {
+export function medianRecentLoad(
+  { loads }: Pick<YardTables, 'loads'>,
+  material: string,
+  unit: Unit,
+): Quantity | undefined {
   const amounts = (loads.get(loadsKey(material, unit))?.amounts ?? []) as readonly string[];
   if (amounts.length < FEWEST_LOADS) return undefined;
   const base = inBaseUnit({ amount: '0', unit }).unit;
@@ -24,14 +28,14 @@ export function usualLoad({ loads }: Pick<YardTables, 'loads'>, material: string
   ];
 }
 
-export function loadLimit(unit: Unit, usual: Quantity | undefined): LoadLimit | undefined {
-  const byHabit = usual && { limit: times(usual, TIMES_THE_USUAL), usual };
+export function largestPlausibleLoad(unit: Unit, usual: Quantity | undefined): LoadLimit | undefined {
+  const byHabit = usual && { limit: multiplyQuantity(usual, TIMES_THE_USUAL), usual };
   if (dimensionOf(unit) !== 'mass') return byHabit;
   return byHabit && compare(byHabit.limit, HEAVIEST) < 0 ? byHabit : { limit: convert(HEAVIEST, unit) };
 }
 
 /** The limit that a load exceeds, if any. */
 export function findExceededLoadLimit(net: Quantity, usual: Quantity | undefined): LoadLimit | undefined {
-  const found = loadLimit(net.unit, usual);
+  const found = largestPlausibleLoad(net.unit, usual);
   return found && compare(net, found.limit) > 0 ? found : undefined;
 }

@@ -1,5 +1,5 @@
-// Intake events: how a load was weighed, the empty weights of vehicles, and open matters where the books and the yard
-// disagree.
+// Intake events: how a load was weighed, the empty weights of vehicles, and open matters (material that moved although
+// its entry was refused).
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
 import { membersAnd, type LotId } from '../lots/lot.events.ts';
@@ -46,12 +46,12 @@ export type MatterEvent =
 
 export type IntakeEvent = LoadTakenIn | TareEvent | MatterEvent;
 
-const members = () => membersAnd();
+const visibleToMembers = () => membersAnd();
 
 export const intakeEvents = describeEvents<IntakeEvent>({
   LoadTakenIn: { wire: 'custody.load-taken-in.v1', visibility: ({ owner, custodian }) => membersAnd(owner, custodian) },
-  TareRecorded: { wire: 'custody.tare-recorded.v1', visibility: members },
-  TareRemoved: { wire: 'custody.tare-removed.v1', visibility: members },
-  MatterOpened: { wire: 'custody.matter-opened.v1', visibility: members },
-  MatterResolved: { wire: 'custody.matter-resolved.v1', visibility: members },
+  TareRecorded: { wire: 'custody.tare-recorded.v1', visibility: visibleToMembers },
+  TareRemoved: { wire: 'custody.tare-removed.v1', visibility: visibleToMembers },
+  MatterOpened: { wire: 'custody.matter-opened.v1', visibility: visibleToMembers },
+  MatterResolved: { wire: 'custody.matter-resolved.v1', visibility: visibleToMembers },
 });

@@ -4,10 +4,10 @@ import { material, materialStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';
 import { loadDestination } from '../heaps/destination.ts';
-import { loadIntake } from '../lots/intake.ts';
+import { loadIntakeContext } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
-import { usualLoad } from './improbable.ts';
+import { medianRecentLoad } from './improbable.ts';
 import { OpenMatter, RecordTare, RemoveTare, ResolveMatter, TakeInLoad } from './intake.commands.ts';
 import { loadIntakeDecider, loadsStream } from './load.ts';
 import { matterStream, openMatterDecider } from './matter.ts';
@@ -25,10 +25,10 @@ export class TakeInLoadHandler extends DeciderHandler(loadIntakeDecider, TakeInL
       quantity: { unit },
     } = command;
     const usual = await load.closedSet(yardView, load.positionAt(act.now), (tables) =>
-      usualLoad(tables, command.material, unit),
+      medianRecentLoad(tables, command.material, unit),
     );
     return {
-      ...loadIntake(command, load, act),
+      ...loadIntakeContext(command, load, act),
       usual,
       lots: (into === undefined ? [act.newId()] : [act.newId(), into]).map((lot) => load(lotFold, lotStream(lot))),
       ...loadDestination(place, load),

@@ -1,4 +1,3 @@
-// Rejections of intake commands.
 import { defineRejections } from '#kernel';
 
 export const intakeRejections = defineRejections({

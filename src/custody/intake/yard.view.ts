@@ -37,7 +37,7 @@ export const loadsKey = (material: string, unit: Unit): string =>
 
 const MAX_RECENT = 15;
 
-const withLatest = (latest: string, earlier: unknown): string[] =>
+const prependToRecent = (latest: string, earlier: unknown): string[] =>
   [...new Set([latest, ...(earlier as string[])])].slice(0, MAX_RECENT);
 
 export const yardView = view<LotEvent | IntakeEvent>()({
@@ -53,14 +53,14 @@ export const yardView = view<LotEvent | IntakeEvent>()({
       else loads.open(key, { amounts: [amount] });
       const before = habit.current(actor);
       if (before)
-        habit.change(actor, { place: place ?? before.place, sources: withLatest(provenance, before.sources) });
+        habit.change(actor, { place: place ?? before.place, sources: prependToRecent(provenance, before.sources) });
       else habit.open(actor, { place, sources: [provenance], heaps: [] });
     },
 
     LoadTakenIn({ data: { into }, actor }, { habit }) {
       if (into === undefined) return;
       const before = habit.current(actor);
-      if (before) habit.change(actor, { heaps: withLatest(into, before.heaps) });
+      if (before) habit.change(actor, { heaps: prependToRecent(into, before.heaps) });
       else habit.open(actor, { place: null, sources: [], heaps: [into] });
     },
 

@@ -1,17 +1,17 @@
-// Audits custody using only the events. After each event, the ledger entries must match the lot state that commands
-// use.
+// Audits custody using only the events. After each event, it checks that the ledger entries agree with the lot's state
+// as the deciders see it.
 import { add, inBaseUnit, isNegative, type Quantity, type Recorded } from '#kernel';
 import { evolveLot, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
-import { amountIn, entriesOf, LEDGER_EVENTS, type Entry, type LedgerEvent } from './entries.ts';
+import { quantityInUnit, toLedgerEntries, LEDGER_EVENTS, type Entry, type LedgerEvent } from './entries.ts';
 import {
   accountKey,
-  differenceOf,
+  unaccountedQuantityOf,
   applyPosting,
   postingsOf,
   type LedgerAccount,
   type AccountBalance,
 } from './equation.ts';
-import { giversOf, lineageAfter, type Lineage } from './lineage.ts';
+import { ownersSinceCorrectedEntry, lineageAfter, type Lineage } from './lineage.ts';
 
 export interface CustodyCheck {
   /** How many events moved material or changed its owner or holder. */
@@ -30,7 +30,7 @@ interface Books {
 
 const isLedgerEvent = (event: Recorded): event is Recorded<LedgerEvent> =>
   LEDGER_EVENTS.some((type) => type === event.type);
-const holdingOf = ({ owner, material, quantity }: HeldLot): AccountBalance => ({
+const toAccountBalance = ({ owner, material, quantity }: HeldLot): AccountBalance => ({
   owner,
   material,
   quantity: inBaseUnit(quantity),
@@ -43,8 +43,8 @@ const describeLot = (lot: Lot): string =>
 
 function findEntryProblem(entry: Entry, before: HeldLot | undefined, after: HeldLot): string | undefined {
   const has = inBaseUnit(after.quantity);
-  const had = before ? inBaseUnit(before.quantity) : amountIn(has.unit);
-  const { change = amountIn(has.unit), formerOwner = entry.owner, formerCustodian = entry.custodian } = entry;
+  const had = before ? inBaseUnit(before.quantity) : quantityInUnit(has.unit);
+  const { change = quantityInUnit(has.unit), formerOwner = entry.owner, formerCustodian = entry.custodian } = entry;
   if (before && before.owner !== formerOwner) return `is owned by ${before.owner}, but the event names ${formerOwner}`;
   if (before && before.custodian !== formerCustodian)
     return `is held by ${before.custodian}, but the event names ${formerCustodian}`;
@@ -57,7 +57,7 @@ function findEntryProblem(entry: Entry, before: HeldLot | undefined, after: Held
 /** Applies an event to the books. Returns a description of the inconsistency, if there is one. */
 function applyAndVerify({ lots, lineages, accounts }: Books, event: Recorded<LedgerEvent>): string | undefined {
   const changed = new Map<string, LedgerAccount>();
-  for (const entry of entriesOf(event)) {
+  for (const entry of toLedgerEntries(event)) {
     const before = lots.get(entry.lot);
     const after = evolveLot(before ?? lotFold.initial, event);
     if (after.status === 'absent' || after.lot !== entry.lot) return `lot ${entry.lot} was never registered`;
@@ -67,9 +67,9 @@ function applyAndVerify({ lots, lineages, accounts }: Books, event: Recorded<Led
     lineages.set(entry.lot, lineageAfter(event, event.position, entry, lineages.get(entry.lot)));
     for (const posting of postingsOf(
       entry,
-      before && holdingOf(before),
-      holdingOf(after),
-      giversOf(event, (lot) => lineages.get(lot)),
+      before && toAccountBalance(before),
+      toAccountBalance(after),
+      ownersSinceCorrectedEntry(event, (lot) => lineages.get(lot)),
     )) {
       const key = accountKey(posting);
       changed.set(key, applyPosting(changed.get(key) ?? accounts.get(key), posting));
@@ -77,7 +77,7 @@ function applyAndVerify({ lots, lineages, accounts }: Books, event: Recorded<Led
   }
   for (const [key, account] of changed) {
     accounts.set(key, account);
-    const difference = differenceOf(account);
+    const difference = unaccountedQuantityOf(account);
     if (difference.amount !== '0')
       return `the ${account.material} owned by ${account.owner} is out by ${formatAmount(difference)}`;
   }
@@ -92,7 +92,7 @@ function applyAndVerify({ lots, lineages, accounts }: Books, event: Recorded<Led
 export function checkCustody(events: Iterable<Recorded>, foldOf?: (lot: string) => Lot): CustodyCheck {
   const books: Books = { lots: new Map(), lineages: new Map(), accounts: new Map() };
   let [count, position] = [0, 0];
-  const result = (problem?: string): CustodyCheck => ({
+  const toCheckResult = (problem?: string): CustodyCheck => ({
     events: count,
     lots: books.lots.size,
     accounts: [...books.accounts.values()],
@@ -102,12 +102,12 @@ export function checkCustody(events: Iterable<Recorded>, foldOf?: (lot: string) 
     if (!isLedgerEvent(event)) continue;
     [count, position] = [count + 1, event.position];
     const problem = applyAndVerify(books, event);
-    if (problem !== undefined) return result(problem);
+    if (problem !== undefined) return toCheckResult(problem);
   }
-  if (!foldOf) return result();
+  if (!foldOf) return toCheckResult();
   for (const [id, lot] of books.lots) {
     const [inLog, inStream] = [describeLot(lot), describeLot(foldOf(id))];
-    if (inLog !== inStream) return result(`lot ${id} has ${inLog}, but its own stream says ${inStream}`);
+    if (inLog !== inStream) return toCheckResult(`lot ${id} has ${inLog}, but its own stream says ${inStream}`);
   }
-  return result();
+  return toCheckResult();
 }

@@ -38,7 +38,10 @@ export interface Entry {
   readonly kind: EntryKind;
   readonly owner: string;
   readonly custodian: string;
-  /** Negative for a decrease. Both `change` and `balance` are left out if the quantity stays the same. */
+  /**
+   * The change in the lot's quantity, negative for a decrease. Left out, like `balance`, if the quantity stays the
+   * same.
+   */
   readonly change?: Quantity;
   /** The lot's quantity afterwards, according to the event. */
   readonly balance?: Quantity;
@@ -47,7 +50,7 @@ export interface Entry {
   readonly formerCustodian?: string;
 }
 
-export const amountIn = (unit: string, amount = '0'): Quantity => ({ amount, unit: unit as Unit });
+export const quantityInUnit = (unit: string, amount = '0'): Quantity => ({ amount, unit: unit as Unit });
 
 const changeAndBalance = (change: Quantity, balance: Quantity) => ({
   change: inBaseUnit(change),
@@ -57,7 +60,7 @@ const changeAndBalance = (change: Quantity, balance: Quantity) => ({
 const lotAndParties = ({ lot, owner, custodian }: Omit<Entry, 'kind'>) => ({ lot, owner, custodian });
 
 /** A split or merge produces two entries: first for the source lot, then for the receiving lot. */
-export function entriesOf({ type, data }: LedgerEvent): readonly Entry[] {
+export function toLedgerEntries({ type, data }: LedgerEvent): readonly Entry[] {
   const { lot } = data;
   switch (type) {
     case 'LotRegistered':
@@ -88,7 +91,7 @@ export function entriesOf({ type, data }: LedgerEvent): readonly Entry[] {
           ...lotAndParties(data),
           kind: 'merged',
           otherLot: data.into,
-          ...changeAndBalance(negated(data.quantity), amountIn(data.quantity.unit)),
+          ...changeAndBalance(negated(data.quantity), quantityInUnit(data.quantity.unit)),
         },
         {
           ...lotAndParties(data),

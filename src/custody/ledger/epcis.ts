@@ -2,7 +2,7 @@
 import { defined, derivedId, msOf, type Instant, type Viewer } from '#kernel';
 import type { EntryKind } from './entries.ts';
 import { ENTRIES_PER_TURN } from './flows.ts';
-import { allPages, listLedgerEntries, maySeeLedgerEntry, type EntryFilter } from './ledger.queries.ts';
+import { collectAllPages, listLedgerEntries, maySeeLedgerEntry, type EntryFilter } from './ledger.queries.ts';
 import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
 import { ledgerRejections } from './rejections.ts';
 
@@ -40,11 +40,11 @@ const BUSINESS_STEPS: Readonly<Record<EntryKind, string>> = {
   unpacked: 'unpacking',
 };
 
-const urn = (id: string): string => `urn:uuid:${id}`;
+const toUuidUrn = (id: string): string => `urn:uuid:${id}`;
 const isDecrease = ({ amount }: LedgerEntryRow): boolean => amount.startsWith('-');
 /**
- * The source lot of a split or merge. Both entries use it for their event id, so the id is the same in either lot's
- * history.
+ * The id of the source lot in a split or merge. The EPCIS event id is derived from it, so the event has the same id in
+ * both lots' histories.
  */
 const sourceLotOf = (row: LedgerEntryRow): string => (isDecrease(row) ? row.lot : (row.otherLot ?? row.lot));
 const unsignedAmountOf = ({ amount, balance }: LedgerEntryRow): string =>
@@ -76,7 +76,7 @@ function businessLocation({ entry }: LedgerTables, row: LedgerEntryRow): object 
   if (!arrival || isDecrease(arrival)) return {};
   const { place, custodian, location } = arrival;
   return {
-    bizLocation: { id: urn(place ?? derivedId(custodian, `location ${location}`)) },
+    bizLocation: { id: toUuidUrn(place ?? derivedId(custodian, `location ${location}`)) },
     'biolithic:location': location,
   };
 }
@@ -89,42 +89,47 @@ function sourceAndDestinationLists({ owner, custodian, formerOwner, formerCustod
   return roles.length === 0
     ? {}
     : {
-        sourceList: roles.map(({ type, from }) => ({ type, source: urn(from) })),
-        destinationList: roles.map(({ type, to }) => ({ type, destination: urn(to) })),
+        sourceList: roles.map(({ type, from }) => ({ type, source: toUuidUrn(from) })),
+        destinationList: roles.map(({ type, to }) => ({ type, destination: toUuidUrn(to) })),
       };
 }
 
 function eventTypeAndQuantities(row: LedgerEntryRow, url: string): object {
   const { lot, kind, unit, otherLot, run, container } = row;
   // In EPCIS, a quantity without a unit is a number of pieces.
-  const listOf = (id: string) => [
+  const toQuantityList = (id: string) => [
     { epcClass: `${url}/lots/${id}`, quantity: Number(unsignedAmountOf(row)), ...(unit !== 'H87' && { uom: unit }) },
   ];
   if (otherLot !== null) {
     const getting = isDecrease(row) ? otherLot : lot;
     return {
       type: 'TransformationEvent',
-      inputQuantityList: listOf(sourceLotOf(row)),
-      outputQuantityList: listOf(getting),
+      inputQuantityList: toQuantityList(sourceLotOf(row)),
+      outputQuantityList: toQuantityList(getting),
     };
   }
   if (run !== null && row.corrects === null) {
     const side = isDecrease(row) ? 'inputQuantityList' : 'outputQuantityList';
-    return { type: 'TransformationEvent', transformationID: urn(run), [side]: listOf(lot) };
+    return { type: 'TransformationEvent', transformationID: toUuidUrn(run), [side]: toQuantityList(lot) };
   }
   if (container !== null && (kind === 'packed' || kind === 'unpacked')) {
     const action = kind === 'packed' ? 'ADD' : 'DELETE';
-    return { type: 'AggregationEvent', action, parentID: urn(container), childQuantityList: listOf(lot) };
+    return { type: 'AggregationEvent', action, parentID: toUuidUrn(container), childQuantityList: toQuantityList(lot) };
   }
   if (row.amount === '0')
-    return { type: 'ObjectEvent', action: 'OBSERVE', quantityList: listOf(lot), ...sourceAndDestinationLists(row) };
-  return { type: 'ObjectEvent', action: isDecrease(row) ? 'DELETE' : 'ADD', quantityList: listOf(lot) };
+    return {
+      type: 'ObjectEvent',
+      action: 'OBSERVE',
+      quantityList: toQuantityList(lot),
+      ...sourceAndDestinationLists(row),
+    };
+  return { type: 'ObjectEvent', action: isDecrease(row) ? 'DELETE' : 'ADD', quantityList: toQuantityList(lot) };
 }
 
 /** Extension fields for the data that EPCIS has no field for, including the amount as an exact decimal. */
 function extensionFields(row: LedgerEntryRow): object {
   const { since: position, kind, material, provenance, ticket, reason, operation, corrects } = row;
-  const parties = { owner: urn(row.owner), custodian: urn(row.custodian) };
+  const parties = { owner: toUuidUrn(row.owner), custodian: toUuidUrn(row.custodian) };
   const fields = {
     position,
     kind,
@@ -145,14 +150,14 @@ function extensionFields(row: LedgerEntryRow): object {
 function toEpcisEvent(tables: LedgerTables, row: LedgerEntryRow, url: string, zone: Intl.DateTimeFormat): object {
   return {
     ...eventTypeAndQuantities(row, url),
-    eventID: urn(derivedId(sourceLotOf(row), `epcis ${row.since}`)),
+    eventID: toUuidUrn(derivedId(sourceLotOf(row), `epcis ${row.since}`)),
     eventTime: row.at,
     eventTimeZoneOffset: /[+-]\d\d:\d\d/.exec(zone.format(msOf(row.at)))?.[0] ?? '+00:00',
     recordTime: row.recordedAt,
     ...businessStep(row),
     ...defined({
       // A merge has no read point, because its two lots may be at different places.
-      readPoint: row.place === null || row.kind === 'merged' ? undefined : { id: urn(row.place) },
+      readPoint: row.place === null || row.kind === 'merged' ? undefined : { id: toUuidUrn(row.place) },
     }),
     ...businessLocation(tables, row),
     ...extensionFields(row),
@@ -160,8 +165,8 @@ function toEpcisEvent(tables: LedgerTables, row: LedgerEntryRow, url: string, zo
 }
 
 /**
- * Builds the document, oldest event first. Includes all inputs and outputs of each run involved. @throws Rejection
- * HistoryTooLong
+ * Builds the document, oldest event first. Includes all inputs and outputs of each run involved.
+ * @throws Rejection HistoryTooLong
  */
 export function* epcisDocument(
   tables: LedgerTables,
@@ -169,7 +174,7 @@ export function* epcisDocument(
   filter: EntryFilter,
   publisher: Publisher,
 ): Generator<void, object> {
-  const own = yield* allPages((page) => listLedgerEntries(tables, viewer, { ...filter, ...page }), MOST_ENTRIES);
+  const own = yield* collectAllPages((page) => listLedgerEntries(tables, viewer, { ...filter, ...page }), MOST_ENTRIES);
   if (own.length > MOST_ENTRIES) throw ledgerRejections.HistoryTooLong();
   const byPosition = new Map(own.map((row) => [row.since, row]));
   for (const run of new Set(own.flatMap((row) => row.run ?? []))) {

@@ -1,7 +1,7 @@
 // The ledger's balance equation. For each material, owner and dimension, the amount that came in equals the amount
 // still held plus the amount that went out.
 import { add, negated, subtract, type Quantity } from '#kernel';
-import { amountIn, type Entry } from './entries.ts';
+import { quantityInUnit, type Entry } from './entries.ts';
 
 export const INCOMING = ['intake', 'found', 'received', 'made'] as const;
 export const ACCOUNTED = ['held', 'used', 'disposed', 'given', 'lost', 'taken'] as const;
@@ -28,10 +28,11 @@ const ownershipTransferPostings = (what: AccountBalance, from: string, to: strin
 ];
 
 /**
- * The postings that explain why an owner has more or less. Splits and merges post nothing. A correction is posted to
- * the original entry's term and owner, then passed through the `givers` to the current owner.
+ * The postings that explain why an owner has more or less material. Splits and merges post nothing.
+ * A correction is posted to whoever owned the lot at the corrected entry. It is then posted as given and received from
+ * each former owner (`givers`) to the next, ending with the current owner.
  */
-function causePostings(
+function postingsExplainingChange(
   { kind, owner, formerOwner, change }: Entry,
   lot: AccountBalance,
   givers: readonly string[],
@@ -46,8 +47,8 @@ function causePostings(
 }
 
 /**
- * `held` is computed from the lot's state before and after the entry, not from the other terms, so that the equation
- * can reveal errors.
+ * All postings for a ledger entry. The `held` term comes from the lot's state before and after the entry, not from the
+ * other terms, so that the equation can reveal errors.
  */
 export function postingsOf(
   entry: Entry,
@@ -57,7 +58,7 @@ export function postingsOf(
 ): Posting[] {
   if (!entry.change && before?.owner === after.owner) return [];
   const released: Posting[] = before ? [{ ...before, term: 'held', quantity: negated(before.quantity) }] : [];
-  return [...causePostings(entry, after, givers), ...released, { ...after, term: 'held' }];
+  return [...postingsExplainingChange(entry, after, givers), ...released, { ...after, term: 'held' }];
 }
 
 const ZERO_TERMS: Readonly<Record<Term, string>> = {
@@ -78,12 +79,12 @@ export function applyPosting(
   { owner, material, term, quantity }: Posting,
 ): LedgerAccount {
   const before = account ?? { material, owner, unit: quantity.unit, ...ZERO_TERMS };
-  return { ...before, [term]: add(amountIn(before.unit, before[term]), quantity).amount };
+  return { ...before, [term]: add(quantityInUnit(before.unit, before[term]), quantity).amount };
 }
 
-export const sumOf = (account: LedgerAccount, terms: readonly Term[]): Quantity =>
-  terms.map((term) => amountIn(account.unit, account[term])).reduce(add);
+export const sumAccountTerms = (account: LedgerAccount, terms: readonly Term[]): Quantity =>
+  terms.map((term) => quantityInUnit(account.unit, account[term])).reduce(add);
 
 /** The amount that came in but is not accounted for. Zero when the account balances. */
-export const differenceOf = (account: LedgerAccount): Quantity =>
-  subtract(sumOf(account, INCOMING), sumOf(account, ACCOUNTED));
+export const unaccountedQuantityOf = (account: LedgerAccount): Quantity =>
+  subtract(sumAccountTerms(account, INCOMING), sumAccountTerms(account, ACCOUNTED));

@@ -1,14 +1,17 @@
 // Reads the flows of material into and out of lots and runs. Applies corrections, and leaves out what the viewer may
 // not see.
 import { add, isNegative, negated, type Quantity, type Viewer } from '#kernel';
-import { amountIn } from './entries.ts';
+import { quantityInUnit } from './entries.ts';
 import { maySeeBooksOf, maySeeLedgerEntry } from './ledger.queries.ts';
 import { withSourceCorrected, type LedgerEntryRow, type LedgerTables } from './ledger.view.ts';
 import { ledgerRejections } from './rejections.ts';
 
 export interface Flow {
   readonly entry: LedgerEntryRow;
-  /** The sort order: the entry's log position. A late load sorts just after the count that it explains. */
+  /**
+   * The sort order, normally the entry's log position. A load that was recorded after a stock count, but explains its
+   * difference, sorts just after that count.
+   */
   readonly order: number;
   /** True for a handover whose only change in amount comes from a corrected weight. */
   readonly isReweighed: boolean;
@@ -32,7 +35,8 @@ const MOST_ENTRIES = 100_000;
 /** How many entries to process before letting other requests run. */
 export const ENTRIES_PER_TURN = 100;
 /**
- * A fraction of a log position, small enough to sort backdated entries between two positions in their recorded order.
+ * A tiny fraction of one log position. Backdated entries use multiples of it to sort between two log positions, in the
+ * order in which they were recorded.
  */
 const BACKDATED_STEP = 2 ** -24;
 
@@ -64,7 +68,7 @@ export class Flows {
     for (const { lot, key } of lines.every((line) => maySeeLedgerEntry(this.viewer, line)) ? lines : []) {
       yield* this.flowsOfLot(lot);
       const flow = this.byEntry.get(key);
-      if (flow) flows.push({ ...flow, mass: amountIn('KGM', this.tables.mass.get(`${run} ${lot}`)?.kilograms) });
+      if (flow) flows.push({ ...flow, mass: quantityInUnit('KGM', this.tables.mass.get(`${run} ${lot}`)?.kilograms) });
     }
     this.runs.set(run, flows);
     return flows;
@@ -86,10 +90,10 @@ export class Flows {
   }
 
   /**
-   * Groups corrections by the position of the entry they amend. If an outsider may not see that entry, the correction
-   * amends the amount they received instead.
+   * Groups a lot's corrections by the log position of the entry that they correct. An outsider may not be allowed to
+   * see that entry. The correction is then grouped under the entry in which the outsider received the lot.
    */
-  private amendmentsOf(lot: string, entries: readonly LedgerEntryRow[]) {
+  private groupCorrectionsByEntry(lot: string, entries: readonly LedgerEntryRow[]) {
     const visible = [...this.tables.amendment.scan({ lot })].filter(({ owner, custodian }) =>
       maySeeBooksOf(this.viewer, owner, custodian),
     );
@@ -104,7 +108,7 @@ export class Flows {
 
   private *readLot(lot: string): Generator<void, LotFlows | undefined> {
     const ordered = yield* this.readEntriesInOrder(lot);
-    const amendments = this.amendmentsOf(
+    const amendments = this.groupCorrectionsByEntry(
       lot,
       ordered.map(({ entry }) => entry),
     );
@@ -115,11 +119,11 @@ export class Flows {
     for (const [index, { entry, order }] of ordered.entries()) {
       if (index % ENTRIES_PER_TURN === ENTRIES_PER_TURN - 1) yield;
       if (!maySeeLedgerEntry(this.viewer, entry) || applied.has(entry.since)) continue;
-      const before = result?.balance ?? amountIn(entry.unit);
+      const before = result?.balance ?? quantityInUnit(entry.unit);
       let change = this.visibleChange(entry, before);
       const isReweighed = entry.kind === 'handed-over' && change.amount === '0';
       for (const { amount, since } of amendments.get(entry.since) ?? []) {
-        change = add(change, amountIn(entry.unit, amount));
+        change = add(change, quantityInUnit(entry.unit, amount));
         applied.add(since);
       }
       result = { flows, balance: add(before, change), last: entry };
@@ -139,7 +143,7 @@ export class Flows {
   private visibleChange(entry: LedgerEntryRow, before: Quantity): Quantity {
     const { owner, custodian, unit } = entry;
     if (!maySeeBooksOf(this.viewer, owner, custodian)) return negated(before);
-    return amountIn(unit, this.couldSeeLotBefore(entry) ? entry.amount : entry.balance);
+    return quantityInUnit(unit, this.couldSeeLotBefore(entry) ? entry.amount : entry.balance);
   }
 
   private couldSeeLotBefore({ owner, custodian, formerOwner, formerCustodian }: LedgerEntryRow): boolean {

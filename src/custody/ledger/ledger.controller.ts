@@ -20,7 +20,7 @@ import {
   Reading,
   Rejects,
   ServiceClock,
-  timedAnswer,
+  timeDependentAnswer,
   Viewing,
   Views,
 } from '#http';
@@ -28,7 +28,7 @@ import { Names } from '#community/directory/names.service.ts';
 import { Doc, DocsFrom, Optional } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 import { epcisDocument } from './epcis.ts';
-import { listLedgerEntries, ledgerAccounts, type EntryFilter } from './ledger.queries.ts';
+import { listLedgerEntries, listLedgerAccounts, type EntryFilter } from './ledger.queries.ts';
 import { ACCOUNT, ENTRY, ENTRY_PARTIES, EPCIS, TRACE } from './ledger.schemas.ts';
 import { ledgerView } from './ledger.view.ts';
 import { traceLot } from './trace.ts';
@@ -98,7 +98,7 @@ export class LedgerController {
   @Rejects('TraceTooLarge')
   async trace(@PathId('lot') lot: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(ledgerView, at);
-    return timedAnswer(position, (await runInSteps(traceLot(tables, viewer, lot))) ?? notFound('lot', lot));
+    return timeDependentAnswer(position, (await runInSteps(traceLot(tables, viewer, lot))) ?? notFound('lot', lot));
   }
 
   @Get('ledger')
@@ -118,7 +118,7 @@ export class LedgerController {
       position,
       viewer,
       ['owner'],
-      ledgerAccounts(tables, viewer, { ...filter, after: cursor }),
+      listLedgerAccounts(tables, viewer, { ...filter, after: cursor }),
     );
   }
 
@@ -175,7 +175,7 @@ export class LedgerController {
     const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
     const timeZone = readCommunity(people)?.timeZone ?? 'UTC';
     const publisher = { url: this.publicUrl.url, timeZone, now: momentOf(at, this.log, this.clock) };
-    return timedAnswer(
+    return timeDependentAnswer(
       position,
       await runInSteps(epcisDocument(tables, viewer, { ...filter, afterPosition: after }, publisher)),
     );

@@ -1,22 +1,22 @@
 // Queries for ledger entries and accounts. Members see them all. Others see those that name a party they act for.
-import { mapPage, toPageOptions, visiblePage, type RequestedPage } from '#community';
+import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { defined, maySee, type Audience, type Instant, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import { toPartyAudiences } from '../lots/material-custody.queries.ts';
-import { differenceOf, type LedgerAccount } from './equation.ts';
+import { unaccountedQuantityOf, type LedgerAccount } from './equation.ts';
 import { withSourceCorrected, type LedgerEntryRow, type LedgerTables } from './ledger.view.ts';
 import { isLate, type Timing } from './timing.ts';
 
-const partiesOf = (row: LedgerEntryRow) => [row.owner, row.custodian, row.formerOwner, row.formerCustodian];
-const ledgerEntryAudience = (row: LedgerEntryRow): readonly Audience[] => [
+const partiesNamedInEntry = (row: LedgerEntryRow) => [row.owner, row.custodian, row.formerOwner, row.formerCustodian];
+const whoMaySeeLedgerEntry = (row: LedgerEntryRow): readonly Audience[] => [
   'community',
-  ...toPartyAudiences(...partiesOf(row)),
+  ...toPartyAudiences(...partiesNamedInEntry(row)),
 ];
 
 export const maySeeBooksOf = (viewer: Viewer, ...parties: readonly (string | null)[]): boolean =>
   viewer.member || maySee(viewer, toPartyAudiences(...parties));
 export const maySeeLedgerEntry = (viewer: Viewer, row: LedgerEntryRow): boolean =>
-  maySeeBooksOf(viewer, ...partiesOf(row));
+  maySeeBooksOf(viewer, ...partiesNamedInEntry(row));
 
 export interface EntryFilter {
   readonly lot?: string | undefined;
@@ -45,7 +45,7 @@ const redactFormerOwner = (viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow 
 const entryMatcher =
   ({ party, material }: EntryFilter) =>
   (row: LedgerEntryRow): boolean =>
-    (material ?? row.material) === row.material && (party === undefined || partiesOf(row).includes(party));
+    (material ?? row.material) === row.material && (party === undefined || partiesNamedInEntry(row).includes(party));
 
 /** Lists the matching entries that the viewer may see, newest first. */
 export function listLedgerEntries(
@@ -55,7 +55,7 @@ export function listLedgerEntries(
 ): Page<LedgerEntryRow> {
   const { afterPosition = 0 } = filter;
   const fits = entryMatcher(filter);
-  return visiblePage(viewer, ledgerEntryAudience, (later) => {
+  return readVisiblePage(viewer, whoMaySeeLedgerEntry, (later) => {
     const page = listByBestIndex(tables, filter, toPageOptions(filter, later));
     const recent = page.rows.filter(({ since }) => since > afterPosition);
     return {
@@ -66,8 +66,8 @@ export function listLedgerEntries(
 }
 
 /**
- * The dates of a late entry or a correction. A correction's are returned only if the viewer may see the corrected
- * entry.
+ * When a late or corrected entry happened, and when it was recorded. For a correction, returns undefined unless the
+ * viewer may see the entry that it corrects.
  */
 export function timingOfEntry({ entry }: LedgerTables, viewer: Viewer, row: LedgerEntryRow): Timing | undefined {
   const { at, recordedAt, corrects } = row;
@@ -79,8 +79,9 @@ export function timingOfEntry({ entry }: LedgerTables, viewer: Viewer, row: Ledg
 }
 
 /**
- * Finds the entries that were recorded after a past moment but affect it: they are dated before it, or correct an
- * earlier entry. Returns one per event, oldest first. Yields after each row so that other work can run.
+ * Finds the entries that were recorded after the past moment `then` but change the books as of that moment. Such an
+ * entry is either backdated to before it, or corrects an entry from before it.
+ * Returns one entry per event, oldest first. Yields after each row so that other work can run.
  */
 export function* findRetroactiveEntries(
   { belated, entry }: LedgerTables,
@@ -91,11 +92,17 @@ export function* findRetroactiveEntries(
 ): Generator<void, LedgerEntryRow[]> {
   const found: LedgerEntryRow[] = [];
   const fits = entryMatcher(filter);
-  const changes = ({ since, corrects, at }: LedgerEntryRow): boolean =>
+  const affectsPastMoment = ({ since, corrects, at }: LedgerEntryRow): boolean =>
     since > then.position && (corrects === null ? at <= then.now : corrects <= then.position);
   for (const { entry: key } of belated.scan(defined({ lot: filter.lot }), `${then.position}.0`)) {
     const row = entry.get(key);
-    if (row && changes(row) && fits(row) && maySeeLedgerEntry(viewer, row) && found.at(-1)?.since !== row.since)
+    if (
+      row &&
+      affectsPastMoment(row) &&
+      fits(row) &&
+      maySeeLedgerEntry(viewer, row) &&
+      found.at(-1)?.since !== row.since
+    )
       found.push(row);
     if (found.length === most) break;
     yield;
@@ -112,18 +119,18 @@ export type CheckedAccount = LedgerAccount & { readonly difference: string };
 
 const withDifference = (account: LedgerAccount): CheckedAccount => ({
   ...account,
-  difference: differenceOf(account).amount,
+  difference: unaccountedQuantityOf(account).amount,
 });
 
-export function ledgerAccounts(
+export function listLedgerAccounts(
   { account }: LedgerTables,
   viewer: Viewer,
   filter: AccountFilter & RequestedPage,
 ): Page<CheckedAccount> {
   const where = defined({ owner: filter.owner, material: filter.material });
-  const read = (later?: string) => account.find({ where, ...toPageOptions(filter, later) });
+  const readAccountPage = (later?: string) => account.find({ where, ...toPageOptions(filter, later) });
   return mapPage(
-    visiblePage(viewer, ({ owner }) => ['community', { party: owner }], read),
+    readVisiblePage(viewer, ({ owner }) => ['community', { party: owner }], readAccountPage),
     withDifference,
   );
 }
@@ -132,7 +139,7 @@ export function ledgerAccounts(
  * Collects the rows of all pages, yielding after each page so that other work can run. Stops once it has more than
  * `most` rows.
  */
-export function* allPages<R>(read: (page: RequestedPage) => Page<R>, most = Infinity): Generator<void, R[]> {
+export function* collectAllPages<R>(read: (page: RequestedPage) => Page<R>, most = Infinity): Generator<void, R[]> {
   const rows: R[] = [];
   for (let after: string | undefined; ; yield) {
     const page = read({ after, limit: 500 });

@@ -1,4 +1,3 @@
-// Response schemas for the ledger's routes.
 import { objectOf, quantity, rowOf, text, uuid } from '#http';
 import { namesSchema } from '#community/directory/names.service.ts';
 import { ENTRY_KINDS } from './entries.ts';
@@ -92,7 +91,7 @@ const END = objectOf<TraceEnd>({
   party: uuid('The lot’s holder, or for `received` its previous holder.'),
 });
 
-const side = (description: string) => ({
+const traceSideSchema = (description: string) => ({
   description,
   ...objectOf<TraceSide>({
     steps: {
@@ -107,8 +106,8 @@ const side = (description: string) => ({
 export const TRACE = objectOf<Trace>({
   lot: text(),
   material: text(),
-  up: side('Where it came from.'),
-  down: side('Where it went.'),
+  up: traceSideSchema('Where it came from.'),
+  down: traceSideSchema('Where it went.'),
 });
 
 export const EPCIS = objectOf({

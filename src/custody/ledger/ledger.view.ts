@@ -4,9 +4,9 @@ import { facts, temporal, view, type Read, type ReaderOf, type Row, type RowsOf 
 import type { LotMerged, QuantityBooked } from '../movements/movement.events.ts';
 import type { SourceCorrected } from '../names/source.ts';
 import type { Figures, RunFields, RunEvent } from '../runs/recording/run.ts';
-import { amountIn, entriesOf, type Entry, type LedgerEvent } from './entries.ts';
+import { quantityInUnit, toLedgerEntries, type Entry, type LedgerEvent } from './entries.ts';
 import { accountKey, applyPosting, postingsOf } from './equation.ts';
-import { giversOf, lineageAfter, type Lineage } from './lineage.ts';
+import { ownersSinceCorrectedEntry, lineageAfter, type Lineage } from './lineage.ts';
 import { isLate } from './timing.ts';
 
 const tables = {
@@ -44,13 +44,13 @@ const tables = {
   /** An index from each party to the keys of the entries that name it. */
   mention: facts({ party: 'text', entry: 'text' }, [['party']]),
   /**
-   * The amount that a correction adds to a lot's earlier entry. `owner` and `custodian` are the parties that may see
-   * it.
+   * The amount that a correction adds to one of a lot's earlier entries. Besides members, only `owner` and `custodian`
+   * may see the row.
    */
   amendment: facts({ lot: 'text', entry: 'integer', amount: 'text', owner: 'text', custodian: 'text' }, [['lot']]),
   /**
-   * The entries of a load that was recorded late, with the log position of the count that had already found its
-   * material.
+   * The entries of loads that were recorded after a stock count had already found their material. `count` is that
+   * count's log position.
    */
   backdated: facts({ lot: 'text', entry: 'integer', count: 'integer' }, [['lot']]),
   /** The keys of late entries and corrections, indexed by each lot whose history they change. */
@@ -87,7 +87,7 @@ const tables = {
   }),
   /** A load's corrected source, keyed by lot id. */
   source: temporal({ provenance: 'text' }),
-  /** The stated kilograms of a run's input or output, keyed by run and lot. */
+  /** The weight in kilograms that was entered for each input and output of a run, keyed by run and lot. */
   mass: temporal({ kilograms: 'text' }),
   /** Maps a command id to the run that it recorded, because the events for a run's outputs do not name the run. */
   run: temporal({ run: 'text' }),
@@ -103,7 +103,7 @@ export function withSourceCorrected({ source }: LedgerTables, row: LedgerEntryRo
   return corrected ? { ...row, provenance: corrected.provenance } : row;
 }
 
-const lineageIn = (state: LotState | undefined) => state?.lineage as Lineage | undefined;
+const readLineage = (state: LotState | undefined) => state?.lineage as Lineage | undefined;
 
 function lotStateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotState | undefined): LotState {
   const { type, data, position } = event;
@@ -119,11 +119,11 @@ function lotStateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotSt
     ...('location' in data && { location: data.location, place: data.place ?? null }),
     ...(type === 'LotPacked' && { container: data.container }),
     takenInAt: type === 'LotRegistered' && entry.kind === 'intake' ? position : null,
-    lineage: lineageAfter(event, position, entry, lineageIn(before)),
+    lineage: lineageAfter(event, position, entry, readLineage(before)),
   };
 }
 
-function detailsOf({ type, data, commandId }: Recorded<LedgerEvent>, rows: Rows) {
+function toEntryDetailColumns({ type, data, commandId }: Recorded<LedgerEvent>, rows: Rows) {
   const none = {
     run: null,
     count: null,
@@ -140,9 +140,9 @@ function detailsOf({ type, data, commandId }: Recorded<LedgerEvent>, rows: Rows)
   }
   if (type !== 'QuantityBooked') return none;
   const { partOf, reason = null, operation = null, corrects = null } = data;
-  const idOf = (kind: 'run' | 'count') => (partOf?.kind === kind ? partOf.id : null);
+  const idIfPartOf = (kind: 'run' | 'count') => (partOf?.kind === kind ? partOf.id : null);
   const reweighed = data.reweighed?.transfer ?? null;
-  return { ...none, reason, operation, corrects, reweighed, run: idOf('run'), count: idOf('count') };
+  return { ...none, reason, operation, corrects, reweighed, run: idIfPartOf('run'), count: idIfPartOf('count') };
 }
 
 /** Posts an entry to the accounts. Returns the owner whose account was charged or credited with the entry's cause. */
@@ -154,9 +154,13 @@ function postToAccounts(
   after: LotState,
 ): string {
   const { material } = event.data;
-  const givers = giversOf(event, (lot) => lineageIn(rows.lot.current(lot)));
-  const holding = ({ owner, unit, balance }: LotState) => ({ owner, material, quantity: amountIn(unit, balance) });
-  for (const posting of postingsOf(entry, before && holding(before), holding(after), givers)) {
+  const givers = ownersSinceCorrectedEntry(event, (lot) => readLineage(rows.lot.current(lot)));
+  const toAccountBalance = ({ owner, unit, balance }: LotState) => ({
+    owner,
+    material,
+    quantity: quantityInUnit(unit, balance),
+  });
+  for (const posting of postingsOf(entry, before && toAccountBalance(before), toAccountBalance(after), givers)) {
     const key = accountKey(posting);
     const account = rows.account.current(key);
     rows.account[account ? 'change' : 'open'](key, applyPosting(account, posting));
@@ -169,7 +173,7 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
   const recordedAt = instantOf(time);
   const at = ('occurredAt' in data ? data.occurredAt : undefined) ?? recordedAt;
   const correction = event.type === 'QuantityBooked' && event.data.corrects !== undefined ? event.data : undefined;
-  for (const [index, entry] of entriesOf(event).entries()) {
+  for (const [index, entry] of toLedgerEntries(event).entries()) {
     const { lot, kind, owner, custodian, change, formerOwner = null, formerCustodian = null, otherLot = null } = entry;
     const before = rows.lot.current(lot);
     const after = lotStateAfter(event, entry, before);
@@ -192,7 +196,7 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
       place,
       otherLot,
       container: after.container ?? before?.container ?? null,
-      ...detailsOf(event, rows),
+      ...toEntryDetailColumns(event, rows),
       bookedTo,
       by: actor,
       recordedAt,
@@ -208,8 +212,8 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
 }
 
 /**
- * Applies a correction to the load and to every merge since. If a load weighed less than was recorded, less went into
- * its heap too.
+ * Records a correction against the corrected load, and against each merge that the load has been through since. If a
+ * load weighed less than was recorded, less went into its heap too.
  */
 function projectAmendments(
   { data: { lot, load = lot, change, corrects, owner, custodian } }: QuantityBooked,
@@ -219,7 +223,7 @@ function projectAmendments(
   const [amount, opposite] = [inBaseUnit(change).amount, inBaseUnit(negated(change)).amount];
   const amendments = [{ lot: load, entry: corrects, amount }];
   for (let from = load; from !== lot;) {
-    const { mergedInto, mergedAt } = lineageIn(rows.lot.current(from)) ?? {};
+    const { mergedInto, mergedAt } = readLineage(rows.lot.current(from)) ?? {};
     if (!mergedInto || !mergedAt) return;
     amendments.push({ lot: from, entry: mergedAt, amount: opposite }, { lot: mergedInto, entry: mergedAt, amount });
     from = mergedInto;
@@ -228,8 +232,8 @@ function projectAmendments(
 }
 
 /**
- * Backdates a late load to the count whose surplus it explains, so that traces include it in whatever has left the heap
- * since.
+ * A load that is recorded late may explain the surplus found by an earlier stock count. Backdates the load to that
+ * count, so that traces treat it as part of everything that has left the heap since.
  */
 function backdateLateLoad({ data: { lot, into, explains }, position }: Recorded<LotMerged>, rows: Rows): void {
   const takenInAt = explains && rows.lot.current(lot)?.takenInAt;

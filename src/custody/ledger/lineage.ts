@@ -24,7 +24,10 @@ export function lineageAfter(
 }
 
 /** For a correction, the owners who have passed the material on since the corrected entry, oldest first. */
-export function giversOf({ type, data }: LedgerEvent, lineageOf: (lot: string) => Lineage | undefined): string[] {
+export function ownersSinceCorrectedEntry(
+  { type, data }: LedgerEvent,
+  lineageOf: (lot: string) => Lineage | undefined,
+): string[] {
   if (type !== 'QuantityBooked' || data.corrects === undefined) return [];
   const givers: string[] = [];
   let since = data.corrects;

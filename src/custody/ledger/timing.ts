@@ -21,7 +21,7 @@ interface Dated {
 }
 
 /**
- * Returns undefined for an event that was recorded on time and corrects nothing.
+ * When a late entry or a correction happened, and when it was recorded. Undefined for any other event.
  * @param timeAt Returns the date of the entry at a log position.
  */
 export function timingOf({ type, data, time }: Recorded, timeAt: (position: number) => Instant): Timing | undefined {

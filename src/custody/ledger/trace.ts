@@ -2,8 +2,8 @@
 // A lot is treated as evenly mixed, so each outflow takes a proportional part of everything in it. A run passes
 // material on in proportion to mass. The same calculation serves both directions, walking the flows forwards or
 // backwards in log order.
-import { add, compare, inProportion, isPositive, subtract, type Quantity, type Viewer } from '#kernel';
-import { amountIn } from './entries.ts';
+import { add, compare, scaleInProportion, isPositive, subtract, type Quantity, type Viewer } from '#kernel';
+import { quantityInUnit } from './entries.ts';
 import { Flows, ENTRIES_PER_TURN, type Flow, type RunFlow } from './flows.ts';
 import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
 
@@ -59,23 +59,24 @@ export interface Trace {
 }
 
 /**
- * A flow by which the trace leaves a lot or a run. For a run, `whole` is the total mass on the side where the trace
- * entered.
+ * A flow along which the trace leaves a lot or a run. For a run, `whole` is the total mass of its inputs when tracing
+ * downstream, and of its outputs when tracing upstream.
  */
 type Exit =
   | { readonly flow: Flow; readonly next: string | null }
   | { readonly flow: Flow; readonly run: string; readonly whole: Quantity };
 
 const totalMass = (lines: readonly RunFlow[], way: Flow['way']): Quantity =>
-  lines.filter((line) => line.way === way).reduce((sum, { mass }) => add(sum, mass), amountIn('KGM'));
+  lines.filter((line) => line.way === way).reduce((sum, { mass }) => add(sum, mass), quantityInUnit('KGM'));
 
 /**
- * A proportional part, capped at the full amount. A late correction can leave a lot with less than has already left it.
+ * Returns `amount * part / whole`, but never more than `amount`. `part` can exceed `whole`, because a late correction
+ * may reduce a lot below the quantity that has already been taken out of it.
  */
 const cappedProportion = (amount: Quantity, part: Quantity, whole: Quantity): Quantity =>
-  compare(part, whole) >= 0 ? amount : inProportion(amount, part, whole);
+  compare(part, whole) >= 0 ? amount : scaleInProportion(amount, part, whole);
 
-function endKind({ entry, way, isReweighed }: Flow): TraceEnd['kind'] {
+function classifyTraceEnd({ entry, way, isReweighed }: Flow): TraceEnd['kind'] {
   if (entry.corrects !== null) return 'corrected';
   // A correction can turn a count's shortfall into a surplus, or the other way round.
   if (entry.kind === 'lost' || entry.kind === 'found' || isReweighed) return way === 'in' ? 'found' : 'lost';
@@ -100,17 +101,19 @@ class TraceWalk {
   }
 
   *walk(): Generator<void, TraceSide> {
-    const exits = (yield* this.findReachableExits()).toSorted((a, b) => this.rank(a.flow) - this.rank(b.flow));
+    const exits = (yield* this.findReachableExits()).toSorted(
+      (a, b) => this.walkOrderOf(a.flow) - this.walkOrderOf(b.flow),
+    );
     for (const [index, exit] of exits.entries()) {
       if (index % ENTRIES_PER_TURN === 0) yield;
-      if ('run' in exit) this.leaveRun(exit.flow, exit.run, exit.whole);
-      else yield* this.leaveLot(exit.flow, exit.next);
+      if ('run' in exit) this.followFlowFromRun(exit.flow, exit.run, exit.whole);
+      else yield* this.followFlowFromLot(exit.flow, exit.next);
     }
     if (this.way === 'out') yield* this.addHeldEnds();
     return this.side;
   }
 
-  private rank({ order }: Flow): number {
+  private walkOrderOf({ order }: Flow): number {
     return this.way === 'out' ? order : -order;
   }
 
@@ -126,36 +129,40 @@ class TraceWalk {
       earliest.set(lot, rank);
       const { flows = [] } = (yield* this.flows.flowsOfLot(lot)) ?? {};
       const ahead = flows.filter(
-        (flow) => flow.way === this.way && this.rank(flow) > rank && this.rank(flow) < covered,
+        (flow) => flow.way === this.way && this.walkOrderOf(flow) > rank && this.walkOrderOf(flow) < covered,
       );
       for (const flow of this.way === 'out' ? ahead : ahead.toReversed()) {
         const { otherLot, run, corrects } = flow.entry;
         const lines = run === null || corrects !== null ? [] : yield* this.flows.flowsOfRun(run);
         exits.push({ flow, next: lines.length > 0 ? run : otherLot });
-        if (otherLot !== null) arrivals.push({ lot: otherLot, rank: this.rank(flow) });
+        if (otherLot !== null) arrivals.push({ lot: otherLot, rank: this.walkOrderOf(flow) });
         if (run !== null && lines.length > 0 && !runs.has(run)) {
           runs.add(run);
           const [whole, beyond] = [totalMass(lines, this.way), lines.filter(({ way }) => way !== this.way)];
           exits.push(...beyond.map((line) => ({ flow: line, run, whole })));
-          arrivals.push(...beyond.map((line) => ({ lot: line.entry.lot, rank: this.rank(line) })));
+          arrivals.push(...beyond.map((line) => ({ lot: line.entry.lot, rank: this.walkOrderOf(line) })));
         }
       }
     }
     return exits;
   }
 
-  private *leaveLot(flow: Flow, next: string | null): Generator<void> {
+  private *followFlowFromLot(flow: Flow, next: string | null): Generator<void> {
     const { entry, quantity, pool } = flow;
-    const traced = this.traced.get(entry.lot) ?? amountIn(entry.unit);
+    const traced = this.traced.get(entry.lot) ?? quantityInUnit(entry.unit);
     // The traced lot's own flows count in full, so a part that returns to the lot is not counted again.
     const share = entry.lot === this.root ? quantity : cappedProportion(traced, quantity, pool);
     if (!isPositive(share)) return;
     this.traced.set(entry.lot, subtract(traced, share));
-    if (next === null) return this.addEnd(endKind(flow), entry, share);
+    if (next === null) return this.addEnd(classifyTraceEnd(flow), entry, share);
     this.addStep(flow, entry.lot, next, share);
     if (entry.run === null) return this.addTracedAmount(next, share);
     const lines = yield* this.flows.flowsOfRun(next);
-    const mass = cappedProportion(lines.find((line) => line.entry === entry)?.mass ?? amountIn('KGM'), share, quantity);
+    const mass = cappedProportion(
+      lines.find((line) => line.entry === entry)?.mass ?? quantityInUnit('KGM'),
+      share,
+      quantity,
+    );
     this.addTracedAmount(next, mass);
     if (this.way === 'out')
       this.addEnd(
@@ -165,7 +172,7 @@ class TraceWalk {
       );
   }
 
-  private leaveRun(flow: Flow, run: string, whole: Quantity): void {
+  private followFlowFromRun(flow: Flow, run: string, whole: Quantity): void {
     const mass = this.traced.get(run);
     if (!mass) return;
     const share = cappedProportion(flow.quantity, mass, whole);
@@ -181,7 +188,7 @@ class TraceWalk {
   }
 
   private addTracedAmount(to: string, share: Quantity): void {
-    this.traced.set(to, add(share, this.traced.get(to) ?? amountIn(share.unit)));
+    this.traced.set(to, add(share, this.traced.get(to) ?? quantityInUnit(share.unit)));
   }
 
   private addStep(
@@ -207,7 +214,8 @@ class TraceWalk {
 
 /**
  * Traces a lot in both directions. Returns undefined if the lot does not exist or the viewer may see none of its
- * history. @throws Rejection TraceTooLarge
+ * history.
+ * @throws Rejection TraceTooLarge
  */
 export function* traceLot(tables: LedgerTables, viewer: Viewer, lot: string): Generator<void, Trace | undefined> {
   const flows = new Flows(tables, viewer);

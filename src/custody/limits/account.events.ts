@@ -27,8 +27,8 @@ interface TakingRef {
 
 export type AccountEvent =
   /**
-   * The reservation is released if the lot is not accepted by `until`. `owned` means that the community is giving the
-   * lot away, so it counts against a share.
+   * Reserves an amount under a party's quota or share. The reservation is released if the lot is not accepted by
+   * `until`. `owned` is set if the community is giving away its own material, which counts against a share.
    */
   | Event<
       'TakingReserved',
@@ -36,7 +36,9 @@ export type AccountEvent =
     >
   /** `at` is when the party accepted the lot. If it is missing, the reservation was released and nothing was taken. */
   | Event<'TakingSettled', TakingRef & { readonly at?: Instant }>
-  /** Adjusts a taking because the lot's amount was wrong when it was accepted. */
+  /**
+   * Adjusts the amount counted against the account, because the lot's recorded amount was wrong when it was accepted.
+   */
   | Event<'TakingCorrected', TakingRef & { readonly change: Quantity }>
   /**
    * `clauses` lists the time limits that the party has exceeded with this lot. An empty list means that it is no longer
@@ -44,26 +46,26 @@ export type AccountEvent =
    */
   | Event<'OverdueNoted', { readonly party: PartyId; readonly lot: LotId; readonly clauses: readonly ClauseInForce[] }>
   /**
-   * The party made a siphon attempt. `counted` holds the rules in force for counting attempts, so that attempts too old
-   * for any of them can be dropped.
+   * The party made a siphon attempt. `counted` holds the attempt limits in force. The fold uses them to drop attempts
+   * that are too old to count towards any limit.
    */
   | Event<
       'AttemptNoted',
       { readonly party: PartyId; readonly attempt: string; readonly at: Instant; readonly counted?: readonly Closure[] }
     >;
 
-const accountAudience = ({ party: of }: { readonly party: PartyId }) => ['community' as const, { party: of }];
+const whoMaySeeAccount = ({ party: of }: { readonly party: PartyId }) => ['community' as const, { party: of }];
 
 export const accountEvents = describeEvents<AccountEvent>({
-  TakingReserved: { wire: 'custody.taking-reserved.v1', visibility: accountAudience },
-  TakingSettled: { wire: 'custody.taking-settled.v1', visibility: accountAudience },
+  TakingReserved: { wire: 'custody.taking-reserved.v1', visibility: whoMaySeeAccount },
+  TakingSettled: { wire: 'custody.taking-settled.v1', visibility: whoMaySeeAccount },
   TakingCorrected: {
     wire: 'custody.taking-corrected.v1',
-    visibility: accountAudience,
+    visibility: whoMaySeeAccount,
     touches: ({ party }) => [accountStream(party)],
   },
-  AttemptNoted: { wire: 'custody.attempt-noted.v1', visibility: accountAudience },
-  OverdueNoted: { wire: 'custody.overdue-noted.v1', visibility: accountAudience },
+  AttemptNoted: { wire: 'custody.attempt-noted.v1', visibility: whoMaySeeAccount },
+  OverdueNoted: { wire: 'custody.overdue-noted.v1', visibility: whoMaySeeAccount },
 });
 
 export const accountRejections = defineRejections({
@@ -87,7 +89,7 @@ export interface AccountTaking extends Taking {
   readonly until?: Instant;
 }
 
-/** A party's overdue lots, structured to cope with tens of thousands of them. */
+/** A party's overdue lots. They are split into buckets, so that updates stay fast with tens of thousands of lots. */
 export interface Overdue {
   /** The number of overdue lots under each clause, keyed by `clauseKey`. */
   readonly clauses: Readonly<Record<string, number>>;
@@ -102,25 +104,26 @@ export interface Account {
   readonly attempts: readonly Instant[];
 }
 
-/** The longest possible quota window. Older takings can be dropped. */
+/** The longest period that a quota can cover. Amounts taken before that no longer matter and can be dropped. */
 const LONGEST_WINDOW = msOfDuration({ days: 366 });
 
-function takingsAfter(
+function reserveOrSettleTaking(
   takings: readonly AccountTaking[],
   event: Recorded<Extract<AccountEvent, { type: 'TakingReserved' | 'TakingSettled' }>>,
 ): readonly AccountTaking[] {
   const { transfer } = event.data;
   if (event.type === 'TakingReserved') {
     const { material, mass, until, owned } = event.data;
-    const counts = ({ at }: AccountTaking): boolean => at === undefined || msOf(at) + LONGEST_WINDOW > event.time;
-    return [...takings.filter(counts), { transfer, material, mass, until, ...(owned ? { owned } : {}) }];
+    const isWithinLongestWindow = ({ at }: AccountTaking): boolean =>
+      at === undefined || msOf(at) + LONGEST_WINDOW > event.time;
+    return [...takings.filter(isWithinLongestWindow), { transfer, material, mass, until, ...(owned ? { owned } : {}) }];
   }
   const { at } = event.data;
-  const settled = (reserved: AccountTaking): AccountTaking[] => {
+  const settleReservation = (reserved: AccountTaking): AccountTaking[] => {
     const { until: _, ...taking } = reserved;
     return at === undefined ? [] : [{ ...taking, at }];
   };
-  return takings.flatMap((one) => (one.transfer === transfer ? settled(one) : [one]));
+  return takings.flatMap((one) => (one.transfer === transfer ? settleReservation(one) : [one]));
 }
 
 /**
@@ -128,7 +131,7 @@ function takingsAfter(
  */
 const BUCKET_PREFIX_LENGTH = 2;
 
-function overdueAfter(
+function applyOverdueNote(
   { clauses, parts }: Overdue,
   { lot, clauses: now }: Extract<AccountEvent, { type: 'OverdueNoted' }>['data'],
 ): Overdue {
@@ -163,8 +166,8 @@ function evolve(state: Account, event: Recorded<AccountEvent>): Account {
     const attempts = [...state.attempts, at].toSorted();
     return { ...state, attempts: counted ? keepRelevantAttempts(attempts, counted) : attempts };
   }
-  if (event.type !== 'OverdueNoted') return { ...state, takings: takingsAfter(state.takings, event) };
-  return { ...state, overdue: overdueAfter(state.overdue, event.data) };
+  if (event.type !== 'OverdueNoted') return { ...state, takings: reserveOrSettleTaking(state.takings, event) };
+  return { ...state, overdue: applyOverdueNote(state.overdue, event.data) };
 }
 
 export const accountFold: Fold<AccountEvent, Account> = {

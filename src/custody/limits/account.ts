@@ -1,7 +1,8 @@
-// A party's account tracks how much it takes under quotas and shares. An amount is reserved here first, then accepted
-// with its lot, then settled, so two transfers can never use the same remainder.
+// A party's account tracks how much material it takes under quotas and under its shares of the community's intake. An
+// amount is first reserved here, then the lot is accepted, and then the reservation is settled. So two transfers can
+// never use the same remaining allowance.
 // There is one stream per party, not per clause. So all of a transfer's limits are reserved in one append, and a
-// re-enacted protocol still sees earlier takings.
+// re-enacted protocol still sees what was taken earlier.
 import {
   clauseKey,
   clausesOnMaterial,
@@ -41,13 +42,13 @@ import {
   type AccountEvent,
   type AccountTaking,
 } from './account.events.ts';
-import { canCloseAfterAttempts, type Violations } from '../enforcement/check-transfer.ts';
+import { canBarAfterAttempts, type Violations } from '../enforcement/check-transfer.ts';
 import { isOutside, type Holder } from '../lots/holder.ts';
 import type { ClauseInForce, LotId, TransferId } from '../lots/lot.events.ts';
 import type { Lot } from '../lots/lot.ts';
-import { reportDecider, reportsRequired, reportsStream, type ReportBook } from './report.ts';
+import { reportDecider, listRequiredReports, reportsStream, type ReportBook } from './report.ts';
 import type { NoteOverdue } from './stay.commands.ts';
-import { computeShareUsage, keyOfSharing, allocationClausesFor, yieldDecider, yieldStream } from './yield.ts';
+import { computeShareUsage, allocationClauseKey, allocationClausesFor, yieldDecider, yieldStream } from './yield.ts';
 
 /** How long a reservation lasts. The acceptance follows immediately unless the service crashes in between. */
 const RESERVATION_LIFETIME = { minutes: 1 };
@@ -56,7 +57,7 @@ export interface ReservingContext {
   readonly lot: Lot;
   /** The heap that the lot ended up in, if it was merged. */
   readonly heap?: Lot | undefined;
-  /** The limits that this taking would break, counting everything already taken or reserved. */
+  /** The limits that this transfer would break, counting everything already taken or reserved. */
   readonly denied?: Violations | undefined;
   /** The community is giving the lot away. */
   readonly owned?: true;
@@ -104,7 +105,10 @@ export const accountDecider = decider<AccountEvent, Account>()({
       return accept<AccountEvent>(...released, { type: 'TakingReserved', data: reservation });
     },
 
-    /** If the lot was accepted, the taking counts from that time. If the reservation expired first, it is released. */
+    /**
+     * If the lot was accepted, the reserved amount counts as taken from that time. If the reservation expired first, it
+     * is released.
+     */
     SettleTaking(
       { party: accountId, lot: id, transfer }: SettleTaking,
       { takings },
@@ -156,7 +160,10 @@ export interface AccountSummary {
   readonly attempts: readonly Instant[];
   /** The reporting clauses that would start to apply to the party once it receives the material. */
   readonly reports: readonly ClauseInForce[];
-  /** The share that the transfer would use. Left out if no clause shares out the material. */
+  /**
+   * An allocation clause gives each recipient a fraction of the community's intake of a material. This says whose
+   * fraction the transfer would count against, and how much of it is used. Left out if no such clause applies.
+   */
   readonly allotted?: AllocationUsage;
   /** The mass already reserved for this transfer, by account. It is not included in `takings`. */
   readonly reserved: ReadonlyMap<string, Quantity>;
@@ -170,15 +177,18 @@ export const EMPTY_ACCOUNT_SUMMARY: AccountSummary = {
   reserved: new Map(),
 };
 
-/** A former affiliate's takings up to the time it left. These still count against the party that it belonged to. */
-export const takenUntil = <T extends Pick<Taking, 'at'>>(
+/**
+ * Keeps only what a former affiliate took before its affiliation ended. Those amounts still count against the quota of
+ * the party that it was affiliated with.
+ */
+export const takenWhileAffiliated = <T extends Pick<Taking, 'at'>>(
   takings: readonly T[],
   { until }: FormerAffiliate,
 ): readonly T[] => takings.filter(({ at }) => at === undefined || at <= until);
 
 /**
- * Collects the takings under each quota that a party can use: its own, and those of parties that it is affiliated with.
- * `before` returns the takings of a party's former affiliates.
+ * For each quota that the party `to` can use, collects the amounts already taken. A quota is shared by the party that
+ * it names and by that party's affiliates. `before` returns the amounts taken by a party's former affiliates.
  */
 export function collectQuotaTakings<T extends Taking>(
   quotas: readonly Quota[],
@@ -203,7 +213,7 @@ export interface AccountSummaryQuery {
   readonly material: string;
   readonly now: Instant;
   readonly transfer?: TransferId | undefined;
-  /** The party or purpose whose share would be used, if the community is giving the material away. */
+  /** If the community is giving the material away, the party or purpose whose allocation it would count against. */
   readonly allotTo?: string | undefined;
 }
 
@@ -212,10 +222,10 @@ function loadOverdueDuties(
   { charter, material }: AccountSummaryQuery,
   load: Load,
 ): Pick<AccountSummary, 'overdue' | 'reports'> {
-  // The community has no time limit, because it is where material goes back to.
+  // Time limits on holding a lot do not apply to the community, because overdue material is returned to it.
   const isBound =
     kind !== 'community' && clausesOnMaterial(charter, material).some((clause) => clause.kind === 'dwell');
-  const required = reportsRequired(charter, { id, kind }, material);
+  const required = listRequiredReports(charter, { id, kind }, material);
   const book: ReportBook = required.length === 0 ? {} : load(reportDecider, reportsStream(id));
   const missed = Object.entries(book).flatMap(([key, owed]) => (owed.missed ? [key] : []));
   const unasked = required
@@ -235,34 +245,34 @@ export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load:
     return isKnownParty(known) ? known.affiliates : [];
   };
   const reserved = new Map<string, Quantity>();
-  const takenBy = (id: string): readonly AccountTaking[] => {
+  const loadOtherTakings = (id: string): readonly AccountTaking[] => {
     const { takings } = load(accountDecider, accountStream(id));
     const own = takings.find((one) => one.transfer === transfer);
     if (own) reserved.set(id, own.mass);
     return takings.filter((one) => one !== own);
   };
-  const before = (id: PartyId): readonly AccountTaking[] => {
+  const loadFormerAffiliatesTakings = (id: PartyId): readonly AccountTaking[] => {
     const known = load(party, partyStream(id));
     const former = isKnownParty(known) ? known.formerly.filter((one) => !known.affiliates.includes(one.party)) : [];
-    return former.flatMap((one) => takenUntil(load(accountDecider, accountStream(one.party)).takings, one));
+    return former.flatMap((one) => takenWhileAffiliated(load(accountDecider, accountStream(one.party)).takings, one));
   };
   // Quotas can only name registered parties, which include the community's own facilities.
   const takings = collectQuotaTakings(
     'party' in to ? quotasOnMaterial(charter, material) : [],
     to.id,
     affiliatesOf,
-    takenBy,
-    before,
+    loadOtherTakings,
+    loadFormerAffiliatesTakings,
   );
   const sharings = allotTo === undefined ? [] : allocationClausesFor(charter, material);
   const shares = sharings.map(
     (one) =>
       [
-        keyOfSharing(one),
+        allocationClauseKey(one),
         computeShareUsage(
           one,
           load(yieldDecider, yieldStream({ protocol: one.protocol, clause: one.clause.id })),
-          takenBy(allotTo ?? ''),
+          loadOtherTakings(allotTo ?? ''),
           now,
         ),
       ] as const,
@@ -270,9 +280,7 @@ export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load:
   const allotted =
     allotTo === undefined || shares.length === 0 ? {} : { allotted: { to: allotTo, of: Object.fromEntries(shares) } };
   const attempts =
-    isOutside(to) && canCloseAfterAttempts(charter, material)
-      ? load(accountDecider, accountStream(to.id)).attempts
-      : [];
+    isOutside(to) && canBarAfterAttempts(charter, material) ? load(accountDecider, accountStream(to.id)).attempts : [];
   return { takings, attempts, ...loadOverdueDuties(to, query, load), ...allotted, reserved };
 }
 

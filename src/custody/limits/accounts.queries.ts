@@ -5,7 +5,7 @@ import {
   formerAffiliatesOf,
   toPageOptions,
   sumQuotaUsage,
-  visiblePage,
+  readVisiblePage,
   type Binding,
   type CommunityTables,
   type Fraction,
@@ -16,7 +16,7 @@ import {
   maySee,
   msOf,
   msOfDuration,
-  shareOf,
+  fractionOfQuantity,
   subtract,
   type Duration,
   type Instant,
@@ -25,7 +25,7 @@ import {
 } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import type { accountsView } from './accounts.view.ts';
-import { takenUntil } from './account.ts';
+import { takenWhileAffiliated } from './account.ts';
 import type { Duty } from './report.ts';
 import { computeShareUsage, type TakenAmount, type Yields } from './yield.ts';
 
@@ -43,14 +43,15 @@ export interface QuotaShown {
   readonly left: Quantity;
 }
 
-/** A party's takings since the given time, including open reservations. */
+/** The amounts that a party has taken or reserved since the given time. */
 function listTakingsSince({ taking }: AccountTables, party: string, since: number): TakenAmount[] {
   const found: TakenAmount[] = [];
   let after: string | undefined;
   do {
     const page = taking.list({ where: { party }, order: 'newest', ...(after === undefined ? {} : { after }) });
     for (const { material, amount, at, owned } of page.rows) {
-      // Rows are in order of reservation, and acceptance follows within a minute, so no older row can match.
+      // Rows are sorted by reservation time, and a lot is accepted within a minute of being reserved. So all the
+      // remaining rows are too old.
       if (at !== null && msOf(at) + 60_000 < since) return found;
       found.push({
         material,
@@ -83,7 +84,7 @@ export function listVisibleQuotas(
         const former = formerAffiliatesOf(community, party).filter((one) => !together.includes(one.party));
         const takings = [
           ...together.flatMap((one) => listTakingsSince(tables, one, since)),
-          ...former.flatMap((one) => takenUntil(listTakingsSince(tables, one.party, since), one)),
+          ...former.flatMap((one) => takenWhileAffiliated(listTakingsSince(tables, one.party, since), one)),
         ];
         const taken = sumQuotaUsage(quota, clause, takings, at);
         const none = { amount: '0', unit: quantity.unit };
@@ -116,7 +117,10 @@ export interface ShareShown {
   readonly left: Quantity;
 }
 
-/** Lists the shares under the clauses in force. Members see them all. Others see their own. */
+/**
+ * Lists each recipient's share of the intake under the allocation clauses in force. Members see them all. Others see
+ * their own.
+ */
 export function listVisibleShares(
   tables: AccountTables,
   protocols: readonly Binding[],
@@ -138,7 +142,7 @@ export function listVisibleShares(
             takings,
             at,
           );
-          const whole = shareOf(yielded, share);
+          const whole = fractionOfQuantity(yielded, share);
           return {
             protocol,
             clause: clause.id,
@@ -160,13 +164,13 @@ export type ReportRow = Read<T['report']['columns']>;
 export function listDueReports(tables: AccountTables, viewer: Viewer, limit: number): readonly DutyRow[] {
   if (maySee(viewer, ['community'])) return tables.duty.first('due', undefined, limit);
   const own = [...viewer.parties, ...(viewer.person === undefined ? [] : [viewer.person])].flatMap((party) =>
-    dutiesOf(tables, party, limit),
+    outstandingReportsOf(tables, party, limit),
   );
   return own.toSorted((a, b) => (a.due < b.due ? -1 : 1)).slice(0, limit);
 }
 
 /** Up to `limit` reports that a party still has to file. */
-export const dutiesOf = ({ duty }: AccountTables, party: string, limit: number): readonly DutyRow[] =>
+export const outstandingReportsOf = ({ duty }: AccountTables, party: string, limit: number): readonly DutyRow[] =>
   duty.list({ where: { party }, limit }).rows;
 
 /** Lists filed reports, newest first, optionally by party or clause. */
@@ -181,7 +185,7 @@ export function listFiledReports(
       : protocol !== undefined && clause !== undefined
         ? { where: { protocol, clause } }
         : {};
-  return visiblePage(
+  return readVisiblePage(
     viewer,
     (row) => ['community', { party: row.party }],
     (later) => {

@@ -4,7 +4,7 @@ import { charter, CHARTER_STREAM, clauseKey } from '#community';
 import { DeciderHandler } from '#http';
 import { SYSTEM_ACTOR } from '#kernel';
 import { handles, runInSteps, type Load, type StreamsOf } from '#runtime';
-import { checkTransferLimits, closuresIn } from '../enforcement/check-transfer.ts';
+import { checkTransferLimits, attemptLimitsInForce } from '../enforcement/check-transfer.ts';
 import { loadHolder } from '../lots/holder.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold, type Lot } from '../lots/lot.ts';
@@ -29,7 +29,8 @@ function loadHeapOf(lot: Lot, load: Load): Lot | undefined {
 }
 
 /**
- * Loads the lot that an account command refers to. For a one-step handover, returns the lot as it will be once offered.
+ * Loads the lot that an account command refers to. A handover recorded in one step has no offer in the log yet, so the
+ * lot is returned as if that offer had been made.
  */
 function loadLotForTaking(command: ReserveTaking | NoteOverdue, load: Load): Lot {
   if (!(command instanceof ReserveTaking) || !command.unoffered) return load(lotFold, lotStream(command.lot));
@@ -46,7 +47,7 @@ const reportStreams: StreamsOf<typeof reportDecider> = {
     const standing = loadCharterAndMembership(load, act);
     const reportClause = findReportingClause(standing.charter, { party, protocol, clause });
     const owed = state[clauseKey(protocol, clause)];
-    const holds = async (position: number): Promise<boolean> =>
+    const heldOrReceivedMaterialAt = async (position: number): Promise<boolean> =>
       reportClause !== undefined &&
       owed !== undefined &&
       load.closedSet(materialCustodyView, position, (tables) =>
@@ -55,7 +56,7 @@ const reportStreams: StreamsOf<typeof reportDecider> = {
     return {
       ...standing,
       holder: loadHolder(party, standing.charter, load),
-      holds: owed?.fellDue !== undefined && (await holds(owed.fellDue)),
+      holds: owed?.fellDue !== undefined && (await heldOrReceivedMaterialAt(owed.fellDue)),
     };
   },
 };
@@ -72,7 +73,7 @@ export const serviceCommands = [
     stream: (command) => accountStream(command.party),
     context: (command, load, { now }) => {
       if (command instanceof NoteAttempt)
-        return { lot: lotFold.initial, closures: closuresIn(load(charter, CHARTER_STREAM)) };
+        return { lot: lotFold.initial, closures: attemptLimitsInForce(load(charter, CHARTER_STREAM)) };
       const lot = loadLotForTaking(command, load);
       if (!('transfer' in command)) return { lot, heap: loadHeapOf(lot, load) };
       if (lot.status === 'absent' || lot.offer?.transfer !== command.transfer) return { lot };

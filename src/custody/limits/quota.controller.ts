@@ -11,8 +11,8 @@ import {
   Reading,
   ServiceClock,
   text,
-  timedAnswer,
-  timeOfPosition,
+  timeDependentAnswer,
+  createPositionTimeLookup,
   Viewing,
   Views,
 } from '#http';
@@ -64,7 +64,7 @@ export class QuotaController {
   async quotas(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, protocols, now } = await this.readAccountsAndProtocols(at);
     const { tables: community } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    return timedAnswer(position, { rows: listVisibleQuotas(tables, community, protocols, viewer, now) });
+    return timeDependentAnswer(position, { rows: listVisibleQuotas(tables, community, protocols, viewer, now) });
   }
 
   @Get('shares')
@@ -76,7 +76,7 @@ export class QuotaController {
   @Answers(share, 'page')
   async shares(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, protocols, now } = await this.readAccountsAndProtocols(at);
-    return timedAnswer(position, { rows: listVisibleShares(tables, protocols, viewer, now) });
+    return timeDependentAnswer(position, { rows: listVisibleShares(tables, protocols, viewer, now) });
   }
 
   private async readAccountsAndProtocols(at: Reading) {
@@ -89,7 +89,7 @@ export class QuotaController {
       position,
       tables,
       protocols,
-      now: instantOf(at.asOf === undefined ? this.clock.now() : timeOfPosition(this.log)(position)),
+      now: instantOf(at.asOf === undefined ? this.clock.now() : createPositionTimeLookup(this.log)(position)),
     };
   }
 }

@@ -1,7 +1,7 @@
 // A reporting clause requires a party that holds or receives a material to file reports regularly. Missed deadlines are
 // recorded.
 import {
-  bindingsOf,
+  protocolBindingsAt,
   clauseKey,
   evaluateClauses,
   holdsRole,
@@ -47,18 +47,19 @@ export type ReportEvent =
   /** `due` is the deadline for the next report. */
   | Event<'ReportFiled', Duty & { readonly statement: string; readonly due: Instant }>
   /**
-   * The deadline passed without a report. The party's holdings at this log position decide whether one was required.
+   * The deadline passed without a report. Whether the report counts as missed is decided next, from what the party held
+   * or had received at this log position.
    */
   | Event<'ReportFellDue', Duty & { readonly due: Instant }>
   | Event<'ReportMissed', Duty & { readonly due: Instant }>;
 
-const reportAudience = ({ party }: Duty) => ['community' as const, { party }];
+const whoMaySeeReport = ({ party }: Duty) => ['community' as const, { party }];
 
 export const reportEvents = describeEvents<ReportEvent>({
-  ReportOwed: { wire: 'custody.report-owed.v1', visibility: reportAudience },
-  ReportFiled: { wire: 'custody.report-filed.v1', visibility: reportAudience },
-  ReportFellDue: { wire: 'custody.report-fell-due.v1', visibility: reportAudience },
-  ReportMissed: { wire: 'custody.report-missed.v1', visibility: reportAudience },
+  ReportOwed: { wire: 'custody.report-owed.v1', visibility: whoMaySeeReport },
+  ReportFiled: { wire: 'custody.report-filed.v1', visibility: whoMaySeeReport },
+  ReportFellDue: { wire: 'custody.report-fell-due.v1', visibility: whoMaySeeReport },
+  ReportMissed: { wire: 'custody.report-missed.v1', visibility: whoMaySeeReport },
 });
 
 export const reportRejections = defineRejections({
@@ -124,7 +125,7 @@ export function findReportingClause(charter: Charter, { protocol, clause: id, pa
  * The reports that the clauses in force require from a holder of this material. The community itself never has to
  * report.
  */
-export function reportsRequired(
+export function listRequiredReports(
   charter: Charter,
   { id: party, kind }: Pick<Holder, 'id' | 'kind'>,
   material: string,
@@ -179,7 +180,7 @@ export const reportDecider = decider<ReportEvent, ReportBook>()({
       return accept({ type: 'ReportFiled', data: { ...duty, statement, due: after(now, clause.every) } });
     },
 
-    /** Sets the deadline even if there already is one, because an amended clause may move it. */
+    /** Sets the deadline even if there already is one, because an amended clause may change it. */
     OweReport(duty: OweReport, state, { charter, actor, now }: Context): Decision<ReportEvent> {
       if (actor !== SYSTEM_ACTOR) return refuse(reportRejections.NothingToReport());
       const clause = findReportingClause(charter, duty);
@@ -210,8 +211,13 @@ export const reportDecider = decider<ReportEvent, ReportBook>()({
       const clause = findReportingClause(charter, duty);
       if (!clause || !holds) return accept({ type: 'ReportOwed', data: { ...duty } });
       const last = reportingPeriodStart(charter, duty, owed.last);
-      const isAsked = !evaluateClauses(bindingsOf(charter, now), { act: 'due', protocol, clause: id, last, at: now })
-        .allowed;
+      const isAsked = !evaluateClauses(protocolBindingsAt(charter, now), {
+        act: 'due',
+        protocol,
+        clause: id,
+        last,
+        at: now,
+      }).allowed;
       if (isAsked) return accept({ type: 'ReportMissed', data: { ...duty, due: owed.due } });
       // The clause now allows more time, or is suspended.
       const due = after(last, clause.every);

@@ -3,7 +3,7 @@ export class JudgeStay {
   readonly lot!: string;
 }
 
-/** Records on a party's account whether a lot that it holds is overdue. */
+/** Records in a party's quota account whether a lot that it holds is overdue. */
 export class NoteOverdue {
   readonly party!: string;
   readonly lot!: string;

@@ -1,6 +1,6 @@
 // A stay is the time that a lot spends with one holder. Once it exceeds a clause's limit, the lot is overdue until it
 // is handed over.
-import { bindingsOf, evaluateClauses, findDwellDeadline, type Charter } from '#community';
+import { protocolBindingsAt, evaluateClauses, findDwellDeadline, type Charter } from '#community';
 import { accept, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import type { LotEvent } from '../lots/lot.events.ts';
 import { isEmpty, lotFold, type Lot } from '../lots/lot.ts';
@@ -29,7 +29,7 @@ export const stayDecider = decider<LotEvent, Lot>()({
         return accept({ type: 'StayJudged', data: { lot, material, custodian, owner, since, clauses: [] } });
       const stay = { material, party: custodian, since };
       const deadline = findDwellDeadline(charter, stay, now);
-      const verdict = evaluateClauses(bindingsOf(charter, now), { act: 'stay', ...stay, at: now });
+      const verdict = evaluateClauses(protocolBindingsAt(charter, now), { act: 'stay', ...stay, at: now });
       const clauses = verdict.allowed ? [] : verdict.denied;
       return accept({
         type: 'StayJudged',

@@ -1,4 +1,5 @@
-// The command with which the service adds to a yield. It has no route.
+// The command that the service sends itself to add to a yield, which is the intake that an allocation clause divides
+// among recipients. It has no route.
 import type { Quantity } from '#kernel';
 
 export class EnterYield {

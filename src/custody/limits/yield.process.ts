@@ -1,5 +1,5 @@
-// Adds each intake to the yield of every clause that shares it out. Also adds the existing stock when such a clause
-// comes into force.
+// A yield is the intake that an allocation clause divides among recipients. This process adds each new lot to the yield
+// of every clause that covers it. It also adds the existing stock when a clause comes into force.
 import { instantOf, massOf } from '#kernel';
 import { commandToRun, process } from '#runtime';
 import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';

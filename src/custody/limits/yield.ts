@@ -1,5 +1,5 @@
-// A yield is the daily intake of the materials that an allocation clause shares out. Each clause has one stream,
-// updated after the intake, and an amount can only be shared out once it is entered there.
+// A yield is the daily intake of the materials that an allocation clause divides among recipients. Each clause has one
+// stream, which is updated after the intake is recorded. An amount can be given out only once it is in that stream.
 import { clauseKey, coversMaterial, type Allocation, type AllocationUsage, type Charter } from '#community';
 import {
   accept,
@@ -36,7 +36,10 @@ export type YieldEvent = Event<
   }
 >;
 
-/** The changes to yields caused by the correction at log position `booking`. */
+/**
+ * The changes that one correction makes to the amounts available under allocation clauses. `booking` is the
+ * correction's log position.
+ */
 export type YieldsRevised = Event<
   'YieldsRevised',
   { readonly booking: number; readonly yields: readonly YieldEvent['data'][] }
@@ -53,7 +56,7 @@ export interface Yields {
   readonly days: Readonly<Record<string, Quantity>>;
 }
 
-/** The longest possible window, in days. */
+/** The longest period that an allocation clause can cover, in days. */
 const MOST_DAYS = 366;
 const NOTHING: Quantity = { amount: '0', unit: 'KGM' };
 
@@ -89,7 +92,7 @@ export const yieldDecider = decider<YieldEvent, Yields>()({
 export interface Sharing {
   readonly protocol: string;
   readonly clause: Allocation;
-  /** The charter revision that introduced the clause's current wording. `from` is when it took effect. */
+  /** The charter revision that introduced the clause's current wording. */
   readonly since: number;
   readonly from: Instant;
 }
@@ -108,7 +111,10 @@ export const allocationClausesFor = (charter: Charter, material: string): readon
 /** An amount taken, and whether the community gave it away. */
 export type TakenAmount = Pick<AccountTaking, 'material' | 'mass' | 'at' | 'owned'>;
 
-/** The totals for one share in the current window: the amount available to share out, and the amount already taken. */
+/**
+ * The totals for one recipient of an allocation clause, over the clause's current period: the whole intake to be
+ * divided, and the amount that this recipient has taken.
+ */
 export function computeShareUsage(
   { clause, since, from }: Sharing,
   state: Yields,
@@ -124,8 +130,11 @@ export function computeShareUsage(
       coversMaterial(clause, one.material) &&
       (one.at === undefined || (one.at >= from && isWithinLastDays(dayOf(one.at), days, at))),
   );
-  const sum = (all: readonly Quantity[]): Quantity => all.reduce(add, NOTHING);
-  return { yielded: sum(yielded.map(([, mass]) => mass)), taken: sum(taken.map(({ mass }) => mass)) };
+  const sumQuantities = (all: readonly Quantity[]): Quantity => all.reduce(add, NOTHING);
+  return {
+    yielded: sumQuantities(yielded.map(([, mass]) => mass)),
+    taken: sumQuantities(taken.map(({ mass }) => mass)),
+  };
 }
 
-export const keyOfSharing = ({ protocol, clause }: Sharing): string => clauseKey(protocol, clause.id);
+export const allocationClauseKey = ({ protocol, clause }: Sharing): string => clauseKey(protocol, clause.id);

@@ -8,14 +8,14 @@ import { isInNameOf } from './holder.ts';
 import type { ConfirmTransfer } from './lot.commands.ts';
 import { lotFold, type AnyLotEvent, type Lot } from './lot.ts';
 import { transferFieldsOf } from './receiving.ts';
-import { isOpen, findOpenOffer } from './transfer.ts';
+import { isOpenOffer, findOpenOffer } from './transfer.ts';
 
 export const transferConfirmationDecider = decider<AnyLotEvent, Lot>()({
   ...lotFold,
   decide: {
     ConfirmTransfer(command: ConfirmTransfer, state: Lot, context: RecordedHandoverContext): Decision<AnyLotEvent> {
       const found = findOpenOffer(state, command.transfer);
-      if (!isOpen(found)) return refuse(found);
+      if (!isOpenOffer(found)) return refuse(found);
       const { lot, offer } = found;
       const { actor, membership } = context;
       if (!isMember(membership)) return refuse(rejections.MayNotConfirm());

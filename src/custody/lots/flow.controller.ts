@@ -14,7 +14,7 @@ const quantity = objectOf({
   amount: { type: 'string', description: 'An exact decimal.' },
   unit: { enum: UNITS, description: 'UN/CEFACT code of the unit.' },
 });
-const sums = (description: string, by: Readonly<Record<string, object>> = {}): object => ({
+const materialSumsSchema = (description: string, by: Readonly<Record<string, object>> = {}): object => ({
   type: 'array',
   description,
   items: objectOf({
@@ -24,13 +24,13 @@ const sums = (description: string, by: Readonly<Record<string, object>> = {}): o
   }),
 });
 const FLOWS = objectOf({
-  sources: sums('Kilograms of each material by source.', {
+  sources: materialSumsSchema('Kilograms of each material by source.', {
     source: {
       type: ['string', 'null'],
       description: 'The provenance of the lots; null for the rest, after the first 500 sums.',
     },
   }),
-  holders: sums('Kilograms of each material by holder.', {
+  holders: materialSumsSchema('Kilograms of each material by holder.', {
     holder: {
       type: ['string', 'null'],
       format: 'uuid',
@@ -38,7 +38,7 @@ const FLOWS = objectOf({
     },
     names: namesSchema(NAMED),
   }),
-  unweighed: sums('Stock that is not measured by mass. It is never converted.'),
+  unweighed: materialSumsSchema('Stock that is not measured by mass. It is never converted.'),
 });
 
 @Controller('flows')

@@ -41,7 +41,7 @@ export interface Actor {
   readonly membership: Membership;
 }
 
-export function holderOf(
+export function classifyHolder(
   id: PartyId,
   community: Charter,
   standing: { readonly party: Party; readonly membership: Membership },
@@ -57,7 +57,7 @@ export function holderOf(
 }
 
 export function loadHolder(id: PartyId, community: Charter, load: Load): Holder {
-  const holder = holderOf(id, community, {
+  const holder = classifyHolder(id, community, {
     party: load(party, partyStream(id)),
     membership: load(membership, memberStream(id)),
   });
@@ -83,7 +83,7 @@ export const isOutside = (holder: Holder): boolean =>
 
 /**
  * Whether the actor represents the holder. Members represent themselves, and keepers represent the community. A
- * registered party's representatives do so within their scope and term.
+ * registered party's representatives count only within the scope and term of their appointment.
  */
 export function speaksFor(holder: Holder, { act, membership: standing }: Actor, scope: Scope): boolean {
   switch (holder.kind) {

@@ -30,7 +30,7 @@ export interface IntakeContext extends Act {
   readonly material: Material;
   readonly owner: Holder;
   readonly custodian: Holder;
-  /** The facts from the custodian's account that affect the intake. */
+  /** The custodian's overdue duties, siphon attempts and quota use, which the clauses are checked against. */
   readonly reckoning: AccountSummary;
 }
 
@@ -45,7 +45,7 @@ type LotRegistered = Extract<LotEvent, { type: 'LotRegistered' }>;
 /** A new lot's details, as the command gives them. */
 export type NewLot = Omit<LotRegistered['data'], 'owner' | 'custodian' | 'leaveBy' | 'reports' | 'sharedOut'>;
 
-export function loadIntake(
+export function loadIntakeContext(
   command: Pick<RegisterLot, 'material' | 'owner' | 'custodian'>,
   load: Load,
   { actor, now }: Act,

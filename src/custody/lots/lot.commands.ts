@@ -6,7 +6,10 @@ import { CUSTODY_MODELS, METHODS, PASSES, type CustodyModel, type Method, type P
 import { MATERIAL_CODE } from './material.commands.ts';
 import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
 
-/** A purpose code must not look like a party id, or an offer could use up that party's share. */
+/**
+ * The format of a purpose code. It must not look like a party id, or an offer could name a party as its purpose and use
+ * up that party's allocation.
+ */
 export const PURPOSE = /^(?![0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$)[a-z0-9][a-z0-9-]{0,63}$/;
 
 export class StatedQuantity {

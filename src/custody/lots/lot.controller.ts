@@ -23,7 +23,7 @@ import {
   Rejects,
   rowOf,
   ServiceClock,
-  timedAnswer,
+  timeDependentAnswer,
   Viewing,
   Views,
   withProperties,
@@ -39,8 +39,8 @@ import {
   RegisterLot,
   WithdrawOffer,
 } from './lot.commands.ts';
-import { lotById, lotCount, listLots, searchLots, overdueLots, sumBalances } from './lots.queries.ts';
-import { holdOfLot, holdsView } from '../holds/index.ts';
+import { lotById, countLotsIfCheap, listLots, searchLots, listOverdueLots, sumBalances } from './lots.queries.ts';
+import { findActiveHoldOnLot, holdsView } from '../holds/index.ts';
 import { materialCustodyView } from './material-custody.view.ts';
 import { MATERIAL_CODE } from './material.commands.ts';
 import { lotActionsFor } from './may.queries.ts';
@@ -266,7 +266,7 @@ export class LotController {
       position,
       viewer,
       NAMED,
-      withTotal(page, cursor, () => lotCount(tables, viewer, filter)),
+      withTotal(page, cursor, () => countLotsIfCheap(tables, viewer, filter)),
     );
   }
 
@@ -279,7 +279,7 @@ export class LotController {
   @Answers(lotRow, 'page')
   async overdue(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
-    return this.names.answerPage(position, viewer, NAMED, { rows: overdueLots(tables, viewer, MOST_OVERDUE) });
+    return this.names.answerPage(position, viewer, NAMED, { rows: listOverdueLots(tables, viewer, MOST_OVERDUE) });
   }
 
   @Get(':lot')
@@ -297,9 +297,9 @@ export class LotController {
       this.names.createNameAdder(position, viewer, NAMED),
     ]);
     const now = momentOf(at, this.log, this.clock);
-    const isOnHold = holdOfLot(holds, row, now) !== undefined;
+    const isOnHold = findActiveHoldOnLot(holds, row, now) !== undefined;
     const may = lotActionsFor(tables, { viewer, people, governance, now, isOnHold }, lot);
-    return timedAnswer(position, { ...named(row), may });
+    return timeDependentAnswer(position, { ...named(row), may });
   }
 }
 

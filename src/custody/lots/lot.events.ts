@@ -9,8 +9,8 @@ export type RequestId = string;
 export const lotStream = (lot: LotId): string => `lot-${lot}`;
 
 /**
- * The ISO 22095 chain-of-custody models. Book-and-claim is left out, because here a claim never moves without its
- * material.
+ * The ISO 22095 chain-of-custody models. The book-and-claim model is left out, because it trades certificates
+ * separately from the material, which this service never does.
  */
 export const CUSTODY_MODELS = ['identity-preserved', 'segregated', 'controlled-blending', 'mass-balance'] as const;
 export type CustodyModel = (typeof CUSTODY_MODELS)[number];
@@ -41,10 +41,7 @@ export const OVERDUE_SCHEMA = {
   description: 'The clauses whose time limit the lot has exceeded.',
 };
 
-/**
- * A transfer's lot and parties. Every transfer event repeats them, so that its audience can be read from the event
- * alone.
- */
+/** A transfer's lot and parties. Every transfer event repeats them, so that the event alone says who may see it. */
 interface TransferEnds {
   readonly lot: LotId;
   readonly material: string;
@@ -82,7 +79,8 @@ export interface LapseReason {
 }
 
 /**
- * The amounts that the receiver found, in the offer's unit. They are booked by the events just before the acceptance.
+ * The amounts that the receiver found on arrival, in the offer's unit. Any difference or refused part is booked by
+ * separate events just before `OfferAccepted`.
  */
 export interface Arrival {
   /** Includes the refused part. */
@@ -148,7 +146,10 @@ export type LotEvent =
         readonly model: CustodyModel;
         readonly leaveBy?: Instant;
         readonly reports?: readonly ClauseInForce[];
-        /** The allocation clauses that share out this lot, each with the charter revision of its current wording. */
+        /**
+         * The allocation clauses that divide this lot among recipients. `since` is the charter revision that introduced
+         * the clause's current wording.
+         */
         readonly sharedOut?: readonly (ClauseInForce & { readonly since: number })[];
       }
     >
@@ -166,8 +167,9 @@ export type LotEvent =
   | Event<'TransferConfirmed', TransferEnds & { readonly by: string }>
   | Event<'OfferAccepted', AcceptanceFields>
   /**
-   * `clauses` lists the time limits that the lot has exceeded. If there are none, `leaveBy` is its next deadline, if
-   * any. `overdue` means that it was already overdue before this check.
+   * The service checked how long the holder has had the lot. `clauses` lists the time limits that were exceeded. If
+   * there are none, `leaveBy` is the next deadline, if any. `overdue` means that the lot was already overdue before
+   * this check.
    */
   | Event<
       'StayJudged',
@@ -189,7 +191,10 @@ export type LotEvent =
   /** The community takes the lot in trust, because its holder has left or is suspended. */
   | Event<'CustodyEntrusted', TrustFields & { readonly because: 'ended' | 'suspended' }>
   | Event<'CustodyReturned', TrustFields>
-  /** The lot's custody now matches the person's membership status, whether or not anything had to change. */
+  /**
+   * The service has finished checking whether the lot must go into or out of trust after the person's membership
+   * changed. Recorded even if nothing had to change.
+   */
   | Event<
       'TrustSettled',
       {
@@ -215,7 +220,7 @@ export const membersAnd = (...parties: readonly PartyId[]): readonly Audience[] 
   'community',
   ...[...new Set(parties)].map((party) => ({ party })),
 ];
-const transferAudience = ({ from, owner, to }: TransferEnds): readonly Audience[] => membersAnd(from, owner, to);
+const whoMaySeeTransferEvent = ({ from, owner, to }: TransferEnds): readonly Audience[] => membersAnd(from, owner, to);
 
 /** Makes an event appear in its lot's stream, whichever stream it was appended to. */
 export const touchesLotStream = ({ lot }: { readonly lot: LotId }): readonly string[] => [lotStream(lot)];
@@ -226,12 +231,16 @@ export const lotEvents = describeEvents<LotEvent>({
     touches: touchesLotStream,
     visibility: ({ owner, custodian }) => membersAnd(owner, custodian),
   },
-  CustodyOffered: { wire: 'custody.custody-offered.v1', touches: touchesLotStream, visibility: transferAudience },
-  TransferConfirmed: { wire: 'custody.transfer-confirmed.v1', touches: touchesLotStream, visibility: transferAudience },
-  OfferAccepted: { wire: 'custody.offer-accepted.v1', touches: touchesLotStream, visibility: transferAudience },
-  OfferDeclined: { wire: 'custody.offer-declined.v1', touches: touchesLotStream, visibility: transferAudience },
-  OfferWithdrawn: { wire: 'custody.offer-withdrawn.v1', touches: touchesLotStream, visibility: transferAudience },
-  OfferLapsed: { wire: 'custody.offer-lapsed.v1', touches: touchesLotStream, visibility: transferAudience },
+  CustodyOffered: { wire: 'custody.custody-offered.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
+  TransferConfirmed: {
+    wire: 'custody.transfer-confirmed.v1',
+    touches: touchesLotStream,
+    visibility: whoMaySeeTransferEvent,
+  },
+  OfferAccepted: { wire: 'custody.offer-accepted.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
+  OfferDeclined: { wire: 'custody.offer-declined.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
+  OfferWithdrawn: { wire: 'custody.offer-withdrawn.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
+  OfferLapsed: { wire: 'custody.offer-lapsed.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
   CustodyEntrusted: {
     wire: 'custody.custody-entrusted.v1',
     touches: touchesLotStream,

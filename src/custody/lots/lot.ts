@@ -2,7 +2,7 @@
 import type { Denial, PartyId } from '#community';
 import { defined, instantOf, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { CountEvent } from '../counts/count.events.ts';
-import { differencesAfter, type CountDifference, type LastCount } from '../movements/late-entry.ts';
+import { updateCountDifferences, type CountDifference, type LastCount } from '../movements/late-entry.ts';
 import type { MovementEvent } from '../movements/movement.events.ts';
 import type { CustodyModel, KeeperEntry, LotEvent, LotId, Passes, RequestId, TransferId } from './lot.events.ts';
 
@@ -85,13 +85,13 @@ export const lotFold: Fold<AnyLotEvent, Lot> = {
 /** The count events that also appear in a lot's stream. */
 type LotCountEvent = Exclude<CountEvent, { type: 'PlaceCounted' }>;
 
-function afterCount(lot: Lot, { count, lot: id, outcome, occurredAt: at, counted }: LotCountEvent['data']): Lot {
+function applyStockCount(lot: Lot, { count, lot: id, outcome, occurredAt: at, counted }: LotCountEvent['data']): Lot {
   const applies = lot.status === 'held' && lot.lot === id && (outcome === 'agrees' || outcome === 'booked');
   return applies ? { ...lot, lastCount: { count, at, counted } } : lot;
 }
 
 export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent | LotCountEvent>): Lot {
-  if (event.type === 'LotCounted' || event.type === 'CountedLotReviewed') return afterCount(lot, event.data);
+  if (event.type === 'LotCounted' || event.type === 'CountedLotReviewed') return applyStockCount(lot, event.data);
   if (lot.status === 'absent') return lotCreatedBy(event) ?? lot;
   if (event.type === 'LotMerged' && event.data.into === lot.lot) {
     const { total, heldSince = event.position, heldFrom, madeOf, overdueBy } = event.data;
@@ -100,7 +100,8 @@ export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent | LotCountEvent>
   }
   // This stream can contain events about other lots, such as a part that was split off. Ignore them.
   if (event.data.lot !== lot.lot) return lot;
-  const after = afterMovement(lot, event) ?? afterTransfer(lot, event) ?? afterTrustOrStay(lot, event) ?? lot;
+  const after =
+    applyMovementEvent(lot, event) ?? applyTransferEvent(lot, event) ?? applyTrustOrStayEvent(lot, event) ?? lot;
   const hasChangedHands = after.owner !== lot.owner || after.custodian !== lot.custodian;
   return hasChangedHands && (after.differences ?? after.lastCount)
     ? { ...after, differences: [], lastCount: undefined }
@@ -133,14 +134,14 @@ function withQuantity(lot: HeldLot, quantity: Quantity): HeldLot {
   return { ...(quantity.amount === '0' ? inTime : lot), quantity };
 }
 
-function afterMovement(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
+function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
   switch (event.type) {
     case 'LotSplit':
       return withQuantity(lot, event.data.left);
     case 'QuantityBooked':
       return {
         ...withQuantity(lot, event.data.left),
-        ...defined({ differences: differencesAfter(lot.differences, event) }),
+        ...defined({ differences: updateCountDifferences(lot.differences, event) }),
       };
     case 'LotMerged':
       return { ...withQuantity(lot, { ...lot.quantity, amount: '0' }), mergedInto: event.data.into };
@@ -158,7 +159,7 @@ function afterMovement(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | un
   }
 }
 
-function afterTransfer(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
+function applyTransferEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
   switch (event.type) {
     case 'CustodyOffered': {
       const { transfer, from, owner, to, passes, request, purpose, expiresAt, entered } = event.data;
@@ -198,7 +199,7 @@ function afterTransfer(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | un
   }
 }
 
-function afterTrustOrStay(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
+function applyTrustOrStayEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
   switch (event.type) {
     case 'CustodyEntrusted': {
       const { overdue: _, ...held } = lot;

@@ -6,7 +6,7 @@ import { handles, type StreamsOf } from '#runtime';
 import { LapseForbiddenOffer, LapseForbiddenRequest } from '../enforcement/grandfathering.commands.ts';
 import { loadRecordedHandoverContext } from '../sales/recorded-handover.ts';
 import { transferConfirmationDecider } from './confirming.ts';
-import { loadIntake, lotRegistrationDecider } from './intake.ts';
+import { loadIntakeContext, lotRegistrationDecider } from './intake.ts';
 import {
   AcceptOffer,
   ConfirmTransfer,
@@ -54,7 +54,7 @@ export class RegisterMaterialHandler extends DeciderHandler(catalogueDecider, Re
 @CommandHandler(RegisterLot)
 export class RegisterLotHandler extends DeciderHandler(lotRegistrationDecider, RegisterLot, {
   stream: (_, act) => lotStream(act.newId()),
-  context: loadIntake,
+  context: loadIntakeContext,
 }) {}
 
 @CommandHandler(OfferCustody)

@@ -1,5 +1,5 @@
 // Queries for lots: lists, searches, totals and chains of custody.
-import { coversMaterial, toPageOptions, visiblePage, type Clause, type RequestedPage } from '#community';
+import { coversMaterial, toPageOptions, readVisiblePage, type Clause, type RequestedPage } from '#community';
 import {
   add,
   dimensionOf,
@@ -17,12 +17,12 @@ import { toPartyAudiences, type CustodyTables, type LinkRow, type LotRow } from 
 type Lots = Pick<CustodyTables, 'lot' | 'material'>;
 
 /** A lot is visible to members, its owner, its holder, and the recipient of its open offer. */
-const lotAudience = ({ owner, custodian, offeredTo }: LotRow): readonly Audience[] => [
+const whoMaySeeLot = ({ owner, custodian, offeredTo }: LotRow): readonly Audience[] => [
   'community',
   ...toPartyAudiences(owner, custodian, offeredTo),
 ];
 /** A link in the chain of custody is visible to members and to the parties on both sides. */
-const linkAudience = ({ from, custodian, formerOwner, owner }: LinkRow): readonly Audience[] => [
+const whoMaySeeCustodyLink = ({ from, custodian, formerOwner, owner }: LinkRow): readonly Audience[] => [
   'community',
   ...toPartyAudiences(from, custodian, formerOwner, owner),
 ];
@@ -59,20 +59,23 @@ export function listLots(
   viewer: Viewer,
   filter: RequestedPage & LotFilter = {},
 ): Page<LotRow> {
-  return visiblePage(viewer, lotAudience, (later) => {
+  return readVisiblePage(viewer, whoMaySeeLot, (later) => {
     const page = lot.list({ ...bestIndexFor(filter), ...toPageOptions(filter, later) });
     return { ...page, rows: page.rows.filter((row) => matchesLotFilter(filter, row)) };
   });
 }
 
-/** Turns a number as printed on a label (`c22e 3d1c`), or a full id from a URL, into a plain lot number. */
+/** Turns a number as printed on a label (`c22e 3d1c`), or a full id from a URL, into the stored form (`c22e3d1c`). */
 const normaliseLotNumber = (search: string): string =>
   search
     .trim()
     .replace(/^([0-9a-f]{4})[\s-]+([0-9a-f]{1,4})$/i, '$1$2')
     .replace(/^([0-9a-f]{8})-[0-9a-f-]+$/i, '$1');
 
-/** The text to search for, with each material's names from the catalogue so that those can match too. */
+/**
+ * Builds the text options for a lot search. They include each material's catalogue names and waste code, so that a
+ * search for those finds the material's lots.
+ */
 function toTextSearch({ material }: Lots, search: string) {
   const names = [...material.scan()].map(
     ({ key, name, formerNames, wasteCode }) =>
@@ -108,8 +111,8 @@ function* scanLots(tables: Lots, where: Partial<LotRow>, { search }: LotSearch):
 const PARTY_COLUMNS = ['custodian', 'owner', 'offeredTo'] as const;
 
 /**
- * Yields the lots that the viewer may see, each with a flag that is true once per matching lot. Non-matching lots are
- * yielded too, so that the caller can pause regularly.
+ * Yields each lot that the viewer may see, with a flag that says whether to include it. The flag is false for
+ * duplicates and for lots that do not match. Those are still yielded, so that the caller can pause regularly.
  */
 function* scanVisibleLots(
   tables: Lots,
@@ -155,18 +158,18 @@ export function searchLots(
 }
 
 /** Lists up to `limit` overdue lots, most overdue first. If `custodians` is given, lists only their lots. */
-export function overdueLots(
+export function listOverdueLots(
   { lot }: Pick<Lots, 'lot'>,
   viewer: Viewer,
   limit: number,
   custodians?: readonly string[],
 ): readonly LotRow[] {
-  const isAsked = (row: LotRow): boolean =>
-    row.overdue !== null && (custodians?.includes(row.custodian) ?? true) && maySee(viewer, lotAudience(row));
+  const isWantedOverdueLot = (row: LotRow): boolean =>
+    row.overdue !== null && (custodians?.includes(row.custodian) ?? true) && maySee(viewer, whoMaySeeLot(row));
   // The first rows may be filtered out, so keep reading more while overdue lots remain.
   for (let read = limit; ; read *= 4) {
     const rows = lot.first('leaveBy', undefined, read);
-    const asked = rows.filter(isAsked);
+    const asked = rows.filter(isWantedOverdueLot);
     if (asked.length >= limit || rows.length < read || rows.at(-1)?.overdue === null) return asked.slice(0, limit);
   }
 }
@@ -179,17 +182,17 @@ export const findLotUnchecked = ({ lot, emptied }: AllLots, id: string): LotRow 
 
 export function lotById(tables: AllLots, viewer: Viewer, id: string): LotRow | undefined {
   const row = findLotUnchecked(tables, id);
-  return row && maySee(viewer, lotAudience(row)) ? row : undefined;
+  return row && maySee(viewer, whoMaySeeLot(row)) ? row : undefined;
 }
 
 /** Finds an empty lot by the full number on its old label. Empty lots appear in no list. */
 export const findEmptyLotByNumber = ({ emptied }: AllLots, viewer: Viewer, search: string): LotRow | undefined =>
   emptied
     .list({ where: { number: normaliseLotNumber(search).toLowerCase() }, order: 'newest' })
-    .rows.find((row) => maySee(viewer, lotAudience(row)));
+    .rows.find((row) => maySee(viewer, whoMaySeeLot(row)));
 
 /** The lot that this one ended up in, through any number of merges; itself if it was never merged. */
-export function successorOf(tables: AllLots, lot: LotRow): LotRow {
+export function followMerges(tables: AllLots, lot: LotRow): LotRow {
   for (let last = lot; ;) {
     const next = last.mergedInto === null ? undefined : findLotUnchecked(tables, last.mergedInto);
     if (!next) return last;
@@ -206,7 +209,7 @@ export interface PublicLotFacts {
 export function publicLotFactsOf(tables: AllLots, id: string): PublicLotFacts | undefined {
   const row = findLotUnchecked(tables, id);
   if (!row) return undefined;
-  const { owner, custodian } = successorOf(tables, row);
+  const { owner, custodian } = followMerges(tables, row);
   return { owner, custodian };
 }
 
@@ -219,7 +222,7 @@ export const chainOfCustody = (
   viewer: Viewer,
   lot: string,
 ): readonly LinkRow[] =>
-  link.list({ where: { lot }, limit: MOST_LINKS }).rows.filter((row) => maySee(viewer, linkAudience(row)));
+  link.list({ where: { lot }, limit: MOST_LINKS }).rows.filter((row) => maySee(viewer, whoMaySeeCustodyLink(row)));
 
 export interface Balance {
   readonly material: string;
@@ -240,8 +243,8 @@ const LOTS_PER_TURN = 250;
 
 /** Sorts totals by material, and separates masses from other dimensions. */
 function toBalances(sums: readonly Balance[]): Balances {
-  const keyOf = ({ material, quantity }: Balance): string => `${material}/${quantity.unit}`;
-  const all = sums.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  const sortKeyOf = ({ material, quantity }: Balance): string => `${material}/${quantity.unit}`;
+  const all = sums.toSorted((a, b) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1));
   const isMass = ({ quantity }: Balance): boolean => dimensionOf(quantity.unit) === 'mass';
   return { balanced: all.filter(isMass), unbalanced: all.filter((sum) => !isMass(sum)) };
 }
@@ -274,7 +277,7 @@ function readStoredBalances(
 }
 
 /** How many lots match a filter. Undefined if finding out would mean reading them all. */
-export function lotCount(tables: SumTables, viewer: Viewer, asked: LotSearch): number | undefined {
+export function countLotsIfCheap(tables: SumTables, viewer: Viewer, asked: LotSearch): number | undefined {
   const sums = readStoredBalances(tables, viewer, asked);
   if (sums) return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
   const { custodian, material } = asked;
@@ -282,8 +285,8 @@ export function lotCount(tables: SumTables, viewer: Viewer, asked: LotSearch): n
 }
 
 /**
- * Totals the matching lots that the viewer may see. Without a running total it reads every lot, yielding regularly so
- * that other work can run. That is safe because it reads the view as of a fixed position.
+ * Totals the matching lots that the viewer may see. If the view has no running total for the filter, it reads every lot
+ * and yields regularly so that other work can run. Pausing is safe, because the view is read as of a fixed position.
  */
 export function* sumBalances(tables: SumTables, viewer: Viewer, asked: LotSearch = {}): Generator<void, Balances> {
   return readStoredBalances(tables, viewer, asked) ?? (yield* addUpLots(scanVisibleLots(tables, viewer, asked)));
@@ -301,7 +304,7 @@ export function* filterAndSumLots(
   let read = 0;
   for (const row of given) {
     if (++read % LOTS_PER_TURN === 0) yield;
-    if (matchesLotFilter(filter, row) && maySee(viewer, lotAudience(row))) rows.push(row);
+    if (matchesLotFilter(filter, row) && maySee(viewer, whoMaySeeLot(row))) rows.push(row);
   }
   return { rows, sums: yield* addUpLots(rows.map((row) => [row, true])) };
 }

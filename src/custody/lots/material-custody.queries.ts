@@ -1,6 +1,6 @@
 // Queries for the catalogue, transfers and requests. The tables are read as of one log position, and rows are filtered
 // by viewer.
-import { toPageOptions, visiblePage, type RequestedPage } from '#community';
+import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import type { materialCustodyView } from './material-custody.view.ts';
@@ -17,11 +17,11 @@ export type RequestRow = Read<T['request']['columns']>;
 export const toPartyAudiences = (...ids: readonly (string | null)[]): Audience[] =>
   [...new Set(ids)].flatMap((party) => (party === null ? [] : { party }));
 
-const transferRowAudience = ({ from, owner, to }: TransferRow): readonly Audience[] => [
+const whoMaySeeTransfer = ({ from, owner, to }: TransferRow): readonly Audience[] => [
   'community',
   ...toPartyAudiences(from, owner, to),
 ];
-const requestRowAudience = ({ party, holder }: RequestRow): readonly Audience[] => [
+const whoMaySeeRequest = ({ party, holder }: RequestRow): readonly Audience[] => [
   'community',
   ...toPartyAudiences(party, holder),
 ];
@@ -56,7 +56,7 @@ export function listTransfers(
         : from !== undefined
           ? { where: { from, state: indexedState } }
           : {};
-  return visiblePage(viewer, transferRowAudience, (later) => {
+  return readVisiblePage(viewer, whoMaySeeTransfer, (later) => {
     const { rows, ...rest } = transfer.list({ ...list, order: 'newest', ...toPageOptions(page, later) });
     const wanted = rows.filter(
       (row) => (to ?? row.to) === row.to && (from ?? row.from) === row.from && (state ?? row.state) === row.state,
@@ -65,8 +65,11 @@ export function listTransfers(
   });
 }
 
-/** Counts one lot's transfers or one party's open offers. Other lists grow with the log, so they return undefined. */
-export function transferCount(
+/**
+ * Counts one lot's transfers, or one party's open offers. Returns undefined for any other filter, because the cost of
+ * counting would grow with the log.
+ */
+export function countTransfersIfCheap(
   { transfer }: CustodyTables,
   viewer: Viewer,
   { lot, to, from, state }: TransferFilter,
@@ -80,16 +83,16 @@ export function transferCount(
 
 export function transferById({ transfer }: CustodyTables, viewer: Viewer, id: string): TransferRow | undefined {
   const row = transfer.get(id);
-  return row && maySee(viewer, transferRowAudience(row)) ? row : undefined;
+  return row && maySee(viewer, whoMaySeeTransfer(row)) ? row : undefined;
 }
 
 /** Lists the transfers whose difference the giver has not yet explained, oldest first. */
-export function openDifferences(
+export function listUnexplainedDifferences(
   tables: CustodyTables,
   viewer: Viewer,
   { from, ...page }: RequestedPage & Pick<TransferFilter, 'from'>,
 ): Page<TransferRow> {
-  return visiblePage(viewer, transferRowAudience, (later) => {
+  return readVisiblePage(viewer, whoMaySeeTransfer, (later) => {
     const { rows, ...rest } = tables.unexplained.list({
       ...(from === undefined ? {} : { where: { from } }),
       ...toPageOptions(page, later),
@@ -123,7 +126,7 @@ export function listRequests(
         : holder !== undefined
           ? { where: { holder, state: state ?? 'open' } }
           : {};
-  return visiblePage(viewer, requestRowAudience, (later) => {
+  return readVisiblePage(viewer, whoMaySeeRequest, (later) => {
     const { rows, ...rest } = request.list({ ...list, order: 'newest', ...toPageOptions(page, later) });
     const wanted = rows.filter(
       (row) =>
@@ -133,8 +136,11 @@ export function listRequests(
   });
 }
 
-/** Counts one lot's requests or one holder's open requests. Other lists grow with the log, so they return undefined. */
-export function requestCount(
+/**
+ * Counts one lot's requests, or one holder's open requests. Returns undefined for any other filter, because the cost of
+ * counting would grow with the log.
+ */
+export function countRequestsIfCheap(
   { request }: CustodyTables,
   viewer: Viewer,
   { party, lot, holder, state }: RequestFilter,
@@ -146,13 +152,13 @@ export function requestCount(
 
 export function requestById({ request }: CustodyTables, viewer: Viewer, id: string): RequestRow | undefined {
   const row = request.get(id);
-  return row && maySee(viewer, requestRowAudience(row)) ? row : undefined;
+  return row && maySee(viewer, whoMaySeeRequest(row)) ? row : undefined;
 }
 
 /** Up to `limit` open offers to the party, newest first. */
-export const offersTo = ({ transfer }: CustodyTables, party: string, limit: number): readonly TransferRow[] =>
+export const listOpenOffersTo = ({ transfer }: CustodyTables, party: string, limit: number): readonly TransferRow[] =>
   transfer.list({ where: { to: party, state: 'offered' }, order: 'newest', limit }).rows;
 
 /** Up to `limit` requests that wait for the party's answer, newest first. */
-export const requestsTo = ({ request }: CustodyTables, party: string, limit: number): readonly RequestRow[] =>
+export const listOpenRequestsTo = ({ request }: CustodyTables, party: string, limit: number): readonly RequestRow[] =>
   request.list({ where: { holder: party, state: 'open' }, order: 'newest', limit }).rows;

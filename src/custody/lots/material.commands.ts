@@ -1,4 +1,3 @@
-// Commands for the catalogue of materials.
 import { Matches, ValidateBy } from 'class-validator';
 import { Doc, IsText, Optional, WithoutSpaces } from '#validation';
 import { HAZARDOUS_WASTE } from './hazardous-waste.ts';

@@ -82,7 +82,7 @@ export const hasNoAccount = (asking: Pick<LotActionContext, 'people' | 'now'>, p
 /** An offer, with the materials that its lot was made from. */
 type OfferOfLot = TransferRow & Partial<Pick<LotRow, 'madeOf'>>;
 
-const codesIn = (madeOf: LotRow['madeOf']) => (madeOf ?? []) as readonly string[];
+const toMaterialCodes = (madeOf: LotRow['madeOf']) => (madeOf ?? []) as readonly string[];
 
 /** The roles that still have to confirm an offer. A confirmation by the person who accepts the lot does not count. */
 export function missingConfirmationRoles(
@@ -94,7 +94,7 @@ export function missingConfirmationRoles(
     .filter((person) => person !== taker)
     .map((person) => (people.member.get(person)?.roles ?? []) as readonly Role[]);
   const required = new Set(
-    protocolsCovering(governance, material, now, codesIn(madeOf)).flatMap(({ clauses }) =>
+    protocolsCovering(governance, material, now, toMaterialCodes(madeOf)).flatMap(({ clauses }) =>
       clauses.flatMap((clause) => (clause.kind === 'two-person' ? clause.second : [])),
     ),
   );
@@ -113,12 +113,12 @@ function mayOffer(asking: LotActionContext, lot: LotRow): LotMay['offer'] {
     : mayNot('AlreadyOffered');
 }
 
-function mayConfirm(asking: LotActionContext, offer: OfferOfLot): May {
+function mayConfirmOffer(asking: LotActionContext, offer: OfferOfLot): May {
   const { person, member, roles } = asking.viewer;
   if (person === undefined || !member) return mayNot('MayNotConfirm');
   if ((offer.confirmedBy as readonly string[]).includes(person)) return mayNot('ConfirmedAlready');
-  // Keepers do not count as the recipient here. Otherwise nobody could confirm an offer to the community or its
-  // facilities.
+  // Being a keeper does not make somebody the recipient here. Otherwise nobody could confirm an offer to the community
+  // or its facilities.
   const receives = offer.to === person || asking.people.representative.get(representativeKey(offer.to, person));
   if (offer.offeredBy === person || (receives && viewerActsFor(asking, offer.to, 'transfers')))
     return mayNot('OwnOffer');
@@ -196,7 +196,7 @@ export function lotActionsFor(tables: CustodyTables, asking: LotActionContext, i
       offer && viewerActsFor(asking, offerer, 'transfers')
         ? (packed ?? { may: true, as: offerer })
         : mayNot(offer ? 'NotTheCustodian' : 'NoSuchOffer'),
-    confirm: offer ? mayConfirm(asking, offer) : mayNot('NoSuchOffer'),
+    confirm: offer ? mayConfirmOffer(asking, offer) : mayNot('NoSuchOffer'),
     ask: mayRequestLot(asking, row, [...request.scan({ lot: id })]),
     reply: holds ? { may: true, as: row.custodian } : mayNot('NotTheCustodian'),
     giveUp: mayGiveUp(asking, row),
@@ -205,7 +205,7 @@ export function lotActionsFor(tables: CustodyTables, asking: LotActionContext, i
 
 /**
  * Maps each outside party that is barred from a material to the title of the protocol that bars it. Parties with a
- * quota are left out, because that depends on the amount offered.
+ * quota are left out, because whether they are refused depends on the amount offered.
  */
 export function partiesBarredFrom(
   {
@@ -216,7 +216,7 @@ export function partiesBarredFrom(
   material: string,
   madeOf?: LotRow['madeOf'],
 ): ReadonlyMap<string, string> {
-  const bindings = protocolsCovering(governance, material, now, codesIn(madeOf));
+  const bindings = protocolsCovering(governance, material, now, toMaterialCodes(madeOf));
   const all = [...governance.protocol.scan()].map(({ key, title }) => ({
     protocol: key,
     title,
@@ -233,7 +233,7 @@ export function partiesBarredFrom(
     const verdict = evaluateClauses(all, {
       act: 'offer',
       material,
-      madeOf: codesIn(madeOf),
+      madeOf: toMaterialCodes(madeOf),
       party,
       external: true,
       gets: 'custody',
@@ -262,9 +262,9 @@ export function offersAwaitingConfirmation(
   for (const open of onOffer.scan()) {
     const { material = '', madeOf = null } = lot.get(open.key) ?? {};
     const offer =
-      pairs.some((clause) => coversMaterialOrInputs(clause, { material, madeOf: codesIn(madeOf) })) &&
+      pairs.some((clause) => coversMaterialOrInputs(clause, { material, madeOf: toMaterialCodes(madeOf) })) &&
       transfer.get(open.transfer);
-    if (offer && mayConfirm(asking, { ...offer, madeOf }).may && awaited.push(offer) === limit) break;
+    if (offer && mayConfirmOffer(asking, { ...offer, madeOf }).may && awaited.push(offer) === limit) break;
   }
   return awaited;
 }

@@ -57,8 +57,8 @@ export function buildRecipientCheck(lot: HeldLot, gets: Passes, context: Transfe
 
 /**
  * Builds the checks for passing a lot on to an outsider. A holder who could not acquire the lot today may only return
- * it to the community, so the holder is checked as if acquiring it again. Its quotas are treated as unused, so that the
- * lot is not counted twice.
+ * it to the community. So the holder is checked as if acquiring the lot again. The holder's quotas are treated as
+ * unused, so that the lot is not counted twice.
  */
 export function buildOnwardTransferChecks(
   { material, madeOf, quantity }: HeldLot,
@@ -93,8 +93,8 @@ export function buildSurplusChecks(
 }
 
 /**
- * Finds the quota and share accounts that an acceptance counts against, and the first one on which this exact amount is
- * not yet reserved.
+ * Returns the quota and allocation accounts that an acceptance counts against (`reserved`). `missing` is the first of
+ * them on which this exact amount is not reserved yet.
  */
 function findReservations(
   lot: HeldLot,
@@ -150,7 +150,9 @@ interface Handover extends LotWithOffer {
   readonly unoffered?: ReserveTaking['unoffered'];
 }
 
-/** The last step of every handover. Any amount that counts towards a quota or share is reserved first. */
+/**
+ * The last step of every handover. If the amount counts against a quota or an allocation, it is reserved there first.
+ */
 export function completeHandover(handover: Handover, context: HandoverContext): Decision<AnyLotEvent> {
   const { lot, offer, terms, asked, before, arrival, entered, unoffered } = handover;
   const onHold = rejectionIfOnHold(lot, context);

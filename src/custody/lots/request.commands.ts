@@ -1,4 +1,3 @@
-// Commands for requesting material.
 import { IsUUID, Matches, ValidateIf } from 'class-validator';
 import { Doc, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from './lot.commands.ts';

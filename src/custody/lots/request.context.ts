@@ -24,7 +24,7 @@ export interface RequestContext extends Act {
   readonly isCatalogued: boolean;
   /** The lots that may already be on offer for the request. */
   readonly lots: readonly Lot[];
-  /** The facts from the party's account that affect the request. */
+  /** The requesting party's quota use, overdue duties and siphon attempts, which the clauses are checked against. */
   readonly reckoning: AccountSummary;
 }
 
@@ -37,18 +37,18 @@ export function loadRequestContext(
   const known = state.status === 'absent' ? {} : state;
   const requested: Partial<RequestMaterial> = 'request' in command ? known : command;
   const { charter, membership } = loadCharterAndMembership(load, act);
-  const holder = (id: string | undefined) => loadHolderIfAny(id, charter, load);
+  const loadParty = (id: string | undefined) => loadHolderIfAny(id, charter, load);
   const lot = requested.lot === undefined ? lotFold.initial : load(lotFold, lotStream(requested.lot));
   const community = charter.status === 'absent' ? undefined : charter.community;
   const source = lot.status === 'held' ? lot : { custodian: community, owner: community, material: requested.material };
-  const [party, code] = [holder(requested.party), source.material];
+  const [party, code] = [loadParty(requested.party), source.material];
   return {
     charter,
     membership,
     party,
     lot,
-    custodian: holder(source.custodian),
-    owner: holder(source.owner),
+    custodian: loadParty(source.custodian),
+    owner: loadParty(source.owner),
     isCatalogued: code !== undefined && load(material, materialStream(code)).status !== 'absent',
     lots: loadLotsForRequest(state, load),
     reckoning:

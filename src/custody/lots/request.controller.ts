@@ -23,7 +23,7 @@ import {
 import { Names, namesSchema } from '#community/directory/names.service.ts';
 import {
   requestById,
-  requestCount,
+  countRequestsIfCheap,
   listRequests,
   REQUEST_STATES,
   type RequestState,
@@ -116,7 +116,7 @@ export class RequestController {
       position,
       viewer,
       NAMED,
-      withTotal(page, cursor, () => requestCount(tables, viewer, filter)),
+      withTotal(page, cursor, () => countRequestsIfCheap(tables, viewer, filter)),
     );
   }
 

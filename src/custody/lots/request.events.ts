@@ -31,7 +31,7 @@ export type RequestEvent =
   /** A newly enacted protocol forbids the request. */
   | Event<'RequestLapsed', RequestFields & { readonly because: LapseReason }>;
 
-const requestAudience = ({ party, holder }: RequestFields): readonly Audience[] => [
+const whoMaySeeRequestEvent = ({ party, holder }: RequestFields): readonly Audience[] => [
   'community',
   { party },
   ...(holder === party ? [] : [{ party: holder }]),
@@ -40,21 +40,21 @@ const requestAudience = ({ party, holder }: RequestFields): readonly Audience[] 
 export const requestEvents = describeEvents<RequestEvent>({
   MaterialRequested: {
     wire: 'custody.material-requested.v1',
-    visibility: requestAudience,
+    visibility: whoMaySeeRequestEvent,
   },
   RequestAnswered: {
     wire: 'custody.request-answered.v1',
-    visibility: requestAudience,
+    visibility: whoMaySeeRequestEvent,
     touches: ({ request }) => [requestStream(request)],
   },
-  RequestDeclined: { wire: 'custody.request-declined.v1', visibility: requestAudience },
-  RequestWithdrawn: { wire: 'custody.request-withdrawn.v1', visibility: requestAudience },
-  RequestLapsed: { wire: 'custody.request-lapsed.v1', visibility: requestAudience },
+  RequestDeclined: { wire: 'custody.request-declined.v1', visibility: whoMaySeeRequestEvent },
+  RequestWithdrawn: { wire: 'custody.request-withdrawn.v1', visibility: whoMaySeeRequestEvent },
+  RequestLapsed: { wire: 'custody.request-lapsed.v1', visibility: whoMaySeeRequestEvent },
 });
 
 interface RequestDetails extends RequestRef {
   readonly material: string;
-  /** The last lot offered for the request, unless that is the lot it names. */
+  /** The last lot offered for the request. Not set by an offer of the very lot that was requested. */
   readonly answeredWith?: LotId;
 }
 

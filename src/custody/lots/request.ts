@@ -6,7 +6,7 @@ import { accept, decider, defined, refuse, SYSTEM_ACTOR, type Decision, type Qua
 import { handoverRejections } from '../handovers/rejections.ts';
 import {
   siphonAttemptByRequest,
-  countsAttempts,
+  areAttemptsCounted,
   toRejection,
   checkTransfer,
   isPartyBarred,
@@ -125,7 +125,8 @@ function decideLotRequest(purpose: string, context: RequestContext): Decision<Re
 }
 
 /**
- * Checks the request as if the community held such a lot, so that the response reveals nothing about the real stock.
+ * Decides on a request for an amount of a material. It is checked as if the community had that amount, so that the
+ * response reveals nothing about the real stock.
  */
 function decideAmountRequest(
   material: string,
@@ -144,7 +145,7 @@ function decideAmountRequest(
       data: { request: context.newId(), ...wanted, holder: custodian.id, purpose },
     });
   if (!isPartyBarred(charter, violations)) return refuse(toRejection(violations));
-  const counts = countsAttempts(charter, material) ? { counts: true as const } : {};
+  const counts = areAttemptsCounted(charter, material) ? { counts: true as const } : {};
   const siphonAttempt: AttemptEvent = {
     type: 'SiphonAttempted',
     data: { attempt, ...wanted, ...violations, actor, ...counts, kind: 'automatic', act: 'request' },

@@ -4,7 +4,7 @@ import {
   add,
   compare,
   dimensionOf,
-  inProportion,
+  scaleInProportion,
   isPositive,
   quantityOf,
   subtract,
@@ -49,7 +49,8 @@ function remainderFlows(stock: readonly StockRow[], listed: readonly Flow[]): Fl
 }
 
 /**
- * Scales the sources down to the current stock. Material that has left is deducted from all its sources in proportion.
+ * The source totals cover everything ever taken in. This scales them down to the current stock, by deducting the
+ * material that has left from all sources in proportion.
  */
 function scaleSourcesToStock(stock: readonly StockRow[], sources: readonly Flow[]): Flow[] {
   const came = sources.filter(({ quantity }) => isPositive(quantity));
@@ -62,7 +63,7 @@ function scaleSourcesToStock(stock: readonly StockRow[], sources: readonly Flow[
     if (!left || !total) return [];
     if (compare(left, total) >= 0) return flow;
     // The last source gets the rounding remainder.
-    const quantity = compare(flow.quantity, total) === 0 ? left : inProportion(flow.quantity, left, total);
+    const quantity = compare(flow.quantity, total) === 0 ? left : scaleInProportion(flow.quantity, left, total);
     held.set(flow.material, subtract(left, quantity));
     totals.set(flow.material, subtract(total, flow.quantity));
     return { ...flow, quantity };
@@ -80,7 +81,7 @@ export const lastStockChange = ({ stock }: Pick<StockTables, 'stock'>): number =
 export function stockFlows({ stock, holding, source }: StockTables, holders: readonly string[]): Flows {
   const all = [...stock.scan()].filter(({ lots }) => lots > 0);
   const weighed = all.filter(isMass);
-  const flowOf =
+  const toFlowFor =
     (end: string) =>
     (row: StockRow | { readonly material: string; readonly amount: string; readonly unit: string }): Flow => ({
       material: row.material,
@@ -92,9 +93,11 @@ export function stockFlows({ stock, holding, source }: StockTables, holders: rea
     source
       .list({ limit: MAX_SOURCES })
       .rows.filter(isMass)
-      .map((row) => flowOf(row.provenance)(row)),
+      .map((row) => toFlowFor(row.provenance)(row)),
   );
-  const held = holders.flatMap((holder) => [...holding.scan({ custodian: holder })].filter(isMass).map(flowOf(holder)));
+  const held = holders.flatMap((holder) =>
+    [...holding.scan({ custodian: holder })].filter(isMass).map(toFlowFor(holder)),
+  );
   return {
     sources: [...sources, ...remainderFlows(weighed, sources)],
     holders: [...held, ...remainderFlows(weighed, held)],

@@ -51,7 +51,10 @@ export interface AnswerContext extends TransferContext {
 /** The id of the part that a command splits off a lot: the part offered, or the part refused. */
 export const splitPartId = (act: Act, lot: LotId): LotId => act.newId(`part of ${lot}`);
 
-/** Every movement loads the charter, so that its append fails if the protocols change in the meantime. */
+/**
+ * Loads the charter and the actor's membership. Every movement must load the charter, so that its append fails if the
+ * protocols change in the meantime.
+ */
 export const loadCharterAndMembership = (load: Load, { actor }: Act) => ({
   charter: load(charter, CHARTER_STREAM),
   membership: load(membership, memberStream(actor)),
@@ -66,7 +69,8 @@ interface PartialOfferTerms {
 }
 
 /**
- * The party or purpose whose share a transfer uses. Undefined unless the community is giving away a lot that it owns.
+ * The party or purpose whose allocation a transfer counts against. Undefined unless the community is giving away a lot
+ * that it owns.
  */
 export function shareRecipientOf(
   lot: Lot,
@@ -87,9 +91,9 @@ function loadTransferContext(
   act: Act,
 ): Omit<TransferContext, keyof Act> {
   const standing = loadCharterAndMembership(load, act);
-  const holder = (id: string | undefined) => loadHolderIfAny(id, standing.charter, load);
+  const loadParty = (id: string | undefined) => loadHolderIfAny(id, standing.charter, load);
   const { custodian, owner } = lot.status === 'held' ? lot : {};
-  const parties = { custodian: holder(custodian), owner: holder(owner), recipient: holder(offered.to) };
+  const parties = { custodian: loadParty(custodian), owner: loadParty(owner), recipient: loadParty(offered.to) };
   if (lot.status === 'absent') return { ...standing, ...parties, reckonings: {} };
   const query = { charter: standing.charter, material: lot.material, now: act.now, transfer: offered.transfer };
   const giverSummaries = [parties.custodian, parties.owner].map(

@@ -18,9 +18,9 @@ import {
 } from '#http';
 import { Names, namesSchema } from '#community/directory/names.service.ts';
 import {
-  openDifferences,
+  listUnexplainedDifferences,
   transferById,
-  transferCount,
+  countTransfersIfCheap,
   listTransfers,
   TRANSFER_STATES,
   type TransferState,
@@ -87,7 +87,7 @@ export class TransferController {
       position,
       viewer,
       NAMED,
-      withTotal(page, cursor, () => transferCount(tables, viewer, filter)),
+      withTotal(page, cursor, () => countTransfersIfCheap(tables, viewer, filter)),
     );
   }
 
@@ -108,7 +108,7 @@ export class TransferController {
       position,
       viewer,
       NAMED,
-      openDifferences(tables, viewer, { ...filter, after: cursor }),
+      listUnexplainedDifferences(tables, viewer, { ...filter, after: cursor }),
     );
   }
 

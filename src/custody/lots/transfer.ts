@@ -55,8 +55,8 @@ const isSoldToItsHolder = (passes: Passes, { custodian, owner, recipient }: Tran
   passes === 'ownership-and-custody' && recipient.id === custodian.id && recipient.id !== owner.id;
 
 /**
- * Offering custody takes the holder's authority. Offering ownership takes both the holder's and the owner's, or just
- * the owner's if the holder is the buyer.
+ * To offer custody, the actor must act for the holder. To offer ownership, the actor must act for both the holder and
+ * the owner, or only for the owner if the holder is the buyer.
  */
 function whyActorCannotOffer(passes: Passes, context: TransferContext): Rejection | undefined {
   const { custodian, owner, membership } = context;
@@ -90,7 +90,7 @@ export function findOpenOffer(lot: Lot, transfer: string): LotWithOffer | Reject
 const findForbiddenOffer = (lot: Lot, transfer: string): LotWithOffer | undefined =>
   lot.status === 'held' && lot.forbidden?.transfer === transfer ? { lot, offer: lot.forbidden } : undefined;
 
-export const isOpen = (found: LotWithOffer | Rejection): found is LotWithOffer => 'offer' in found;
+export const isOpenOffer = (found: LotWithOffer | Rejection): found is LotWithOffer => 'offer' in found;
 
 function whyLotCannotBeOffered(
   lot: HeldLot,
@@ -98,8 +98,8 @@ function whyLotCannotBeOffered(
   context: OfferContext,
 ): Rejection | undefined {
   const { recipient } = context;
-  // An empty lot is allowed if an amount is stated, because that amount may have left before a count found the lot
-  // empty.
+  // An empty lot can be offered if the offer gives an amount. The offer may be backdated to before the count that found
+  // the lot empty.
   if (isEmpty(lot) && !quantity) return movementRejections.LotIsEmpty({ lot: lot.lot });
   if (lot.trust && !lot.trust.ended) return rejections.HeldInTrust({ for: lot.trust.for });
   if (lot.offer) return rejections.AlreadyOffered({ transfer: lot.offer.transfer });
@@ -196,7 +196,7 @@ export function whyOfferCannotBeAccepted(
 export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: AnswerContext): Decision<AnyLotEvent> {
   const { transfer } = terms;
   const found = findOpenOffer(state, transfer);
-  const target = isOpen(found) ? found : findForbiddenOffer(state, transfer);
+  const target = isOpenOffer(found) ? found : findForbiddenOffer(state, transfer);
   if (!target) return refuse(found as Rejection);
   const rejection = whyActorCannotReceive(context) ?? whyOfferCannotBeAccepted(target, context);
   if (rejection) return refuse(rejection);
@@ -207,7 +207,7 @@ export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: An
   const { charter, membership, now } = context;
 
   const movement = new Movement(context, [target.lot], terms.occurredAt);
-  const arrival = isOpen(found)
+  const arrival = isOpenOffer(found)
     ? bookArrival(movement, { lot: id, transfer, refusedLot: splitPartId(context, id) }, terms)
     : undefined;
   const lot = movement.lot(id);
@@ -226,7 +226,7 @@ export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: An
       toRejection(violations, context.commandId),
       siphonAttemptByAcceptance(lot, offer, violations, context),
     );
-  if (!isOpen(found)) return refuse(found);
+  if (!isOpenOffer(found)) return refuse(found);
   const onwardViolations = checkTransfer(
     charter,
     now,
@@ -240,7 +240,8 @@ export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: An
 }
 
 /**
- * Removes a party that has now answered for itself from the keeper's entry. Undefined if no unconfirmed party remains.
+ * A keeper's entry lists the parties that have not confirmed the handover themselves. Removes one that now has. Returns
+ * undefined if none remains.
  */
 function withoutConfirmedParty(entered: KeeperEntry | undefined, party: string): KeeperEntry | undefined {
   const others = entered?.for.filter((one) => one !== party) ?? [];
@@ -248,8 +249,8 @@ function withoutConfirmedParty(entered: KeeperEntry | undefined, party: string):
 }
 
 /**
- * A packed lot can only be offered or answered with its container. An unauthorised actor gets the `unauthorised`
- * rejection instead.
+ * Refuses if the lot is packed, because it can then be offered or answered only with its container. If `unauthorised`
+ * is given, that rejection is used instead of `LotIsPacked`.
  */
 export function refuseIfPacked(lot: Lot, unauthorised?: Rejection): Decision<never> | undefined {
   if (lot.status === 'absent' || lot.container === undefined) return undefined;
@@ -276,7 +277,7 @@ export const offerAnswerDecider = decider<AnyLotEvent, Lot>()({
   ...lotFold,
   decide: {
     AcceptOffer(command: AcceptOffer, state: Lot, context: AnswerContext): Decision<AnyLotEvent> {
-      const packed = isOpen(findOpenOffer(state, command.transfer))
+      const packed = isOpenOffer(findOpenOffer(state, command.transfer))
         ? refuseIfPacked(state, whyActorCannotReceive(context))
         : undefined;
       return packed ?? decideAcceptance(state, command, context);
@@ -284,7 +285,7 @@ export const offerAnswerDecider = decider<AnyLotEvent, Lot>()({
 
     DeclineOffer(command: DeclineOffer, state: Lot, context: TransferContext): Decision<LotEvent> {
       const found = findOpenOffer(state, command.transfer);
-      if (!isOpen(found)) return refuse(found);
+      if (!isOpenOffer(found)) return refuse(found);
       const unauthorised = whyActorCannotReceive(context);
       if (unauthorised) return refuse(unauthorised);
       return refuseIfPacked(state) ?? accept({ type: 'OfferDeclined', data: transferFieldsOf(found.lot, found.offer) });
@@ -292,7 +293,7 @@ export const offerAnswerDecider = decider<AnyLotEvent, Lot>()({
 
     WithdrawOffer(command: WithdrawOffer, state: Lot, context: TransferContext): Decision<LotEvent> {
       const found = findOpenOffer(state, command.transfer);
-      if (!isOpen(found)) return refuse(found);
+      if (!isOpenOffer(found)) return refuse(found);
       const unauthorised = whyActorCannotWithdraw(found.offer, context);
       if (unauthorised) return refuse(unauthorised);
       return (
@@ -307,7 +308,7 @@ export const offerLapseDecider = decider<LotEvent, Lot>()({
   decide: {
     LapseOffer(command: LapseOffer, state: Lot, { actor, now }: Act): Decision<LotEvent> {
       const found = findOpenOffer(state, command.transfer);
-      if (!isOpen(found)) return refuse(found);
+      if (!isOpenOffer(found)) return refuse(found);
       const { lot, offer } = found;
       if (actor !== SYSTEM_ACTOR || offer.expiresAt === undefined || now < offer.expiresAt)
         return refuse(rejections.OnlyTheServiceLapses());
@@ -316,7 +317,7 @@ export const offerLapseDecider = decider<LotEvent, Lot>()({
 
     LapseForbiddenOffer({ transfer, because }: LapseForbiddenOffer, state: Lot, { actor }: Act): Decision<LotEvent> {
       const found = findOpenOffer(state, transfer);
-      if (!isOpen(found)) return refuse(found);
+      if (!isOpenOffer(found)) return refuse(found);
       if (actor !== SYSTEM_ACTOR) return refuse(rejections.OnlyTheServiceLapses());
       return accept({ type: 'OfferLapsed', data: { ...transferFieldsOf(found.lot, found.offer), because } });
     },

@@ -27,8 +27,8 @@ export function loadMovementContext(ids: readonly LotId[], load: Load, { actor }
 }
 
 /**
- * A lot cannot change while it is on offer, packed, or in trust for a suspended member. @throws Rejection
- * AlreadyOffered, LotIsPacked, HeldInTrust
+ * A lot cannot change while it is on offer, packed, or in trust for a suspended member.
+ * @throws Rejection AlreadyOffered, LotIsPacked, HeldInTrust
  */
 export function assertLotUnlocked({ lot, offer, container, trust }: HeldLot): void {
   if (offer) throw custodyRejections.AlreadyOffered({ lot, transfer: offer.transfer });
@@ -37,8 +37,8 @@ export function assertLotUnlocked({ lot, offer, container, trust }: HeldLot): vo
 }
 
 /**
- * Checks that the actor acts for the lot's custodian and that the lot is unlocked. Returns the custodian. @throws
- * Rejection NotTheCustodian, InAnotherName, and those of `assertLotUnlocked`
+ * Checks that the actor acts for the lot's custodian and that the lot is unlocked. Returns the custodian.
+ * @throws Rejection NotTheCustodian, InAnotherName, and those of `assertLotUnlocked`
  */
 export function assertMayChangeLot(lot: HeldLot, context: MovementContext & Act): Holder {
   const custodian = context.holders.get(lot.custodian);

@@ -1,8 +1,8 @@
-// Handles late entries: things that happened before a stock count but were recorded after it. Such an entry explains
-// the count's difference, so the amount is not booked twice.
-// It reverses at most what the count booked. Any further loss or find needs a new count, which the protocols and a
-// second person can check.
-// The exception is a load that the keeper says was included in the count. Any part that the count cannot account for is
+// Handles late entries: things that happened before a stock count but were recorded after it. The count has already
+// booked such an amount as lost or found. So the late entry reverses that booking, and the amount is not booked twice.
+// A late entry reverses at most what the count booked. Any further loss or find needs a new count, which the protocols
+// and a second person can check.
+// The exception is a load that the keeper says was included in the count. Any part of it that the count did not find is
 // booked as lost.
 import {
   add,
@@ -36,8 +36,8 @@ export interface LastCount {
 }
 
 /**
- * Whether a late load was already in its heap at the last count. `ask` refuses a load that would change the counted
- * amount.
+ * The answers to whether a late-recorded load was already in its heap at the last count. `ask` means not answered yet:
+ * the load is refused if it would change the counted amount.
  */
 export const IN_COUNT = ['ask', 'yes', 'no'] as const;
 export type InCount = (typeof IN_COUNT)[number];
@@ -47,7 +47,10 @@ const MOST_DIFFERENCES = 20;
 
 type Differences = readonly CountDifference[] | undefined;
 
-export function differencesAfter(before: Differences, { data, position, time }: Recorded<QuantityBooked>): Differences {
+export function updateCountDifferences(
+  before: Differences,
+  { data, position, time }: Recorded<QuantityBooked>,
+): Differences {
   const { cause, change, corrects, partOf, staysOffBooks, occurredAt: at = instantOf(time) } = data;
   if (corrects !== undefined)
     return before?.map((one) => (one.position === corrects ? { ...one, change: add(one.change, change) } : one));
@@ -71,8 +74,9 @@ export interface Explanation {
 }
 
 /**
- * Matches a late entry to the first later count whose difference it explains. Falls back on a count that other entries
- * have already fully explained.
+ * Finds the stock count whose difference a late entry explains: the first count after the entry with an unexplained
+ * difference of the same sign. If there is none, uses the first such count that other entries have already fully
+ * explained.
  */
 export function explainCountDifference(
   change: Quantity,

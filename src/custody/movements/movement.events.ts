@@ -16,7 +16,10 @@ export interface OnLot {
   readonly material: string;
   readonly owner: PartyId;
   readonly custodian: PartyId;
-  /** When it happened, if it was recorded later. Which protocols apply depends only on the log position. */
+  /**
+   * When it happened, if it was recorded later. Backdating does not change which protocols apply: those in force when
+   * it is recorded.
+   */
   readonly occurredAt?: Instant;
 }
 
@@ -48,7 +51,10 @@ export type LotSplit = Event<
     }
 >;
 
-/** Points to the count booking that a late entry explains, with the amount explained. */
+/**
+ * The part of a stock count's difference that a late entry explains. `position` is the log position of the count's
+ * booking.
+ */
 export interface ExplainedDifference {
   readonly position: number;
   readonly change: Quantity;

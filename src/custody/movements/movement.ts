@@ -18,7 +18,7 @@ import {
   type Instant,
   type Quantity,
 } from '#kernel';
-import { holdsOn, rejectionIfOnHold } from '../holds/on-hold.ts';
+import { activeHoldsOnLot, rejectionIfOnHold } from '../holds/on-hold.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
 import { custodyRejections } from '../rejections.ts';
@@ -34,7 +34,8 @@ export const MOST_LOTS = 200;
 const CLOCK_SLACK = 5 * 60_000;
 
 /**
- * Turns a stated time into an event's `occurredAt` field, capped at the current time. @throws Rejection NotHappenedYet
+ * Turns a time that somebody entered into an event's `occurredAt` field, capped at the current time.
+ * @throws Rejection NotHappenedYet
  */
 export function occurredAtField(stated: string | undefined, now: Instant): { readonly occurredAt?: Instant } {
   if (stated === undefined) return {};
@@ -47,8 +48,8 @@ function assertWholePieces({ amount, unit }: Quantity): void {
 }
 
 /**
- * Normalises an amount that somebody entered, and checks that it is positive. @throws Rejection NothingThere,
- * PiecesAreWhole
+ * Normalises an amount that somebody entered, and checks that it is positive.
+ * @throws Rejection NothingThere, PiecesAreWhole
  */
 export function requireValidQuantity(stated: Quantity): Quantity {
   const plain = quantity(stated.amount, stated.unit);
@@ -92,20 +93,20 @@ export class Movement {
     return lot;
   }
 
-  /** The lot keeps its id, and the part gets a new one. */
+  /** Splits `amount` off a lot into the new lot `part`. Something must remain in the original lot. */
   split(id: LotId, part: LotId, amount: Quantity): void {
     if (this.takeOut(id, part, amount).lot === id) throw rejections.NothingWouldStay({ lot: id });
   }
 
   /** Whether anything would stay in the lot if this amount were taken out. */
   hasMoreThan(id: LotId, amount: Quantity): boolean {
-    const [held, reversal] = [this.lot(id).quantity, this.reversalForPart(id, amount)];
+    const [held, reversal] = [this.lot(id).quantity, this.findLossReversalForSplit(id, amount)];
     return compare(reversal ? add(held, reversal.change) : held, amount) > 0;
   }
 
   /** Returns a lot with exactly this amount: a newly split part, or the lot itself if the amount is all of it. */
   takeOut(id: LotId, part: LotId, amount: Quantity): HeldLot {
-    const reversal = this.reversalForPart(id, amount);
+    const reversal = this.findLossReversalForSplit(id, amount);
     if (reversal) this.addBooking(id, reversal);
     const lot = this.requireNonEmptyLot(id);
     const order = compare(amount, lot.quantity);
@@ -126,7 +127,7 @@ export class Movement {
     return this.lot(part);
   }
 
-  /** The heap keeps its id. An empty heap can be refilled, so its label stays valid. */
+  /** Merges a lot into the heap `into`, which keeps its id. The heap may be empty, so that its label can be reused. */
   merge(id: LotId, into: LotId, inCount?: InCount): void {
     const [lot, heap] = [this.requireNonEmptyLot(id), this.requireUnmergedLot(into)];
     const mixes =
@@ -174,7 +175,7 @@ export class Movement {
 
   move(id: LotId, place: Place): void {
     const lot = this.requireNonEmptyLot(id);
-    const holds = holdsOn(lot, this.act).map(({ hold }) => hold);
+    const holds = activeHoldsOnLot(lot, this.act).map(({ hold }) => hold);
     this.add({
       type: 'LotMoved',
       data: { ...this.lotFields(lot), ...placeFieldsOf(place), ...(holds.length > 0 && { holds }) },
@@ -226,10 +227,12 @@ export class Movement {
   }
 
   /**
-   * The booking that reverses a count's loss if a backdated split explains it. The part stays on the books, so losses
-   * marked `staysOffBooks` are skipped. A part refused on arrival explains nothing.
+   * A part may have left the lot before a stock count, which then booked it as lost. When that split is recorded late,
+   * this returns the booking that reverses the loss.
+   * Losses marked `staysOffBooks` are skipped, because the part would come back onto the books. Nothing is reversed for
+   * a part that is refused on arrival.
    */
-  private reversalForPart(id: LotId, amount: Quantity): Booking | undefined {
+  private findLossReversalForSplit(id: LotId, amount: Quantity): Booking | undefined {
     const { offer, differences } = this.lot(id);
     if (offer) return undefined;
     return explainCountDifference(
@@ -269,8 +272,8 @@ export class Movement {
   }
 
   /**
-   * Combines two lots' restrictions, taking the stricter of each: the older start for time limits, and the newer one
-   * for a barrier's exemption of goods in transit.
+   * Combines two lots' restrictions, taking the stricter of each. Time limits run from the earlier of the two
+   * takeovers. A barrier's exemption for goods already in transit uses the later one.
    */
   private inheritedRestrictions(lot: HeldLot, other = lot): InheritedRestrictions {
     const heldFrom = lot.heldFrom < other.heldFrom ? lot.heldFrom : other.heldFrom;

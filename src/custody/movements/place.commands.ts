@@ -1,4 +1,3 @@
-// Commands for places.
 import { IsUUID } from 'class-validator';
 import { Doc, IsText } from '#validation';
 

@@ -1,6 +1,5 @@
-// API routes for places.
 import { Controller, Get, Post } from '@nestjs/common';
-import { toPageOptions, visiblePage } from '#community';
+import { toPageOptions, readVisiblePage } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -49,10 +48,10 @@ export class PlaceController {
   @Answers(placeRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
-    const page = (later?: string) => tables.place.list(toPageOptions({ after: cursor, limit }, later));
+    const readPlacePage = (later?: string) => tables.place.list(toPageOptions({ after: cursor, limit }, later));
     return answer(
       position,
-      visiblePage(viewer, ({ party }) => membersAnd(party), page),
+      readVisiblePage(viewer, ({ party }) => membersAnd(party), readPlacePage),
     );
   }
 }

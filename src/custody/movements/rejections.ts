@@ -1,4 +1,4 @@
-// Rejections that any movement can meet, whichever command it belongs to.
+// Rejections shared by all commands that split, merge, move or book a lot.
 import { defineRejections } from '#kernel';
 
 export const movementRejections = defineRejections({

@@ -11,7 +11,7 @@ import {
   type RenamingContext,
 } from '#community';
 import { accept, add, decider, refuse, Rejection, type Act, type Decision, type Quantity } from '#kernel';
-import { amountIn } from '../ledger/entries.ts';
+import { quantityInUnit } from '../ledger/entries.ts';
 import type { LedgerEntryRow, LedgerTables } from '../ledger/ledger.view.ts';
 import { actsFor, type Holder } from '../lots/holder.ts';
 import { placeFold, type Place, type PlaceEvent } from '../movements/place.ts';
@@ -67,7 +67,9 @@ export const placeRenameDecider = decider<PlaceEvent, Place>()({
   },
 });
 
-/** The most lots that one event relabels, so that it fits into one append. Any older lots keep their old text. */
+/**
+ * The most lots that one renaming updates, so that the event fits into one append. Any older lots keep the old name.
+ */
 export const MOST_RELABELLED = 10_000;
 
 interface LedgerLoad {
@@ -88,7 +90,10 @@ export function findLoadInLedger({ entry, amendment }: LedgerTables, lot: string
       if (kind === 'split' && amount.startsWith('-') && otherLot) lots.add(otherLot);
   const quantity = [...amendment.scan({ lot })]
     .filter((one) => one.entry === intake.since)
-    .reduce((sum, { amount }) => add(sum, amountIn(intake.unit, amount)), amountIn(intake.unit, intake.amount));
+    .reduce(
+      (sum, { amount }) => add(sum, quantityInUnit(intake.unit, amount)),
+      quantityInUnit(intake.unit, intake.amount),
+    );
   return { intake, quantity, parts: [...lots].slice(1).slice(-MOST_RELABELLED) };
 }
 

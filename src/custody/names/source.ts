@@ -9,7 +9,7 @@ export type SourceCorrected = Event<
   {
     readonly lot: LotId;
     readonly material: string;
-    /** The owner and custodian at the time of the intake. */
+    /** The lot's owner at the time of the intake. */
     readonly owner: string;
     readonly custodian: string;
     readonly provenance: string;

@@ -3,14 +3,14 @@ import {
   add,
   compare,
   dimensionOf,
-  inProportion,
+  scaleInProportion,
   isNegative,
   isPositive,
   massOf,
   negated,
   quantity,
   subtract,
-  times,
+  multiplyQuantity,
   type Quantity,
 } from '#kernel';
 import { runRejections } from './rejections.ts';
@@ -32,7 +32,7 @@ export interface Batch<L extends Line = Line> {
   readonly losses: readonly Loss[];
 }
 
-/** A model batch. Only its proportions matter. */
+/** A facility's standard batch of inputs, products and losses. Only its proportions matter. */
 export interface Recipe extends Batch {
   readonly recipe: string;
   readonly name: string;
@@ -77,20 +77,28 @@ const massOfMaterial = (lines: readonly Line[], material: string): Quantity =>
   totalMass(lines.filter((line) => line.material === material));
 
 /** The mass of a material that the recipe expects for a batch of this size. */
-export const proposedMass = (recipe: Recipe, batch: Batch, side: 'inputs' | 'outputs', material: string): Quantity =>
-  inProportion(massOfMaterial(recipe[side], material), totalMass(batch.inputs), totalMass(recipe.inputs));
+export const massExpectedByRecipe = (
+  recipe: Recipe,
+  batch: Batch,
+  side: 'inputs' | 'outputs',
+  material: string,
+): Quantity =>
+  scaleInProportion(massOfMaterial(recipe[side], material), totalMass(batch.inputs), totalMass(recipe.inputs));
 
 /** Whether the unexplained mass, and each material's deviation from the recipe, are all within the tolerance. */
 export function isWithinTolerance(batch: Batch, recipe: Recipe | undefined): boolean {
-  const allowed = times(totalMass(batch.inputs), recipe?.tolerance ?? USUAL_TOLERANCE);
-  const isSmall = (gap: Quantity) => compare(times(isNegative(gap) ? negated(gap) : gap, 100), allowed) <= 0;
-  if (!isSmall(unexplainedMassOf(batch))) return false;
+  const allowed = multiplyQuantity(totalMass(batch.inputs), recipe?.tolerance ?? USUAL_TOLERANCE);
+  const isGapAllowed = (gap: Quantity) =>
+    compare(multiplyQuantity(isNegative(gap) ? negated(gap) : gap, 100), allowed) <= 0;
+  if (!isGapAllowed(unexplainedMassOf(batch))) return false;
   return (
     !recipe ||
     (['inputs', 'outputs'] as const).every((side) => {
       const materials = [...new Set([...batch[side], ...recipe[side]].map(({ material }) => material))];
       return materials.every((material) =>
-        isSmall(subtract(massOfMaterial(batch[side], material), proposedMass(recipe, batch, side, material))),
+        isGapAllowed(
+          subtract(massOfMaterial(batch[side], material), massExpectedByRecipe(recipe, batch, side, material)),
+        ),
       );
     })
   );

@@ -1,12 +1,12 @@
 // Queries for facilities and runs. They are visible to members and to the parties involved.
-import { toPageOptions, visiblePage, type CommunityTables, type RequestedPage } from '#community';
+import { toPageOptions, readVisiblePage, type CommunityTables, type RequestedPage } from '#community';
 import { maySee, type Instant, type Quantity, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
 import { unexplainedMassOf, type Recipe } from './balance.ts';
 import { facilityFold, type Facility } from './facilities/facility.ts';
 import type { ProductionTables } from './production.view.ts';
-import { audienceOfRun, type Figures, type RunFields, type RunCorrection } from './recording/run.ts';
+import { whoMaySeeRun, type Figures, type RunFields, type RunCorrection } from './recording/run.ts';
 
 export interface FacilityShown extends Facility {
   readonly facility: string;
@@ -65,7 +65,7 @@ function toRunShown(row: RunRow): RunShown {
 
 export function runById(tables: ProductionTables, viewer: Viewer, run: string): RunShown | undefined {
   const row = tables.run.get(run);
-  return row && maySee(viewer, audienceOfRun(row)) ? toRunShown(row) : undefined;
+  return row && maySee(viewer, whoMaySeeRun(row)) ? toRunShown(row) : undefined;
 }
 
 type RunFilter = { readonly facility: string } | { readonly needsSecond: true };
@@ -77,7 +77,7 @@ export function listVisibleRuns(
   where: RunFilter,
   page: RequestedPage = {},
 ): Page<RunShown> {
-  const found = visiblePage<RunRow>(viewer, audienceOfRun, (later) =>
+  const found = readVisiblePage<RunRow>(viewer, whoMaySeeRun, (later) =>
     tables.run.list({ where, order: 'newest', ...toPageOptions(page, later) }),
   );
   return { ...found, rows: found.rows.map(toRunShown) };

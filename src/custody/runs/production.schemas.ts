@@ -7,18 +7,18 @@ import type { FacilityShown, RunShown } from './production.queries.ts';
 import { RUN_STATES, type LotLine, type RunCorrection } from './recording/run.ts';
 import { DELIVERY_STATES, type Delivery, type YieldShare } from './yields/yields.queries.ts';
 
-const instant = (description: string) => ({ ...text(description), format: 'date-time' });
-const quantity = (description: string) => ({
+const timestampSchema = (description: string) => ({ ...text(description), format: 'date-time' });
+const quantitySchema = (description: string) => ({
   ...objectOf<Quantity>({ amount: text(), unit: { ...text(), enum: UNITS } }),
   description,
 });
 
 const line = {
   material: text(),
-  quantity: quantity('How much of the material.'),
-  mass: quantity('What it weighs, in kilograms.'),
+  quantity: quantitySchema('How much of the material.'),
+  mass: quantitySchema('What it weighs, in kilograms.'),
 };
-const batch = (item: object) => ({
+const batchSchemas = (item: object) => ({
   inputs: listOf(item, 'What goes in.'),
   outputs: listOf(item, 'The products.'),
   losses: listOf(objectOf<Loss>({ name: text('What is lost.'), mass: line.mass }), 'The named losses.'),
@@ -31,7 +31,7 @@ const recipe = objectOf<Recipe>({
     type: 'integer',
     description: 'How far a run may differ without a review, in percent of the mass that goes in.',
   },
-  ...batch(objectOf<Line>(line)),
+  ...batchSchemas(objectOf<Line>(line)),
 });
 
 const description = objectOf<Description, 'takes' | 'capacity'>(
@@ -43,7 +43,7 @@ const description = objectOf<Description, 'takes' | 'capacity'>(
   },
   {
     takes: listOf(text(), 'Codes of the materials it takes. Absent if it takes any.'),
-    capacity: quantity('How much fits. Absent if there is no limit.'),
+    capacity: quantitySchema('How much fits. Absent if there is no limit.'),
   },
 );
 
@@ -58,7 +58,7 @@ export const facilitySchema = objectOf<FacilityShown, 'description'>(
 );
 
 const figures = {
-  ...batch(
+  ...batchSchemas(
     objectOf<LotLine, 'madeOf'>(
       { lot: text(), ...line },
       { madeOf: listOf(text(), 'Codes of the materials an input was made of.') },
@@ -79,9 +79,9 @@ export const runSchema = objectOf<RunShown, 'recipe' | 'waiting'>(
     run: text('The run’s id.'),
     facility: text(),
     owner: text('Id of the owner of the inputs and products.'),
-    at: instant('When the run took place.'),
+    at: timestampSchema('When the run took place.'),
     ...figures,
-    unexplained: quantity('The mass that went in and is neither a product nor a named loss.'),
+    unexplained: quantitySchema('The mass that went in and is neither a product nor a named loss.'),
   },
   {
     recipe: { ...recipe, description: 'The recipe it followed, if any.' },
@@ -103,21 +103,21 @@ export const yieldSchema = objectOf<YieldShare>({
   },
   days: { type: 'integer', description: 'How many days are counted, including today.' },
   share: { $ref: '#/components/schemas/StatedFraction', description: 'The account’s fraction.' },
-  yielded: quantity('How much was made or taken in during those days.'),
-  due: quantity('The account’s share of that.'),
-  claimed: quantity('How much is on offer to the account.'),
-  delivered: quantity('How much it accepted during those days.'),
-  left: quantity('How much of the share is neither claimed nor delivered.'),
+  yielded: quantitySchema('How much was made or taken in during those days.'),
+  due: quantitySchema('The account’s share of that.'),
+  claimed: quantitySchema('How much is on offer to the account.'),
+  delivered: quantitySchema('How much it accepted during those days.'),
+  left: quantitySchema('How much of the share is neither claimed nor delivered.'),
 });
 
 export const deliverySchema = objectOf<Delivery>({
   transfer: text(),
   lot: text(),
   material: text(),
-  quantity: quantity('How much was offered or, once delivered, accepted.'),
+  quantity: quantitySchema('How much was offered or, once delivered, accepted.'),
   state: {
     ...text('On offer, accepted, or back because the offer was declined, withdrawn or lapsed.'),
     enum: DELIVERY_STATES,
   },
-  at: instant('When it reached that state.'),
+  at: timestampSchema('When it reached that state.'),
 });

@@ -3,7 +3,7 @@ import { instantOf, type Recorded } from '#kernel';
 import { facts, temporal, view, type ReaderOf, type RowsOf } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';
 import { facilityFold, type Facility, type FacilityEvent } from './facilities/facility.ts';
-import { figuresOf, type RunEvent } from './recording/run.ts';
+import { pickRunFigures, type RunEvent } from './recording/run.ts';
 
 const tables = {
   facility: temporal({ folded: 'json' }),
@@ -44,7 +44,7 @@ function foldFacility(event: Recorded<FacilityEvent>, { facility }: Rows): void 
   });
 }
 
-function addStep({ type, data, actor, time }: Recorded<RunEvent>, rows: Rows, note: string | null = null): void {
+function addHistoryStep({ type, data, actor, time }: Recorded<RunEvent>, rows: Rows, note: string | null = null): void {
   rows.step.add({ run: data.run, type, by: actor, at: instantOf(time), note });
 }
 
@@ -79,32 +79,32 @@ export const productionView = view<FacilityEvent | RunEvent | LotEvent>()({
         owner,
         at,
         by: event.actor,
-        ...figuresOf(event.data),
+        ...pickRunFigures(event.data),
         recipe,
         waiting: null,
         needsSecond: state === 'unusual',
       });
       for (const { lot } of outputs) rows.product.add({ lot, run });
-      addStep(event, rows);
+      addHistoryStep(event, rows);
     },
     RunReviewed(event, rows) {
       rows.run.change(event.data.run, { state: 'reviewed', needsSecond: false });
-      addStep(event, rows, event.data.note);
+      addHistoryStep(event, rows, event.data.note);
     },
     RunCorrectionProposed(event, rows) {
       const { run, correction, reason, by } = event.data;
-      rows.run.change(run, { waiting: { correction, reason, by, ...figuresOf(event.data) }, needsSecond: true });
-      addStep(event, rows, reason);
+      rows.run.change(run, { waiting: { correction, reason, by, ...pickRunFigures(event.data) }, needsSecond: true });
+      addHistoryStep(event, rows, reason);
     },
     RunCorrectionDropped(event, rows) {
       const { run } = event.data;
       rows.run.change(run, { waiting: null, needsSecond: rows.run.current(run)?.state === 'unusual' });
-      addStep(event, rows);
+      addHistoryStep(event, rows);
     },
     RunCorrected(event, rows) {
       const { run, by, state, reason } = event.data;
-      rows.run.change(run, { ...figuresOf(event.data), by, waiting: null, needsSecond: state === 'unusual' });
-      addStep(event, rows, by === event.actor ? reason : null);
+      rows.run.change(run, { ...pickRunFigures(event.data), by, waiting: null, needsSecond: state === 'unusual' });
+      addHistoryStep(event, rows, by === event.actor ? reason : null);
     },
 
     CustodyOffered({ data: { transfer, lot, owner, to, passes, purpose }, time }, rows) {

@@ -1,4 +1,3 @@
-// Rejections of facility and run commands.
 import { defineRejections } from '#kernel';
 
 export const runRejections = defineRejections({

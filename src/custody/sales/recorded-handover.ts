@@ -1,5 +1,6 @@
-// Decides on sales, gifts and returns involving an outside party with no representative. A keeper records both sides,
-// as an ordinary offer and acceptance marked `entered`, so every clause, quota and view still applies.
+// Decides on sales, gifts and returns involving an outside party with no representative. A keeper records both sides as
+// an ordinary offer and acceptance, marked `entered`. So every clause and quota still applies, and the views need no
+// special case.
 import { holdsRole, findProtocolInForce, memberStream, membership, type Charter, type Membership } from '#community';
 import { accept, decider, defined, refuse, type Act, type Decision, type Rejection } from '#kernel';
 import type { Load } from '#runtime';
@@ -28,7 +29,7 @@ import {
   type TransferContext,
 } from '../lots/transfer.context.ts';
 import {
-  isOpen,
+  isOpenOffer,
   decideAuthorisedOffer,
   findOpenOffer,
   refuseIfPacked,
@@ -63,32 +64,32 @@ const consentingParties = (passes: Passes, { custodian, owner, recipient }: Tran
   passes === 'custody' ? [custodian, recipient] : [custodian, owner, recipient];
 
 /**
- * A keeper may record a handover only for parties that they act for or that have no representative. They must act for
- * the lot's holder, owner or recipient.
+ * A keeper may record a handover only if they act for each party involved, or that party has no representative. The
+ * keeper must act for at least one of the lot's holder, owner and recipient.
  */
 function whyKeeperCannotRecord(passes: Passes, context: TransferContext): Rejection | undefined {
   const { custodian, owner, recipient, membership: standing, now } = context;
   if (!holdsRole(standing, 'keeper')) return rejections.OnlyKeepersRecord();
-  const isOwn = (side: Holder) => actsFor(side, { act: context, membership: standing }, 'transfers');
-  const others = consentingParties(passes, context).filter((side) => !isOwn(side));
+  const keeperActsFor = (side: Holder) => actsFor(side, { act: context, membership: standing }, 'transfers');
+  const others = consentingParties(passes, context).filter((side) => !keeperActsFor(side));
   const unknown = others.find(({ kind }) => kind === 'unknown');
   if (unknown) return custodyRejections.CannotHold({ party: unknown.id });
   const represented = others.find((side) => !isUnrepresented(side, now));
   if (represented) return rejections.AnswersForItself({ party: represented.id });
   if (others.length === 0) return rejections.AnswersForItself({ party: recipient.id });
-  const own = [custodian, owner, recipient].filter(isOwn);
+  const own = [custodian, owner, recipient].filter(keeperActsFor);
   if (own.length === 0) return rejections.NotOurHandover();
   // If the owner has no representative, a keeper can record their lot as given to the community, but not to anybody
   // else.
   const isForUs = recipient.kind === 'community' || recipient.kind === 'facility';
-  if (passes !== 'custody' && !isOwn(owner) && !isForUs && recipient.id !== owner.id)
+  if (passes !== 'custody' && !keeperActsFor(owner) && !isForUs && recipient.id !== owner.id)
     return custodyRejections.NotTheOwner();
   return isInNameOf(context, ...own) ? undefined : custodyRejections.InAnotherName();
 }
 
 /**
- * Checks a recorded handover against the protocols. An outside recipient has no roles. For returned material, the
- * keeper's roles count.
+ * Checks a recorded handover against the protocols. Some clauses require the receiver to have a role. An outside
+ * recipient has none, and for returned material the keeper's roles are used.
  */
 function checkRecordedHandover(
   { lot, offer }: LotWithOffer,
@@ -180,7 +181,7 @@ export const recordHandoverDecider = decider<AnyLotEvent, Lot>()({
       for (const event of offering.events)
         movement.add(event.type === 'CustodyOffered' ? { ...event, data: { ...event.data, entered: waiting } } : event);
       const open = findOpenOffer(movement.lot(movement.events.at(-1)?.data.lot ?? state.lot), transfer);
-      if (!isOpen(open)) return refuse(open);
+      if (!isOpenOffer(open)) return refuse(open);
 
       const { asked, by } = checkRecordedHandover(open, context.membership, [], context);
       const forbidden = withoutTwoPersonClauses(charter, by);
@@ -209,7 +210,7 @@ export const recordAcceptanceDecider = decider<AnyLotEvent, Lot>()({
       context: RecordedHandoverContext,
     ): Decision<AnyLotEvent> {
       const open = findOpenOffer(state, transfer);
-      if (!isOpen(open)) return refuse(open);
+      if (!isOpenOffer(open)) return refuse(open);
       const { charter, actor, recipient, now } = context;
       if (!holdsRole(context.membership, 'keeper')) return refuse(rejections.OnlyKeepersRecord());
       if (!isUnrepresented(recipient, now)) return refuse(rejections.AnswersForItself({ party: recipient.id }));

@@ -2,16 +2,16 @@
 import { NO_MEMORY, type Layout, type OpenedTable } from '#community';
 import { defined, dimensionOf, instantOf, type Quantity } from '#kernel';
 import { lastCountOf } from '../counts/counts.queries.ts';
-import { findExceededLoadLimit, usualLoad } from '../intake/improbable.ts';
+import { findExceededLoadLimit, medianRecentLoad } from '../intake/improbable.ts';
 import type { YardTables } from '../intake/yard.view.ts';
 import type { CustodyTables } from '../lots/material-custody.queries.ts';
 import { assignHeaps } from './heaps.ts';
-import { LEFT_OUT, Matching, materialText, splitAnswer } from './matching.ts';
+import { LEFT_OUT, Matching, materialAndCodeText, splitAnswer } from './matching.ts';
 import { localTimeConverter } from './reading/dates.ts';
 import { Findings, type Question } from './reading/findings.ts';
 import { readTickets, type Ticket } from './reading/read-tickets.ts';
 import type { Knowledge } from './reading/rows.ts';
-import { nameKey } from './reading/vocabulary.ts';
+import { normaliseName } from './reading/vocabulary.ts';
 import { isSameAmount, Recognition, type RecognitionContext } from './recognition.ts';
 import type { TicketFileOptions } from './ticket-file.commands.ts';
 import type { Intake } from './ticket-file.events.ts';
@@ -46,11 +46,12 @@ function toIntake(ticket: Ticket, { now, findings, matching, clock }: CheckConte
     quantity,
   } = ticket;
   const weighedAt = clock(day, time);
-  if (weighedAt > now && clock(day, '00:00') > now) return findings.fault('future', line, day);
-  const text = materialText(ticket);
-  const material = matching.material(ticket) ?? findings.ask({ about: 'material', line, text }, nameKey(text));
-  if (material === LEFT_OUT) return findings.skip('left-out', ...lines);
-  const provenance = matching.source(ticket) ?? findings.ask({ about: 'source', line, text: '' });
+  if (weighedAt > now && clock(day, '00:00') > now) return findings.addFault('future', line, day);
+  const text = materialAndCodeText(ticket);
+  const material =
+    matching.matchMaterial(ticket) ?? findings.ask({ about: 'material', line, text }, normaliseName(text));
+  if (material === LEFT_OUT) return findings.skipLines('left-out', ...lines);
+  const provenance = matching.matchSource(ticket) ?? findings.ask({ about: 'source', line, text: '' });
   if (!material || !provenance) return undefined;
   const method = ticket.isEstimate ? 'estimated' : USUAL_METHOD[dimensionOf(quantity.unit)];
   const occurredAt = instantOf(Math.min(weighedAt, now));
@@ -83,14 +84,14 @@ function* findNewLoads(
       lines,
       lines: [line],
     } = ticket;
-    const load = unknown.has(ticket) ? toIntake(ticket, checking) : findings.skip('known', ...lines);
+    const load = unknown.has(ticket) ? toIntake(ticket, checking) : findings.skipLines('known', ...lines);
     if (!load) continue;
     const inFile = { ...load, place };
     const onRecord = recognition.findLookalike(ticket, inFile);
     if (onRecord && !lookalikes) {
       doubts.push({ about: 'lookalikes', line, text: ticket.ticket, loads: { inFile, onRecord } });
     } else if (onRecord && lookalikes === (exceptions.has(line) ? 'separate' : 'same')) {
-      findings.skip(
+      findings.skipLines(
         onRecord.material === load.material && isSameAmount(onRecord.quantity, load.quantity) ? 'known' : 'changed',
         ...lines,
       );
@@ -99,12 +100,12 @@ function* findNewLoads(
       if (onRecord) otherLoads.push(onRecord.lot);
     }
   }
-  recognition.release(otherLoads);
+  recognition.releaseLots(otherLoads);
   for (const ticket of tickets) {
     if (ticket.state !== 'incoming')
-      findings.skip(recognition.cancelsLoad(ticket) ? 'cancelled-since' : ticket.state, ...ticket.lines);
+      findings.skipLines(recognition.cancelsLoad(ticket) ? 'cancelled-since' : ticket.state, ...ticket.lines);
   }
-  // Ask about lookalikes only once all names are matched, or the list would be incomplete.
+  // Ask about possible duplicates only once all names in the file are matched, or the list would be incomplete.
   if (findings.isClear) for (const doubt of doubts) findings.ask(doubt, doubt.line);
   return intakes;
 }
@@ -117,7 +118,7 @@ function* askAboutImprobableLoads(intakes: readonly Intake[], { yard, findings }
     quantity,
   } of intakes) {
     const key = `${material} ${quantity.unit}`;
-    if (!usual.has(key)) usual.set(key, usualLoad(yard, material, quantity.unit));
+    if (!usual.has(key)) usual.set(key, medianRecentLoad(yard, material, quantity.unit));
     if (findExceededLoadLimit(quantity, usual.get(key)))
       findings.ask({ about: 'confirmed', line, text: material, quantity }, line);
     yield;
@@ -153,11 +154,11 @@ function* readTicketsFromTable(
   options: TicketFileOptions,
   { files, findings, matching }: CheckContext,
 ): Generator<void, Ticket[]> {
-  if ('fault' in table) findings.fault(table.fault, 1);
+  if ('fault' in table) findings.addFault(table.fault, 1);
   if ('sheets' in table) findings.ask({ about: 'sheet', line: 1, text: '', sheets: table.sheets });
   if (!('csv' in table)) return [];
   const knowledge: Knowledge = {
-    // Tickets are not secret, so their layouts need no secret key.
+    // Remembered column layouts are looked up without a secret key, because ticket files hold nothing secret.
     layouts: { ...NO_MEMORY, recall: (key) => files.layout.get(key)?.layout as Layout | undefined },
     isMaterial: (name) => matching.isKnownMaterial(name),
     supplied: (['material', 'source'] as const).filter((kind) => matching.hasDefault(kind)),

@@ -12,7 +12,10 @@ import type { Destination, Intake } from './ticket-file.events.ts';
 export const NEW_HEAP = 'new';
 export const NO_HEAP = 'none';
 
-/** How many lots to search at each end of the list. A heap keeps its id, so it is often among the oldest. */
+/**
+ * How many of the oldest lots to search, and how many of the newest. The oldest matter because a heap keeps its id, so
+ * a busy heap is often old.
+ */
 const LOTS_SEARCHED = 100;
 
 /** The lots that a load could be merged into, largest first. */
@@ -21,18 +24,19 @@ export function candidateHeapsFor({ lot }: CustodyTables, { material, quantity }
   const rows = new Map(
     [...lot.find(search).rows, ...lot.find({ ...search, order: 'newest' }).rows].map((row) => [row.key, row]),
   );
-  const isFree = (row: LotRow): boolean => row.transfer === null && row.container === null && row.inTrustFor === null;
-  const mixes = (row: LotRow): boolean =>
+  const isAvailable = (row: LotRow): boolean =>
+    row.transfer === null && row.container === null && row.inTrustFor === null;
+  const canMixWithLoad = (row: LotRow): boolean =>
     row.model !== 'identity-preserved' && dimensionOf(row.unit as Unit) === dimensionOf(quantity.unit);
   return [...rows.values()]
-    .filter(isFree)
-    .filter(mixes)
+    .filter(isAvailable)
+    .filter(canMixWithLoad)
     .toSorted((a, b) => compare(quantityOf(b), quantityOf(a)));
 }
 
 /**
- * Assigns each load to the heap chosen for its material. For a new heap, the first load becomes the heap. @throws
- * Rejection NotInTheCatalogue, NoSuchLot, LotsDoNotMix
+ * Assigns each load to the heap chosen for its material. For a new heap, the first load becomes the heap.
+ * @throws Rejection NotInTheCatalogue, NoSuchLot, LotsDoNotMix
  */
 export function assignHeaps(intakes: readonly Intake[], answers: readonly string[], custody: CustodyTables): Intake[] {
   const chosen = new Map(answers.map(splitAnswer));

@@ -2,7 +2,7 @@
 // catalogue. An unknown source keeps its name.
 import { communityRejections } from '#community';
 import type { Entry } from './reading/entries.ts';
-import { nameKey } from './reading/vocabulary.ts';
+import { normaliseName } from './reading/vocabulary.ts';
 import type { TicketFileOptions } from './ticket-file.commands.ts';
 import type { Match } from './ticket-file.events.ts';
 import { matchKey, type TicketTables } from './ticket-files.view.ts';
@@ -28,10 +28,10 @@ export function splitAnswer(answer: string): readonly [written: string, means: s
   ];
 }
 
-export const materialText = ({ material, wasteCode }: Entry): string => `${material} ${wasteCode}`.trim();
+export const materialAndCodeText = ({ material, wasteCode }: Entry): string => `${material} ${wasteCode}`.trim();
 
-/** Spreadsheets drop a code's leading zero, and files often omit its asterisk. */
-const codeDigits = (code: string): string => code.replace(/[ .*-]/g, '').padStart(6, '0');
+/** Normalises a waste code to six digits. Spreadsheets drop the leading zero, and files often omit the asterisk. */
+const normaliseWasteCode = (code: string): string => code.replace(/[ .*-]/g, '').padStart(6, '0');
 
 function findInCatalogue(
   catalogue: readonly Catalogued[],
@@ -39,9 +39,9 @@ function findInCatalogue(
 ): string | undefined {
   const code = wasteCode || /\b\d\d ?\d\d ?\d\d\b/.exec(material)?.[0];
   const hasCode = (one: Catalogued): boolean =>
-    code !== undefined && codeDigits(one.wasteCode ?? '?') === codeDigits(code);
+    code !== undefined && normaliseWasteCode(one.wasteCode ?? '?') === normaliseWasteCode(code);
   const named = catalogue.filter(
-    ({ key, name }) => material !== '' && [key, name].map(nameKey).includes(nameKey(material)),
+    ({ key, name }) => material !== '' && [key, name].map(normaliseName).includes(normaliseName(material)),
   );
   const found =
     named.length === 0 ? catalogue.filter(hasCode) : named.filter((one) => code === undefined || hasCode(one));
@@ -71,8 +71,8 @@ export class Matching {
     }
   }
 
-  material(entry: Entry): string | undefined {
-    return this.match('material', materialText(entry), () => findInCatalogue(this.catalogue, entry));
+  matchMaterial(entry: Entry): string | undefined {
+    return this.matchName('material', materialAndCodeText(entry), () => findInCatalogue(this.catalogue, entry));
   }
 
   /** Whether a name is in the catalogue, or was matched before. */
@@ -86,15 +86,15 @@ export class Matching {
     return this.answers.has(matchKey(kind, ''));
   }
 
-  source({ source }: Entry): string | undefined {
-    return this.match('source', source, () => source);
+  matchSource({ source }: Entry): string | undefined {
+    return this.matchName('source', source, () => source);
   }
 
-  private match(kind: Match['kind'], written: string, find: () => string | undefined): string | undefined {
+  private matchName(kind: Match['kind'], written: string, find: () => string | undefined): string | undefined {
     const key = matchKey(kind, written);
     if (this.settled.has(key)) return this.settled.get(key);
     // Never remember a match for an empty cell, because it means something different in every file.
-    const isNamed = nameKey(written) !== '';
+    const isNamed = normaliseName(written) !== '';
     const usual = isNamed ? (this.remembered.get(key)?.means ?? find()) : undefined;
     const means = this.answers.get(key) || usual;
     this.settled.set(key, means);

@@ -1,12 +1,12 @@
 // Finds which of a file's tickets are already recorded. A matching number is not enough, because two weighbridges can
 // issue the same one.
 import { derivedId, inBaseUnit, msOf, quantityOf, type Quantity } from '#kernel';
-import { materialText, type Matching } from './matching.ts';
+import { materialAndCodeText, type Matching } from './matching.ts';
 import type { localTimeConverter } from './reading/dates.ts';
 import type { LoadFacts } from './reading/findings.ts';
 import type { Ticket } from './reading/read-tickets.ts';
-import { nameKey } from './reading/vocabulary.ts';
-import { typedKey, type TicketTables } from './ticket-files.view.ts';
+import { normaliseName } from './reading/vocabulary.ts';
+import { handEnteredTicketKey, type TicketTables } from './ticket-files.view.ts';
 
 export interface RecognitionContext {
   readonly community: string;
@@ -23,7 +23,8 @@ export interface RecordedLoad extends LoadFacts {
 type TicketRow = NonNullable<ReturnType<TicketTables['ticket']['get']>>;
 
 /**
- * A ticket may be typed in days after the weighing. After this long, the same number is assumed to have been reused.
+ * How long after its weighing a ticket may have been entered by hand. If the dates are further apart, the same number
+ * is assumed to belong to a different ticket.
  */
 const TYPED_WITHIN_MS = 31 * 86_400_000;
 
@@ -50,7 +51,7 @@ export class Recognition {
   *findUnknownTickets(tickets: readonly Ticket[]): Generator<void, Set<Ticket>> {
     const unknown = new Set(tickets);
     for (const [identity, alike] of Map.groupBy(tickets, (ticket) => ticket.identity)) {
-      yield* this.lookUp(identity, alike.length);
+      yield* this.loadRecordedAndFreeIds(identity, alike.length);
       for (const ticket of alike.filter(({ state }) => state === 'incoming')) {
         const lot =
           this.findSameIdentity(ticket, (row) => this.matchesExactly(ticket, row))?.key ??
@@ -89,12 +90,15 @@ export class Recognition {
     );
   }
 
-  /** Unclaims lookalikes that turned out to be different loads. */
-  release(lots: readonly string[]): void {
+  /** Frees recorded lots that the keeper said are different loads, so that other lines can match them. */
+  releaseLots(lots: readonly string[]): void {
     for (const lot of lots) this.claimed.delete(lot);
   }
 
-  /** The id is deterministic, so if two files with this ticket are imported at once, only one can record it. */
+  /**
+   * The lot id for a new ticket. It is derived from the ticket, so if two files with this ticket are imported at once,
+   * only one can record it.
+   */
   nextLotId({ identity }: Ticket): string {
     const lot = this.freeIds.get(identity)?.shift();
     if (!lot) throw new Error(`ticket ${identity} was not looked up`);
@@ -102,10 +106,11 @@ export class Recognition {
   }
 
   /**
-   * Loads with the same identity are numbered from 1. A refused load leaves a gap, so search one id further than
-   * needed.
+   * Finds the recorded loads with this ticket identity, and the lot ids that are still free for it. Those ids are
+   * derived from the identity and a counter that starts at 1. A refused load leaves a gap, so the search continues one
+   * free id further than needed.
    */
-  private *lookUp(identity: string, needed: number): Generator<void, void> {
+  private *loadRecordedAndFreeIds(identity: string, needed: number): Generator<void, void> {
     const rows: TicketRow[] = [];
     const free: string[] = [];
     for (let count = 1; free.length <= needed; count += 1) {
@@ -134,16 +139,16 @@ export class Recognition {
     const weighedAt = clock(ticket.day, ticket.time);
     // A ticket time in the future was recorded as the time of the upload.
     const isSameTime = ticket.time === '' || weighedAt === msOf(row.occurredAt) || weighedAt > msOf(file.acceptedAt);
-    const isSameSource = [ticket.source, matching.source(ticket) ?? row.provenance]
-      .map(nameKey)
-      .includes(nameKey(row.provenance));
-    const material = matching.material(ticket);
-    return isSameTime && isSameSource && (material ? material === row.material : materialText(ticket) === '');
+    const isSameSource = [ticket.source, matching.matchSource(ticket) ?? row.provenance]
+      .map(normaliseName)
+      .includes(normaliseName(row.provenance));
+    const material = matching.matchMaterial(ticket);
+    return isSameTime && isSameSource && (material ? material === row.material : materialAndCodeText(ticket) === '');
   }
 
   /**
-   * Finds the same load when only one copy has a ticket number. If the times match, the source may be spelt
-   * differently.
+   * Finds a recorded load with the same time, amount and material, where the ticket or the record has no ticket number.
+   * The source must match too, unless the ticket has a time of day.
    */
   private findEqualLoad(
     { ticket, time }: Ticket,
@@ -159,9 +164,9 @@ export class Recognition {
 
   private findHandEnteredLoad(ticket: Ticket): RecordedLoad | undefined {
     const { files, matching, clock } = this.books;
-    const material = ticket.ticket && matching.material(ticket);
+    const material = ticket.ticket && matching.matchMaterial(ticket);
     const load = material
-      ? (files.typed.get(typedKey({ ...ticket, material }))?.load as RecordedLoad | undefined)
+      ? (files.typed.get(handEnteredTicketKey({ ...ticket, material }))?.load as RecordedLoad | undefined)
       : undefined;
     if (!load || this.claimed.has(load.lot)) return undefined;
     return Math.abs(msOf(load.occurredAt) - clock(ticket.day, ticket.time)) <= TYPED_WITHIN_MS ? load : undefined;

@@ -1,4 +1,3 @@
-// Rejections for ticket files.
 import type { UploadLimit } from '#community';
 import { defineRejections } from '#kernel';
 

@@ -1,4 +1,3 @@
-// API routes for ticket files.
 import { Controller, Get, Post } from '@nestjs/common';
 import { readUploadBytes, toPageOptions } from '#community';
 import type { Viewer } from '#kernel';

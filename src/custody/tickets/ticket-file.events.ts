@@ -7,7 +7,7 @@ import type { Skipped, WrongSum } from './reading/findings.ts';
 const FILE_STREAM = 'ticket-file-';
 
 export const fileStream = (file: string): string => FILE_STREAM + file;
-export const fileOf = (stream: string): string | undefined =>
+export const fileIdOfStream = (stream: string): string | undefined =>
   stream.startsWith(FILE_STREAM) ? stream.slice(FILE_STREAM.length) : undefined;
 export const partStream = (part: string): string => `ticket-part-${part}`;
 
@@ -74,10 +74,10 @@ export type TicketFileEvent =
   | Event<'TicketFileAccepted', OnFile & AcceptedFile>
   | TicketsRecorded;
 
-const visibility = () => membersAnd();
+const visibleToMembers = () => membersAnd();
 
 export const ticketFileEvents = describeEvents<TicketFileEvent>({
-  TicketsStaged: { wire: 'custody.tickets-staged.v1', visibility },
-  TicketFileAccepted: { wire: 'custody.ticket-file-accepted.v1', visibility },
-  TicketsRecorded: { wire: 'custody.tickets-recorded.v1', visibility },
+  TicketsStaged: { wire: 'custody.tickets-staged.v1', visibility: visibleToMembers },
+  TicketFileAccepted: { wire: 'custody.ticket-file-accepted.v1', visibility: visibleToMembers },
+  TicketsRecorded: { wire: 'custody.tickets-recorded.v1', visibility: visibleToMembers },
 });

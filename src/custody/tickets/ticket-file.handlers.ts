@@ -1,8 +1,7 @@
-// Command handlers for ticket files.
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
 import { loadDestination } from '../heaps/destination.ts';
-import { loadIntake, type IntakeContext } from '../lots/intake.ts';
+import { loadIntakeContext, type IntakeContext } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
 import { AcceptTicketFile, RecordTickets, StageTickets } from './ticket-file.commands.ts';
@@ -14,7 +13,7 @@ function loadCandidates(intakes: readonly Intake[], to: Destination, load: Load,
   const contexts = new Map<string, IntakeContext>();
   return intakes.map((intake) => {
     const { material, lot, into } = intake;
-    const context = contexts.get(material) ?? { ...act, ...loadIntake({ ...to, material }, load, act) };
+    const context = contexts.get(material) ?? { ...act, ...loadIntakeContext({ ...to, material }, load, act) };
     contexts.set(material, context);
     const heap = into === undefined ? lotFold.initial : load(lotFold, lotStream(into));
     return { intake, place, host, context, heap, isKnown: load(lotFold, lotStream(lot)).status !== 'absent' };

@@ -84,7 +84,7 @@ function recordPart(candidates: readonly Candidate[]) {
     const merged = into && !isKnown ? tryMergeIntoHeap(candidate, changed.get(into) ?? heap) : undefined;
     const movement = isKnown ? undefined : (merged ?? tryRegisterSeparately(candidate));
     if (!movement) {
-      findings.skip(isKnown ? 'overtaken' : 'refused', ...lines);
+      findings.skipLines(isKnown ? 'overtaken' : 'refused', ...lines);
       continue;
     }
     const filled = into && merged ? into : lot;

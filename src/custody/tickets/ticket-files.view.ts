@@ -3,8 +3,8 @@ import { instantOf } from '#kernel';
 import { temporal, view, type ReaderOf } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';
 import { groupByReason, type Skipped } from './reading/findings.ts';
-import { nameKey, numberKey } from './reading/vocabulary.ts';
-import { fileOf, type Intake, type Match, type TicketFileEvent } from './ticket-file.events.ts';
+import { normaliseName, normaliseTicketNumber } from './reading/vocabulary.ts';
+import { fileIdOfStream, type Intake, type Match, type TicketFileEvent } from './ticket-file.events.ts';
 
 const tables = {
   file: temporal({
@@ -32,7 +32,7 @@ const tables = {
     },
     [['file'], ['occurredAt', 'amount']],
   ),
-  /** Tickets that were entered by hand, keyed by `typedKey`. */
+  /** Tickets that were entered by hand, keyed by `handEnteredTicketKey`. */
   typed: temporal({ load: 'json' }),
   /** The material code or source that a name stands for, keyed by `matchKey`. */
   match: temporal({ means: 'text' }),
@@ -42,10 +42,10 @@ const tables = {
 
 export type TicketTables = ReaderOf<typeof tables>;
 
-export const matchKey = (kind: Match['kind'], written: string): string => `${kind} ${nameKey(written)}`;
+export const matchKey = (kind: Match['kind'], written: string): string => `${kind} ${normaliseName(written)}`;
 
-export const typedKey = ({ ticket = '', material }: Pick<Intake, 'ticket' | 'material'>): string =>
-  `${numberKey(ticket)}|${material}`;
+export const handEnteredTicketKey = ({ ticket = '', material }: Pick<Intake, 'ticket' | 'material'>): string =>
+  `${normaliseTicketNumber(ticket)}|${material}`;
 
 export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
   name: 'ticket-files',
@@ -93,10 +93,10 @@ export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
       if (cause !== undefined) return;
       const source = matchKey('source', provenance);
       if (!rows.match.current(source)) rows.match.open(source, { means: provenance });
-      const file = fileOf(stream);
+      const file = fileIdOfStream(stream);
       if (file) return rows.ticket.open(lot, { file, ticket, occurredAt, material, ...quantity, method, provenance });
       if (ticket === null) return;
-      const key = typedKey(data);
+      const key = handEnteredTicketKey(data);
       rows.typed[rows.typed.current(key) ? 'change' : 'open'](key, {
         load: { lot, ticket, occurredAt, material, quantity, provenance, place },
       });

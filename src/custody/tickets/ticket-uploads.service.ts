@@ -34,10 +34,13 @@ export function assertKeeper({ roles }: Viewer): void {
   if (!roles.includes('keeper')) throw ticketRejections.MayNotTakeInFile();
 }
 
-const digestOf = ({ bytes, options }: Upload): string =>
+const hashUpload = ({ bytes, options }: Upload): string =>
   createHash('sha256').update(JSON.stringify(options)).update(bytes).digest('hex');
 
-/** Derives a command id for one step of the request, and drops the request's precondition. */
+/**
+ * Returns the acting details for one step of an import request. The step gets its own command id, derived from the
+ * request's, and the request's `ifPosition` precondition is dropped.
+ */
 const actingForStep = ({ ifPosition: _precondition, ...acting }: Acting, step: string): Acting => ({
   ...acting,
   commandId: derivedId(acting.commandId, step),
@@ -56,7 +59,7 @@ function buildAcceptCommand(
   };
   const samples = [...Map.groupBy(intakes, ({ material }) => material).values()].flatMap((alike) => alike.slice(0, 1));
   return Object.assign(new AcceptTicketFile(), {
-    file: { ...to, digest: digestOf(upload), parts, ...summary },
+    file: { ...to, digest: hashUpload(upload), parts, ...summary },
     samples,
   });
 }
@@ -75,7 +78,7 @@ export class TicketUploads {
   async check(upload: Upload, acting: Acting): Promise<CheckedUpload> {
     const { bytes, options } = upload;
     const { position } = this.log.head();
-    const books = await this.booksAt(position);
+    const books = await this.readBooksAt(position);
     const place = books.custody.place.get(options.place);
     if (!place) throw movementRejections.NoSuchPlace();
     const to = {
@@ -107,28 +110,28 @@ export class TicketUploads {
     if (!isAccepted()) {
       const checked = await this.check(upload, acting);
       if (!checked.findings.isClear || checked.intakes.length === 0) return checked;
-      const parts = await this.stage(checked, acting);
+      const parts = await this.stageParts(checked, acting);
       await this.commands.run(buildAcceptCommand(upload, checked, parts), acting).catch((error: unknown) => {
         // After a double submit, the other request may already have accepted the file.
         if (!isAccepted()) throw error;
       });
     }
-    const before = await this.progress(file);
-    if (before?.digest !== digestOf(upload)) throw runtimeRejections.IdempotencyKeyReused();
-    const recording = this.record(file, before.partsLeft, acting);
+    const before = await this.readProgress(file);
+    if (before?.digest !== hashUpload(upload)) throw runtimeRejections.IdempotencyKeyReused();
+    const recording = this.recordRemainingParts(file, before.partsLeft, acting);
     await (timeoutMs === undefined
       ? recording
       : Promise.race([recording, sleep(timeoutMs, undefined, { ref: false })]));
-    const { digest: _digest, tickets: _tickets, ...progress } = (await this.progress(file)) ?? before;
+    const { digest: _digest, tickets: _tickets, ...progress } = (await this.readProgress(file)) ?? before;
     return { file, ...progress };
   }
 
   /** Undefined if there is no such file. */
-  progress(file: string): Promise<Progress | undefined> {
+  readProgress(file: string): Promise<Progress | undefined> {
     return runInSteps(readImportProgress(this.log, file));
   }
 
-  private async booksAt(position: number) {
+  private async readBooksAt(position: number) {
     const at = { asOf: position, waitFor: position };
     const community = readCommunity((await this.views.read(communityView, at)).tables);
     if (!community) throw communityRejections.CommunityNotInForce();
@@ -143,8 +146,11 @@ export class TicketUploads {
     };
   }
 
-  /** A part's id is derived from its content, so a retried request stages only the missing parts. */
-  private async stage(checked: CheckedTicketFile, acting: Acting): Promise<string[]> {
+  /**
+   * Writes the intakes to the log in batches ("parts"), and returns the parts' ids. Each id is derived from the part's
+   * content, so a retried request writes only the missing parts.
+   */
+  private async stageParts(checked: CheckedTicketFile, acting: Acting): Promise<string[]> {
     const parts: string[] = [];
     for (let from = 0; from < checked.intakes.length; from += MOST_LOTS) {
       const intakes = checked.intakes.slice(from, from + MOST_LOTS);
@@ -155,7 +161,7 @@ export class TicketUploads {
     return parts;
   }
 
-  private async record(file: string, parts: number, acting: Acting): Promise<void> {
+  private async recordRemainingParts(file: string, parts: number, acting: Acting): Promise<void> {
     try {
       for (let left = parts; left > 0;) {
         const done = await this.commands.run(

@@ -31,7 +31,7 @@ interface OrganiserContext extends Act {
 
 type PreviousCall = Pick<KnownCall, 'needs' | 'lastNeed' | 'pledges'>;
 
-/** Builds the appeal to store, and numbers any new needs. */
+/** Builds the text and list of needs to store for a call for help, and gives each new need a number. */
 function toAppeal({ title, message, where, until, needs }: WrittenAppeal, lastNeed: number): Appeal {
   let last = lastNeed;
   return {
@@ -76,7 +76,7 @@ export const openCallDecider = decider<CallEvent, Call>()({
   },
 });
 
-function asOrganiser(
+function decideIfOrganiser(
   state: Call,
   { viewer }: OrganiserContext,
   decide: (call: KnownCall) => Decision<CallEvent>,
@@ -93,7 +93,7 @@ export const organiseCallDecider = decider<CallEvent, Call>()({
   decide: {
     /** A call whose deadline has passed can still be extended, unless it was ended or called off. */
     ChangeCallForHelp: (command: ChangeCallForHelp, state, context: OrganiserContext) =>
-      asOrganiser(state, context, (before) => {
+      decideIfOrganiser(state, context, (before) => {
         const fault = isEnded(before, context) ? rejections.CallEnded() : checkAppeal(command, before, context);
         if (fault) return refuse(fault);
         const data = { call: command.call, by: context.actor, ...toAppeal(command, before.lastNeed) };
@@ -101,7 +101,7 @@ export const organiseCallDecider = decider<CallEvent, Call>()({
       }),
 
     EndCallForHelp: ({ call }: EndCallForHelp, state, context: OrganiserContext) =>
-      asOrganiser(state, context, (known) =>
+      decideIfOrganiser(state, context, (known) =>
         isEnded(known, context)
           ? refuse(rejections.CallEnded())
           : accept({ type: 'CallForHelpEnded', data: { call, by: context.actor } }),
@@ -109,7 +109,7 @@ export const organiseCallDecider = decider<CallEvent, Call>()({
 
     /** Allowed even if the pledge is late or the call has ended, because the help did arrive. */
     MarkPledgeArrived: ({ call, pledge, amount }: MarkPledgeArrived, state, context: OrganiserContext) =>
-      asOrganiser(state, context, ({ pledges: { [pledge]: pledged } }) => {
+      decideIfOrganiser(state, context, ({ pledges: { [pledge]: pledged } }) => {
         if (!pledged) return refuse(rejections.NoSuchPledge());
         if (pledged.state === 'here') return refuse(rejections.PledgeArrivedAlready());
         const data = { call, pledge, amount: amount ?? pledged.amount, by: context.actor };
@@ -117,7 +117,7 @@ export const organiseCallDecider = decider<CallEvent, Call>()({
       }),
 
     RemovePledge: ({ call, pledge }: RemovePledge, state, context: OrganiserContext) =>
-      asOrganiser(state, context, ({ pledges }) =>
+      decideIfOrganiser(state, context, ({ pledges }) =>
         pledges[pledge]
           ? accept({ type: 'PledgeRemoved', data: { call, pledge, by: context.actor } })
           : refuse(rejections.NoSuchPledge()),

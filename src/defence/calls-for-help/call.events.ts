@@ -4,7 +4,7 @@ import type { Encrypted } from '#runtime';
 
 export const callStream = (id: string): string => `call-for-help-${id}`;
 
-/** What a call can be made for. */
+/** The occasions for which somebody can call for help. */
 export const OCCASIONS = ['incident', 'gathering', 'rally'] as const;
 export type Occasion = (typeof OCCASIONS)[number];
 

@@ -1,6 +1,5 @@
-// Command handlers for calls for help.
 import { CommandHandler } from '@nestjs/cqrs';
-import { viewerOf } from '#community';
+import { loadViewer } from '#community';
 import { DeciderHandler } from '#http';
 import { isUuid, type Act } from '#kernel';
 import type { Load } from '#runtime';
@@ -20,10 +19,10 @@ import { isCallCode, pledgeIdFromReceipt } from './links.ts';
 import { isCalledOff, whyCannotCallForHelp } from './occasion.ts';
 import { pledgeDecider, withdrawPledgeDecider } from './pledge.decider.ts';
 
-const stream = ({ call }: { readonly call: string }): string => callStream(call);
+const streamForCommand = ({ call }: { readonly call: string }): string => callStream(call);
 
-const context = (_: object, load: Load, { actor, now }: Act, state: Call) => ({
-  viewer: viewerOf(actor, load, now),
+const loadOrganiserContext = (_: object, load: Load, { actor, now }: Act, state: Call) => ({
+  viewer: loadViewer(actor, load, now),
   isCalledOff: state.status !== 'absent' && isCalledOff(state, load),
 });
 
@@ -31,41 +30,47 @@ const context = (_: object, load: Load, { actor, now }: Act, state: Call) => ({
 export class OpenCallForHelpHandler extends DeciderHandler(openCallDecider, OpenCallForHelp, {
   stream: (_, act) => callStream(act.newId()),
   context: (command, load, { actor, now }) => ({
-    obstacle: whyCannotCallForHelp(command, viewerOf(actor, load, now), load, now),
+    obstacle: whyCannotCallForHelp(command, loadViewer(actor, load, now), load, now),
   }),
 }) {}
 
 @CommandHandler(ChangeCallForHelp)
 export class ChangeCallForHelpHandler extends DeciderHandler(organiseCallDecider, ChangeCallForHelp, {
-  stream,
-  context,
+  stream: streamForCommand,
+  context: loadOrganiserContext,
 }) {}
 
 @CommandHandler(EndCallForHelp)
-export class EndCallForHelpHandler extends DeciderHandler(organiseCallDecider, EndCallForHelp, { stream, context }) {}
+export class EndCallForHelpHandler extends DeciderHandler(organiseCallDecider, EndCallForHelp, {
+  stream: streamForCommand,
+  context: loadOrganiserContext,
+}) {}
 
 @CommandHandler(MarkPledgeArrived)
 export class MarkPledgeArrivedHandler extends DeciderHandler(organiseCallDecider, MarkPledgeArrived, {
-  stream,
-  context,
+  stream: streamForCommand,
+  context: loadOrganiserContext,
 }) {}
 
 @CommandHandler(RemovePledge)
-export class RemovePledgeHandler extends DeciderHandler(organiseCallDecider, RemovePledge, { stream, context }) {}
+export class RemovePledgeHandler extends DeciderHandler(organiseCallDecider, RemovePledge, {
+  stream: streamForCommand,
+  context: loadOrganiserContext,
+}) {}
 
 @CommandHandler(PledgeHelp)
 export class PledgeHelpHandler extends DeciderHandler(pledgeDecider, PledgeHelp, {
-  stream,
+  stream: streamForCommand,
   context: ({ call, code }, load, { actor, now }, state) => ({
     hasLink: isCallCode(load, call, code),
-    hasAccount: isUuid(actor) && viewerOf(actor, load, now).linked,
+    hasAccount: isUuid(actor) && loadViewer(actor, load, now).linked,
     isCalledOff: state.status !== 'absent' && isCalledOff(state, load),
   }),
 }) {}
 
 @CommandHandler(WithdrawPledge)
 export class WithdrawPledgeHandler extends DeciderHandler(withdrawPledgeDecider, WithdrawPledge, {
-  stream,
+  stream: streamForCommand,
   context: ({ call, code, receipt }, load) => ({
     hasLink: isCallCode(load, call, code),
     pledge: pledgeIdFromReceipt(load, receipt),

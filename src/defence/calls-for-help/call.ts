@@ -72,10 +72,10 @@ export interface Tally extends Need {
 
 /** Adds up how much of a need has arrived, is on its way and is missing. Late pledges count as missing. */
 export function tallyNeed(need: Need, pledges: readonly Pledge[], now: Instant): Tally {
-  const total = (state: PledgeState): number =>
+  const sumPledgesInState = (state: PledgeState): number =>
     pledges
       .filter((pledge) => pledge.need === need.need && pledgeStateAt(pledge, now) === state)
       .reduce((sum, { amount }) => sum + amount, 0);
-  const [here, onItsWay] = [total('here'), total('on-its-way')];
+  const [here, onItsWay] = [sumPledgesInState('here'), sumPledgesInState('on-its-way')];
   return { ...need, here, onItsWay, missing: Math.max(0, need.amount - here - onItsWay) };
 }

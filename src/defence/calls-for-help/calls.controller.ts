@@ -19,7 +19,7 @@ import {
   Rejects,
   Secrets,
   ServiceClock,
-  timedAnswer,
+  timeDependentAnswer,
   Viewing,
   Views,
 } from '#http';
@@ -32,10 +32,10 @@ import {
   OpenCallForHelp,
   RemovePledge,
 } from './call.commands.ts';
-import { callById, listCalls, pledgesTo } from './calls.queries.ts';
+import { callById, listCalls, listPledges } from './calls.queries.ts';
 import { callRow, callWithPledges } from './calls.schemas.ts';
 import { callsView } from './calls.view.ts';
-import { callCode } from './links.ts';
+import { callLinkCode } from './links.ts';
 
 class CallListing extends Paging {
   @Doc('Only calls for the incident, gathering or rally with this id.')
@@ -121,7 +121,7 @@ export class CallsController {
     assertMembersOnly(viewer);
     const { position, tables } = await this.views.read(callsView, at);
     const now = momentOf(at, this.log, this.clock);
-    return timedAnswer(position, listCalls(tables, now, { subject, after: cursor, limit }));
+    return timeDependentAnswer(position, listCalls(tables, now, { subject, after: cursor, limit }));
   }
 
   @Get(':call')
@@ -134,10 +134,10 @@ export class CallsController {
     const { position, tables } = await this.views.read(callsView, at);
     const now = momentOf(at, this.log, this.clock);
     const call = callById(tables, id, now) ?? notFound('call for help', id);
-    const pledges = pledgesTo(tables, id, now).map((one) => ({
+    const pledges = listPledges(tables, id, now).map((one) => ({
       ...one,
       name: one.name && (this.secrets.open(one.name) ?? null),
     }));
-    return timedAnswer(position, { ...call, code: callCode(this.secrets, id), pledges });
+    return timeDependentAnswer(position, { ...call, code: callLinkCode(this.secrets, id), pledges });
   }
 }

@@ -1,4 +1,5 @@
-// Queries on calls for help. Members see everything; somebody with the link sees only the board and their own pledge.
+// Queries on calls for help. Members see everything. Somebody who only has the link sees the appeal, its needs and
+// their own pledge.
 import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
@@ -33,7 +34,7 @@ const RECENT_CALLS = 50;
 const withCurrentState = (row: PledgeRow, now: Instant): PledgeRow => ({ ...row, state: pledgeStateAt(row, now) });
 
 /** A call's pledges, oldest first, excluding withdrawn and removed ones. */
-export const pledgesTo = ({ pledge }: CallTables, call: string, now: Instant): PledgeRow[] =>
+export const listPledges = ({ pledge }: CallTables, call: string, now: Instant): PledgeRow[] =>
   ([...pledge.scan({ call })] as PledgeRow[])
     .filter(({ state }) => state !== 'withdrawn' && state !== 'removed')
     .map((row) => withCurrentState(row, now));
@@ -41,7 +42,7 @@ export const pledgesTo = ({ pledge }: CallTables, call: string, now: Instant): P
 const isRunning = ({ endedAt, until }: CallRow, now: Instant): boolean => endedAt === null && now < until;
 
 function toCallDetails(tables: CallTables, row: CallRow, now: Instant): CallDetails {
-  const pledges = pledgesTo(tables, row.key, now);
+  const pledges = listPledges(tables, row.key, now);
   const needs = (row.needs as readonly Need[]).map((need) => tallyNeed(need, pledges, now));
   const running = needs.some(({ missing }) => missing > 0) ? 'open' : 'enough';
   return { ...row, occasion: row.occasion as Occasion, needs, state: isRunning(row, now) ? running : 'ended' };
@@ -67,7 +68,7 @@ export const listCalls = (
     (row) => toCallDetails(tables, row, now),
   );
 
-export const runningCalls = (tables: CallTables, now: Instant): CallDetails[] =>
+export const listRunningCalls = (tables: CallTables, now: Instant): CallDetails[] =>
   tables.call
     .list({ order: 'newest', limit: RECENT_CALLS })
     .rows.filter((row) => isRunning(row, now))
@@ -85,7 +86,7 @@ export function callByLink(tables: CallTables, keys: Keys, { call, code }: Link,
   return found;
 }
 
-export const boardOf = ({ title, message, where, until, state, needs }: CallDetails): Board => ({
+export const toPublicBoard = ({ title, message, where, until, state, needs }: CallDetails): Board => ({
   title,
   message,
   where,

@@ -1,4 +1,3 @@
-// Response schemas for calls for help.
 import { IsString } from 'class-validator';
 import { Acknowledgement, integer, objectOf, rowOf, withProperties } from '#http';
 import { Doc } from '#validation';

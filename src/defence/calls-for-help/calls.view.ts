@@ -17,12 +17,12 @@ const tables = {
       until: 'instant',
       needs: 'json',
       openedAt: 'instant',
-      /** Stays null if the call simply passes its deadline. */
+      /** When the call was ended early. Stays null if the call simply passes its deadline. */
       endedAt: 'instant?',
     },
     [['subject']],
   ),
-  /** The helper's `name` is encrypted. */
+  /** One row for each pledge. The helper's `name` is encrypted. */
   pledge: temporal(
     { call: 'text', need: 'integer', amount: 'integer', dueAt: 'instant', by: 'text?', name: 'text?', state: 'text' },
     [['call']],
@@ -33,7 +33,7 @@ const tables = {
 
 type Rows = RowsOf<typeof tables>;
 
-const columnsOf = ({ title, message, where, until, needs }: Appeal) => ({
+const toAppealColumns = ({ title, message, where, until, needs }: Appeal) => ({
   title,
   message: message ?? null,
   where,
@@ -41,7 +41,8 @@ const columnsOf = ({ title, message, where, until, needs }: Appeal) => ({
   needs,
 });
 
-const callsFor = (rows: Rows, subject: string) => rows.calls.cell(subject, 'ids') as readonly string[] | undefined;
+const callIdsForSubject = (rows: Rows, subject: string) =>
+  rows.calls.cell(subject, 'ids') as readonly string[] | undefined;
 
 function endCalls(rows: Rows, calls: readonly string[] | undefined, time: number): void {
   for (const call of calls ?? [])
@@ -55,14 +56,21 @@ export const callsView = view<CallEvent | IncidentEvent | GatheringEvent>()({
   project: {
     CallForHelpOpened({ data, time }, rows) {
       const { call, occasion, subject, by } = data;
-      rows.call.open(call, { occasion, subject, by, ...columnsOf(data), openedAt: instantOf(time), endedAt: null });
-      const earlier = callsFor(rows, subject);
+      rows.call.open(call, {
+        occasion,
+        subject,
+        by,
+        ...toAppealColumns(data),
+        openedAt: instantOf(time),
+        endedAt: null,
+      });
+      const earlier = callIdsForSubject(rows, subject);
       rows.calls[earlier ? 'change' : 'open'](subject, { ids: [...(earlier ?? []), call] });
     },
-    CallForHelpChanged: ({ data }, rows) => rows.call.change(data.call, columnsOf(data)),
+    CallForHelpChanged: ({ data }, rows) => rows.call.change(data.call, toAppealColumns(data)),
     CallForHelpEnded: ({ data, time }, rows) => endCalls(rows, [data.call], time),
-    IncidentClosed: ({ data, time }, rows) => endCalls(rows, callsFor(rows, data.incident), time),
-    GatheringCancelled: ({ data, time }, rows) => endCalls(rows, callsFor(rows, data.gathering), time),
+    IncidentClosed: ({ data, time }, rows) => endCalls(rows, callIdsForSubject(rows, data.incident), time),
+    GatheringCancelled: ({ data, time }, rows) => endCalls(rows, callIdsForSubject(rows, data.gathering), time),
     HelpPledged: ({ data: { pledge, call, need, amount, dueAt, by = null, name = null } }, rows) =>
       rows.pledge.open(pledge, { call, need, amount, dueAt, by, name, state: 'on-its-way' }),
     PledgeArrived: ({ data: { pledge, amount } }, rows) => rows.pledge.change(pledge, { amount, state: 'here' }),

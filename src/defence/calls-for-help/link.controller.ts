@@ -16,18 +16,18 @@ import {
   Rejects,
   Secrets,
   ServiceClock,
-  timedAnswer,
+  timeDependentAnswer,
   Views,
 } from '#http';
 import { PledgeHelp, WithdrawPledge } from './call.commands.ts';
-import { boardOf, callByLink, pledgeByReceipt } from './calls.queries.ts';
+import { toPublicBoard, callByLink, pledgeByReceipt } from './calls.queries.ts';
 import { board, ownPledge, PledgeAnswer } from './calls.schemas.ts';
 import { callsView } from './calls.view.ts';
-import { isCallCode, receiptOf } from './links.ts';
+import { isCallCode, createPledgeReceipt } from './links.ts';
 import { callRejections, PLEDGES_AN_HOUR } from './rejections.ts';
 
-const CallId = () => PathId('call', 'The call’s id.');
-const Code = () => PathId('code', 'The secret part of the call’s link.');
+const CallIdParam = () => PathId('call', 'The call’s id.');
+const LinkCodeParam = () => PathId('code', 'The secret part of the call’s link.');
 
 @Controller('help/:call/:code')
 export class CallLinkController {
@@ -45,10 +45,10 @@ export class CallLinkController {
   @Describes('A call for help, by its link', 'Shows only the needs and what the organiser wrote.')
   @Answers(board)
   @Rejects('NoSuchCall')
-  async board(@CallId() call: string, @Code() code: string, @Reading() at: Reading) {
+  async board(@CallIdParam() call: string, @LinkCodeParam() code: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(callsView, at);
     const now = momentOf(at, this.log, this.clock);
-    return timedAnswer(position, boardOf(callByLink(tables, this.secrets, { call, code }, now)));
+    return timeDependentAnswer(position, toPublicBoard(callByLink(tables, this.secrets, { call, code }, now)));
   }
 
   @Post('pledges')
@@ -72,7 +72,7 @@ export class CallLinkController {
   ): Promise<PledgeAnswer> {
     this.hourly.take('pledge', request, PLEDGES_AN_HOUR);
     const done = await this.commands.run(command, acting);
-    return new PledgeAnswer(done, receiptOf(this.secrets, done.id as string));
+    return new PledgeAnswer(done, createPledgeReceipt(this.secrets, done.id as string));
   }
 
   @Get('pledges/:receipt')
@@ -81,8 +81,8 @@ export class CallLinkController {
   @Answers(ownPledge)
   @Rejects('NoSuchPledge')
   async own(
-    @CallId() call: string,
-    @Code() code: string,
+    @CallIdParam() call: string,
+    @LinkCodeParam() code: string,
     @PathId('receipt', 'The receipt that you got for the pledge.') receipt: string,
     @Reading() at: Reading,
   ) {
@@ -90,7 +90,7 @@ export class CallLinkController {
     const found = pledgeByReceipt(tables, this.secrets, { call, receipt }, momentOf(at, this.log, this.clock));
     if (!found || !isCallCode(this.secrets, call, code)) throw callRejections.NoSuchPledge();
     const { need, amount, dueAt, state } = found;
-    return timedAnswer(position, { need, amount, dueAt, state });
+    return timeDependentAnswer(position, { need, amount, dueAt, state });
   }
 
   @Post('pledges/:receipt/withdrawal')

@@ -28,9 +28,7 @@ const ralliesFold: Fold<
   },
 };
 
-/**
- * Any member may call for help with an incident or a rally. Only a gathering's organisers may call for help with it.
- */
+/** Any member may call for help with an incident or a rally. For a gathering, only its organisers may. */
 export function whyCannotCallForHelp(
   { occasion, subject }: Cause,
   viewer: Viewer,
@@ -46,7 +44,7 @@ export function whyCannotCallForHelp(
   return isOn ? undefined : callRejections.NothingToHelpWith();
 }
 
-/** Closing an incident or cancelling a gathering ends its calls. */
+/** Whether the call has ended because its incident was closed or its gathering was cancelled. */
 export function isCalledOff({ occasion, subject }: Cause, load: LoadNow): boolean {
   if (occasion === 'incident') return load(incidentFold, incidentStream(subject)).status !== 'open';
   return occasion === 'gathering' && load(gatheringFold, gatheringStream(subject)).status === 'cancelled';

@@ -5,7 +5,8 @@ import { defineRejections } from '#kernel';
 export const MOST_PLEDGES = 1_000;
 
 /**
- * The hourly limit per IP address. It may be used up in one burst, because a hall full of people can share an address.
+ * The hourly limit on pledges per IP address. All of them may come in one burst, because a hall full of people can
+ * share an address.
  */
 export const PLEDGES_AN_HOUR = 300;
 

@@ -1,4 +1,5 @@
-// Counts each party's refused requests between two points in time. The cost does not grow with the number of attempts.
+// Counts each party's refused requests in a period. It subtracts running totals, so the cost does not grow with the
+// number of requests.
 import { maySee, type Viewer } from '#kernel';
 import type { DefenceTables } from './defence-log.queries.ts';
 
@@ -19,10 +20,10 @@ const toAttemptCounts = ({ key: party, all, under }: Row): AttemptCounts => ({
 });
 
 /**
- * The running totals at the tables' position. Members get every party's; other viewers get only those of the parties
- * they represent.
+ * Each party's count of refused requests so far. Members get the counts of all parties. Other viewers get only those of
+ * the parties that they represent.
  */
-export function attemptCountsFor(
+export function listVisibleAttemptCounts(
   { attempts }: Pick<DefenceTables, 'attempts'>,
   viewer: Viewer,
 ): readonly AttemptCounts[] {
@@ -31,7 +32,7 @@ export function attemptCountsFor(
 }
 
 /** Subtracts the earlier totals from the later ones. Parties with no new attempts are left out. */
-export function attemptCountsSince(
+export function subtractAttemptCounts(
   later: readonly AttemptCounts[],
   earlier: readonly AttemptCounts[],
 ): readonly AttemptCounts[] {

@@ -1,6 +1,6 @@
 // Queries on the defence log. The tables are read at a fixed position, and rows are filtered by what the viewer may
 // see.
-import { mapPage, toPageOptions, visiblePage, type RequestedPage } from '#community';
+import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import { corroborationKey, defenceLogView } from './defence-log.view.ts';
@@ -13,7 +13,7 @@ export type EvidenceRow = Read<T['evidence']['columns']>;
 export type SabotageRow = Read<T['sabotage']['columns']>;
 export type CorroborationRow = Read<T['corroboration']['columns']>;
 
-/** The neutral term shown to users for an attempt that has not been upheld. */
+/** The neutral term that users see for a siphon attempt, as long as no ruling has confirmed it as one. */
 export const ATTEMPT_LABEL = 'refused request';
 
 export type RefusedRequest = AttemptRow & { readonly called: typeof ATTEMPT_LABEL };
@@ -45,7 +45,7 @@ export function listRefusedRequests(
     ...page
   }: RequestedPage & { readonly party?: string | undefined; readonly lot?: string | undefined } = {},
 ): Page<RefusedRequest> {
-  const visible = visiblePage(viewer, attemptAudience, (later) =>
+  const visible = readVisiblePage(viewer, attemptAudience, (later) =>
     attempt.list({ ...toWhere({ party, lot }), order: 'newest', ...toPageOptions(page, later) }),
   );
   return mapPage(visible, (row) => ({ ...row, called: ATTEMPT_LABEL }));
@@ -71,13 +71,16 @@ export function findRefusedRequest({ attempt }: DefenceTables, viewer: Viewer, i
   return row && maySee(viewer, attemptAudience(row)) ? { ...row, called: ATTEMPT_LABEL } : undefined;
 }
 
-/** Lists denied offers, newest first. Only members see them, since they are not attempts by the intended receiver. */
+/**
+ * Lists denied offers, newest first. Only members see them. The intended receiver does not, because somebody else made
+ * the offer.
+ */
 export const listDeniedOffers = (
   { deniedOffer }: DefenceTables,
   viewer: Viewer,
   page: RequestedPage = {},
 ): Page<DeniedOfferRow> =>
-  visiblePage(
+  readVisiblePage(
     viewer,
     () => COMMUNITY,
     (later) => deniedOffer.list({ order: 'newest', ...toPageOptions(page, later) }),
@@ -108,7 +111,7 @@ export function listSabotageReports(
     ...page
   }: RequestedPage & { readonly facility?: string | undefined; readonly state?: string | undefined } = {},
 ): Page<WithDecryptedStatement<SabotageRow>> {
-  const visible = visiblePage(viewer, sabotageAudience, (later) =>
+  const visible = readVisiblePage(viewer, sabotageAudience, (later) =>
     sabotage.list({ ...toWhere({ facility, state }), order: 'newest', ...toPageOptions(page, later) }),
   );
   return mapPage(visible, (row) => ({ ...row, statement: decryptStatement(secrets, row.statement) }));

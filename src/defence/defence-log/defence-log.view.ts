@@ -9,7 +9,7 @@ import type { SabotageEvent } from '../sabotage/sabotage.ts';
 const refusalColumns = {
   lot: 'text',
   material: 'text',
-  /** An exact decimal. `unit` is a UN/CEFACT code. */
+  /** The amount, as an exact decimal in the row's `unit`, which is a UN/CEFACT code. */
   amount: 'text',
   unit: 'text',
   passes: 'text?',
@@ -18,7 +18,7 @@ const refusalColumns = {
   /** Every barrier that blocked the transfer, as `[{ barrier, words }]`. */
   barriers: 'json',
   charterRevision: 'integer',
-  /** The person who acted. */
+  /** The id of the person who made the request or offer. */
   actor: 'text',
   at: 'instant',
 } as const;
@@ -31,18 +31,18 @@ const tables = {
     ['party', 'lot'],
   ]),
   /**
-   * Running totals of attempts, keyed by party id. `under` breaks them down by protocol and barrier. To count a period,
-   * subtract the totals at its start.
+   * Each party's running count of refused requests, keyed by party id. `under` breaks the count down by protocol and
+   * barrier. To count a period, subtract the count at its start.
    */
   attempts: temporal({ all: 'integer', under: 'json' }),
-  /** Keyed by attempt id. */
+  /** Offers that a protocol or a barrier denied, keyed by attempt id. */
   deniedOffer: temporal({ ...refusalColumns, from: 'text', intendedReceiver: 'text', request: 'text?' }, [
     ['from'],
     ['lot'],
   ]),
-  /** Keyed by the file's hash. */
+  /** Uploaded evidence files, keyed by the file's hash. */
   evidence: temporal({ size: 'integer', mediaType: 'text', by: 'text', filedAt: 'instant' }),
-  /** Keyed by the report's id. The statement is encrypted. */
+  /** Sabotage reports, keyed by the report's id. The statement is encrypted. */
   sabotage: temporal(
     {
       facility: 'text',
@@ -58,7 +58,7 @@ const tables = {
     },
     [['facility'], ['state'], ['facility', 'state']],
   ),
-  /** Keyed by `<report id>/<person id>`. */
+  /** Witnesses' corroborations of sabotage reports, keyed by `<report id>/<person id>`. */
   corroboration: temporal({ sabotage: 'text', by: 'text', statement: 'text?', at: 'instant' }, [['sabotage']]),
 };
 

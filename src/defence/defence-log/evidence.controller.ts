@@ -64,7 +64,7 @@ export class EvidenceController {
     @Acting() acting: Acting,
     @Viewing() viewer: Viewer,
   ): Promise<FiledEvidence> {
-    return this.files.file(file, acting, viewer);
+    return this.files.fileEvidence(file, acting, viewer);
   }
 
   @Get(':hash')
@@ -80,7 +80,7 @@ export class EvidenceController {
     @Viewing() viewer: Viewer,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {
-    return this.files.original(await this.onFile(hash, at, viewer, reply));
+    return this.files.downloadOriginal(await this.requireEvidenceRow(hash, at, viewer, reply));
   }
 
   @Get(':hash/picture')
@@ -99,14 +99,14 @@ export class EvidenceController {
     @Viewing() viewer: Viewer,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {
-    return this.files.picture(await this.onFile(hash, at, viewer, reply));
+    return this.files.downloadWithoutMetadata(await this.requireEvidenceRow(hash, at, viewer, reply));
   }
 
   /**
    * Looks up the file and sets the response's position header.
    * @throws Rejection NotFound
    */
-  private async onFile(hash: string, at: Reading, viewer: Viewer, reply: FastifyReply) {
+  private async requireEvidenceRow(hash: string, at: Reading, viewer: Viewer, reply: FastifyReply) {
     const { position, tables } = await this.views.read(defenceLogView, at);
     const file = findEvidence(tables, viewer, hash) ?? notFound('evidence', hash);
     void reply.header('biolithic-position', String(position));

@@ -85,14 +85,15 @@ export class RefusalController {
   ) {
     const read = await this.views.read(defenceLogView, at);
     const found =
-      findRecordedRefusal(read.tables, viewer, this.attemptAt(asked) ?? asked) ?? notFound('refusal', asked);
+      findRecordedRefusal(read.tables, viewer, this.findAttemptIdAtPosition(asked) ?? asked) ??
+      notFound('refusal', asked);
     const before = await this.views.read(protocolStatusView, { asOf: found.position - 1, waitFor: found.position - 1 });
     const { name, rule } = custodyRejections[found.clauses.length > 0 ? 'DeniedByProtocol' : 'DeniedByBarrier']();
     return answer(read.position, { ...explainRefusal(found, before.tables), name, rule });
   }
 
   /** If given a log position, returns the id of the attempt recorded there. */
-  private attemptAt(asked: string): string | undefined {
+  private findAttemptIdAtPosition(asked: string): string | undefined {
     if (!/^[1-9][0-9]{0,14}$/.test(asked)) return undefined;
     const [event] = this.log.readAll(Number(asked) - 1, 1);
     return event && attemptIdOfStream(event.stream);

@@ -14,7 +14,7 @@ export interface RecordedRefusal {
   readonly party: string;
   readonly lot: string | null;
   readonly material: string;
-  /** Null for a request, since a request does not say whether it is for custody or ownership. */
+  /** Whether custody alone or ownership too would have been transferred. Null for a request, which does not say. */
   readonly passes: Passes | null;
   readonly charterRevision: number;
   readonly clauses: readonly DecidingClause[];
@@ -107,15 +107,18 @@ export function describeConditionsToAllow(
 }
 
 /**
- * The conditions for a product made of a restricted material. Quotas are left out, since a quota on an input does not
- * cover the product.
+ * Describes the conditions under which a clause would have allowed transferring a product made of a restricted
+ * material. Quotas are left out, because a quota for the material does not cover products made of it.
  */
 const describeConditionsForProduct = (clause: Clause, refusal: Pick<RecordedRefusal, 'party' | 'passes'>): string[] => [
   ...describeConditionsToAllow(clause.kind === 'untouchable' ? { ...clause, quotas: [] } : clause, refusal),
   'The clause frees products made of its materials.',
 ];
 
-/** `governance` must be read as of the log position just before the refusal. */
+/**
+ * Adds to each clause behind a refusal the proposal that enacted it, and the conditions that would have satisfied it.
+ * @param governance the tables as of the log position just before the refusal
+ */
 export function explainRefusal(
   { clauses, ...refusal }: RecordedRefusal,
   governance: Pick<GovernanceTables, 'protocol'>,

@@ -67,7 +67,7 @@ interface OrganiserContext extends Act {
 }
 
 interface PlanningContext extends OrganiserContext {
-  /** Also true if the command has no site. */
+  /** Whether the command's `site` is a known facility or place. Also true if the command names no site. */
   readonly isSiteKnown: boolean;
 }
 
@@ -77,7 +77,7 @@ export function whyCannotOrganise(state: Gathering, viewer: Viewer, now: Instant
   return state.status === 'planned' && now < state.endsAt ? undefined : rejections.GatheringOver();
 }
 
-function asOrganiser(
+function decideIfOrganiser(
   state: Gathering,
   { viewer, now }: OrganiserContext,
   decide: (announcements: readonly string[]) => Decision<GatheringEvent>,
@@ -129,7 +129,7 @@ export const planGatheringDecider = decider<GatheringEvent, Gathering>()({
     },
 
     ChangeGathering: (command: ChangeGathering, state, context: PlanningContext) =>
-      asOrganiser(state, context, () => {
+      decideIfOrganiser(state, context, () => {
         const [{ gathering }, plan] = [command, toPlan(command)];
         const fault = checkPlan(plan, context);
         return fault ? refuse(fault) : accept({ type: 'GatheringChanged', data: { gathering, ...plan } });
@@ -141,17 +141,17 @@ export const organiseGatheringDecider = decider<GatheringEvent, Gathering>()({
   ...gatheringFold,
   decide: {
     CancelGathering: ({ gathering, reason }: CancelGathering, state, context: OrganiserContext) =>
-      asOrganiser(state, context, () => accept({ type: 'GatheringCancelled', data: { gathering, reason } })),
+      decideIfOrganiser(state, context, () => accept({ type: 'GatheringCancelled', data: { gathering, reason } })),
 
     PostAnnouncement: ({ gathering, text }: PostAnnouncement, state, context: OrganiserContext) =>
-      asOrganiser(state, context, (up) =>
+      decideIfOrganiser(state, context, (up) =>
         up.length < MOST_ANNOUNCEMENTS
           ? accept({ type: 'AnnouncementPosted', data: { gathering, announcement: context.newId(), text } })
           : refuse(rejections.TooManyAnnouncements()),
       ),
 
     TakeDownAnnouncement: ({ gathering, announcement }: TakeDownAnnouncement, state, context: OrganiserContext) =>
-      asOrganiser(state, context, (up) =>
+      decideIfOrganiser(state, context, (up) =>
         up.includes(announcement)
           ? accept({ type: 'AnnouncementTakenDown', data: { gathering, announcement } })
           : refuse(rejections.NoSuchAnnouncement()),

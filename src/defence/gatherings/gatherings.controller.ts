@@ -1,4 +1,3 @@
-// Routes for gatherings.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { readCommunity, communityView, noticeLocaleOf } from '#community';
 import { assertMembersOnly } from '#governance';
@@ -23,8 +22,8 @@ import {
   Reading,
   Rejects,
   ServiceClock,
-  timedAnswer,
-  timeOfPosition,
+  timeDependentAnswer,
+  createPositionTimeLookup,
   Viewing,
   Views,
 } from '#http';
@@ -36,7 +35,7 @@ import {
   PostAnnouncement,
   TakeDownAnnouncement,
 } from './gathering.commands.ts';
-import { allGatherings, gatheringById } from './gatherings.queries.ts';
+import { listGatherings, gatheringById } from './gatherings.queries.ts';
 import { gatheringRow, materialReport } from './gatherings.schemas.ts';
 import { gatheringsView } from './gatherings.view.ts';
 import { MaterialReports } from './material.service.ts';
@@ -44,7 +43,7 @@ import { MaterialReports } from './material.service.ts';
 const BAD_PLAN = ['GatheringEndsTooEarly', 'GatheringTooLong', 'ItemOutsideGathering', 'NoSuchGatheringSite'];
 const NOT_ORGANISING = ['NoSuchGathering', 'NotAnOrganiser', 'GatheringOver'];
 
-const GatheringId = () => PathId('gathering', 'The gathering’s id.');
+const GatheringIdParam = () => PathId('gathering', 'The gathering’s id.');
 
 @Controller('gatherings')
 export class GatheringsController {
@@ -106,24 +105,27 @@ export class GatheringsController {
   @Answers(gatheringRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(gatheringsView, at);
-    return timedAnswer(position, allGatherings(tables, momentOf(at, this.log, this.clock), { after: cursor, limit }));
+    return timeDependentAnswer(
+      position,
+      listGatherings(tables, momentOf(at, this.log, this.clock), { after: cursor, limit }),
+    );
   }
 
   @Get(':gathering')
   @Public()
   @Describes('One gathering, with what is on now and next')
   @Answers(gatheringRow)
-  async one(@GatheringId() id: string, @Reading() at: Reading) {
-    const { position, gathering } = await this.read(id, at);
-    return timedAnswer(position, gathering);
+  async one(@GatheringIdParam() id: string, @Reading() at: Reading) {
+    const { position, gathering } = await this.readGathering(id, at);
+    return timeDependentAnswer(position, gathering);
   }
 
   @Get(':gathering/calendar')
   @Public()
   @Describes('A gathering as a calendar entry', 'In iCalendar format. Subscribe to it to get changes, too.')
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
-  async calendar(@GatheringId() id: string, @Reading() at: Reading) {
-    const { position, gathering } = await this.read(id, at);
+  async calendar(@GatheringIdParam() id: string, @Reading() at: Reading) {
+    const { position, gathering } = await this.readGathering(id, at);
     const { tables } = await this.views.read(communityView, { asOf: position, waitFor: position });
     const { community, timeZone, language } = readCommunity(tables) ?? notFound('community', 'self');
     const { title, description, where, startsAt, endsAt, cancelledBecause, since } = gathering;
@@ -138,7 +140,12 @@ export class GatheringsController {
       url: `${this.site.url}/gatherings/${id}`,
       since,
     };
-    const parts = { name: title, timeZone, language: noticeLocaleOf(language), timeOf: timeOfPosition(this.log) };
+    const parts = {
+      name: title,
+      timeZone,
+      language: noticeLocaleOf(language),
+      timeOf: createPositionTimeLookup(this.log),
+    };
     return answer(position, renderCalendar({ ...parts, entries: [entry] }), CALENDAR);
   }
 
@@ -150,13 +157,13 @@ export class GatheringsController {
   )
   @Answers(materialReport)
   @Rejects('MembersOnly')
-  async report(@GatheringId() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+  async report(@GatheringIdParam() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     assertMembersOnly(viewer);
-    const { position, gathering } = await this.read(id, at);
+    const { position, gathering } = await this.readGathering(id, at);
     return answer(position, await this.material.reportFor(gathering, position));
   }
 
-  private async read(id: string, at: Reading) {
+  private async readGathering(id: string, at: Reading) {
     const { position, tables } = await this.views.read(gatheringsView, at);
     const gathering = gatheringById(tables, id, momentOf(at, this.log, this.clock)) ?? notFound('gathering', id);
     return { position, gathering };

@@ -1,4 +1,5 @@
-// Queries on gatherings, including each one's current state and what is on now and next.
+// Queries on gatherings. They also work out each gathering's state, and which programme items are running now or come
+// next.
 import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import { msOf, type Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
@@ -23,7 +24,7 @@ export type GatheringDetails = Omit<Row, 'programme' | 'announcements'> & {
 /** How many of the most recently planned gatherings to search for upcoming ones. */
 const RECENT_GATHERINGS = 200;
 
-function stateOf({ startsAt, endsAt, cancelledBecause }: Row, now: Instant): GatheringState {
+function gatheringStateAt({ startsAt, endsAt, cancelledBecause }: Row, now: Instant): GatheringState {
   if (cancelledBecause !== null) return 'cancelled';
   if (now < startsAt) return 'coming';
   return now < endsAt ? 'on' : 'over';
@@ -35,21 +36,21 @@ function stateOf({ startsAt, endsAt, cancelledBecause }: Row, now: Instant): Gat
  * @param end when the gathering ends
  */
 export function withTimings(items: readonly ProgrammeItem[], end: Instant, now: Instant): TimedItem[] {
-  const firstAfter = (at: Instant) => items.find(({ startsAt }) => startsAt > at)?.startsAt;
-  const next = firstAfter(now);
+  const nextStartAfter = (at: Instant) => items.find(({ startsAt }) => startsAt > at)?.startsAt;
+  const next = nextStartAfter(now);
   return items.map((item) => {
-    const { startsAt, endsAt = firstAfter(startsAt) ?? end } = item;
+    const { startsAt, endsAt = nextStartAfter(startsAt) ?? end } = item;
     if (now < startsAt) return { ...item, timing: startsAt === next ? 'next' : 'later' };
     return { ...item, timing: now < endsAt ? 'now' : 'over' };
   });
 }
 
 function toGatheringDetails(row: Row, now: Instant): GatheringDetails {
-  const state = stateOf(row, now);
+  const state = gatheringStateAt(row, now);
   return {
     ...row,
     state,
-    // Nothing is on at a cancelled gathering.
+    // Treat a cancelled gathering as ended, so that all its programme items show as over.
     programme: withTimings(
       row.programme as readonly ProgrammeItem[],
       row.endsAt,
@@ -65,14 +66,14 @@ export function gatheringById({ gathering }: Tables, id: string, now: Instant): 
 }
 
 /** A page of gatherings, the most recently planned first. */
-export const allGatherings = ({ gathering }: Tables, now: Instant, page: RequestedPage): Page<GatheringDetails> =>
+export const listGatherings = ({ gathering }: Tables, now: Instant, page: RequestedPage): Page<GatheringDetails> =>
   mapPage(gathering.list({ order: 'newest', ...toPageOptions(page) }), (row) => toGatheringDetails(row, now));
 
 /**
  * Gatherings that have not ended, soonest first. Cancelled ones stay listed until their end, so that nobody turns up
  * for nothing.
  */
-export const upcomingGatherings = ({ gathering }: Tables, now: Instant): GatheringDetails[] =>
+export const listUpcomingGatherings = ({ gathering }: Tables, now: Instant): GatheringDetails[] =>
   gathering
     .list({ order: 'newest', limit: RECENT_GATHERINGS })
     .rows.filter(({ endsAt }) => now < endsAt)

@@ -1,4 +1,3 @@
-// Response schemas for gatherings.
 import { instant, listOf, objectOf, rowOf } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { GATHERING_STATES, TIMINGS, type TimedItem } from './gatherings.queries.ts';

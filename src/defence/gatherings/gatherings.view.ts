@@ -19,13 +19,13 @@ const tables = {
     endsAt: 'instant',
     programme: 'json',
     by: 'text',
-    /** Newest first. */
+    /** The announcements that are currently displayed, newest first. */
     announcements: 'json',
     cancelledBecause: 'text?',
   }),
 };
 
-const columnsOf = ({ title, description, where, site, startsAt, endsAt, programme }: Plan) => ({
+const toPlanColumns = ({ title, description, where, site, startsAt, endsAt, programme }: Plan) => ({
   title,
   description: description ?? null,
   where,
@@ -44,8 +44,13 @@ export const gatheringsView = view<GatheringEvent>()({
   tables,
   project: {
     GatheringPlanned: ({ data, actor }, rows) =>
-      rows.gathering.open(data.gathering, { ...columnsOf(data), by: actor, announcements: [], cancelledBecause: null }),
-    GatheringChanged: ({ data }, rows) => rows.gathering.change(data.gathering, columnsOf(data)),
+      rows.gathering.open(data.gathering, {
+        ...toPlanColumns(data),
+        by: actor,
+        announcements: [],
+        cancelledBecause: null,
+      }),
+    GatheringChanged: ({ data }, rows) => rows.gathering.change(data.gathering, toPlanColumns(data)),
     GatheringCancelled: ({ data }, rows) =>
       rows.gathering.change(data.gathering, { cancelledBecause: data.reason, announcements: [] }),
     AnnouncementPosted({ data: { gathering, announcement, text }, time }, rows) {

@@ -19,10 +19,10 @@ export interface MaterialReport {
 }
 
 export interface MaterialSources {
-  /** The log position when the gathering started, and the lots as of that position. */
+  /** The log position at which the gathering started. */
   readonly start: number;
   readonly lotsAtStart: CustodyTables['lot'];
-  /** The remaining tables are read as of the gathering's end. */
+  /** These three sets of tables (`custody`, `ledger` and `defence`) are read as of the gathering's end. */
   readonly custody: CustodyTables;
   readonly ledger: LedgerTables;
   readonly defence: DefenceTables;
@@ -37,7 +37,10 @@ interface Listable<R> {
   list(options: Pick<ListOptions<never>, 'order' | 'after'>): Page<R>;
 }
 
-/** The rows added after a position, oldest first. */
+/**
+ * Collects the rows that were added after a log position, oldest first. Yields between pages, so that other work can
+ * run.
+ */
 function* rowsAddedAfter<R extends { readonly since: number }>(
   table: Listable<R>,
   position: number,
@@ -83,7 +86,7 @@ class SiteFlows {
    * Whether the lot is at the site. A request without a lot has no location, so it counts only in a community-wide
    * report.
    */
-  isThere(lot: string | null): boolean {
+  isAtSite(lot: string | null): boolean {
     if (lot === null) return this.site === null;
     const at = this.moved.get(lot) ?? this.sources.lotsAtStart.get(lot);
     if (!at || this.sources.custody.outsider.get(at.custodian)) return false;
@@ -92,14 +95,14 @@ class SiteFlows {
 
   applyEntry(entry: LedgerEntryRow): void {
     const { lot, material, kind, otherLot, unit } = entry;
-    const wasThere = this.isThere(lot);
+    const wasThere = this.isAtSite(lot);
     this.moved.set(lot, entry);
-    const isThere = this.isThere(lot);
+    const isThere = this.isAtSite(lot);
     const [change, balance] = [quantityOf(entry), quantityOf({ amount: entry.balance, unit })];
     if (kind === 'moved' || entry.formerCustodian !== null) this.countMovement(wasThere, isThere, material, balance);
     // A split or merge has two entries. Count only the second, which belongs to the lot that receives the material.
     else if (otherLot !== null && isPositive(change))
-      this.countMovement(this.isThere(otherLot), isThere, material, change);
+      this.countMovement(this.isAtSite(otherLot), isThere, material, change);
     else if (kind === 'intake') this.countMovement(false, isThere, material, change);
     else if (kind === 'disposed') this.countMovement(isThere, false, material, negated(change));
   }
@@ -125,7 +128,7 @@ export function* buildMaterialReport(site: string | null, sources: MaterialSourc
   for (const [index, one] of happenings.entries()) {
     if (index % 100 === 99) yield;
     if ('balance' in one) passages.applyEntry(one);
-    else if (passages.isThere(one.lot)) {
+    else if (passages.isAtSite(one.lot)) {
       refused.add(one.material, quantityOf(one));
       refusals += 1;
     }

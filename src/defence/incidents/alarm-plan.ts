@@ -2,7 +2,7 @@
 import { describeEvents, type Event, type Fold } from '#kernel';
 import type { Encrypted } from '#runtime';
 
-/** `site` is the id of a place or a facility. */
+/** The stream of a site's alarm plan. `site` is the id of a place or a facility. */
 export const planStream = (site: string): string => `plan-${site}`;
 
 export const EMERGENCY_NUMBER_STREAM = 'emergency-number';
@@ -14,13 +14,13 @@ export interface AlarmPlan {
   readonly site: string;
   readonly contacts: readonly string[];
   readonly firstStep?: string;
-  /** Whom to call. */
+  /** The name of the person or service to call in an emergency. */
   readonly call?: Encrypted;
   readonly phone?: Encrypted;
 }
 
 export type PlanEvent =
-  /** Replaces the earlier plan. */
+  /** Replaces the site's earlier alarm plan, if it had one. */
   | Event<'AlarmPlanSaved', AlarmPlan & { readonly by: string }>
   | Event<'EmergencyNumberSet', { readonly number: string }>;
 

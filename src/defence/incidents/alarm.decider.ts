@@ -37,8 +37,8 @@ function toAlarmEvent(
 }
 
 /**
- * Keeps `tappedAt` only if it is between a minute and 30 days ago. Other values are ignored, because a wrong phone
- * clock must never block an alarm.
+ * Returns the time of the tap if the alarm reached us late, by between a minute and 30 days. Any other `tappedAt` is
+ * ignored rather than rejected, because a wrong phone clock must never block an alarm.
  */
 function tapTimeIfDelayed({ tappedAt }: RaiseAlarm, { now }: Act): Pick<Alarm, 'tappedAt'> {
   if (tappedAt === undefined) return {};
@@ -63,8 +63,8 @@ export const alarmDecider = decider<IncidentEvent, null>()({
 });
 
 /**
- * Appends the report and its alarm together. No process reacts to reports, so old ones in the log never trigger an
- * alarm.
+ * Records a sabotage report and its alarm in one append. The alarm is raised here and not by a process that reacts to
+ * reports, because such a process would also raise alarms for old reports in the log.
  */
 export const sabotageAlarmDecider = decider<SabotageEvent | IncidentEvent, null>()({
   name: 'reporting-with-alarm',

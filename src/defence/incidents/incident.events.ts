@@ -22,12 +22,17 @@ export interface Site {
 }
 
 /**
- * The key that groups alarms into one incident: the place, or else the facility, or else the kind of alarm. A facility
- * therefore shares a scene with the place where it is located, and alarms without a location are grouped by kind.
+ * Returns an alarm's scene: the key that groups alarms into one incident. It is the place, or else the facility, or
+ * else the kind of alarm.
+ * So an alarm at a facility joins an incident at the place where that facility stands, and alarms without a location
+ * are grouped by kind.
  */
 export const sceneOf = ({ place, facility }: Site, kind: IncidentKind): string => place ?? facility ?? kind;
 
-/** Opening and closing an incident also touch this stream, so that a scene can have only one open incident. */
+/**
+ * The stream of one alarm location (see `sceneOf`). Opening or closing an incident also writes to this stream, so that
+ * a location can have only one open incident.
+ */
 export const sceneStream = (scene: string): string => `scene-${scene}`;
 
 export interface Alarm extends Site {
@@ -35,7 +40,8 @@ export interface Alarm extends Site {
   readonly kind: IncidentKind;
   readonly by: string;
   /**
-   * The site's contacts, excluding `by`. If there are none, all keepers and stewards are alerted (see `peopleToAlert`).
+   * The site's contacts, without the person who raised the alarm. If the list is empty, all keepers and stewards are
+   * alerted (see `peopleToAlert`).
    */
   readonly contacts: readonly string[];
   /** When the button was tapped. Set only if the phone sent the alarm late. */

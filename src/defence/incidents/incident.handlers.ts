@@ -17,12 +17,12 @@ import {
   SetEmergencyNumber,
 } from './incident.commands.ts';
 import {
-  closingContext,
+  loadClosingContext,
   isInGoodStanding,
   loadMembership,
   loadScene,
-  siteLookupInLog,
-  stream,
+  createSiteLookup,
+  incidentStreamForCommand,
 } from './incident.context.ts';
 import { resolveSite } from './site.ts';
 
@@ -50,7 +50,7 @@ export class ReportSabotageHandler extends DeciderHandler(sabotageAlarmDecider, 
 
 @CommandHandler(AddIncidentNote)
 export class AddIncidentNoteHandler extends DeciderHandler(incidentNoteDecider, AddIncidentNote, {
-  stream,
+  stream: incidentStreamForCommand,
   context: (command, load, act) => ({
     ...loadMembership(load, act),
     missing: (command.evidence ?? []).filter((hash) => load(evidenceDecider, evidenceStream(hash)).status !== 'filed'),
@@ -59,14 +59,14 @@ export class AddIncidentNoteHandler extends DeciderHandler(incidentNoteDecider, 
 
 @CommandHandler(CloseIncident)
 export class CloseIncidentHandler extends DeciderHandler(closeIncidentDecider, CloseIncident, {
-  stream,
-  context: closingContext,
+  stream: incidentStreamForCommand,
+  context: loadClosingContext,
 }) {}
 
 @CommandHandler(CloseFalseAlarm)
 export class CloseFalseAlarmHandler extends DeciderHandler(closeIncidentDecider, CloseFalseAlarm, {
-  stream,
-  context: closingContext,
+  stream: incidentStreamForCommand,
+  context: loadClosingContext,
 }) {}
 
 @CommandHandler(SaveAlarmPlan)
@@ -74,7 +74,7 @@ export class SaveAlarmPlanHandler extends DeciderHandler(alarmPlanDecider, SaveA
   stream: ({ site }) => planStream(site),
   context: ({ site, contacts = [] }, load, act) => ({
     ...loadMembership(load, act),
-    isSite: resolveSite(site, siteLookupInLog(load)) !== undefined,
+    isSite: resolveSite(site, createSiteLookup(load)) !== undefined,
     strangers: contacts.filter((person) => !isInGoodStanding(load, person)),
   }),
 }) {}

@@ -47,7 +47,7 @@ function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>):
 
 export const incidentFold: Fold<IncidentEvent, Incident> = { name: 'incident', initial: { status: 'absent' }, evolve };
 
-/** The id of the incident that is open at a scene, or null. */
+/** Tracks the id of the incident that is open at one alarm location (see `sceneOf`), or null if there is none. */
 export const sceneFold: Fold<IncidentEvent, string | null> = {
   name: 'scene',
   initial: null,
@@ -55,7 +55,8 @@ export const sceneFold: Fold<IncidentEvent, string | null> = {
 };
 
 /**
- * The site's contacts, or all keepers and stewards if it has none. The person who raised the alarm is never included.
+ * The people to alert: the site's contacts, or all keepers and stewards if it has none. The person who raised the alarm
+ * is never included.
  */
 export function peopleToAlert({ contacts, by }: Pick<Alarm, 'contacts' | 'by'>, people: CommunityTables): string[] {
   if (contacts.length > 0) return [...contacts];

@@ -32,11 +32,11 @@ import {
 } from './incident.commands.ts';
 import { INCIDENT_STATES, type IncidentState } from './incident.ts';
 import {
-  incidentAlarms,
-  emergencyNumber,
+  listIncidentAlarms,
+  findEmergencyNumber,
   incidentById,
   listIncidents,
-  incidentNotes,
+  listIncidentNotes,
   findAlarmPlan,
   maySeeIncidents,
 } from './incidents.queries.ts';
@@ -154,7 +154,7 @@ export class IncidentsController {
   @Answers(emergencyNumberShown)
   async number(@Reading() at: Reading) {
     const { position, tables } = await this.views.read(incidentsView, at);
-    return answer(position, { number: emergencyNumber(tables) });
+    return answer(position, { number: findEmergencyNumber(tables) });
   }
 
   @Get(':incident')
@@ -164,7 +164,7 @@ export class IncidentsController {
   async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(incidentsView, at);
     const row = incidentById(tables, viewer, id) ?? notFound('incident', id);
-    const notes = incidentNotes(tables, row, (sealed) => this.secrets.open(sealed));
-    return answer(position, { ...row, alarms: incidentAlarms(tables, row), notes });
+    const notes = listIncidentNotes(tables, row, (sealed) => this.secrets.open(sealed));
+    return answer(position, { ...row, alarms: listIncidentAlarms(tables, row), notes });
   }
 }

@@ -37,14 +37,14 @@ export const listIncidents = (
     : { rows: [] };
 
 /** An incident's alarms, oldest first. */
-export const incidentAlarms = (tables: IncidentTables, { key }: IncidentRow): AlarmRow[] =>
+export const listIncidentAlarms = (tables: IncidentTables, { key }: IncidentRow): AlarmRow[] =>
   [...tables.alarm.scan({ incident: key })] as AlarmRow[];
 
 const decryptOrNull = (encrypted: string | null, open: Decrypt): string | null =>
   encrypted === null ? null : (open(encrypted) ?? null);
 
 /** An incident's notes, decrypted, oldest first. */
-export const incidentNotes = (tables: IncidentTables, { key }: IncidentRow, open: Decrypt): NoteRow[] =>
+export const listIncidentNotes = (tables: IncidentTables, { key }: IncidentRow, open: Decrypt): NoteRow[] =>
   [...tables.note.scan({ incident: key })].map((row) => ({ ...row, text: decryptOrNull(row.text, open) }) as NoteRow);
 
 /** The alarm plan of the first of `sites` that has one. */
@@ -53,5 +53,5 @@ export function findAlarmPlan(tables: IncidentTables, sites: readonly string[], 
   return row && ({ ...row, call: decryptOrNull(row.call, open), phone: decryptOrNull(row.phone, open) } as PlanRow);
 }
 
-export const emergencyNumber = (tables: IncidentTables): string | null =>
+export const findEmergencyNumber = (tables: IncidentTables): string | null =>
   tables.emergency.get(EMERGENCY_ROW)?.number ?? null;

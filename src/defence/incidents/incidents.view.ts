@@ -26,7 +26,7 @@ const tables = {
     },
     [['state'], ['scene']],
   ),
-  /** Keyed by log position. */
+  /** One row for each alarm, keyed by its log position. */
   alarm: temporal(
     {
       incident: 'text',
@@ -40,11 +40,11 @@ const tables = {
     },
     [['incident'], ['sabotage']],
   ),
-  /** Keyed by log position. The text is encrypted. */
+  /** Members' notes on incidents, keyed by log position. The text is encrypted. */
   note: temporal({ incident: 'text', by: 'text', text: 'text?', evidence: 'json', at: 'instant' }, [['incident']]),
-  /** Keyed by place or facility id. `call` and `phone` are encrypted. */
+  /** Alarm plans, keyed by place or facility id. `call` and `phone` are encrypted. */
   plan: temporal({ contacts: 'json', firstStep: 'text?', call: 'text?', phone: 'text?' }),
-  /** At most one row. */
+  /** The public emergency number. This table has at most one row. */
   emergency: temporal({ number: 'text' }),
 };
 

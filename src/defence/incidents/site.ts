@@ -1,16 +1,20 @@
-// Resolves a place or facility id to an alarm's site. Deciders look it up in the log, and pages in the views.
+// Works out where an alarm was raised, from the id of a place or a facility. The look-up is a parameter, because
+// deciders read the log and pages read the views.
 import { defined } from '#kernel';
 import type { Site } from './incident.events.ts';
 
 export interface SiteLookup {
-  /** `place` is the facility's location, which is known only once the facility has been described. */
+  /**
+   * Looks up a facility. `place` is the id of the place where it stands, and is missing until somebody has entered the
+   * facility's description.
+   */
   facility(id: string): { readonly name: string; readonly place?: string | undefined } | undefined;
   place(id: string): { readonly name: string; readonly party: string } | undefined;
 }
 
 /**
- * Resolves the id of a place or a facility. A place resolves to a facility if that facility owns it and is located
- * there.
+ * Works out an alarm's site from the id of a place or a facility. If a facility both owns the place and stands there,
+ * the alarm counts as raised at that facility.
  */
 export function resolveSite(id: string, lookup: SiteLookup): (Site & { readonly location: string }) | undefined {
   const facility = lookup.facility(id);
@@ -24,5 +28,7 @@ export function resolveSite(id: string, lookup: SiteLookup): (Site & { readonly 
 }
 
 /** The ids whose alarm plans apply, in order of preference: the facility, then its place. */
-export const planSiteIds = (site: { readonly facility?: string | null; readonly place?: string | null }): string[] =>
-  [site.facility, site.place].flatMap((id) => id ?? []);
+export const alarmPlanLookupIds = (site: {
+  readonly facility?: string | null;
+  readonly place?: string | null;
+}): string[] => [site.facility, site.place].flatMap((id) => id ?? []);

@@ -8,12 +8,12 @@ export const GATE_ANSWERS = ['yes', 'no', 'wait'] as const;
 
 export interface GateCheck {
   readonly answer: (typeof GATE_ANSWERS)[number];
-  /** Null if the label belongs to a lot rather than a container. */
+  /** The id of the container that was checked. Null if the label belongs to a lot. */
   readonly container: string | null;
   readonly lots: readonly LotLeaving[];
 }
 
-/** The views and the log, all at one position. */
+/** The data that a gate check reads. The views and the log must all be at the same position. */
 interface Sources {
   readonly custody: CustodyTables;
   readonly containers: ReaderOf<typeof containersView.tables>;
@@ -47,7 +47,7 @@ function resolveLabel({ custody, containers }: Sources, label: string): string[]
 }
 
 /**
- * A container may leave only if every lot in it may.
+ * Checks whether the lot or container with this label may leave. A container may leave only if every lot in it may.
  * @throws Rejection NoSuchLabel, LabelNotUnique
  */
 export async function checkAtGate(

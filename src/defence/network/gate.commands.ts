@@ -1,4 +1,3 @@
-// Commands on gates.
 import { IsBoolean, IsUUID } from 'class-validator';
 import { Doc } from '#validation';
 

@@ -1,4 +1,3 @@
-// The command handler for marking a gate.
 import { CommandHandler } from '@nestjs/cqrs';
 import { membership, memberStream, party, partyStream } from '#community';
 import { placeFold, placeStream } from '#custody';

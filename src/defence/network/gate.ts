@@ -1,4 +1,5 @@
-// Gates are the places where material enters and leaves. Marking one changes only the map, not any rule.
+// Gates are the places where material enters and leaves the community. Marking a place as a gate only changes the map;
+// no rule depends on it.
 import { holdsRole, isExternal, type Membership, type Party } from '#community';
 import { movementRejections, type Place } from '#custody';
 import { accept, decider, describeEvents, refuse, type Act, type Decision, type Event } from '#kernel';

@@ -19,7 +19,7 @@ import {
   Reading,
   Rejects,
   ServiceClock,
-  timedAnswer,
+  timeDependentAnswer,
   Viewing,
   Views,
 } from '#http';
@@ -69,7 +69,7 @@ export class NetworkController {
     const mandates = await this.views.read(mandatesView, { asOf: position, waitFor: position });
     const barriers = activeBarriers(mandates.tables, momentOf(at, this.log, this.clock));
     const page = tables.place.list(toPageOptions({ after: cursor, limit }));
-    return timedAnswer(
+    return timeDependentAnswer(
       position,
       mapPage(page, (row) => toNetworkPlace(tables, row, barriers)),
     );
@@ -95,7 +95,7 @@ export class NetworkController {
       position,
       now: momentOf(at, this.log, this.clock),
     };
-    return timedAnswer(position, await checkAtGate(sources, { label, to, by: viewer.person as string }));
+    return timeDependentAnswer(position, await checkAtGate(sources, { label, to, by: viewer.person as string }));
   }
 
   @Put('places/:place/gate')

@@ -30,26 +30,26 @@ export const activeBarriers = ({ barrier }: ReaderOf<typeof mandatesView.tables>
   [...barrier.scan({ state: 'raised' })].filter(({ until }) => now < until);
 
 /**
- * The materials stored at a place, those with the most lots first. A barrier also covers anything made from its
- * materials.
+ * The materials stored at a place, sorted by number of lots, largest first. A lot counts as covered if a barrier names
+ * its material or anything that it was made from.
  */
 export function materialsStoredAt(
   { stored }: NetworkTables,
   place: NetworkPlaceRow,
   barriers: readonly BarrierRow[],
 ): StoredMaterial[] {
-  const isKeptIn = (material: string) =>
+  const isUnderBarrier = (material: string) =>
     barriers.some(({ scope }) => barrierCoversMaterial({ scope: scope as BarrierScope }, material));
   const sums = new Map<string, StoredMaterial>();
   for (const { material, madeOf, lots } of [place.key, place.name].flatMap((spot) => [...stored.scan({ spot })])) {
     const sum = sums.get(material) ?? { lots: 0, covered: 0 };
-    const covered = [material, ...(madeOf as readonly string[])].some(isKeptIn) ? lots : 0;
+    const covered = [material, ...(madeOf as readonly string[])].some(isUnderBarrier) ? lots : 0;
     sums.set(material, { material, lots: sum.lots + lots, covered: sum.covered + covered });
   }
   return [...sums.values()].toSorted((a, b) => b.lots - a.lots);
 }
 
-/** Adds a place's stored materials and its routes, busiest first. */
+/** Adds the stored materials and the routes to a place's row. The busiest route comes first. */
 export function toNetworkPlace(
   tables: NetworkTables,
   row: NetworkPlaceRow,

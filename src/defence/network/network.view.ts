@@ -7,14 +7,17 @@ import { temporal, view, type Row, type RowsOf } from '#runtime';
 import type { GateEvent } from './gate.ts';
 
 const tables = {
-  /** Outsiders' places are not part of the network. */
+  /** The community's places. Places that belong to outside parties are left out. */
   place: temporal({ name: 'text', party: 'text', gate: 'boolean', loads: 'integer' }),
   outsider: temporal({}),
-  /** Place ids by name. As elsewhere, a lot whose location text equals a place's name counts as being at that place. */
+  /** Place ids by name. If a lot's free-text location equals a place's name, the lot counts as being at that place. */
   named: temporal({ place: 'text' }),
-  /** `loads` counts both directions. Each route has two rows, one for each end. */
+  /** Routes between places. Each has two rows, one for each end. `loads` counts the lots moved in either direction. */
   route: temporal({ place: 'text', other: 'text', loads: 'integer' }, [['place']]),
-  /** `spot` is a place id or a free-text location. `last` is the last place on the map where the lot was. */
+  /**
+   * Where each lot is. `spot` is a place id or a free-text location. `last` is the last of the community's places that
+   * the lot was at.
+   */
   lot: temporal({ spot: 'text', last: 'text?', material: 'text', madeOf: 'json', isEmpty: 'boolean' }),
   stored: temporal({ spot: 'text', material: 'text', madeOf: 'json', lots: 'integer' }, [['spot']]),
 } as const;
@@ -24,10 +27,10 @@ type Lot = Row<typeof tables.lot.columns>;
 
 const isZero = ({ amount }: Quantity): boolean => amount === '0';
 
-const placeAt = (rows: Rows, spot: string): string | undefined =>
+const findPlaceIdForLocation = (rows: Rows, spot: string): string | undefined =>
   rows.place.current(spot) ? spot : rows.named.cell(spot, 'place');
 
-function countStored({ stored }: Rows, { spot, material, madeOf, isEmpty }: Lot, change: 1 | -1): void {
+function adjustStoredLotCount({ stored }: Rows, { spot, material, madeOf, isEmpty }: Lot, change: 1 | -1): void {
   if (isEmpty) return;
   const key = JSON.stringify([spot, material, madeOf]);
   const before = stored.cell(key, 'lots');
@@ -36,17 +39,17 @@ function countStored({ stored }: Rows, { spot, material, madeOf, isEmpty }: Lot,
   else stored.change(key, { lots: before + change });
 }
 
-function openLot(rows: Rows, id: string, lot: Lot): void {
+function insertLot(rows: Rows, id: string, lot: Lot): void {
   rows.lot.open(id, lot);
-  countStored(rows, lot, 1);
+  adjustStoredLotCount(rows, lot, 1);
 }
 
 function changeLot(rows: Rows, id: string, patch: Partial<Lot>): void {
   const before = rows.lot.current(id);
   const after = before && { ...before, ...patch };
   if (!before || !after || JSON.stringify(before) === JSON.stringify(after)) return;
-  countStored(rows, before, -1);
-  countStored(rows, after, 1);
+  adjustStoredLotCount(rows, before, -1);
+  adjustStoredLotCount(rows, after, 1);
   rows.lot.change(id, patch);
 }
 
@@ -59,12 +62,13 @@ function countLoad(rows: Rows, place: string, other: string): void {
 }
 
 /**
- * A load that makes a stop off the map, with a carrier for example, still counts on the route between the two places.
+ * Moves a lot, and counts one load on the route that it took. Stops outside the network are skipped: a lot that goes
+ * from A to a carrier and then to B counts on the route from A to B.
  */
 function moveLot(rows: Rows, id: string, spot: string | undefined): void {
   const lot = rows.lot.current(id);
   if (!lot || spot === undefined) return;
-  const [from, to] = [placeAt(rows, lot.spot) ?? lot.last, placeAt(rows, spot)];
+  const [from, to] = [findPlaceIdForLocation(rows, lot.spot) ?? lot.last, findPlaceIdForLocation(rows, spot)];
   if (from && to && from !== to && !lot.isEmpty) {
     countLoad(rows, from, to);
     countLoad(rows, to, from);
@@ -99,11 +103,11 @@ export const networkView = view<PartyEvent | PlaceEvent | AnyLotEvent | GateEven
     GateMarked: ({ data: { place, gate } }, rows) => rows.place.change(place, { gate }),
 
     LotRegistered({ data: { lot, material, madeOf = [], quantity, place, location } }, rows) {
-      openLot(rows, lot, { spot: place ?? location, last: null, material, madeOf, isEmpty: isZero(quantity) });
+      insertLot(rows, lot, { spot: place ?? location, last: null, material, madeOf, isEmpty: isZero(quantity) });
     },
     LotSplit({ data: { lot, part, quantity, left } }, rows) {
       const whole = rows.lot.current(lot);
-      if (whole) openLot(rows, part, { ...whole, isEmpty: isZero(quantity) });
+      if (whole) insertLot(rows, part, { ...whole, isEmpty: isZero(quantity) });
       changeLot(rows, lot, { isEmpty: isZero(left) });
     },
     LotMerged({ data: { lot, into, total, madeOf = [] } }, rows) {

@@ -6,7 +6,7 @@ import {
   isHoldActive,
   isInForce,
   isSameSite,
-  needsVoteUntil,
+  repeatNeedsVoteUntil,
   type Charter,
   type CharterEvent,
   type Membership,
@@ -25,7 +25,7 @@ export const orderHoldDecider = decider<CharterEvent, Charter>()({
       const { incident, place, facility, location } = requireOpenIncident(context.incident);
       if (location === undefined) return refuse(rejections.HoldNeedsPlace());
       const site = defined({ place, facility });
-      const recent = state.holds?.find((one) => isSameSite(one, site) && now < needsVoteUntil(one));
+      const recent = state.holds?.find((one) => isSameSite(one, site) && now < repeatNeedsVoteUntil(one));
       if (recent) {
         const refusal = isHoldActive(recent, now) ? rejections.OnHoldAlready : rejections.HoldNeedsVote;
         return refuse(refusal({ hold: recent.hold }));

@@ -19,7 +19,7 @@ import {
   Reading,
   Rejects,
   ServiceClock,
-  timedAnswer,
+  timeDependentAnswer,
   Viewing,
   Views,
 } from '#http';
@@ -78,14 +78,14 @@ export class HoldsController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(holdsView, at);
-    if (!maySeeIncidents(viewer)) return timedAnswer(position, { rows: [] });
+    if (!maySeeIncidents(viewer)) return timeDependentAnswer(position, { rows: [] });
     const now = momentOf(at, this.log, this.clock);
     const page = tables.hold.find({
       where: defined({ incident }),
       order: 'newest',
       ...defined({ after: cursor, limit }),
     });
-    return timedAnswer(position, {
+    return timeDependentAnswer(position, {
       ...page,
       rows: page.rows.map((row) => ({ ...row, standing: isHoldActive(row, now) })),
     });
@@ -101,6 +101,6 @@ export class HoldsController {
     const standing = isHoldActive(row, momentOf(at, this.log, this.clock));
     const custody = await this.views.read(materialCustodyView, { asOf: position, waitFor: position });
     const { there, moved } = standing ? lotsOnHold(tables, custody.tables, row) : { there: [], moved: [] };
-    return timedAnswer(position, { ...row, standing, lots: idsOf(there), moved: idsOf(moved) });
+    return timeDependentAnswer(position, { ...row, standing, lots: idsOf(there), moved: idsOf(moved) });
   }
 }

@@ -28,7 +28,7 @@ import {
   StopCountdown,
   TakeIncidentTask,
 } from './response.commands.ts';
-import { taskReports, incidentTasks } from './response.queries.ts';
+import { listTaskReports, listIncidentTasks } from './response.queries.ts';
 import { incidentResponse } from './response.schemas.ts';
 import { responseView } from './response.view.ts';
 
@@ -107,9 +107,9 @@ export class ResponseController {
     const { position, tables } = await this.views.read(responseView, at);
     const incidents = await this.views.read(incidentsView, { asOf: position, waitFor: position });
     const incident = incidentById(incidents.tables, viewer, id) ?? notFound('incident', id);
-    const tasks = incidentTasks(tables, incident).map((task) => ({
+    const tasks = listIncidentTasks(tables, incident).map((task) => ({
       ...task,
-      reports: taskReports(tables, task, (sealed) => this.secrets.open(sealed)),
+      reports: listTaskReports(tables, task, (sealed) => this.secrets.open(sealed)),
     }));
     return answer(position, { countdown: tables.countdown.get(id) ?? null, tasks });
   }

@@ -2,7 +2,10 @@
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Encrypted } from '#runtime';
 
-/** Separate from the incident's own stream, so that task updates never delay an alarm. */
+/**
+ * The stream of an incident's countdown and tasks. It is separate from the incident's own stream, so that task updates
+ * never delay an alarm.
+ */
 export const responseStream = (incident: string): string => `response-${incident}`;
 
 export interface OfTask {
@@ -12,7 +15,10 @@ export interface OfTask {
   readonly title: string;
   /** The person who acted. In `IncidentTaskOverdue`, the person who had taken the task. */
   readonly by: string;
-  /** The earliest report deadline across all of the incident's tasks, as of this event. */
+  /**
+   * The earliest report deadline among all the incident's tasks after this event. The service checks for overdue tasks
+   * at that time.
+   */
   readonly nextDue?: Instant;
 }
 

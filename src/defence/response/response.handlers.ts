@@ -1,4 +1,3 @@
-// Command handlers for an incident's countdown, tasks and hold.
 import { CommandHandler } from '@nestjs/cqrs';
 import { CHARTER_STREAM, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
@@ -24,12 +23,12 @@ import { responseDecider } from './response.ts';
 
 type OnIncident = { readonly incident: string };
 
-const context = ({ incident }: OnIncident, load: Load, { actor }: Act) => ({
+const loadResponseContext = ({ incident }: OnIncident, load: Load, { actor }: Act) => ({
   incident: load(incidentFold, incidentStream(incident)),
   membership: load(membership, memberStream(actor)),
 });
 
-const streams = { stream: ({ incident }: OnIncident) => responseStream(incident), context };
+const streams = { stream: ({ incident }: OnIncident) => responseStream(incident), context: loadResponseContext };
 
 @CommandHandler(SetCountdown)
 export class SetCountdownHandler extends DeciderHandler(responseDecider, SetCountdown, streams) {}
@@ -55,7 +54,7 @@ export class GiveBackIncidentTaskHandler extends DeciderHandler(responseDecider,
 @CommandHandler(OrderHold)
 export class OrderHoldHandler extends DeciderHandler(orderHoldDecider, OrderHold, {
   stream: () => CHARTER_STREAM,
-  context,
+  context: loadResponseContext,
 }) {}
 
 @CommandHandler(LiftHold)

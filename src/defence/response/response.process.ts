@@ -1,10 +1,11 @@
-// Reopens an incident's overdue tasks. While any task is taken, one run is scheduled for the earliest report deadline.
+// Reopens an incident's tasks when their progress reports are overdue. The process keeps one timer per incident, set to
+// the earliest report deadline.
 import { commandToRun, process, type NewObligation } from '#runtime';
 import type { IncidentEvent } from '../incidents/incident.events.ts';
 import type { ReopenOverdueTasks } from './response.commands.ts';
 import type { OfTask, TaskEvent } from './response.events.ts';
 
-const onTaskEvents = <T>(handler: T): Record<TaskEvent['type'], T> => ({
+const forEveryTaskEventType = <T>(handler: T): Record<TaskEvent['type'], T> => ({
   IncidentTaskAdded: handler,
   IncidentTaskTaken: handler,
   IncidentTaskReported: handler,
@@ -21,7 +22,7 @@ const nextReportDeadline = ({ data: { incident, nextDue } }: { readonly data: Of
 export const reopenTasksProcess = process<TaskEvent | IncidentEvent>()({
   name: 'reopening-incident-tasks',
   version: 1,
-  opens: onTaskEvents(nextReportDeadline),
-  discharges: { ...onTaskEvents(incidentIdOf), IncidentClosed: incidentIdOf },
+  opens: forEveryTaskEventType(nextReportDeadline),
+  discharges: { ...forEveryTaskEventType(incidentIdOf), IncidentClosed: incidentIdOf },
   run: ({ key }) => commandToRun<ReopenOverdueTasks>('ReopenOverdueTasks', { incident: key }),
 });

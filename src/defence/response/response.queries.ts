@@ -11,9 +11,12 @@ export type CountdownRow = RowIn<'countdown'>;
 export type TaskRow = RowIn<'task'> & { readonly state: (typeof TASK_STATES)[number] };
 
 /** An incident's tasks, oldest first. */
-export const incidentTasks = (tables: ResponseTables, { key }: IncidentRow): TaskRow[] =>
+export const listIncidentTasks = (tables: ResponseTables, { key }: IncidentRow): TaskRow[] =>
   [...tables.task.scan({ incident: key })] as TaskRow[];
 
 /** A task's reports, decrypted, oldest first. `text` is null if the author's key was destroyed. */
-export const taskReports = (tables: ResponseTables, { key }: TaskRow, open: (sealed: string) => string | undefined) =>
-  Array.from(tables.report.scan({ task: key }), (row) => ({ ...row, text: open(row.text) ?? null }));
+export const listTaskReports = (
+  tables: ResponseTables,
+  { key }: TaskRow,
+  open: (sealed: string) => string | undefined,
+) => Array.from(tables.report.scan({ task: key }), (row) => ({ ...row, text: open(row.text) ?? null }));

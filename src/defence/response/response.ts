@@ -42,7 +42,7 @@ interface Response {
   readonly tasks: Readonly<Record<string, Task>>;
 }
 
-function taskAfter({ type, data }: TaskEvent): Task {
+function taskStateAfterEvent({ type, data }: TaskEvent): Task {
   const { title, by } = data;
   if (type === 'IncidentTaskTaken' || type === 'IncidentTaskReported')
     return { title, state: 'taken', by, reportBy: data.reportBy };
@@ -52,7 +52,7 @@ function taskAfter({ type, data }: TaskEvent): Task {
 function evolve(state: Response, event: ResponseEvent): Response {
   if (event.type === 'CountdownSet' || event.type === 'CountdownStopped')
     return { ...state, isCounting: event.type === 'CountdownSet' };
-  return { ...state, tasks: { ...state.tasks, [event.data.task]: taskAfter(event) } };
+  return { ...state, tasks: { ...state.tasks, [event.data.task]: taskStateAfterEvent(event) } };
 }
 
 const responseFold: Fold<ResponseEvent, Response> = {

@@ -4,7 +4,7 @@ import { temporal, view, type RowsOf } from '#runtime';
 import type { ResponseEvent } from './response.events.ts';
 
 const tables = {
-  /** Keyed by incident id. */
+  /** Each incident's countdown, keyed by incident id. */
   countdown: temporal({ loss: 'text', endsAt: 'instant', stoppedAt: 'instant?' }),
   task: temporal(
     {
@@ -18,7 +18,7 @@ const tables = {
     },
     [['incident']],
   ),
-  /** Keyed by log position. The text is encrypted. */
+  /** Progress reports on tasks, keyed by log position. The text is encrypted. */
   report: temporal({ task: 'text', by: 'text', text: 'text', at: 'instant' }, [['task']]),
 };
 

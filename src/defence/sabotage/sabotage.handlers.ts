@@ -1,4 +1,5 @@
-// Command handlers for evidence and corroboration. The report itself is handled in incidents, as it raises the alarm.
+// Command handlers for adding evidence to a sabotage report, and for corroborating one. The handler for a new report is
+// in incident.handlers.ts, because a report also raises the alarm.
 import { CommandHandler } from '@nestjs/cqrs';
 import { evidenceDecider, evidenceStream, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';

@@ -109,7 +109,7 @@ export type Sabotage =
       readonly facility: string;
       readonly reporter: string;
       readonly needed: number;
-      /** Members who corroborated it, in order. */
+      /** The ids of the members who corroborated the report, in order. */
       readonly corroborators: readonly string[];
       readonly evidence: readonly EvidenceHash[];
     };

@@ -13,13 +13,18 @@ export type PatternKind = (typeof PATTERN_KINDS)[number];
 export interface Pattern {
   readonly kind: PatternKind;
   readonly material: string;
-  /** The party that was refused. */
+  /** The party whose request for the material was refused. */
   readonly party: string;
-  /** The party that asked for the material afterwards, or received it. */
+  /**
+   * The party that asked for the material or received it after that refusal: the same party, or one of its affiliates.
+   */
   readonly later: string;
 }
 
-/** `member` is the member who handed over or sold the material. */
+/**
+ * One request, refusal or handover that is part of a pattern. On a handover, `member` is the member who handed over or
+ * sold the material.
+ */
 export type PatternEntry = Entry & { readonly member?: string };
 
 export interface PatternWithEntries extends Pattern {
@@ -31,7 +36,10 @@ export interface PatternWithEntries extends Pattern {
 /** How many of a pattern's latest entries are shown, in addition to the refusals that preceded them. */
 export const LATEST_ENTRIES = 10;
 
-/** `tallies` must all belong to one group of affiliated parties. */
+/**
+ * Finds suspicious patterns, such as an affiliate asking for a material that a party was refused.
+ * @param tallies the totals of one party and its affiliates, and of nobody else
+ */
 export function findPatterns({ followed }: SiphoningTables, tallies: readonly TallyRow[]): Pattern[] {
   const byMaterial = Map.groupBy(tallies, ({ material }) => material);
   return tallies.flatMap(({ party, material, refused, firstRefused }) => {
@@ -50,7 +58,7 @@ export function findPatterns({ followed }: SiphoningTables, tallies: readonly Ta
 
 type HandoverRow = Read<typeof siphoningTables.handover.columns>;
 
-export const handoverEntry = ({ key: id, party, quantity, position, at }: HandoverRow): Entry => ({
+export const toHandoverEntry = ({ key: id, party, quantity, position, at }: HandoverRow): Entry => ({
   kind: 'handover',
   id,
   party,
@@ -62,7 +70,7 @@ export const handoverEntry = ({ key: id, party, quantity, position, at }: Handov
 const byPosition = (a: Entry, b: Entry): number => a.position - b.position;
 
 function requestsAfterRefusal({ asking }: SiphoningTables, { kind, material, party, later }: Pattern) {
-  const listed = (who: string, what: Entry['kind'], order: 'oldest' | 'newest', limit: number): Entry[] =>
+  const listEntries = (who: string, what: Entry['kind'], order: 'oldest' | 'newest', limit: number): Entry[] =>
     asking
       .list({ where: { party: who, material, kind: what }, order, limit })
       .rows.map(({ id, quantity, since, at }) => ({
@@ -73,10 +81,10 @@ function requestsAfterRefusal({ asking }: SiphoningTables, { kind, material, par
         position: since,
         at,
       }));
-  const [first] = listed(party, 'refusal', 'oldest', 1) as [Entry];
+  const [first] = listEntries(party, 'refusal', 'oldest', 1) as [Entry];
   const kinds = kind === 'repeated-tries' ? (['refusal'] as const) : (['refusal', 'request'] as const);
   const after = kinds
-    .flatMap((what) => listed(later, what, 'newest', LATEST_ENTRIES + 1))
+    .flatMap((what) => listEntries(later, what, 'newest', LATEST_ENTRIES + 1))
     .filter(({ position }) => position > first.position)
     .toSorted(byPosition);
   return { entries: [first, ...after.slice(-LATEST_ENTRIES)], hasMore: after.length > LATEST_ENTRIES };
@@ -87,9 +95,9 @@ function handoversAfterRefusal({ followed, handover }: SiphoningTables, { materi
   const { rows, next } = followed.list({ where, order: 'newest', limit: LATEST_ENTRIES });
   const entries = rows.flatMap(({ refusal, transfer, member }): PatternEntry[] => [
     refusal as Entry,
-    { ...handoverEntry(handover.get(transfer) as HandoverRow), member },
+    { ...toHandoverEntry(handover.get(transfer) as HandoverRow), member },
   ]);
-  // Several handovers can follow the same refusal.
+  // Remove duplicates: if several handovers follow the same refusal, that refusal was listed once for each.
   const distinct = new Map(entries.map((entry) => [entry.id, entry]));
   return { entries: [...distinct.values()].toSorted(byPosition), hasMore: next !== undefined };
 }

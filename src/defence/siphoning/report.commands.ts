@@ -1,5 +1,5 @@
-// Commands for a member to report an attempt or withdraw that report. The statement is personal data, so it is
-// encrypted.
+// Commands for a member to report that an outsider tried to get material, or to withdraw that report. The statement is
+// personal data, so it is encrypted.
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, Optional } from '#validation';

@@ -1,4 +1,3 @@
-// The command handlers for members' reports of attempts.
 import { CommandHandler } from '@nestjs/cqrs';
 import { material, materialStream, memberStream, membership, party, partyStream } from '#community';
 import { DeciderHandler } from '#http';

@@ -1,5 +1,5 @@
-// A member's report of an attempt made in person or by phone. It is unverified, so it never counts towards a clause's
-// limit on attempts.
+// A member's report that an outsider tried to get material, in person or by phone. Such a report is unverified, so it
+// never counts towards a clause's limit on refused requests.
 import { communityRejections, isExternal, isMember, type Material, type Membership, type Party } from '#community';
 import { sabotageRejections } from '../sabotage/index.ts';
 import {
@@ -33,7 +33,7 @@ type AttemptReported = Event<
     /** Omitted if the party is unknown or not registered. */
     readonly party?: string;
     readonly material?: string;
-    /** Encrypted. */
+    /** The member's account of what happened, encrypted. */
     readonly statement: string;
     readonly occurredAt?: Instant;
   }

@@ -17,8 +17,8 @@ import {
   Rejects,
   Secrets,
   ServiceClock,
-  timedAnswer,
-  timeOfPosition,
+  timeDependentAnswer,
+  createPositionTimeLookup,
   Viewing,
   Views,
 } from '#http';
@@ -27,7 +27,7 @@ import { withPatternEntries } from './patterns.queries.ts';
 import { ReportAttempt, WithdrawAttemptReport } from './report.commands.ts';
 import { ReportedAttemptListing, reportRow, summary, summaryWithEntries } from './siphoning.schemas.ts';
 import { siphoningView } from './siphoning.view.ts';
-import { activeGroups, findGroup, listReportedAttempts, summariseGroup } from './summaries.queries.ts';
+import { listActiveGroups, findGroup, listReportedAttempts, summariseGroup } from './summaries.queries.ts';
 import { Trends } from './trends.service.ts';
 
 @Controller('defence')
@@ -47,10 +47,10 @@ export class SummariesController {
   )
   @Answers(summary, 'page')
   async all(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables, people, trendOf } = await this.read(at);
-    const groups = activeGroups(tables, people, viewer);
+    const { position, tables, people, trendOf } = await this.readSummarySources(at);
+    const groups = listActiveGroups(tables, people, viewer);
     const rows = groups.map((group) => ({ ...summariseGroup(tables, viewer, group), trend: trendOf(group) }));
-    return timedAnswer(position, { rows });
+    return timeDependentAnswer(position, { rows });
   }
 
   @Get('parties/:party')
@@ -61,17 +61,17 @@ export class SummariesController {
   )
   @Answers(summaryWithEntries)
   async one(@PathId('party') party: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables, people, trendOf } = await this.read(at);
+    const { position, tables, people, trendOf } = await this.readSummarySources(at);
     const group = findGroup(tables, people, viewer, party) ?? notFound('party', party);
     const found = summariseGroup(tables, viewer, group);
     const patterns = found.patterns.map((pattern) => withPatternEntries(tables, pattern));
-    return timedAnswer(position, { ...found, patterns, trend: trendOf(group) });
+    return timeDependentAnswer(position, { ...found, patterns, trend: trendOf(group) });
   }
 
-  private async read(at: Reading) {
+  private async readSummarySources(at: Reading) {
     const { position, tables } = await this.views.read(siphoningView, at);
     const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    const now = at.asOf === undefined ? this.clock.now() : timeOfPosition(this.log)(position);
+    const now = at.asOf === undefined ? this.clock.now() : createPositionTimeLookup(this.log)(position);
     return { position, tables, people, trendOf: await this.trends.weeklyRefusals(position, now) };
   }
 }

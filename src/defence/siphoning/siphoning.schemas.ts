@@ -62,7 +62,7 @@ const entry = objectOf<PatternEntry, 'member'>(
   { member: uuid('For a handover: id of the member who held or sold the lot.') },
 );
 
-const summaryWith = (patterns: object) =>
+const buildSummarySchema = (patterns: object) =>
   objectOf<Summary & { readonly trend: readonly number[] }>({
     party: uuid('Id of the outside party.'),
     affiliates: listOf(uuid('A party’s id.'), 'Its affiliates, which all figures include. Empty for representatives.'),
@@ -74,9 +74,9 @@ const summaryWith = (patterns: object) =>
     trend: listOf(count('Refusals in seven days.'), 'Refusals in each of the last eight weeks, oldest first.'),
   });
 
-export const summary = summaryWith(objectOf<Pattern>(pattern));
+export const summary = buildSummarySchema(objectOf<Pattern>(pattern));
 
-export const summaryWithEntries = summaryWith(
+export const summaryWithEntries = buildSummarySchema(
   objectOf<PatternWithEntries>({
     ...pattern,
     entries: listOf(entry, `The latest ${LATEST_ENTRIES} entries and the refusals that they followed, oldest first.`),

@@ -23,13 +23,19 @@ export type FromOutsiders = Readonly<Record<string, readonly Quantity[]>>;
 
 export const tallyKey = (party: string, material: string): string => `${party}/${material}`;
 
-/** The key of the only row in `stopped`. */
+/** The key of the only row in the `stopped` table. */
 export const TOTAL_ROW = 'all';
 
 export const siphoningTables = {
-  /** Keyed by party id. `activeAt` is null until the party requests or receives something, or is reported. */
+  /**
+   * One row for each outside party, keyed by party id. `activeAt` is null until the party requests or receives
+   * something, or a member reports it.
+   */
   outsider: temporal({ refused: 'integer', reports: 'integer', activeAt: 'instant?' }),
-  /** The ids of the community and its facilities. A holder that is in neither `ours` nor `outsider` is a person. */
+  /**
+   * The ids of the community and its facilities. An id that is in neither this table nor `outsider` belongs to a
+   * person.
+   */
   ours: temporal({}),
   /** Each lot's current amount. It is tracked here because handover events do not carry the amount. */
   lot: temporal({ amount: 'text', unit: 'text' }),
@@ -45,19 +51,19 @@ export const siphoningTables = {
       refused: 'integer',
       rules: 'json',
       received: 'json',
-      /** `FromOutsiders`: the part of `received` that other outsiders handed over. */
+      /** The part of `received` that other outside parties handed over, by giver. Its type is `FromOutsiders`. */
       fromOutsiders: 'json',
-      /** The log positions of the first refusal and the latest request. */
+      /** The log position of the first refusal. `lastAsked` is the position of the latest request. */
       firstRefused: 'integer?',
       lastAsked: 'integer?',
-      /** An `Entry`. */
+      /** The latest refusal, as an `Entry`. */
       lastRefusal: 'json?',
     },
     [['party']],
   ),
-  /** For each material, every party that it has ever been refused to. */
+  /** The parties that have ever been refused a material, keyed by the material's code. */
   refusedTo: temporal({ parties: 'json' }),
-  /** Requests and refusals. */
+  /** Every request by an outside party, whether or not it was refused. */
   asking: facts({ kind: 'text', id: 'text', party: 'text', material: 'text', quantity: 'json', at: 'instant' }, [
     ['party', 'material', 'kind'],
   ]),
@@ -75,8 +81,9 @@ export const siphoningTables = {
     [['party']],
   ),
   /**
-   * Each row says that a member handed a material to `receiver` soon after it was refused to `party`. All such pairs
-   * are kept, because the two may be declared affiliates later.
+   * Handovers that followed a refusal: `party` was refused a material, and soon afterwards a member handed that
+   * material to `receiver`.
+   * Unrelated parties are recorded too, because they may be declared affiliates later.
    */
   followed: facts(
     { party: 'text', receiver: 'text', material: 'text', refusal: 'json', transfer: 'text', member: 'text' },

@@ -14,7 +14,7 @@ import {
 } from './siphoning.tables.ts';
 import { sumCounts, sumQuantities } from './sums.ts';
 
-/** A handover within this many days of a refusal counts as following it. */
+/** A handover is linked to an earlier refusal of the same material if it happens within this many days. */
 export const FOLLOW_UP_DAYS = 30;
 const FOLLOW_UP_MS = FOLLOW_UP_DAYS * 86_400_000;
 
@@ -54,37 +54,37 @@ function changeTally(rows: Rows, party: string, material: string, change: (befor
  * Updates an outside party's last activity, and optionally one of its counters. Returns false, changing nothing, for
  * any other party.
  */
-function noteActivity(rows: Rows, party: string, time: number, counted?: 'refused' | 'reports'): boolean {
+function recordOutsiderActivity(rows: Rows, party: string, time: number, counted?: 'refused' | 'reports'): boolean {
   const before = rows.outsider.current(party);
   if (before)
     rows.outsider.change(party, { activeAt: instantOf(time), ...(counted && { [counted]: before[counted] + 1 }) });
   return before !== undefined;
 }
 
-const amountOf = (rows: Rows, lot: string): Quantity => quantityOf(rows.lot.current(lot) as Quantity);
+const lotQuantityOf = (rows: Rows, lot: string): Quantity => quantityOf(rows.lot.current(lot) as Quantity);
 
 function addToReceived(rows: Rows, { party, from, material }: Handover, ...amounts: readonly Quantity[]): void {
-  const plus = (before: readonly Quantity[] = []) => sumQuantities([...before, ...amounts]);
+  const withAmountsAdded = (before: readonly Quantity[] = []) => sumQuantities([...before, ...amounts]);
   changeTally(rows, party, material, (before) => {
     const givers = before.fromOutsiders as FromOutsiders;
     return {
-      received: plus(before.received as readonly Quantity[]),
-      fromOutsiders: rows.outsider.current(from) ? { ...givers, [from]: plus(givers[from]) } : givers,
+      received: withAmountsAdded(before.received as readonly Quantity[]),
+      fromOutsiders: rows.outsider.current(from) ? { ...givers, [from]: withAmountsAdded(givers[from]) } : givers,
     };
   });
 }
 
 function recordRequest({ data, position, time }: RecordedOfType<'MaterialRequested'>, rows: Rows): void {
   const { request: id, party, material, lot = '' } = data;
-  if (!noteActivity(rows, party, time)) return;
-  const quantity = data.quantity ?? amountOf(rows, lot);
+  if (!recordOutsiderActivity(rows, party, time)) return;
+  const quantity = data.quantity ?? lotQuantityOf(rows, lot);
   rows.asking.add({ kind: 'request', id, party, material, quantity, at: instantOf(time) });
   changeTally(rows, party, material, ({ asked }) => ({ asked: asked + 1, lastAsked: position }));
 }
 
 function recordRefusal({ data, position, time }: RecordedOfType<'SiphonAttempted'>, rows: Rows): void {
   const { attempt: id, party, material, quantity, clauses, barriers = [] } = data;
-  if (!noteActivity(rows, party, time, 'refused')) return;
+  if (!recordOutsiderActivity(rows, party, time, 'refused')) return;
   const entry = { kind: 'refusal', id, party, quantity, at: instantOf(time) } as const;
   const rules = [...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)];
   rows.asking.add({ ...entry, material });
@@ -96,12 +96,13 @@ function recordRefusal({ data, position, time }: RecordedOfType<'SiphonAttempted
     lastAsked: position,
     lastRefusal: { ...entry, position } satisfies Entry,
   }));
-  const parties = partiesRefused(rows, material);
+  const parties = listPartiesRefusedMaterial(rows, material);
   if (parties.length === 0) rows.refusedTo.open(material, { parties: [party] });
   else if (!parties.includes(party)) rows.refusedTo.change(material, { parties: [...parties, party] });
 }
 
-const partiesRefused = (rows: Rows, material: string) => (rows.refusedTo.cell(material, 'parties') ?? []) as string[];
+const listPartiesRefusedMaterial = (rows: Rows, material: string) =>
+  (rows.refusedTo.cell(material, 'parties') ?? []) as string[];
 
 /**
  * The member responsible for a handover: the one who held the lot, or else the owner who sold it. Undefined if neither
@@ -117,9 +118,10 @@ function responsibleMember(
 
 function recordHandover({ data, position, time }: RecordedOfType<'OfferAccepted'>, rows: Rows): void {
   const { transfer, lot, material, from, to, arrival } = data;
-  // Skip a party buying a lot that it already holds, since no material moves.
-  if (from === to || !noteActivity(rows, to, time)) return;
-  const quantity = amountOf(rows, lot);
+  // Skip the handover if a party buys a lot that it already holds, since no material moves. Also skip it if the
+  // receiver is not an outside party.
+  if (from === to || !recordOutsiderActivity(rows, to, time)) return;
+  const quantity = lotQuantityOf(rows, lot);
   const turnedAway = arrival?.refused ?? null;
   const handover = { party: to, from, material, quantity, turnedAway, position, at: instantOf(time) };
   rows.handover.open(transfer, handover);
@@ -127,14 +129,14 @@ function recordHandover({ data, position, time }: RecordedOfType<'OfferAccepted'
 
   const member = responsibleMember(data, rows);
   if (member === undefined) return;
-  for (const party of partiesRefused(rows, material)) {
+  for (const party of listPartiesRefusedMaterial(rows, material)) {
     const refusal = rows.tally.cell(tallyKey(party, material), 'lastRefusal') as Entry;
     if (time - msOf(refusal.at) <= FOLLOW_UP_MS)
       rows.followed.add({ party, receiver: to, material, refusal, transfer, member });
   }
 }
 
-function recordBooking({ data: { lot, left, reweighed } }: RecordedOfType<'QuantityBooked'>, rows: Rows): void {
+function recordQuantityChange({ data: { lot, left, reweighed } }: RecordedOfType<'QuantityBooked'>, rows: Rows): void {
   rows.lot.change(lot, left);
   const before = reweighed && rows.handover.current(reweighed.transfer);
   if (!before) return;
@@ -148,7 +150,7 @@ function recordReport({ data, time }: RecordedOfType<'AttemptReported'>, rows: R
   const reportedAt = instantOf(time);
   const { report, party = null, material = null, occurredAt = reportedAt, ...said } = data;
   rows.report.open(report, { ...said, party, material, occurredAt, reportedAt });
-  if (party !== null) noteActivity(rows, party, time, 'reports');
+  if (party !== null) recordOutsiderActivity(rows, party, time, 'reports');
 }
 
 function removeReport({ data: { report } }: RecordedOfType<'AttemptReportWithdrawn'>, rows: Rows): void {
@@ -178,7 +180,7 @@ export const siphoningView = view<SiphoningEvent>()({
       rows.lot.change(lot, { amount: '0' });
       rows.lot.change(into, total);
     },
-    QuantityBooked: recordBooking,
+    QuantityBooked: recordQuantityChange,
 
     MaterialRequested: recordRequest,
     SiphonAttempted: recordRefusal,

@@ -1,9 +1,16 @@
-// One summary for each outside party and its affiliates. Members see them all; a representative sees only their own
-// party's requests and handovers, without its affiliates, the patterns or what members reported.
+// Builds one summary for each outside party together with its affiliates. Members see every summary in full.
+// A party's representative sees only that party's requests and handovers: no affiliates, no patterns and no members'
+// reports.
 import { affiliatesOf, mapPage, toPageOptions, type CommunityTables, type RequestedPage } from '#community';
 import { maySee, negated, type Instant, type Quantity, type Viewer } from '#kernel';
 import type { Page, Read, Secrets } from '#runtime';
-import { handoverEntry, findPatterns, type Pattern, type SiphoningTables, type TallyRow } from './patterns.queries.ts';
+import {
+  toHandoverEntry,
+  findPatterns,
+  type Pattern,
+  type SiphoningTables,
+  type TallyRow,
+} from './patterns.queries.ts';
 import type { Entry, FromOutsiders, RuleCounts, siphoningTables } from './siphoning.tables.ts';
 import { sumCounts, sumQuantities } from './sums.ts';
 
@@ -35,8 +42,8 @@ export const maySeeAllParties = (viewer: Viewer): boolean => maySee(viewer, ['co
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /**
- * Groups outside parties by affiliation. An affiliation is declared in one direction, but is treated as mutual and
- * transitive.
+ * Groups outside parties with their affiliates. If A names B as an affiliate and B names C, all three form one group,
+ * whichever way round the ties were declared.
  */
 function groupByAffiliation(outsiders: readonly string[], people: People): Group[] {
   const ties = new Map(outsiders.map((party) => [party, new Set<string>()]));
@@ -70,11 +77,15 @@ export function findGroup(tables: SiphoningTables, people: People, viewer: Viewe
   return visibleGroups(viewer, outsiders, people).find((group) => group.includes(party));
 }
 
-/** The groups with any activity. Those that were refused or reported come first, then the most recently active. */
-export function activeGroups(tables: SiphoningTables, people: People, viewer: Viewer): Group[] {
+/**
+ * The groups of affiliated parties that have any activity. Groups that were refused or reported come first, then the
+ * most recently active.
+ */
+export function listActiveGroups(tables: SiphoningTables, people: People, viewer: Viewer): Group[] {
   const outsiders = new Map([...tables.outsider.scan()].map((row) => [row.key, row]));
   const groups = visibleGroups(viewer, [...outsiders.keys()], people);
-  // For representatives, neither the order nor the choice of parties may reveal that members have filed reports.
+  // A party's representative must not learn that members have reported the party. So reports affect neither which
+  // parties are listed nor their order.
   if (!maySeeAllParties(viewer)) return groups.filter(([party]) => tables.tally.count({ party }) > 0);
   return groups
     .map((group) => {
@@ -90,28 +101,34 @@ export function activeGroups(tables: SiphoningTables, people: People, viewer: Vi
     .map(({ group }) => group);
 }
 
-/** The amounts that a party received, minus those from its own group, which are not new to the group. */
-const receivedBy = (group: Group, { received, fromOutsiders }: TallyRow): Quantity[] => [
+/**
+ * The amounts that a party received. What came from its own affiliates is subtracted, because the group already had
+ * that material.
+ */
+const receivedFromOutsideGroup = (group: Group, { received, fromOutsiders }: TallyRow): Quantity[] => [
   ...(received as readonly Quantity[]),
   ...group.flatMap((giver) => (fromOutsiders as FromOutsiders)[giver] ?? []).map(negated),
 ];
 
-const materialSummary = (group: Group, material: string, tallies: readonly TallyRow[]): MaterialSummary => ({
+const summariseMaterial = (group: Group, material: string, tallies: readonly TallyRow[]): MaterialSummary => ({
   material,
   asked: sum(tallies.map(({ asked }) => asked)),
   refused: sum(tallies.map(({ refused }) => refused)),
   refusedBy: Object.entries(sumCounts(tallies.map(({ rules }) => rules as RuleCounts)))
     .map(([rule, refused]) => ({ rule, refused }))
     .toSorted((a, b) => b.refused - a.refused),
-  received: sumQuantities(tallies.flatMap((tally) => receivedBy(group, tally))),
+  received: sumQuantities(tallies.flatMap((tally) => receivedFromOutsideGroup(group, tally))),
 });
 
-/** `group` must come from `findGroup` or `activeGroups`, called for the same viewer. */
+/**
+ * Totals the requests, refusals and handovers of a party and its affiliates. It does no access check on `group`, so get
+ * that from `findGroup` or `listActiveGroups` for the same viewer.
+ */
 export function summariseGroup(tables: SiphoningTables, viewer: Viewer, group: Group): Summary {
   const [party, ...affiliates] = group;
   const tallies = group.flatMap((one) => [...tables.tally.scan({ party: one })]);
   const materials = [...Map.groupBy(tallies, ({ material }) => material)]
-    .map(([material, alike]) => materialSummary(group, material, alike))
+    .map(([material, alike]) => summariseMaterial(group, material, alike))
     .toSorted((a, b) => b.refused - a.refused || b.asked - a.asked);
   const isInside = maySeeAllParties(viewer);
   return {
@@ -126,10 +143,10 @@ export function summariseGroup(tables: SiphoningTables, viewer: Viewer, group: G
 }
 
 /** The group's latest handovers, newest first. */
-export const handoversTo = ({ handover }: SiphoningTables, group: Group, limit: number) =>
+export const listLatestHandovers = ({ handover }: SiphoningTables, group: Group, limit: number) =>
   group
     .flatMap((party) => handover.list({ where: { party }, order: 'newest', limit }).rows)
-    .map((row): Entry & { readonly material: string } => ({ ...handoverEntry(row), material: row.material }))
+    .map((row): Entry & { readonly material: string } => ({ ...toHandoverEntry(row), material: row.material }))
     .toSorted((a, b) => b.position - a.position)
     .slice(0, limit);
 

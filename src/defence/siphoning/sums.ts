@@ -2,7 +2,7 @@
 import { add, inBaseUnit, isPositive, type Quantity } from '#kernel';
 import type { RuleCounts } from './siphoning.tables.ts';
 
-/** One sum each for mass, volume and pieces. Sums that are not positive are left out. */
+/** Adds up quantities, giving one sum each for mass, volume and pieces. Sums that are not positive are left out. */
 export const sumQuantities = (all: readonly Quantity[]): Quantity[] =>
   [...Map.groupBy(all.map(inBaseUnit), ({ unit }) => unit).values()]
     .map((alike) => alike.reduce(add))

@@ -30,8 +30,8 @@ export class Trends {
 
   /** How many of the community's own offers were denied between the time `begins` (in ms) and `position`. */
   async deniedOffersSince(begins: number, position: number): Promise<number> {
-    const stoppedBy = async (at: number) => (await this.tablesAt(at))?.stopped.get(TOTAL_ROW)?.offers ?? 0;
-    return (await stoppedBy(position)) - (await stoppedBy(this.positionAt(begins - 1, position)));
+    const countDeniedOffersAt = async (at: number) => (await this.tablesAt(at))?.stopped.get(TOTAL_ROW)?.offers ?? 0;
+    return (await countDeniedOffersAt(position)) - (await countDeniedOffersAt(this.positionAt(begins - 1, position)));
   }
 
   private positionAt(time: number, latest: number): number {

@@ -12,9 +12,9 @@ export interface EncodedAppend {
   readonly commandId: string;
   readonly attempt: number;
   readonly guards: readonly Guard[];
-  /** Other streams that its events touch. */
+  /** The streams, other than `stream`, that the events touch (see `NewEvent.touches`). */
   readonly touched: readonly string[];
-  /** Each event's type, data and metadata, in parallel arrays. Data and metadata are JSON text. */
+  /** Each event's type. `datas` and `metadatas` hold the same events' JSON texts, in the same order. */
   readonly types: readonly string[];
   readonly datas: readonly string[];
   readonly metadatas: readonly string[];
@@ -29,10 +29,10 @@ const isRevision = (revision: number | 'none'): boolean => revision === 'none' |
 function assertStreamName(name: string): void {
   const fits = name.length <= STREAM_NAME_LIMIT && Buffer.byteLength(name) <= STREAM_NAME_LIMIT;
   if (name === '' || !fits) throw new InvalidAppend(`a stream name has 1 to ${STREAM_NAME_LIMIT} bytes`);
-  assertText(name);
+  assertWellFormedText(name);
 }
 
-function assertText(text: string): void {
+function assertWellFormedText(text: string): void {
   if (!text.isWellFormed() || text.includes('\0'))
     throw new InvalidAppend('names hold neither NUL nor half characters');
 }
@@ -77,7 +77,7 @@ export function encodeAppend(request: AppendRequest): EncodedAppend {
   let bytes = 0;
   for (const { type, data, touches } of events) {
     if (type === '') throw new InvalidAppend('an event has a type');
-    assertText(type);
+    assertWellFormedText(type);
     const text = toJsonText(data);
     const metadata = touches?.length ? toJsonText({ ...request.metadata, touches }) : common;
     types.push(type);

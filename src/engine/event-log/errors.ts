@@ -26,7 +26,7 @@ export class RevisionConflict extends LogError {
   }
 }
 
-/** The command is already in effect, and its response can be read from the log. */
+/** The command's events are already in the log, so its response can be read from there. */
 export class CommandAlreadyAppended extends LogError {
   readonly commandId: string;
 
@@ -56,7 +56,10 @@ export class InvalidAppend extends LogError {}
 
 /** The log cannot be reached or written now. */
 export class LogUnavailable extends LogError {
-  /** 'none' if nothing was written. 'unknown' if it may have been: resend the identical request, or check the log. */
+  /**
+   * 'none' if nothing was written. 'unknown' if the events may have been written: resend the identical request, or
+   * check the log.
+   */
   readonly outcome: 'none' | 'unknown';
 
   constructor(message: string, outcome: 'none' | 'unknown', options?: ErrorOptions) {
@@ -80,7 +83,7 @@ export class LogFileRejected extends LogError {
 /** Another process is writing to this log. */
 export class LogLocked extends LogError {}
 
-/** The local copy, or a checkpoint, has a different history from the log that it follows. */
+/** The local copy of the log, or a saved checkpoint, has a different history from the log itself. */
 export class LogDiverged extends LogError {}
 
 /** A data directory or a namespace holds only part of a backup, so no commands may run on it. */

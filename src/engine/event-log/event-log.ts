@@ -13,20 +13,23 @@ export interface NewEvent {
   readonly type: string;
   /** Plain JSON. */
   readonly data: unknown;
-  /** Other streams whose folds also see this event. The append must have a guard for each of them. */
+  /**
+   * Other streams whose state this event also changes: their folds see it too. The append must have a guard for each of
+   * them.
+   */
   readonly touches?: readonly string[];
 }
 
 /**
- * A condition on a stream that a decision has read. The append takes effect only if the stream's last non-void revision
- * and its `touchedAt` still match.
+ * A check that a stream has not changed since the decision read it. The append takes effect only if the stream's last
+ * non-void revision and its `touchedAt` still match.
  */
 export interface Guard {
   readonly stream: string;
   readonly revision: number | 'none';
   /**
-   * Position of the last event from another stream that touched this one, if any. The revision cannot reflect touches,
-   * because a cluster numbers each stream by its own events.
+   * The position of the last event in another stream that touched this stream, if any. It is checked separately from
+   * `revision`, because a cluster counts only a stream's own events in its revision.
    */
   readonly touchedAt?: number;
 }
@@ -49,11 +52,14 @@ export interface AppendRequest {
   readonly expected: number | 'none';
   /** Must not be empty. */
   readonly events: readonly NewEvent[];
-  /** Must include the append's own stream if another stream's event has ever touched it. */
+  /**
+   * Conditions on the streams that the decision read. The append's own stream needs a guard too, if another stream's
+   * event has ever touched it.
+   */
   readonly guards: readonly Guard[];
   /** UUID. Event ids derive from it: `eventIdOf(commandId, attempt, index)`. */
   readonly commandId: string;
-  /** Number of void attempts of this command in the log. */
+  /** How many earlier attempts of this command are in the log as void events. 0 for the first attempt. */
   readonly attempt: number;
   readonly metadata: EventMetadata;
 }
@@ -63,7 +69,7 @@ export interface Appended {
   readonly lastPosition: number;
   /** Revision of the append's last event. */
   readonly revision: number;
-  /** Log time of the append's last event, ms. */
+  /** The log time of the append's last event, in ms. */
   readonly time: number;
 }
 
@@ -101,7 +107,7 @@ export interface Checkpoint {
 }
 
 export interface Head extends Checkpoint {
-  /** Log time at the head, ms; 0 for an empty log. */
+  /** The log time of the last event, in ms. 0 for an empty log. */
   readonly time: number;
 }
 
@@ -139,7 +145,7 @@ export interface LogStatus {
   /** 'catching-up': the local copy is behind; 'unavailable': nothing can be appended now. */
   readonly state: 'ok' | 'catching-up' | 'unavailable' | 'diverged';
   readonly reason?: string;
-  /** How far the local copy may be behind the log, ms; 0 on the local log. */
+  /** How far the local copy may be behind the cluster, in ms. Always 0 with SQLite. */
   readonly lag: number;
 }
 
@@ -156,9 +162,12 @@ export interface LogLocation {
  */
 export interface LogReader {
   head(): Head;
-  /** Revision and position of the stream's last event; undefined where the stream does not exist. */
+  /**
+   * The revision and position of the stream's last event, or undefined if the stream does not exist. `inEffect` is the
+   * revision of its last non-void event.
+   */
   streamHead(stream: string): { revision: number; position: number; inEffect: number | 'none' } | undefined;
-  /** Position of the last event in effect that touches the stream; 0 when there is none. */
+  /** The position of the last non-void event that touches the stream, or 0 if there is none. */
   touchedAt(stream: string): number;
   /** Returns events in revision order, including void ones. Returns [] past the end or for an unknown stream. */
   readStream(stream: string, options?: ReadStreamOptions): StoredEvent[];
@@ -177,7 +186,7 @@ export interface LogReader {
    * events.
    */
   readFacts(types: readonly string[], after: number, upTo: number): StoredFact[];
-  /** undefined when the log never saw the command. */
+  /** Returns the events that a command wrote, or undefined if the log has none. */
   findCommand(commandId: string): CommandTrace | undefined;
   /** Last position whose log time is not later than `time` (ms); 0 when there is none. */
   positionAt(time: number): number;
@@ -188,7 +197,7 @@ export interface LogReader {
 
 export interface EventLog extends Omit<LogReader, 'close' | 'readOf' | 'readFacts'> {
   readonly location: LogLocation;
-  /** Namespace of the log, fixed in its first event; stream names are given and returned without it. */
+  /** The log's namespace, which is fixed in its first event. Stream names in this interface never include it. */
   readonly namespace: string;
   /**
    * Appends all the events or none, and resolves once they are durable, numbered and in effect. Resending the same
@@ -200,7 +209,8 @@ export interface EventLog extends Omit<LogReader, 'close' | 'readOf' | 'readFact
    */
   append(request: AppendRequest): Promise<Appended>;
   /**
-   * Resolves once reads see every event that any replica acknowledged before this call. Immediate on the local log.
+   * Resolves once reads see every event that any replica acknowledged before this call. With SQLite it resolves at
+   * once.
    * @throws LogUnavailable if the log cannot be reached
    */
   catchUp(): Promise<void>;

@@ -7,7 +7,7 @@ export { LOG_OPENED_STREAM, LOG_OPENED_TYPE, type LogOpened } from './log-opened
 export { backupLog, restoreLog, TargetExists, type RestoreOptions } from './sqlite/backup.ts';
 export { lockDirectory } from './sqlite/lock.ts';
 export { logFileIn } from './sqlite/log-file.ts';
-export { openChecked as openLogReader } from './sqlite/file-check.ts';
+export { openCheckedReader as openLogReader } from './sqlite/file-check.ts';
 export { openSqliteLog, type SqliteEventLog, type SqliteLogOptions } from './sqlite/sqlite-event-log.ts';
 export { verifyLog, type Verification, type VerificationProgress } from './sqlite/verify.ts';
 export { findBrokenGuard } from './guards.ts';

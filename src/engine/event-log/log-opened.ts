@@ -15,7 +15,10 @@ export interface LogOpened {
   readonly clock: 'system' | 'simulated';
 }
 
-/** Every replica builds the same request, so the first one opens the log and the others count as resends. */
+/**
+ * Builds the append that writes a log's first event. Every replica builds the same request, so the first to arrive
+ * opens the log and the others count as resends.
+ */
 export const createOpeningAppend = (namespace: string, clock: LogOpened['clock']): AppendRequest => ({
   stream: LOG_OPENED_STREAM,
   expected: 'none',

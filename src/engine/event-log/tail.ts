@@ -1,5 +1,5 @@
-// Delivers new events to subscribers. Those that keep up share one parsed page, and those that lag read their own. No
-// statement is open while a handler runs, so a slow handler blocks nothing.
+// Delivers new events to subscribers. Subscribers that keep up share one parsed page of events, and those that lag read
+// their own pages. No SQLite statement is open while a handler runs, so a slow handler blocks nothing.
 import { setImmediate as tick } from 'node:timers/promises';
 import type { LogReader, StoredEvent, Subscription } from './event-log.ts';
 
@@ -84,13 +84,13 @@ class Subscriber implements Subscription {
   async run(): Promise<void> {
     try {
       // Wait a tick, so that no events are delivered before `subscribe` returns.
-      for (await tick(); !this.closed;) await this.next();
+      for (await tick(); !this.closed;) await this.deliverNextPage();
     } catch (error) {
       this.fail(error instanceof Error ? error : new Error(String(error)));
     }
   }
 
-  private async next(): Promise<void> {
+  private async deliverNextPage(): Promise<void> {
     this.woken = false;
     const events = this.pageAfter(this.position);
     if (events.length === 0) return this.wait();

@@ -14,7 +14,7 @@ import { CALLER } from './auth/caller.ts';
 import { watchCertificate, readCertificate, type CertificateFiles } from './operations/certificate.ts';
 import { compressPages } from './responses/compression.ts';
 import { serveDocsPage } from './openapi/docs-page.ts';
-import { withoutExtension } from './requests/extension.ts';
+import { moveExtensionToAcceptHeader } from './requests/extension.ts';
 import { installFormParsers } from './requests/form-body.ts';
 import { logRequests, NestLogger, type Logger } from './operations/logger.ts';
 import { BrowserPages } from './responses/pages.ts';
@@ -25,7 +25,7 @@ import { rowSchemaOf } from './openapi/api-routes.ts';
 import { edgeRejections } from './problems/rejections.ts';
 import { representation } from './requests/representation.ts';
 import { installResponseHook } from './responses/responses.ts';
-import { sendSecurityHeaders } from './responses/security-headers.ts';
+import { installSecurityHeaders } from './responses/security-headers.ts';
 import { installResponseCache } from './responses/response-cache.ts';
 
 export interface EdgeSettings {
@@ -42,8 +42,8 @@ export interface EdgeSettings {
 }
 
 /**
- * The time allowed for receiving a request, in ms, plus time for the largest upload. It stops slow senders from holding
- * connections open.
+ * The time allowed for receiving a request, in ms. It stops slow senders from holding connections open. Extra time is
+ * added for the largest permitted upload.
  */
 const REQUEST_TIMEOUT_MS = 120_000;
 /** A phone with poor reception sends 256 kbit/s. */
@@ -77,14 +77,14 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
     trustProxy: trustProxy === undefined ? false : [...trustProxy],
     genReqId: () => `${run}-${(requests += 1).toString(36)}`,
     routerOptions: { maxParamLength: LONGEST_PARAMETER, constraints: { representation } },
-    rewriteUrl: withoutExtension,
+    rewriteUrl: moveExtensionToAcceptHeader,
     skipMiddie: true,
-    clientErrorHandler: refuseUnreadable,
+    clientErrorHandler: refuseUnreadableRequest,
     frameworkErrors: (error: Error, request: FastifyRequest, reply: FastifyReply) =>
       sendProblem(error, request, reply, onProblem),
   } as ConstructorParameters<typeof FastifyAdapter>[0]);
   const server = adapter.getInstance() as unknown as FastifyInstance;
-  await sendSecurityHeaders(server);
+  await installSecurityHeaders(server);
   server.decorateRequest(CALLER, undefined);
   installBodyParsers(server);
   installFormParsers(server);
@@ -155,7 +155,7 @@ export class Edge {
   }
 
   /** Closes the remaining connections by force. */
-  cut(): void {
+  closeAllConnections(): void {
     this.server.server.closeAllConnections();
   }
 }
@@ -181,7 +181,7 @@ function collectRoutes(server: FastifyInstance): Routes {
 }
 
 /** Responds to requests that never reach a route: invalid HTTP, oversized headers, or a timeout. */
-function refuseUnreadable(error: NodeJS.ErrnoException, socket: Socket): void {
+function refuseUnreadableRequest(error: NodeJS.ErrnoException, socket: Socket): void {
   if (error.code === 'ECONNRESET' || socket.destroyed) return;
   const rejection =
     error.code === 'HPE_HEADER_OVERFLOW'

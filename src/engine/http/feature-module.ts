@@ -4,15 +4,18 @@ import type { CommandBinding, Registered } from '#runtime';
 import { createHandlerClasses, type HandlerClass } from './commands/decider-handler.ts';
 
 /**
- * What a handlers file exports: a `@CommandHandler` class for each command that people send, and a list made with
- * `handles` for the commands that only the service sends.
+ * The exports of a `*.handlers.ts` file. Each command that people send has a `@CommandHandler` class. Commands that
+ * only the service sends are listed together, using `handles`.
  */
 export type HandlersFile = Readonly<Record<string, HandlerClass | readonly CommandBinding[]>>;
 
 export interface FeatureParts {
   /** The feature's entry in registry.ts. */
   readonly registry?: Registered;
-  /** Each comes from `import * as handlers`, so a new handler needs no entry here. */
+  /**
+   * The feature's handlers files, each imported with `import * as handlers`, so that a new handler is picked up
+   * automatically.
+   */
   readonly handlers?: readonly HandlersFile[];
   readonly controllers?: readonly Type[];
   /** Page controllers and forms. */

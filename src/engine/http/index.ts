@@ -26,7 +26,7 @@
 // - `@Reading()` parses `asOf` and `waitFor`. Pass the result to `views.read`.
 // - `@Listing(Filter)` validates the rest of the query; without it, other parameters get a 400. Extend `Paging` for
 // `cursor` and `limit`. Query values are text, so numbers need `@Type(() => Number)`.
-// - `answer(position, body)` sets ETag and `Biolithic-Position`, and handles If-None-Match. Use `timedAnswer` if the
+// - `answer(position, body)` sets ETag and `Biolithic-Position`, and handles If-None-Match. Use `timeDependentAnswer` if the
 // read depends on the clock.
 // - `@Answers` takes a class with class-validator decorators, or `rowOf(table, columns)`, where you describe JSON
 // columns and enums. Add 'page' for a paged list.
@@ -52,9 +52,9 @@ export {
   ForRoles,
   Public,
 } from './auth/access.ts';
-export { Acknowledgement, Answer, answer, notFound, timedAnswer } from './responses/answer.ts';
+export { Acknowledgement, Answer, answer, notFound, timeDependentAnswer } from './responses/answer.ts';
 export { runInSteps } from '#runtime';
-export { assetBytes, assetPath } from './responses/assets.ts';
+export { readAssetBytes, assetPath } from './responses/assets.ts';
 export { Acting, NOBODY } from './commands/acting.ts';
 export { Command } from './commands/command.ts';
 export { BrowserSessions } from './auth/browser-sessions.ts';
@@ -84,7 +84,7 @@ export {
   PublicUrl,
   Secrets,
   ServiceClock,
-  timeOfPosition,
+  createPositionTimeLookup,
   Views,
 } from './ports.ts';
 export { BrowserPages, Html, SeeOther } from './responses/pages.ts';
@@ -93,10 +93,10 @@ export type { SheetFile, SheetFormat, WholeList } from './responses/sheets.ts';
 export { CONSTRAINT, limitConstraint } from './requests/constraints.ts';
 export { createValidationPipe, type PropertyProblem } from './requests/validation.ts';
 export { rejectionOf } from './problems/problem.ts';
-export { parseBody } from './requests/body.ts';
-export { formToBody, OPENED_OVER, takeForm, submittedFieldsOf } from './requests/form-body.ts';
+export { parseJsonBody } from './requests/body.ts';
+export { formToBody, OPENED_OVER, applyFormToRequest, submittedFieldsOf } from './requests/form-body.ts';
 export { asksForPage, FormRoute, PageRoute } from './requests/representation.ts';
-export { Listing, Paging, PathId, Reading, readingOf } from './requests/reading.ts';
+export { Listing, Paging, PathId, Reading, parseReading } from './requests/reading.ts';
 export { callerOf, Viewing, type Identity } from './auth/caller.ts';
 export { CallerStanding, LogDisclosures, Renewals } from './auth/standing.ts';
 export { momentOf } from './requests/moment.ts';

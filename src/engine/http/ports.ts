@@ -30,9 +30,9 @@ export abstract class Inquiries {
 /** The commands that the service has scheduled for itself. */
 export abstract class Obligations {
   /**
-   * Waits for the due obligations opened up to `position`, and their follow-ups. Call it before a response that depends
-   * on them.
-   * @returns those that were refused or did not finish in time
+   * Waits until the service has run the due obligations that events up to `position` created, and any that follow from
+   * them. Call it before sending a response that depends on them.
+   * @returns the obligations that were refused or did not finish in time
    */
   abstract settled(position: number, within?: number): Promise<readonly OpenObligation[]>;
 }
@@ -68,7 +68,7 @@ export abstract class LogReader implements Omit<LogReaderPort, 'close' | 'readOf
 }
 
 /** Returns a function that gives the log time at a position, in ms. */
-export const timeOfPosition =
+export const createPositionTimeLookup =
   (log: Pick<LogReaderPort, 'readAll'>) =>
   (position: number): number =>
     log.readAll(position - 1, 1)[0]?.time ?? 0;
@@ -100,7 +100,8 @@ export abstract class ExampleCast {
 }
 
 /**
- * Sends mail that somebody has just requested, immediately and without retries. Notices are sent by a process instead.
+ * Sends a letter that somebody has just asked for, immediately and without retries. Notices do not use this: a
+ * background process sends them.
  */
 export abstract class Post {
   /** With `file`, letters are only written to a directory and reach nobody. */
@@ -109,7 +110,10 @@ export abstract class Post {
   abstract send(letter: Letter): Promise<Delivery>;
 }
 
-/** Provided only for a real community on a local log. A cluster has its own backups. */
+/**
+ * Tells when the last backup was made. It is not provided in the example town, or on EventStoreDB, which has its own
+ * backups.
+ */
 export abstract class Backups {
   /** When the last full backup was made, if there is one on record. */
   abstract last(): Promise<Instant | undefined>;

@@ -40,8 +40,8 @@ function getKeyPads(key: Uint8Array): KeyPads {
 }
 
 /**
- * HMAC-SHA-256 (RFC 2104) of a text. Gives the same result as `createHmac` at a tenth of the cost. Its pads are cached,
- * so never mutate a key.
+ * HMAC-SHA-256 (RFC 2104) of a text. It gives the same result as `createHmac` at a tenth of the cost. Values derived
+ * from the key are cached, so never mutate a key.
  */
 export function hmacOf(key: Uint8Array, text: string, encoding: 'base64url' | 'hex'): string {
   const { inner, outer } = getKeyPads(key);
@@ -50,7 +50,8 @@ export function hmacOf(key: Uint8Array, text: string, encoding: 'base64url' | 'h
 }
 
 /**
- * HMAC-SHA-256 (RFC 2104) over the canonical form, 43 base64url characters: cannot be guessed without the key.
+ * HMAC-SHA-256 (RFC 2104) of a value's canonical JSON, as 43 base64url characters. Nobody can compute it without the
+ * key.
  */
 export function keyedHash(key: Uint8Array, value: unknown): string {
   return hmacOf(key, canonicalJson(value), 'base64url');

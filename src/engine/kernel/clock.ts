@@ -24,7 +24,7 @@ export const systemClock: Clock = {
 /** A clock that only moves when told to. */
 export class SimulatedClock implements Clock {
   readonly kind = 'simulated';
-  /** Whether the clock stands still between moves. */
+  /** True if time passes only when `advanceTo` is called. False if the clock also runs by itself. */
   readonly stands: boolean = true;
   private time: number;
 

@@ -21,7 +21,7 @@ export interface Prerequisite {
 
 /** The outcome of a decision: events to append, or a refusal, optionally with events that record it. */
 export type Decision<E extends Event> =
-  /** If `first` is set, the service runs that command and then decides this one again. */
+  /** Append `events`. If `first` is set, the service runs that command instead, and then decides this one again. */
   | { readonly accepted: true; readonly events: readonly E[]; readonly first?: Prerequisite }
   | { readonly accepted: false; readonly rejection: Rejection; readonly record: readonly Event[] };
 
@@ -30,8 +30,8 @@ export function accept<E extends Event>(...events: readonly E[]): Decision<E> {
 }
 
 /**
- * Refuses the command. Any `record` events, such as a siphon attempt, are appended to their own stream before the
- * reply.
+ * Refuses the command. The `record` events, if any, record the refusal (a siphon attempt, for example). They are
+ * appended to their own stream before the response is sent.
  */
 export function refuse(rejection: Rejection, ...record: readonly Event[]): Decision<never> {
   return { accepted: false, rejection, record };
@@ -45,7 +45,7 @@ export function acceptAfter<E extends Event>(first: Prerequisite, ...events: rea
   return { accepted: true, events, first };
 }
 
-/** Who acts, when, and under which command: the part of the context that every decision gets. */
+/** The context that every decision gets: who is acting, the current time, and the command's id. */
 export interface Act {
   /** The id of the acting person, or `SYSTEM_ACTOR`. */
   readonly actor: string;
@@ -53,7 +53,10 @@ export interface Act {
   readonly commandId: string;
   /** The current time from the injected clock, as an RFC 3339 instant in UTC. */
   readonly now: string;
-  /** Set in a dry run. A decision should check it only to refuse a result that nobody may learn in advance. */
+  /**
+   * Set in a dry run. Decisions should ignore it, except to refuse a dry run that would reveal something that nobody
+   * may know in advance.
+   */
   readonly rehearsed?: true;
   /** A new entity id, derived from the command id: the same for every attempt of the same command. */
   readonly newId: (label?: string) => string;
@@ -66,7 +69,7 @@ export interface Act {
 export type Decide<C, E extends Event, S, X> = (command: C, state: S, context: X & Act) => Decision<E>;
 
 export interface Decider<E extends Event, S, D extends Record<string, Decide<never, E, S, never>>> {
-  /** Names the fold in caches and metrics: unique in the service. */
+  /** Identifies this decider's state in caches and metrics. It must be unique in the service. */
   readonly name: string;
   readonly initial: S;
   /** Decisions by the name of the command class. */

@@ -14,7 +14,10 @@ export interface Place {
   readonly stream: string;
   /** The event's number within its stream, from 0. An append's expected revision refers to this. */
   readonly revision: number;
-  /** Log time in ms since 1970-01-01T00:00:00Z: the running maximum of the recorded times. */
+  /**
+   * The event's log time, in ms since 1970. It never goes backwards: it is the latest recorded time of any event so
+   * far.
+   */
   readonly time: number;
   readonly commandId: string;
   /** The person (or `SYSTEM_ACTOR`) who acted. */
@@ -77,8 +80,9 @@ export class EventCatalogue {
       for (const [type, description] of Object.entries(described) as [string, EventDescription<never>][]) {
         if (this.byType.has(type)) throw new Error(`event type ${type} is described twice`);
         this.byType.set(type, description);
-        this.addWire(description.wire, { type });
-        for (const [wire, upcast] of Object.entries(description.upcasters ?? {})) this.addWire(wire, { type, upcast });
+        this.registerWireName(description.wire, { type });
+        for (const [wire, upcast] of Object.entries(description.upcasters ?? {}))
+          this.registerWireName(wire, { type, upcast });
       }
     }
   }
@@ -128,7 +132,7 @@ export class EventCatalogue {
     return [wire, ...Object.keys(upcasters ?? {})];
   }
 
-  private addWire(wire: string, decoding: Decoding): void {
+  private registerWireName(wire: string, decoding: Decoding): void {
     if (!WIRE_NAME.test(wire)) throw new Error(`wire name ${wire} is not of the form module.what-happened.v1`);
     if (this.byWire.has(wire)) throw new Error(`wire name ${wire} is used twice`);
     this.byWire.set(wire, decoding);

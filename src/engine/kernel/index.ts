@@ -1,4 +1,4 @@
-// The kernel: pure TypeScript that imports nothing of the project.
+// The kernel's exports. The kernel is pure TypeScript and imports nothing from the rest of the project.
 export * from './canonical-json.ts';
 export * from './clock.ts';
 export * from './decider.ts';

@@ -2,7 +2,7 @@
 import { msOf, type Instant } from './clock.ts';
 
 /** Formats a date and time for an IANA zone and a BCP 47 language. Falls back to English if the language is invalid. */
-export function localTime(at: Instant, timeZone: string, language: string): string {
+export function formatLocalTime(at: Instant, timeZone: string, language: string): string {
   const key = `${timeZone} ${language}`;
   const format = formats.get(key) ?? createFormatter(timeZone, language);
   if (formats.size >= MAX_CACHED_FORMATS) formats.clear();
@@ -28,8 +28,9 @@ const DAY = 86_400_000;
 /** When a calendar day (`2026-03-02`) starts in a zone, and when the next one does, in ms. */
 export function boundsOfDay(day: string, timeZone: string): { readonly start: number; readonly end: number } {
   const format = new Intl.DateTimeFormat('en', { timeZone, day: 'numeric' });
-  // Found by bisection, because some zones change their clocks at midnight, which then comes twice or not at all.
-  const startOf = (utcMidnight: number): number => {
+  // Find the start of the day by binary search. Some time zones change their clocks at midnight, so midnight may occur
+  // twice or not at all.
+  const findStartOfDay = (utcMidnight: number): number => {
     const dayOfMonth = new Date(utcMidnight).getUTCDate();
     let [before, within] = [utcMidnight - DAY, utcMidnight + DAY];
     while (within - before > 1) {
@@ -39,5 +40,5 @@ export function boundsOfDay(day: string, timeZone: string): { readonly start: nu
     }
     return within;
   };
-  return { start: startOf(Date.parse(day)), end: startOf(Date.parse(day) + DAY) };
+  return { start: findStartOfDay(Date.parse(day)), end: findStartOfDay(Date.parse(day) + DAY) };
 }

@@ -2,7 +2,7 @@
 import { Decimal } from 'decimal.js';
 import { defineRejections } from './rejection.ts';
 
-/** kilogram, tonne, gram | litre, cubic metre | piece. */
+/** The supported units, in order: kilogram, tonne, gram, litre, cubic metre and piece. */
 export const UNITS = ['KGM', 'TNE', 'GRM', 'LTR', 'MTQ', 'H87'] as const;
 export type Unit = (typeof UNITS)[number];
 export type Dimension = 'mass' | 'volume' | 'count';
@@ -25,7 +25,10 @@ const MEASURES: Record<Unit, { dimension: Dimension; factor: string }> = {
 
 const BASE: Record<Dimension, Unit> = { mass: 'KGM', volume: 'LTR', count: 'H87' };
 
-/** At most 15 digits before and 9 after the point: amounts of any unit convert and add up exactly. */
+/**
+ * A valid amount has at most 15 digits before the decimal point and 9 after it. Within those limits, conversions and
+ * sums are exact.
+ */
 export const AMOUNT = /^(0|[1-9][0-9]{0,14})(\.[0-9]{1,9})?$/;
 
 /** Matches trailing zeros after the decimal point. Input may have them, but results never do. */
@@ -83,18 +86,18 @@ export const subtract = (a: Quantity, b: Quantity): Quantity => ({
 });
 
 /** Exact product with a whole number. */
-export const times = (q: Quantity, n: number): Quantity => ({
+export const multiplyQuantity = (q: Quantity, n: number): Quantity => ({
   amount: new Exact(q.amount).times(n).toFixed(),
   unit: q.unit,
 });
 
-/** n/d of a quantity, rounded down to a billionth of its unit. */
-export const shareOf = (q: Quantity, { n, d }: { readonly n: number; readonly d: number }): Quantity => ({
+/** The fraction n/d of a quantity, rounded down to nine decimal places. */
+export const fractionOfQuantity = (q: Quantity, { n, d }: { readonly n: number; readonly d: number }): Quantity => ({
   amount: new Exact(q.amount).times(n).div(d).toDecimalPlaces(9, Decimal.ROUND_DOWN).toFixed(),
   unit: q.unit,
 });
 
-/** −1, 0 or 1. @throws UnitsDoNotAgree */
+/** Returns −1 if a is less than b, 0 if they are equal, and 1 if a is greater. @throws UnitsDoNotAgree */
 export const compare = (a: Quantity, b: Quantity): number => new Exact(a.amount).cmp(convert(b, a.unit).amount);
 
 export const isPositive = (q: Quantity): boolean => new Exact(q.amount).isPositive() && !new Exact(q.amount).isZero();
@@ -108,7 +111,7 @@ export function negated(q: Quantity): Quantity {
 }
 
 /** Computes q × part / whole, rounded down to a billionth of the unit. @throws UnitsDoNotAgree */
-export function inProportion(q: Quantity, part: Quantity, whole: Quantity): Quantity {
+export function scaleInProportion(q: Quantity, part: Quantity, whole: Quantity): Quantity {
   const exact = new Exact(q.amount).times(convert(part, whole.unit).amount).div(whole.amount);
   return { amount: exact.toDecimalPlaces(9, Decimal.ROUND_DOWN).toFixed(), unit: q.unit };
 }

@@ -6,7 +6,10 @@ export type Details = Readonly<Record<string, unknown>>;
 export class Rejection extends Error {
   /** The rejection's name, the last part of its problem type. */
   override readonly name: string;
-  /** HTTP status: 400 malformed, 401/403, 404, 409 state, 412/428 preconditions, 422 a rule of the community, 503. */
+  /**
+   * The HTTP status: 400 for a malformed request, 401 or 403 for access, 404 for not found, 409 for the wrong state,
+   * 412 or 428 for a precondition, 422 for breaking a community rule, and 503 for unavailable.
+   */
   readonly status: number;
   /** Why it was refused and what to do now, in full sentences. */
   readonly rule: string;
@@ -25,7 +28,7 @@ export class Rejection extends Error {
   }
 
   /** Copies the rejection, adding the log position at which it was recorded. */
-  recorded(position: number): Rejection {
+  withRecordedPosition(position: number): Rejection {
     return new Rejection(this.name, this.status, this.message, this.rule, this.details, position);
   }
 

@@ -1,6 +1,7 @@
-// Formats two easily misread times: one in the hour that repeats when clocks go back, and a deadline at midnight.
+// Formats times, taking care over two cases that are easy to misread: the hour that occurs twice when the clocks go
+// back, and a deadline at midnight.
 import { instantOf, msOf, type Instant } from './clock.ts';
-import { localTime } from './local-time.ts';
+import { formatLocalTime } from './local-time.ts';
 
 const MINUTE = 60_000;
 const DAY = 86_400_000;
@@ -22,20 +23,20 @@ export function offsetIfAmbiguous(ms: number, timeZone: string): string {
   return ` UTC${offsetAt(ms, timeZone).text}`;
 }
 
-/** If a deadline is at local midnight, returns a time in the day that it ends. Otherwise returns undefined. */
+/** If a deadline is exactly at local midnight, returns 23:59 on the day before, in ms. Otherwise returns undefined. */
 export function dayEndedBy(ms: number, timeZone: string): number | undefined {
-  const dayOf = (at: number): number => Math.floor((at + offsetAt(at, timeZone).ms) / DAY);
-  return dayOf(ms - MINUTE) < dayOf(ms) ? ms - MINUTE : undefined;
+  const localDayNumber = (at: number): number => Math.floor((at + offsetAt(at, timeZone).ms) / DAY);
+  return localDayNumber(ms - MINUTE) < localDayNumber(ms) ? ms - MINUTE : undefined;
 }
 
 /** Formats the date and time at which something happens or begins. */
-export const timeInWords = (at: Instant, timeZone: string, language: string): string =>
-  localTime(at, timeZone, language) + offsetIfAmbiguous(msOf(at), timeZone);
+export const formatTimeInWords = (at: Instant, timeZone: string, language: string): string =>
+  formatLocalTime(at, timeZone, language) + offsetIfAmbiguous(msOf(at), timeZone);
 
 /** Formats a deadline. Midnight is shown as 24:00 on the day before, so that nobody comes a day late. */
-export function deadlineInWords(at: Instant, timeZone: string, language: string): string {
+export function formatDeadlineInWords(at: Instant, timeZone: string, language: string): string {
   const lastDay = dayEndedBy(msOf(at), timeZone);
-  if (lastDay === undefined) return timeInWords(at, timeZone, language);
+  if (lastDay === undefined) return formatTimeInWords(at, timeZone, language);
   // Intl cannot format 24:00, so replace `23:59` or `11:59 PM` with it.
-  return localTime(instantOf(lastDay), timeZone, language).replace(/\d\d[:.]59\D*$/, '24:00');
+  return formatLocalTime(instantOf(lastDay), timeZone, language).replace(/\d\d[:.]59\D*$/, '24:00');
 }

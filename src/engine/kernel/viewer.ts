@@ -20,8 +20,8 @@ export interface Viewer {
   readonly member: boolean;
   readonly roles: readonly Role[];
   /**
-   * The ids of the parties that the person currently represents. For a keeper this includes the community itself. A
-   * member is also a party under their own person id, which is not listed.
+   * The ids of the parties that the person currently represents. For a keeper, this includes the community itself.
+   * Every member also counts as a party of their own, under their person id, but that id is not in this list.
    */
   readonly parties: readonly string[];
   /** When the first of these roles or mandates expires, if any does. The viewer must then be worked out again. */
@@ -36,6 +36,6 @@ const isInAudience = (viewer: Viewer, audience: Audience): boolean => {
   return viewer.person === audience.person;
 };
 
-/** Auditors read everything. */
+/** Whether the viewer belongs to any of the audiences. Auditors may see everything. */
 export const maySee = (viewer: Viewer, audience: readonly Audience[]): boolean =>
   viewer.roles.includes('auditor') || audience.some((one) => isInAudience(viewer, one));

@@ -3,8 +3,8 @@
 import type { Agent, IncomingMessage } from 'node:http';
 import type { LookupFunction } from 'node:net';
 import { Rejection } from '#kernel';
-import { clientFor } from './http-client.ts';
-import { isPublicHttps, isRefusedAddress, publicAgent } from './public-address.ts';
+import { httpClientFor } from './http-client.ts';
+import { isPublicHttps, isRefusedAddress, createPublicOnlyAgent } from './public-address.ts';
 import { outboundRejections } from './rejections.ts';
 
 const MOST_BYTES = 512 * 1024;
@@ -33,7 +33,10 @@ export function parseWebAddress(typed: string): URL {
   return url;
 }
 
-/** Controllers and services can inject it. Its methods throw only the rejections in `OUTBOUND_REJECTIONS`. */
+/**
+ * The client for requests to other communities. Controllers and services can inject it. Its methods throw only the
+ * rejections in `OUTBOUND_REJECTIONS`.
+ */
 export class Outbound {
   private readonly settings: OutboundSettings;
   private readonly closing = new AbortController();
@@ -43,7 +46,7 @@ export class Outbound {
   }
 
   /** Fetches the JSON body of a 200 response. The caller must validate its shape. */
-  async json(address: string): Promise<unknown> {
+  async getJson(address: string): Promise<unknown> {
     const { status, text } = await this.get(address);
     if (status !== 200) throw outboundRejections[status >= 500 ? 'SiteNotReached' : 'SiteNotUnderstood']({ status });
     try {
@@ -61,7 +64,7 @@ export class Outbound {
     const options = { agent, signal, headers: { accept: 'application/json, text/plain', 'user-agent': 'Biolithic' } };
     try {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        clientFor(url)
+        httpClientFor(url)
           .get(url, options, resolve)
           .on('error', reject)
           .on('close', () => reject(new Error('closed without an answer')));
@@ -91,7 +94,7 @@ export class Outbound {
     // Refuse single words and local names without a DNS lookup, unless they might resolve to an address that the
     // operator has listed.
     if (permitted.length === 0 && !isPublicHttps(href)) throw outboundRejections.AddressNotPublic();
-    if (protocol === 'https:') return publicAgent(lookup, permitted);
+    if (protocol === 'https:') return createPublicOnlyAgent(lookup, permitted);
     if (permitted.includes(hostname.replace(/^\[|\]$/g, ''))) return false;
     throw outboundRejections.AddressNotPublic();
   }

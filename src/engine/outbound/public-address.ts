@@ -12,8 +12,14 @@ export function isPublicHttps(endpoint: string): boolean {
   return /^[\w-]+(\.[\w-]+)+$/.test(host) && isIP(host) === 0 && !LOCAL_NAME.test(host);
 }
 
-/** A public name can lead to a private address. This agent checks the addresses that it is about to connect to. */
-export async function publicAgent(lookup?: LookupFunction, permitted: readonly string[] = []): Promise<Agent> {
+/**
+ * Creates an HTTPS agent that refuses to connect to private IP addresses, except the `permitted` ones. This is needed
+ * because a public host name can resolve to a private address.
+ */
+export async function createPublicOnlyAgent(
+  lookup?: LookupFunction,
+  permitted: readonly string[] = [],
+): Promise<Agent> {
   const { RequestFilteringHttpsAgent } = await import('request-filtering-agent');
   return new RequestFilteringHttpsAgent({
     keepAlive: true,
@@ -23,5 +29,7 @@ export async function publicAgent(lookup?: LookupFunction, permitted: readonly s
   });
 }
 
-/** The agent's errors have no code, so they are recognised by their message. */
+/**
+ * Whether the agent refused to connect to a private address. Its errors have no code, so this matches on the message.
+ */
 export const isRefusedAddress = ({ message }: Error): boolean => /^DNS lookup .* is not allowed/.test(message);

@@ -19,7 +19,7 @@ export interface Acknowledgement {
   readonly position: number;
   /** Log time of the last event. */
   readonly time: Instant;
-  /** Never empty. */
+  /** The events that the command recorded. There is always at least one. */
   readonly events: readonly AcknowledgedEvent[];
 }
 
@@ -46,7 +46,7 @@ export function replayAcknowledgement(
 ): Acknowledgement {
   const { refusal } = events[0].metadata;
   const last = events.at(-1) ?? events[0];
-  if (refusal !== undefined) throw Rejection.fromJSON(refusal as RejectionJson).recorded(last.position);
+  if (refusal !== undefined) throw Rejection.fromJSON(refusal as RejectionJson).withRecordedPosition(last.position);
   return {
     commandId: last.commandId,
     stream: last.stream,

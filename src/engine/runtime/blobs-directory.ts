@@ -75,7 +75,10 @@ class BlobsDirectory implements Blobs {
     return join(this.directory, hash.slice(0, 2), hash);
   }
 
-  /** Uses a link instead of a rename, so that an existing file is never replaced. */
+  /**
+   * Puts a finished upload in its final place. It uses a hard link instead of a rename, so that an existing file is
+   * never replaced.
+   */
   private async publish(incoming: string, hash: string): Promise<void> {
     const path = this.pathOf(hash);
     const directory = join(this.directory, hash.slice(0, 2));

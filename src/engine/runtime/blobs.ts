@@ -13,7 +13,7 @@ export interface Blobs {
    * @throws BlobTooLarge if the content exceeds `limit` bytes
    */
   put(content: Readable, limit: number): Promise<StoredBlob>;
-  /** undefined when there is no such blob. */
+  /** Returns undefined if there is no such blob. */
   get(hash: string): Promise<{ size: number; content: Readable } | undefined>;
 }
 

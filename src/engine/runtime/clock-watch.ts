@@ -10,9 +10,10 @@ const REANCHOR = 60_000;
 const PROBATION = 60_000;
 
 /**
- * Trust is lost when the wall clock jumps, forward or back, by more than two seconds against the monotonic clock.
- * It returns at once if the clock is set back to where it should be. Otherwise the new time is accepted once the clock has run
- * steadily for a minute: the machine has slept, or its clock was corrected.
+ * Tracks whether the wall clock can be trusted. It cannot after it jumps, forwards or backwards, by more than two
+ * seconds compared with the monotonic clock.
+ * If the jump is undone, the clock is trusted again at once. Otherwise the new time is accepted after a minute of
+ * steady running, on the assumption that the machine slept or its clock was corrected.
  */
 export class ClockWatch {
   private readonly clock: Clock;

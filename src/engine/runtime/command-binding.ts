@@ -13,8 +13,8 @@ export interface Load {
   /** Runs an inquiry over the log as of an exact position, in a worker thread. */
   inquire: Inquire;
   /**
-   * The last log position at or before `instant`. Use it only if the command's stream or context has an event after
-   * `instant`.
+   * The last log position at or before `instant`. Use it only if the command's stream or a loaded stream already has an
+   * event after `instant`. Otherwise a later append could still change the result.
    */
   positionAt(instant: Instant): number;
   /** The service's secret key for a purpose, used to derive codes and salts. */

@@ -85,10 +85,11 @@ export class CommandExecutor {
     this.clockWatch = parts.clockWatch ?? new ClockWatch(parts.clock);
     this.observer = parts.observer ?? {};
     this.folds = new StreamCache(parts.log, parts.catalogue, parts.cacheBytes ?? 64 * 1024 * 1024);
-    const carryOut = ({ command, body }: NamedCommand, commandId: string) =>
+    const executeAsSystem = ({ command, body }: NamedCommand, commandId: string) =>
       this.execute({ command: this.commandNamed(command, body), actor: SYSTEM_ACTOR, commandId });
-    this.loop = new DecisionLoop({ ...parts, cache: this.folds, observer: this.observer, carryOut });
-    for (const binding of parts.bindings) for (const commandClass of binding.commands) this.bind(binding, commandClass);
+    this.loop = new DecisionLoop({ ...parts, cache: this.folds, observer: this.observer, carryOut: executeAsSystem });
+    for (const binding of parts.bindings)
+      for (const commandClass of binding.commands) this.registerCommandClass(binding, commandClass);
   }
 
   /**
@@ -147,7 +148,7 @@ export class CommandExecutor {
     await this.queues.whenIdle();
   }
 
-  private bind(binding: CommandBinding, commandClass: new () => object): void {
+  private registerCommandClass(binding: CommandBinding, commandClass: new () => object): void {
     const { name } = commandClass;
     if (this.byName.has(name)) throw new Error(`two command classes are named ${name}`);
     if (!Object.hasOwn(binding.decider.decide, name))
@@ -169,33 +170,34 @@ export class CommandExecutor {
     this.bodyKey ??= secrets.key('body-hash');
     const { name, personal, binding } = bound;
     const holder = keyHolderOf(given, actor);
-    // Hash personal texts with the person's own key, so that once the key is erased nobody can guess them from the
-    // fingerprint.
+    // Hash personal texts with the person's own key first. Once that key is erased, nobody can test guesses at the
+    // texts against the fingerprint in the log.
     const commandToHash =
       personal.length === 0 ? given : withPersonalFields(given, personal, (text) => secrets.mark(holder, text));
     // The fingerprint includes the command id, so that identical bodies, such as ballots, look different in the log.
-    const fingerprint = (parts: readonly unknown[]): string => keyedHash(this.bodyKey as Uint8Array, parts);
-    const body = fingerprint([name, commandToHash, commandId]);
+    const computeFingerprint = (parts: readonly unknown[]): string => keyedHash(this.bodyKey as Uint8Array, parts);
+    const body = computeFingerprint([name, commandToHash, commandId]);
     const metadata = onBehalfOf === undefined ? { actor, body } : { actor, onBehalfOf, body };
     // Older logs hold fingerprints made without the command id, so accept those too.
-    const isBody = (recorded: unknown): boolean => recorded === body || recorded === fingerprint([name, commandToHash]);
+    const matchesFingerprint = (recorded: unknown): boolean =>
+      recorded === body || recorded === computeFingerprint([name, commandToHash]);
     const command =
       personal.length === 0 ? given : withPersonalFields(given, personal, (text) => secrets.seal(holder, text));
-    const act = (): Act => this.actOf(submission);
+    const createAct = (): Act => this.buildAct(submission);
     return {
       name,
       binding,
       command,
-      act,
-      isBody,
+      act: createAct,
+      isBody: matchesFingerprint,
       commandId,
       ifPosition,
-      stream: binding.stream(command as never, act()),
+      stream: binding.stream(command as never, createAct()),
       metadata,
     };
   }
 
-  private actOf({ actor, onBehalfOf, commandId }: Submission): Act {
+  private buildAct({ actor, onBehalfOf, commandId }: Submission): Act {
     const now = this.nowText(this.clock.now());
     const newId = (label?: string): string => derivedId(commandId, label);
     return onBehalfOf === undefined ? { actor, commandId, now, newId } : { actor, onBehalfOf, commandId, now, newId };

@@ -61,13 +61,14 @@ export class DecisionBasis {
   }
 
   get guards(): readonly Guard[] {
-    return this.own.touchedAt === 0 ? [...this.loaded.values()] : this.guardsOfRecord;
+    return this.own.touchedAt === 0 ? [...this.loaded.values()] : this.guardsForRefusal;
   }
 
   /**
-   * Guards for recording a refusal. The record goes to another stream, so the command's own stream needs a guard too.
+   * The guards to use when a refusal is recorded. The refusal is appended to a separate stream, so the command's own
+   * stream needs a guard too.
    */
-  get guardsOfRecord(): readonly Guard[] {
+  get guardsForRefusal(): readonly Guard[] {
     return [...this.loaded.values(), toGuard(this.stream, this.own)];
   }
 
@@ -78,7 +79,8 @@ export class DecisionBasis {
   }
 
   private loadContext<E extends Event, S>(fold: Fold<E, S>, stream: string): S {
-    // An empty stream is empty for every fold, so skip the read. This happens with each voter's first ballot.
+    // The command's own stream is empty, so any fold of it is in its initial state and the read can be skipped. This
+    // happens with each voter's first ballot.
     if (stream === this.stream && this.own.revision === 'none' && this.own.touchedAt === 0) return fold.initial;
     // Cache empty streams too: checks such as "this member is not also a party" are repeated often.
     const folded = this.cache.load(fold, stream, this.fresh, 'keep');

@@ -101,7 +101,7 @@ export class DecisionLoop {
       if (past.inEffect) {
         onResend();
         // Another replica may have run the command, so this replica's cached state may be stale.
-        this.means.cache.changed(execution.stream);
+        this.means.cache.invalidate(execution.stream);
         return replayAcknowledgement(this.catalogue, past.events);
       }
       if (past.attempt > attempt) this.observer.voided?.();
@@ -118,9 +118,9 @@ export class DecisionLoop {
         const decision = prerequisite ? refuse(prerequisite.orElse) : decided;
         if (decision.accepted && decision.events.length > 0)
           return await this.appendAccepted(execution, basis, attempt, decision.events);
-        // Refuse only if the state behind the decision is still current and no resend of this command got in first. A
-        // recorded refusal is protected by the guards on its append. An unrecorded one has no append, so catch up with
-        // the other replicas first.
+        // Refuse only if the state behind the decision is still current, and no resend of this command has been
+        // accepted meanwhile. If the refusal is recorded, the guards on its append check that. If it is not, there is
+        // no append, so catch up with the other replicas before checking.
         if (decision.accepted || decision.record.length === 0) await this.catchUpWithLog();
         if (basis.isCurrent(this.log) && !this.findPriorOutcome(execution).inEffect) {
           if (decision.accepted) throw runtimeRejections.NothingToDo();
@@ -226,8 +226,9 @@ export class DecisionLoop {
   }
 
   /**
-   * Runs a command that must succeed on another stream before this one can be accepted. Its id includes the log's
-   * current position, so it can run again if its effect was undone, but never twice on the same state.
+   * Runs a command that must succeed on another stream before this one can be accepted.
+   * The prerequisite's id includes the log's current position. So it can run again later if its effect was undone, but
+   * never twice on the same state.
    * @returns false if it was refused
    */
   private async runPrerequisite(prerequisite: NamedCommand, commandId: string): Promise<boolean> {
@@ -290,12 +291,12 @@ export class DecisionLoop {
       // The stream can only hold void attempts of this same command.
       expected: this.log.streamHead(stream)?.revision ?? 'none',
       events: record.map((event) => this.catalogue.encode(event)),
-      guards: basis.guardsOfRecord,
+      guards: basis.guardsForRefusal,
       commandId,
       attempt,
       metadata: { ...metadata, refusal: rejection.toJSON() },
     });
-    return rejection.recorded(lastPosition);
+    return rejection.withRecordedPosition(lastPosition);
   }
 
   private async append(request: AppendRequest): Promise<Appended> {

@@ -10,9 +10,9 @@ export type ExecutionOutcome =
   | 'failed';
 
 export interface ExecutorObserver {
-  /** A command was answered after `ms`, queueing included. */
+  /** Called when a command has finished. `ms` includes the time that it spent in the queue. */
   executed?(command: string, outcome: ExecutionOutcome, ms: number): void;
-  /** An append was durable after `ms`. */
+  /** Called when an append is durable, with the time that it took. */
   appended?(ms: number): void;
   /** The command's stream or a guarded stream changed, so the command is decided again. */
   conflicted?(kind: ConflictKind): void;

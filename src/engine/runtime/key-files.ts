@@ -21,8 +21,8 @@ const DESTROYED = `${HEADER}\ndestroyed\n`;
 const KEY_BYTES = 32;
 
 /**
- * The file holds neither a key nor a tombstone. It is never replaced, because texts encrypted with its key would be
- * lost for good.
+ * The file holds neither a valid key nor the marker of a destroyed one. The service never replaces such a file, because
+ * the texts encrypted with its key would then be lost for good.
  */
 export class KeyFileDamaged extends Error {
   readonly file: string;
@@ -62,7 +62,7 @@ export function readKeyFile(file: string): Uint8Array | 'destroyed' | undefined 
 }
 
 /** Writes a file atomically and durably. The name must not be in use. */
-export function publishFile(file: string, content: Uint8Array): void {
+export function writeFileAtomically(file: string, content: Uint8Array): void {
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   renameSync(writeDraft(file, content), file);
   syncDirectory(dirname(file));
@@ -112,7 +112,9 @@ export function destroyKeyFile(file: string): void {
   }
 }
 
-/** The prefix of temporary files. One that a crash left behind was never used as a key. */
+/**
+ * The prefix of temporary files. If a crash leaves one behind, it is safe to delete, because its key was never used.
+ */
 export const DRAFT = '.draft-';
 
 function writeDraft(file: string, content: string | Uint8Array): string {

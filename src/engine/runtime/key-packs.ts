@@ -13,7 +13,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { publishFile } from './key-files.ts';
+import { writeFileAtomically } from './key-files.ts';
 
 const HEADER = Buffer.from('biolithic pack 1');
 const KEY_BYTES = 32;
@@ -27,9 +27,9 @@ const ENDING = '.pack';
 const hashPersonId = (person: string): Buffer => hash('sha256', person, 'buffer').subarray(0, WHOSE_BYTES);
 
 export interface KeyPack {
-  /** 32 hexadecimal digits. */
+  /** The pack's file name without its extension: 32 random hexadecimal digits. */
   readonly name: string;
-  /** In the same order as the people passed in. */
+  /** One key for each person, in the order in which the people were given. */
   readonly keys: readonly Uint8Array[];
 }
 
@@ -37,7 +37,7 @@ export interface KeyPack {
 export function makeKeyPack(directory: string, persons: readonly string[]): KeyPack {
   const name = randomBytes(16).toString('hex');
   const keys = persons.map(() => randomBytes(KEY_BYTES));
-  publishFile(
+  writeFileAtomically(
     join(directory, name + ENDING),
     Buffer.concat([HEADER, ...persons.flatMap((person, at) => [hashPersonId(person), keys[at] as Buffer])]),
   );
@@ -74,7 +74,7 @@ export function readKeyFromPack(
 }
 
 /** Overwrites a person's keys in every pack. */
-export function destroyInPacks(directory: string, person: string): void {
+export function destroyKeysInPacks(directory: string, person: string): void {
   if (!existsSync(directory)) return;
   const whose = hashPersonId(person);
   for (const name of readdirSync(directory)) {

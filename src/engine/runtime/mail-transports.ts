@@ -6,7 +6,7 @@ import { MailUnavailable, provesNoMailbox, type Delivery, type Letter, type Mail
 
 /** The most simultaneous connections to the server. */
 const CONNECTIONS = 5;
-/** Timeouts for connecting to the server and for a silent connection, in ms. */
+/** The timeout for connecting to the mail server, in ms. */
 const CONNECT_TIMEOUT_MS = 10_000;
 const SOCKET_TIMEOUT_MS = 30_000;
 
@@ -46,7 +46,7 @@ export function openMail(url: URL): Mail {
 
 const allowsSelfSigned = (url: URL): boolean => url.searchParams.get('certificate') === 'self-signed';
 
-/** The names of a mail URL's options that have no effect. */
+/** Lists the query options in a mail URL that are not recognised, and so are ignored. */
 export const unknownMailOptions = (url: URL): string[] =>
   [...new Set(url.searchParams.keys())].filter(
     (name) => name !== 'from' && !(name === 'certificate' && allowsSelfSigned(url)),
@@ -79,7 +79,9 @@ class MailDirectory implements Mail {
     return { outcome: 'sent' };
   }
 
-  /** If one file could not be written, none can, so every failure counts as an outage. */
+  /**
+   * Always false, so that every failure counts as an outage: if one file could not be written, no other can be either.
+   */
   works(): Promise<boolean> {
     return Promise.resolve(false);
   }
@@ -151,7 +153,9 @@ class SmtpMail implements Mail {
     });
   }
 
-  /** Letters that are sent at the same time share one check. */
+  /**
+   * Whether the server accepts non-ASCII addresses (SMTPUTF8). Letters that are sent at the same time share one check.
+   */
   private offersUtf8(): Promise<boolean> {
     return (this.askingForUtf8 ??= fetchSmtpExtensions(this.url)
       .then((extensions) => /^250[ -]SMTPUTF8\b/im.test(extensions))
@@ -176,13 +180,16 @@ function toConnectionOptions(url: URL) {
   };
 }
 
-/** Only the part before the @ matters: a display name and a domain can be encoded in ASCII. */
+/**
+ * Whether an address needs SMTPUTF8. Only the part before the @ matters, because a display name and a domain can be
+ * encoded in ASCII.
+ */
 const needsUtf8 = (address: string): boolean =>
   /\P{ASCII}/u.test(address.slice(address.lastIndexOf('<') + 1, address.lastIndexOf('@')));
 
 /**
- * Fetches the server's reply to EHLO. nodemailer's pool does not expose it, and would send a UTF-8 address to any
- * server.
+ * Fetches the server's reply to EHLO, which lists its extensions. nodemailer's pool does not expose that reply, and
+ * would send a UTF-8 address even to a server that does not support it.
  */
 async function fetchSmtpExtensions(url: URL): Promise<string> {
   const { default: Connection } = await import('nodemailer/lib/smtp-connection');

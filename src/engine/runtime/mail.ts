@@ -8,15 +8,15 @@ export interface Letter {
   readonly to: string;
   readonly subject: string;
   readonly text: string;
-  /** BCP 47 */
+  /** A BCP 47 language tag, such as `en`. */
   readonly language: string;
   /** The one-click unsubscribe URL (RFC 8058). Omitted for letters that people cannot opt out of. */
   readonly unsubscribe?: string;
 }
 
 /**
- * `cause` is the server's status, such as `550 5.1.1`. The server's message is left out because it may contain the
- * address.
+ * The result of sending one letter. `cause` is the server's status code, such as `550 5.1.1`. The server's message is
+ * left out because it may contain the address.
  */
 export type Delivery =
   /** The transport accepted the letter. */
@@ -45,7 +45,7 @@ export class MailUnavailable extends Error {
 }
 
 /**
- * Whether an enhanced status code (RFC 3463) proves that a mailbox is gone. 5.1.7 and 5.1.8 concern the sender's
- * mailbox.
+ * Whether an enhanced status code (RFC 3463) proves that the recipient's mailbox does not exist. 5.1.7 and 5.1.8 do
+ * not, because they are about the sender's address.
  */
 export const provesNoMailbox = (status: string): boolean => /^5\.(1\.(?![78]$)\d+|2\.1)$/.test(status);

@@ -61,10 +61,10 @@ export interface ObligationsParts {
   readonly observer?: ObligationsObserver;
 }
 
-/** Retry delays for a refused obligation, in ms. They start at a second and double up to five minutes. */
+/** The delay before retrying a refused obligation, in ms. It doubles after each refusal, up to LAST_RETRY. */
 const FIRST_RETRY = 1_000;
 const LAST_RETRY = 300_000;
-/** Pauses while the log or the clock is failing, in ms. They start at 0.1 seconds and double up to ten. */
+/** How long the runner pauses when the log or the clock fails, in ms. The pause doubles each time, up to LAST_PAUSE. */
 const FIRST_PAUSE = 100;
 const LAST_PAUSE = 10_000;
 /** How often to try an obligation that gets a 503 before moving on to the next one. */
@@ -153,7 +153,7 @@ export class ObligationsRunner {
    */
   async settled(position: number, within = SETTLE_WITHIN): Promise<readonly OpenObligation[]> {
     const settlement = new Settlement(position);
-    for (const todo of this.list.runnable(this.parts.clock.now())) settlement.opened(todo);
+    for (const todo of this.list.runnable(this.parts.clock.now())) settlement.noteOpened(todo);
     this.settlements.add(settlement);
     const { promise: timeout, resolve } = Promise.withResolvers<void>();
     const timer = setTimeout(resolve, within);
@@ -164,7 +164,7 @@ export class ObligationsRunner {
     this.settlements.delete(settlement);
     const now = this.parts.clock.now();
     return [...this.list.all()]
-      .filter((todo) => todo.dueMs <= now && todo.aside !== 'acknowledged' && settlement.concerns(todo))
+      .filter((todo) => todo.dueMs <= now && todo.aside !== 'acknowledged' && settlement.isWaitingFor(todo))
       .map(toOpenObligation);
   }
 
@@ -183,7 +183,7 @@ export class ObligationsRunner {
     } while (!this.stopped && !this.paused && (this.followed < log.head().position || isDue()));
   }
 
-  /** The due time of the next obligation, ignoring those that are put aside. */
+  /** The due time of the next obligation. Stuck obligations (see `ObligationsStatus.aside`) are ignored. */
   nextDue(): Instant | undefined {
     return this.list.next()?.due;
   }
@@ -217,7 +217,7 @@ export class ObligationsRunner {
       if (stored.position <= this.followed) continue;
       const interested = this.byWire.get(stored.type);
       const event = interested && toRecordedEvent(this.parts.catalogue, stored);
-      if (event) for (const process of interested) this.apply(process, event);
+      if (event) for (const process of interested) this.applyEventToProcess(process, event);
       this.followed = stored.position;
     }
     while (this.waiting[0] && this.waiting[0].position <= this.followed) this.waiting.shift()?.reached();
@@ -225,7 +225,7 @@ export class ObligationsRunner {
     if (this.opened > open) this.startWork();
   }
 
-  private apply(process: Process, event: Parameters<typeof obligationChangesOf>[1]): void {
+  private applyEventToProcess(process: Process, event: Parameters<typeof obligationChangesOf>[1]): void {
     const { discharged, opened } = obligationChangesOf(process, event);
     const lastPosition = (): number =>
       this.parts.log.findCommand(event.commandId)?.events.at(-1)?.position ?? event.position;
@@ -233,7 +233,7 @@ export class ObligationsRunner {
       const todo = this.list.discharge(process.name, key);
       if (!todo) continue;
       this.parts.observer?.discharged?.(process.name, event.time - todo.dueMs);
-      for (const settlement of this.settlements) settlement.discharged(todo, event.commandId, lastPosition);
+      for (const settlement of this.settlements) settlement.noteDischarged(todo, event.commandId, lastPosition);
     }
     for (const { key, due = instantOf(event.time), data } of opened) {
       this.opened += 1;
@@ -245,13 +245,13 @@ export class ObligationsRunner {
         event.commandId,
         dueMs,
       );
-      for (const settlement of this.settlements) settlement.opened(todo);
+      for (const settlement of this.settlements) settlement.noteOpened(todo);
     }
   }
 
   private checkSettlements(): void {
     const now = this.parts.clock.now();
-    for (const settlement of this.settlements) settlement.check(this.followed, this.list.runnable(now));
+    for (const settlement of this.settlements) settlement.resolveIfDone(this.followed, this.list.runnable(now));
   }
 
   private waitForPosition(position: number): Promise<void> {
@@ -357,8 +357,8 @@ export class ObligationsRunner {
   }
 
   /**
-   * Sets a timer for the next deadline. A stopped simulated clock needs no timer, because `clockMoved` is called
-   * instead.
+   * Sets a timer for the next deadline. A simulated clock that stands still needs no timer, because whoever moves it
+   * calls `clockMoved`.
    */
   private scheduleWakeUp(): void {
     clearTimeout(this.glance);

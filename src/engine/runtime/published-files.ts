@@ -1,5 +1,5 @@
-// Published pictures, sound and film, by their hash. Unlike evidence, they can be removed. A marker then takes the file's
-// place, so that neither another replica nor a restore brings the file back.
+// Stores published pictures, audio and video under their hashes. Unlike evidence, they can be removed. A marker file
+// then takes their place, so that neither another replica nor a restore brings them back.
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, open, rename, rm, writeFile } from 'node:fs/promises';
@@ -10,7 +10,7 @@ import { INCOMING, syncDirectory } from './blobs-directory.ts';
 /** A subfolder of the evidence directory, which all replicas share. */
 export const PUBLISHED = 'published';
 
-export const removalMarkOf = (file: string): string => `${file}.withdrawn`;
+export const removalMarkerPathOf = (file: string): string => `${file}.withdrawn`;
 
 /** Offsets of the first and the last byte. */
 export interface ByteRange {
@@ -37,7 +37,7 @@ export class PublishedFiles {
     } finally {
       await rm(draft, { force: true });
     }
-    // Checked last, because another replica may be removing it right now.
+    // Check for the removal marker after writing, because another replica may be removing this file at the same moment.
     if (this.isRemoved(hash)) await rm(this.pathOf(hash), { force: true });
     await syncDirectory(this.directory);
   }
@@ -50,13 +50,13 @@ export class PublishedFiles {
     const file = this.pathOf(hash);
     if (this.isRemoved(hash) && !existsSync(file)) return;
     await mkdir(this.directory, { recursive: true, mode: 0o700 });
-    await writeFile(removalMarkOf(file), '', { mode: 0o600 });
+    await writeFile(removalMarkerPathOf(file), '', { mode: 0o600 });
     await rm(file, { force: true });
     await syncDirectory(this.directory);
   }
 
   isRemoved(hash: string): boolean {
-    return existsSync(removalMarkOf(this.pathOf(hash)));
+    return existsSync(removalMarkerPathOf(this.pathOf(hash)));
   }
 
   private pathOf(hash: string): string {

@@ -6,8 +6,9 @@ export interface Sized {
 }
 
 /**
- * A used entry joins the young generation. When that fills half the limit, it becomes the old generation and the
- * previous old one is dropped. A hit costs one lookup, whereas an exact LRU order would rewrite the map every time.
+ * The cache has two generations. An entry that is used moves to the young one. When the young generation fills half the
+ * limit, it becomes the old one, and the previous old one is dropped.
+ * A hit therefore costs one lookup, whereas exact LRU order would rewrite the map on every hit.
  */
 export class RecentlyUsed<E extends Sized> {
   private readonly half: number;
@@ -35,7 +36,7 @@ export class RecentlyUsed<E extends Sized> {
     return old;
   }
 
-  /** Only for keys that `get` does not find. */
+  /** Adds an entry. The key must not be in the cache already. */
   put(key: string, entry: E): void {
     this.young.set(key, entry);
     this.youngBytes += entry.bytes;

@@ -1,5 +1,6 @@
-// Secrets in a local directory, which several replicas may share: `service/<purpose>.key` and `person/<xx>/<person>.key`.
-// An empty file `person/erased/<person>` says that every key of that person is destroyed.
+// Stores secrets in a local directory, which several replicas may share. Keys are in `service/<purpose>.key` and
+// `person/<xx>/<person>.key`.
+// An empty file `person/erased/<person>` marks that all of that person's keys are destroyed.
 import {
   createCipheriv,
   createDecipheriv,
@@ -12,8 +13,8 @@ import {
 import { existsSync, mkdirSync, readdirSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { systemClock, type Clock } from '#kernel';
-import { DRAFT, destroyKeyFile, makeKeyFile, publishFile, readKeyFile } from './key-files.ts';
-import { destroyInPacks, readKeyFromPack, makeKeyPack } from './key-packs.ts';
+import { DRAFT, destroyKeyFile, makeKeyFile, writeFileAtomically, readKeyFile } from './key-files.ts';
+import { destroyKeysInPacks, readKeyFromPack, makeKeyPack } from './key-packs.ts';
 import { runtimeRejections } from './rejections.ts';
 import type { PersonalText, Encrypted, Secrets } from './secrets.ts';
 
@@ -110,9 +111,11 @@ class SecretsDirectory implements Secrets {
 
   sealAll(texts: readonly PersonalText[]): (Encrypted | undefined)[] {
     this.assertDirectoryExists();
-    const kept = texts.filter(({ person }) => !existsSync(this.fileOf(person)) || this.keyOf(person) !== 'destroyed');
+    const kept = texts.filter(
+      ({ person }) => !existsSync(this.keyFileOf(person)) || this.readPersonKey(person) !== 'destroyed',
+    );
     const { name, keys } = makeKeyPack(
-      this.packs,
+      this.packsDirectory,
       kept.map(({ person }) => person),
     );
     const sealed = new Map(
@@ -137,9 +140,10 @@ class SecretsDirectory implements Secrets {
     const isForm = kind === 'sealed' && rest === undefined && (place === undefined ? version === '1' : version === '2');
     if (!isForm || !ID.test(person) || bytes.length < NONCE_BYTES + TAG_BYTES)
       throw new SealBroken('the text is not a sealed text');
-    const key = place === undefined ? this.keyOf(person) : this.packedKeyOf(person, place);
+    const key = place === undefined ? this.readPersonKey(person) : this.readPackedKey(person, place);
     if (key === 'destroyed') return undefined;
-    if (key === undefined) throw new KeyMissing(place === undefined ? this.fileOf(person) : join(this.packs, place));
+    if (key === undefined)
+      throw new KeyMissing(place === undefined ? this.keyFileOf(person) : join(this.packsDirectory, place));
     // Node is several times slower with a raw key than with a key object, and lists decrypt a name for every row.
     const decipher = createDecipheriv('aes-256-gcm', createSecretKey(key), bytes.subarray(0, NONCE_BYTES)).setAAD(
       Buffer.from(header),
@@ -153,11 +157,11 @@ class SecretsDirectory implements Secrets {
   }
 
   destroy(person: string): void {
-    destroyKeyFile(this.fileOf(person));
+    destroyKeyFile(this.keyFileOf(person));
     this.cacheKey(person, 'destroyed');
-    destroyInPacks(this.packs, person);
+    destroyKeysInPacks(this.packsDirectory, person);
     // Write the marker last, so that an erasure interrupted by a crash is run again.
-    publishFile(join(erasedMarkersDirectory(this.directory), person), new Uint8Array());
+    writeFileAtomically(join(erasedMarkersDirectory(this.directory), person), new Uint8Array());
   }
 
   key(purpose: string): Uint8Array {
@@ -175,36 +179,40 @@ class SecretsDirectory implements Secrets {
     return key;
   }
 
-  /** If the directory is lost while the service runs, it must not be refilled with new keys. @throws SecretsMissing */
+  /**
+   * Call this before creating a key. If the directory disappears while the service runs, it must not be silently
+   * refilled with new keys.
+   * @throws SecretsMissing
+   */
   private assertDirectoryExists(): void {
     if (!existsSync(join(this.directory, MARKER))) throw new SecretsMissing(this.directory);
   }
 
-  private get packs(): string {
+  private get packsDirectory(): string {
     return join(this.directory, 'person', 'packs');
   }
 
-  /** `place` has the form `<pack name>-<index>`. */
-  private packedKeyOf(person: string, place: string): Uint8Array | 'destroyed' | undefined {
+  /** Reads a person's key from a key pack. `place` has the form `<pack name>-<index>`. */
+  private readPackedKey(person: string, place: string): Uint8Array | 'destroyed' | undefined {
     const [name = '', at = ''] = place.split('-');
-    return /^\d{1,9}$/.test(at) ? readKeyFromPack(this.packs, { name, at: Number(at), person }) : undefined;
+    return /^\d{1,9}$/.test(at) ? readKeyFromPack(this.packsDirectory, { name, at: Number(at), person }) : undefined;
   }
 
   private getOrCreateKey(person: string): Uint8Array {
-    let key = this.keyOf(person);
+    let key = this.readPersonKey(person);
     if (key === undefined) {
       this.assertDirectoryExists();
-      key = makeKeyFile(this.fileOf(person));
+      key = makeKeyFile(this.keyFileOf(person));
       this.cacheKey(person, key);
     }
     if (key === 'destroyed') throw runtimeRejections.KeyDestroyed();
     return key;
   }
 
-  private keyOf(person: string): Uint8Array | 'destroyed' | undefined {
+  private readPersonKey(person: string): Uint8Array | 'destroyed' | undefined {
     const held = this.persons.get(person);
     if (held && held.key !== undefined && this.clock.monotonic() - held.checked < RECHECK) return held.key;
-    const key = readKeyFile(this.fileOf(person));
+    const key = readKeyFile(this.keyFileOf(person));
     if (key !== undefined) this.cacheKey(person, key);
     return key;
   }
@@ -216,7 +224,7 @@ class SecretsDirectory implements Secrets {
       for (const oldest of this.persons.keys()) return void this.persons.delete(oldest);
   }
 
-  private fileOf(person: string): string {
+  private keyFileOf(person: string): string {
     if (!ID.test(person)) throw new Error(`not a person's id: ${person}`);
     return join(this.directory, 'person', hash('sha256', person).slice(0, 2), `${person}.key`);
   }

@@ -15,8 +15,8 @@ export interface PersonalText {
 }
 
 /**
- * All these keys are created at startup, so that the first backup has them. The names are file names and must not
- * change.
+ * The names of the service-wide keys. All are created at startup, so that the first backup has them. The names are also
+ * file names, so they must not change.
  */
 export const KEY_PURPOSES = [
   'ballots',
@@ -49,7 +49,8 @@ export interface Secrets {
    */
   mark(person: string, text: string): string;
   /**
-   * Decrypts a text. Returns undefined if the key was destroyed. @throws Error if the text is malformed or was altered
+   * Decrypts a text. Returns undefined if the key was destroyed.
+   * @throws Error if the text is malformed or was altered
    */
   open(sealed: Encrypted): string | undefined;
   /** Destroys the person's key, for good. */

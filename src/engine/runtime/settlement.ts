@@ -19,27 +19,29 @@ export class Settlement {
     this.resolve = resolve;
   }
 
-  concerns(todo: ToDo): boolean {
+  isWaitingFor(todo: ToDo): boolean {
     return todo.openedAt <= this.position || this.commands.has(todo.causedBy);
   }
 
-  opened(todo: ToDo): void {
-    if (this.concerns(todo)) this.commands.add(todo.commandId);
+  noteOpened(todo: ToDo): void {
+    if (this.isWaitingFor(todo)) this.commands.add(todo.commandId);
   }
 
   /**
-   * `lastPosition` gives the last event of the discharging command, because its later events may open more obligations.
+   * Extends the wait to any obligations that the discharging command opens.
+   * @param by the id of that command
+   * @param lastPosition returns the position of that command's last event
    */
-  discharged(todo: ToDo, by: string, lastPosition: () => number): void {
-    if (!this.concerns(todo)) return;
+  noteDischarged(todo: ToDo, by: string, lastPosition: () => number): void {
+    if (!this.isWaitingFor(todo)) return;
     this.commands.add(by);
     this.followTo = Math.max(this.followTo, lastPosition());
   }
 
   /** Ends the wait once the log has been followed far enough and none of the awaited obligations can run. */
-  check(followed: number, runnable: Iterable<ToDo>): void {
+  resolveIfDone(followed: number, runnable: Iterable<ToDo>): void {
     if (followed < this.followTo) return;
-    for (const todo of runnable) if (this.concerns(todo)) return;
+    for (const todo of runnable) if (this.isWaitingFor(todo)) return;
     this.resolve();
   }
 }

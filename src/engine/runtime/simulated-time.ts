@@ -16,8 +16,8 @@ export async function passTime(
   await runner.clockMoved();
   let tried: Instant | undefined;
   for (let due = runner.nextDue(); due !== undefined && msOf(due) <= end; due = runner.nextDue()) {
-    // The example's clock keeps running, so an obligation may have just fallen due. It is stuck only if it is still due
-    // after one try.
+    // Stop if this obligation is still due after we tried to run it: it is stuck. We always try once, because the
+    // example town's clock keeps running, so it may have only just fallen due.
     if (due === tried) break;
     if (msOf(due) > clock.now()) clock.advanceTo(due);
     else tried = due;

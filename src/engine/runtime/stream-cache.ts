@@ -22,7 +22,7 @@ interface CachedFold {
   folded: Folded<unknown>;
   /** Whether the stream may have new events, which the next load must read. */
   stale: boolean;
-  /** The state's size when it was last measured, and the size of the events folded since, in bytes. */
+  /** The state's size in bytes when it was last measured. `since` adds up the sizes of the events folded after that. */
   measured: number;
   since: number;
 }
@@ -48,13 +48,14 @@ export class StreamCache {
     this.catalogue = catalogue;
     this.limit = limit;
     this.entries = new RecentlyUsed(limit);
-    log.onChange((stream) => this.changed(stream));
+    log.onChange((stream) => this.invalidate(stream));
   }
 
   /**
-   * Returns a stream's folded state, including every event that this process has appended or been notified of. `fresh`
-   * always checks the log, because an event can be readable just before its notification arrives. Empty streams are not
-   * cached by default, since most are about to get their first event.
+   * Returns a stream's folded state, including every event that this process has appended or been notified of.
+   * @param fresh check the log even on a cache hit, because an event can be readable just before its notification
+   * arrives
+   * @param ifEmpty whether to cache an empty stream; by default not, since most are about to get their first event
    */
   load<E extends Event, S>(
     fold: Fold<E, S>,
@@ -81,7 +82,7 @@ export class StreamCache {
   }
 
   /** Marks a stream as stale. Without an argument, clears the whole cache. */
-  changed(stream?: string): void {
+  invalidate(stream?: string): void {
     if (stream === undefined) this.entries = new RecentlyUsed(this.limit);
     else for (const held of this.entries.get(stream)?.held ?? []) held.stale = true;
   }

@@ -1,7 +1,6 @@
-// Formats timestamps, and caches the last result.
 import { instantOf, type Instant } from '#kernel';
 
-/** Many commands arrive in the same millisecond, so the cache saves formatting it again. */
+/** Creates a timestamp formatter that caches its last result, because many commands arrive in the same millisecond. */
 export function createTimestampFormatter(): (ms: number) => Instant {
   let last = NaN;
   let text = '';

@@ -19,25 +19,29 @@ export interface ToDo extends OpenObligation {
   /** Whether the obligation is in the heap. */
   queued: boolean;
   /**
-   * Why the obligation must not run now: it was refused and awaits a retry, or it succeeded and awaits its discharge.
+   * Why the obligation is not being run, if it is not. 'refused': its command was refused and will be retried.
+   * 'acknowledged': its command succeeded, but no event has discharged it yet.
    */
   aside: 'refused' | 'acknowledged' | undefined;
-  /** The number of refusals in a row. `reason` describes the latest. */
+  /** How many times in a row the obligation's command has been refused. */
   refusals: number;
   reason: string;
 }
 
-/** How many discharged entries the heap may always hold before it is compacted. */
+/**
+ * The heap is compacted only when it has this many more discharged entries than open ones, so that a small heap is not
+ * compacted constantly.
+ */
 const SLACK = 64;
 
-const idOf = (process: string, key: string): string => `${process}\n${key}`;
+const obligationIdOf = (process: string, key: string): string => `${process}\n${key}`;
 
 const isDueEarlier = (a: ToDo, b: ToDo): boolean =>
   a.dueMs !== b.dueMs
     ? a.dueMs < b.dueMs
     : a.openedAt !== b.openedAt
       ? a.openedAt < b.openedAt
-      : idOf(a.process, a.key) < idOf(b.process, b.key);
+      : obligationIdOf(a.process, a.key) < obligationIdOf(b.process, b.key);
 
 export class ToDoList {
   private readonly byId = new Map<string, ToDo>();
@@ -66,13 +70,13 @@ export class ToDoList {
       refusals: 0,
       reason: '',
     };
-    this.byId.set(idOf(process, key), todo);
+    this.byId.set(obligationIdOf(process, key), todo);
     this.push(todo);
     return todo;
   }
 
   discharge(process: string, key: string): ToDo | undefined {
-    const id = idOf(process, key);
+    const id = obligationIdOf(process, key);
     const todo = this.byId.get(id);
     if (!todo) return undefined;
     this.byId.delete(id);

@@ -24,13 +24,19 @@ export interface TemporalTable<C extends Columns = Columns> {
   readonly kind: 'temporal';
   /** Must not include `key` or `since`, which every row has already. */
   readonly columns: C;
-  /** Column groups by which the table may be filtered, now and in the past. */
+  /**
+   * The table's indexes, called lists. Each names a group of columns that rows can be filtered by, now and as of any
+   * past position.
+   */
   readonly lists: readonly (readonly (keyof C & string)[])[];
-  /** The 'instant' columns that `first` can sort by. */
+  /** The 'instant' columns that `TableReader.first` can sort by. */
   readonly ordered: readonly (keyof C & string)[];
   /** The 'text' columns that `find` searches. */
   readonly text?: readonly (keyof C & string)[];
-  /** The text column that holds a code. `find` also searches the names that its caller supplies for these codes. */
+  /**
+   * The text column that holds a code, such as a material's. A search can then also match the code's display name (see
+   * `FindOptions.names`).
+   */
   readonly code?: keyof C & string;
 }
 
@@ -65,7 +71,10 @@ export const facts = <const C extends Columns>(
   lists: readonly (readonly (keyof C & string)[])[] = [],
 ): FactTable<C> => ({ kind: 'facts', columns, lists });
 
-/** The operations that `project` has on a temporal table. A key that was closed may be opened again. */
+/**
+ * The operations that a view's `project` handlers can use on a temporal table. `open` adds a row and `close` removes
+ * it. A closed key may be opened again.
+ */
 export interface TemporalRows<C extends Columns> {
   /** @throws Error if the key is already open, which is a bug in `project` */
   open(key: string, row: Row<C>): void;
@@ -122,8 +131,9 @@ export function view<E extends Event>() {
 }
 
 /**
- * A row as of the position that was read, with its `key` and the position `since` which it has been valid. A fact's key
- * is `<position>.<n>`, where n counts, from 0, the facts that its event added to the table.
+ * A row as a read returns it, with two extra fields: its `key`, and `since`, the position from which this version of it
+ * is valid.
+ * A fact's key is `<position>.<n>`, where n numbers the facts that one event added to the table, from 0.
  */
 export type Read<C extends Columns> = Row<C> & { readonly key: string; readonly since: number };
 
@@ -134,10 +144,10 @@ export interface Page<R> {
 }
 
 export interface ListOptions<C extends Columns> {
-  /** Filters by equality. The columns must match one of the table's declared lists. */
+  /** Filters by equality. The set of columns must be one of those declared in the table's `lists`. */
   readonly where?: Partial<Row<C>>;
   readonly after?: string;
-  /** 1 to 500; default 50. */
+  /** The page size, from 1 to 500. Defaults to 50. */
   readonly limit?: number;
   /** Rows are sorted by when their key first appeared. Defaults to 'oldest'. */
   readonly order?: 'oldest' | 'newest';
@@ -145,8 +155,8 @@ export interface ListOptions<C extends Columns> {
 
 export interface FindOptions<C extends Columns> extends Omit<ListOptions<C>, 'where'> {
   /**
-   * The search text, for tables that declare text columns. If omitted, all rows match. A text without any word matches
-   * none.
+   * The search text, for tables that declare text columns. If it is omitted, all rows match. If it contains no words,
+   * no rows match.
    */
   readonly text?: string;
   /**
@@ -163,8 +173,8 @@ export interface TableReader<C extends Columns> {
   /** @throws Rejection `InvalidCursor` (400) if the cursor comes from another list */
   list(options?: ListOptions<C>): Page<Read<C>>;
   /**
-   * Searches by text and column values. Only the last page can be short, and a cursor points at the last row returned,
-   * so paging reveals nothing about rows that were filtered out.
+   * Searches by text and column values. Every page but the last is full, and a cursor points at the last row returned.
+   * So paging reveals nothing about the rows that were filtered out.
    * @throws Rejection `InvalidCursor` (400) if the cursor comes from another search
    */
   find(options: FindOptions<C>): Page<Read<C>>;
@@ -181,11 +191,17 @@ export interface TableReader<C extends Columns> {
   first(column: keyof C & string, upTo?: Instant, limit?: number): readonly Read<C>[];
 }
 
-/** Finds the position of the nearest fact in a list, starting at `from`. Do not keep the function across an `await`. */
+/**
+ * Returns the position of the nearest matching fact, searching from position `from`, or undefined if there is none. Do
+ * not keep this function across an `await`.
+ */
 export type Seek = (from: number) => number | undefined;
 
 export interface FactsReader<C extends Columns> extends TableReader<C> {
-  /** `newest` looks at `from` and before it, `oldest` at `from` and after it. */
+  /**
+   * Creates a function that finds the nearest fact that matches `where`. With 'newest' it searches backwards from its
+   * start position, and with 'oldest' forwards. The start position is included.
+   */
   seeker(where: Partial<Row<C>>, order: 'oldest' | 'newest'): Seek;
 }
 
@@ -213,10 +229,12 @@ export interface ReadAt {
   readonly catchUpFor?: number;
 }
 
-/** For a read that cannot name a position, yet must not miss what has just happened, such as a withdrawal. */
+/**
+ * Read options that first let the view catch up with the log. Use them when the caller has no position to wait for, but
+ * must not miss a recent event such as a withdrawal.
+ */
 export const PRESENT: ReadAt = { catchUpFor: 2_000 };
 
-/** Reads views. */
 export interface Views {
   /**
    * @throws Rejection `PositionBeyondHead` (422) if the log does not reach `asOf` or `waitFor` in time, or

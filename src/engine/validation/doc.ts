@@ -1,4 +1,4 @@
-// Descriptions of class properties. Only the API reference reads them, so they add nothing to validating a request.
+// Decorators that attach descriptions to class properties, for the API reference. They have no effect on validation.
 import 'reflect-metadata';
 
 const DOC = 'biolithic:doc';
@@ -7,7 +7,10 @@ const SOURCE = 'biolithic:doc-source';
 /** Describes a property of a body, query or answer. Use it instead of a doc comment. */
 export const Doc = (description: string): PropertyDecorator => Reflect.metadata(DOC, description);
 
-/** For classes made with `PickType` or `OmitType`, which copy validators but not descriptions. */
+/**
+ * Makes a class use the property descriptions of `source`. Needed with `PickType` and `OmitType`, which copy validators
+ * but not descriptions.
+ */
 export const DocsFrom = (source: Function): ClassDecorator => Reflect.metadata(SOURCE, source);
 
 export function docOf(owner: Function, property: string): string | undefined {

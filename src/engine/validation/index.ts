@@ -56,13 +56,16 @@ export const IsInstant = (): PropertyDecorator =>
     }),
   );
 
-/** One object of a class. `ValidateNested` alone would also accept a list. */
+/** Validates a property as one object of the given class. `ValidateNested` alone would also accept a list. */
 export const Nested = (of: () => new () => object): PropertyDecorator =>
   combineDecorators(IsObject(), ValidateNested(), Type(of));
 
 type Kinds = Readonly<Record<string, new () => object>>;
 
-/** A `@Type` callback that picks the class by `kind`. The API's description reads `kinds`. */
+/**
+ * A `@Type` callback that picks an object's class by its `kind`. It also exposes all the classes as `kinds`, for the
+ * OpenAPI document.
+ */
 export interface TypeOfKind {
   (place: { readonly object: Readonly<Record<string, unknown>>; readonly property: string }): new () => object;
   readonly kinds: Kinds;
@@ -83,21 +86,21 @@ function classForKind(value: unknown, kinds: Kinds, none: new () => object): new
   return typeof kind === 'string' && Object.hasOwn(kinds, kind) ? (kinds[kind] as new () => object) : none;
 }
 
-/** One object of one of several classes, chosen by its `kind`. */
+/** Validates a property as one object, whose `kind` selects its class. */
 export function OneOf(kinds: Kinds): PropertyDecorator {
   const none = createUnknownKindClass(kinds);
-  const typeOf = ({ object, property }: Parameters<TypeOfKind>[0]): new () => object =>
+  const pickClass = ({ object, property }: Parameters<TypeOfKind>[0]): new () => object =>
     classForKind(object[property], kinds, none);
-  return combineDecorators(IsObject(), ValidateNested(), Type(Object.assign(typeOf, { kinds }) as never));
+  return combineDecorators(IsObject(), ValidateNested(), Type(Object.assign(pickClass, { kinds }) as never));
 }
 
 /**
- * A list of objects of several classes. `Type` supports only one class per list, so a transform converts each item
- * afterwards.
+ * Validates a list of objects, each of the class that its `kind` selects. `@Type` supports only one class per list, so
+ * a transform converts each item instead.
  */
 export function ListOfKinds(kinds: Kinds, most: number): PropertyDecorator {
   const none = createUnknownKindClass(kinds);
-  const made = ({ value }: { readonly value: unknown }): unknown =>
+  const instantiateItems = ({ value }: { readonly value: unknown }): unknown =>
     Array.isArray(value) ? value.map((item: unknown) => plainToInstance(classForKind(item, kinds, none), item)) : value;
   return combineDecorators(
     IsArray(),
@@ -105,10 +108,10 @@ export function ListOfKinds(kinds: Kinds, most: number): PropertyDecorator {
     IsObject({ each: true }),
     ValidateNested({ each: true }),
     Type(Object.assign(() => Object, { kinds }) as never),
-    Transform(made),
+    Transform(instantiateItems),
   );
 }
 
-/** A list of objects of a class. */
+/** Validates a list of at most `most` objects of the given class. */
 export const ListOf = (of: () => new () => object, most: number): PropertyDecorator =>
   combineDecorators(IsArray(), ArrayMaxSize(most), IsObject({ each: true }), ValidateNested({ each: true }), Type(of));

@@ -1,4 +1,4 @@
-// Follows chains of delegation to find which delegate carries each vote. Pure, and independent of the order of the
+// Follows chains of delegation to find which delegate casts each vote. The result does not depend on the order of the
 // roll.
 
 export interface DelegationGraph {
@@ -46,18 +46,18 @@ export interface Chain {
   readonly end: 'ballot' | 'no-delegation' | 'off-roll' | 'round' | 'further';
 }
 
-/** Follows a person's chain of delegation through at most `most` delegates. */
+/** Follows a person's chain of delegates, stopping once it has `maxDelegates` of them. */
 export function followChain(
   person: string,
   { roll, hasBallot, delegateOf }: Omit<DelegationGraph, 'roll'> & { readonly roll: (person: string) => boolean },
-  most: number,
+  maxDelegates: number,
 ): Chain {
   const delegates: string[] = [];
   const seen = new Set([person]);
   for (let at = person; ;) {
     const next = delegateOf(at);
     if (next === undefined) return { delegates, end: 'no-delegation' };
-    if (delegates.length === most) return { delegates, end: 'further' };
+    if (delegates.length === maxDelegates) return { delegates, end: 'further' };
     if (seen.has(next)) return { delegates, end: 'round' };
     delegates.push(next);
     if (!roll(next)) return { delegates, end: 'off-roll' };

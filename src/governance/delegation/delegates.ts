@@ -5,7 +5,7 @@ import { uncappedVotesByDelegate } from './loads.ts';
 
 export interface DelegateLoad {
   readonly person: string;
-  /** The votes carried, not counting the delegate's own. */
+  /** The number of delegated votes that this delegate casts, not counting their own vote. */
   readonly carried: number;
   /** Delegated votes above the cap, which do not count. Omitted if there are none. */
   readonly beyond?: number;
@@ -22,7 +22,8 @@ export interface DelegateLoadQuery {
 }
 
 /**
- * Lists delegates, most votes first, as of the close of the polls. While they are open, uses the requested position.
+ * Lists a vote's delegates, those with the most votes first. Counts as of the close of the polls, or as of the
+ * requested log position if the polls are still open.
  */
 export const delegateLoadsInquiry: Inquiry<DelegateLoadQuery, Page<DelegateLoad>> = {
   name: 'delegates',

@@ -21,7 +21,7 @@ import {
   Reading,
   Rejects,
   ServiceClock,
-  timeOfPosition,
+  createPositionTimeLookup,
   uuid,
   Viewing,
   Views,
@@ -178,7 +178,7 @@ export class DelegateController {
   @Answers(DELEGATE, 'page')
   async list(@Reading() at: Reading, @Listing(DelegateFilter) filter: DelegateFilter) {
     const asked = await this.views.read(delegationsView, at);
-    const time = at.asOf === undefined ? this.clock.now() : timeOfPosition(this.log)(asked.position);
+    const time = at.asOf === undefined ? this.clock.now() : createPositionTimeLookup(this.log)(asked.position);
     const { position, tables } = await this.views.read(delegationsView, {
       asOf: this.log.positionAt(beginningOfWeek(time) - 1),
     });
@@ -252,7 +252,8 @@ export class CarriedController {
     const { certificate, state, pollsClosedAt } =
       findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     if (certificate === null) throw recountRejections.NotCertified({ phase: state });
-    // The result cannot change after the close, so read as of then. Concurrent requests become identical inquiries.
+    // The counts cannot change after the polls close, so always read as of the close. Concurrent requests then ask the
+    // same question and can share one answer.
     return answer(
       position,
       await this.inquiries.answer(

@@ -5,12 +5,12 @@ import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';
 import { proposalFold, proposalStream } from '../proposals/proposal.ts';
 import { GiveDelegation, RevokeDelegation } from './delegation.commands.ts';
-import { delegationDecider, delegationStream, proposalIn } from './delegation.ts';
+import { delegationDecider, delegationStream, proposalOfScope } from './delegation.ts';
 
 const delegationStreams: StreamsOf<typeof delegationDecider> = {
   stream: (_, { actor }) => delegationStream(actor),
   context: (command, load, { actor }) => {
-    const of = proposalIn(command.scope);
+    const of = proposalOfScope(command.scope);
     return {
       charter: load(charter, CHARTER_STREAM),
       membership: load(membership, memberStream(actor)),

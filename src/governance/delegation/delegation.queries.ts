@@ -1,5 +1,5 @@
 // Queries for delegations: a member's own, the disclosed ones, and what happens to a delegated vote on a proposal.
-import { admissionsOf, mapPage, hasSuffrage, type CommunityTables } from '#community';
+import { admissionsOf, mapPage, isEligibleForNewRolls, type CommunityTables } from '#community';
 import { after, type Instant } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
 import { ballotKey } from '../proposals/ballots.rows.ts';
@@ -7,7 +7,7 @@ import type { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { isOnProposalRoll, currentVoteKey, type ProposalRow } from '../proposals/queries.ts';
 import { mayVoteOnline } from '../voting/on-roll.ts';
 import { followChain } from './chains.ts';
-import { scopesOf } from './delegation.ts';
+import { scopesCoveringProposal } from './delegation.ts';
 import { delegationKey, DELEGATION_COUNT_STEP, type delegationsView } from './delegation.view.ts';
 import type { FrozenDelegation } from '../voting/certificate.ts';
 
@@ -63,8 +63,8 @@ export const listLostDelegations = ({ kept }: Tables, person: string, now: Insta
     .map(({ scope, to, endedOn }) => ({ scope, to, endedOn }));
 
 /**
- * The people who lost this delegate when the delegate's membership ended at `endedAt`, and have not chosen another for
- * that scope.
+ * Finds the people to notify that their delegate is no longer a member. `endedAt` is the log position at which that
+ * membership ended. A person who has since replaced the delegation with a new one is left out.
  */
 export function delegatorsLeftWithout(
   { delegation, kept }: Tables,
@@ -134,9 +134,11 @@ export interface OwnChain {
 const MAX_CHAIN_LENGTH = 100;
 
 /**
- * Traces a person's delegated vote. Before the freeze, it follows current delegations, as there is no roll yet. Pass
- * `tables` as of the closing time and `community` as of the freeze, once those have happened. The returned `delegate`
- * carries the vote and is for internal use only.
+ * Works out what happens to a person's delegated vote on a proposal. Until the proposal is frozen there is no roll, so
+ * current members and delegations are used.
+ * Once it is frozen, pass `community` as of the freeze. Once the polls have closed, pass `tables` as of the closing
+ * time.
+ * The returned `delegate` is the person who casts the vote. Do not show it to the reader, because it may be private.
  */
 export function traceDelegatedVote(
   tables: Tables,
@@ -145,42 +147,45 @@ export function traceDelegatedVote(
   row: ProposalRow,
   person: string,
 ): { readonly own: OwnChain; readonly delegate?: string } {
-  const ends = (standing: OwnChain['standing'], chain: OwnChain['chain'] = []) => ({
+  const resultWithoutChoice = (standing: OwnChain['standing'], chain: OwnChain['chain'] = []) => ({
     own: { standing, chain, choice: null },
   });
   const { delegation, frozenAt } = row;
   const fixed = delegation as FrozenDelegation | null;
-  if (frozenAt !== null && !fixed) return ends('off');
-  const scopes = scopesOf(row.key, fixed?.topic ?? row.topic ?? undefined);
+  if (frozenAt !== null && !fixed) return resultWithoutChoice('off');
+  const scopes = scopesCoveringProposal(row.key, fixed?.topic ?? row.topic ?? undefined);
   const vote = currentVoteKey(row);
   const isOnPaper = (who: string): boolean =>
     frozenAt !== null && status.onPaper.get(ballotKey(vote, who)) !== undefined;
   const hasBallot = (who: string): boolean =>
     frozenAt !== null && (status.ballot.get(ballotKey(vote, who)) !== undefined || isOnPaper(who));
-  if (hasBallot(person)) return ends('own-ballot');
-  const givenFor = (who: string, scope: string) => {
+  if (hasBallot(person)) return resultWithoutChoice('own-ballot');
+  const findDelegationInScope = (who: string, scope: string) => {
     const key = delegationKey(who, scope);
     const kept = frozenAt === null ? undefined : tables.kept.get(key);
     return tables.delegation.get(key) ?? (kept && frozenAt !== null && kept.endedAt > frozenAt ? kept : undefined);
   };
-  const given = (who: string) => scopes.map((scope) => givenFor(who, scope)).find((one) => one !== undefined);
+  const findApplicableDelegation = (who: string) =>
+    scopes.map((scope) => findDelegationInScope(who, scope)).find((one) => one !== undefined);
   const isOnRoll = (who: string): boolean => {
     const admissions = admissionsOf(community, who);
-    return frozenAt === null ? hasSuffrage(admissions) : isOnProposalRoll(row, who, admissions);
+    return frozenAt === null ? isEligibleForNewRolls(admissions) : isOnProposalRoll(row, who, admissions);
   };
-  if (frozenAt !== null && !isOnRoll(person)) return ends('off-roll');
+  if (frozenAt !== null && !isOnRoll(person)) return resultWithoutChoice('off-roll');
   const delegateOf = (who: string): string | undefined =>
-    frozenAt === null || mayVoteOnline(frozenAt, admissionsOf(community, who)) ? given(who)?.to : undefined;
+    frozenAt === null || mayVoteOnline(frozenAt, admissionsOf(community, who))
+      ? findApplicableDelegation(who)?.to
+      : undefined;
   const { delegates, end } = followChain(person, { roll: isOnRoll, hasBallot, delegateOf }, MAX_CHAIN_LENGTH);
   let known = true;
   const chain = delegates.map((delegate, at) => {
     // People may always see their own delegate.
-    if (at > 0) known &&= given(delegates[at - 1] as string)?.named === true;
+    if (at > 0) known &&= findApplicableDelegation(delegates[at - 1] as string)?.named === true;
     return known ? delegate : null;
   });
   const delegate = delegates.at(-1) ?? person;
-  if (end !== 'ballot') return ends(end, chain);
-  if (isOnPaper(delegate)) return ends('on-paper', chain);
+  if (end !== 'ballot') return resultWithoutChoice(end, chain);
+  if (isOnPaper(delegate)) return resultWithoutChoice('on-paper', chain);
   return {
     own: { standing: 'carried', chain, choice: status.ballot.get(ballotKey(vote, delegate))?.choice ?? null },
     delegate,

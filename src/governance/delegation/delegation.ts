@@ -24,11 +24,11 @@ export type DelegationScope = 'all' | `topic.${string}` | `proposal.${string}`;
 export const TOPIC_SCOPE = /^topic\.([a-z0-9][a-z0-9-]{0,63})$/;
 export const PROPOSAL_SCOPE = /^proposal\.(.{36})$/;
 
-export const topicIn = (scope: string): string | undefined => TOPIC_SCOPE.exec(scope)?.[1];
-export const proposalIn = (scope: string): string | undefined => PROPOSAL_SCOPE.exec(scope)?.[1];
+export const topicOfScope = (scope: string): string | undefined => TOPIC_SCOPE.exec(scope)?.[1];
+export const proposalOfScope = (scope: string): string | undefined => PROPOSAL_SCOPE.exec(scope)?.[1];
 
 /** The scopes that cover a proposal, most specific first. */
-export const scopesOf = (proposal: string, topic: string | undefined): DelegationScope[] => [
+export const scopesCoveringProposal = (proposal: string, topic: string | undefined): DelegationScope[] => [
   `proposal.${proposal}`,
   ...(topic === undefined ? [] : [`topic.${topic}` as const]),
   'all',
@@ -41,8 +41,8 @@ export type DelegationEvent =
       { readonly person: string; readonly to: string; readonly scope: DelegationScope; readonly named: boolean }
     >
   /**
-   * `because` is set if the service revoked it when either person's membership ended. `keeps` means it still applies to
-   * votes that were already frozen, since only the giver may take their own vote away.
+   * `because` is set if the service revoked the delegation because either person's membership ended. `keeps` means that
+   * the delegation still applies to votes that were already frozen, since only the giver may take their own vote away.
    */
   | Event<
       'DelegationRevoked',
@@ -82,7 +82,7 @@ interface Given {
   readonly named: boolean;
 }
 
-/** Keyed by scope. */
+/** One person's delegations, keyed by scope. */
 export type Delegations = Readonly<Record<string, Given>>;
 
 interface Context {
@@ -108,15 +108,17 @@ export const delegationDecider = decider<DelegationEvent, Delegations>()({
       const rule = delegationRuleOf(charter);
       // A vote keeps the rules it was frozen with, even if the charter has changed since.
       const isFixed =
-        proposalIn(scope) !== undefined && proposal.status !== 'absent' && proposal.frozen?.delegation !== undefined;
+        proposalOfScope(scope) !== undefined &&
+        proposal.status !== 'absent' &&
+        proposal.frozen?.delegation !== undefined;
       if (!rule && !isFixed) return refuse(delegationRejections.DelegationOff());
       if (onBehalfOf !== undefined || !isMember(membership)) return refuse(proposalRejections.MembersOnly());
       if (to === actor) return refuse(delegationRejections.OwnDelegate());
       if (!isMember(delegate)) return refuse(delegationRejections.DelegateNoMember({ delegate: to }));
-      const topic = topicIn(scope);
+      const topic = topicOfScope(scope);
       if (topic !== undefined && !rule?.topics.includes(topic))
         return refuse(delegationRejections.NoSuchTopic({ topic, topics: rule?.topics }));
-      if (proposalIn(scope) !== undefined && proposal.status === 'absent')
+      if (proposalOfScope(scope) !== undefined && proposal.status === 'absent')
         return refuse(proposalRejections.NoSuchProposal());
       const before = state[scope];
       if (before?.to === to && before.named === named) return refuse(delegationRejections.SameDelegation({ scope }));

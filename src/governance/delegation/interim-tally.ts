@@ -4,7 +4,7 @@ import { ballotKey } from '../proposals/ballots.rows.ts';
 import { isOnProposalRoll, currentVoteKey, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
 import { mayVoteOnline } from '../voting/on-roll.ts';
 import { countCarriedVotes } from './chains.ts';
-import { scopesOf } from './delegation.ts';
+import { scopesCoveringProposal } from './delegation.ts';
 import type { DelegationTables } from './delegation.queries.ts';
 import type { FrozenDelegation, PlainCounts } from '../voting/certificate.ts';
 
@@ -18,7 +18,7 @@ interface Given {
   readonly person: string;
   readonly to: string;
   readonly scope: string;
-  /** The position at which it ended. It still applies to votes frozen before then. */
+  /** The log position at which the delegation ended. It still applies to votes frozen before then. */
   readonly endedAt?: number;
 }
 
@@ -43,11 +43,11 @@ export interface InterimTally extends PlainCounts {
 }
 
 /** Maps each person to their delegate for this vote, using their most specific delegation. */
-function delegatesIn(
+function delegateByPerson(
   { given }: DelegationSnapshot,
   { key, delegation, frozenAt }: ProposalRow,
 ): ReadonlyMap<string, string> {
-  const scopes: readonly string[] = scopesOf(key, (delegation as FrozenDelegation).topic);
+  const scopes: readonly string[] = scopesCoveringProposal(key, (delegation as FrozenDelegation).topic);
   const held = given.filter(
     ({ scope, endedAt }) => scopes.includes(scope) && (endedAt === undefined || endedAt > (frozenAt ?? 0)),
   );
@@ -58,10 +58,10 @@ function delegatesIn(
 type Members = Pick<CommunityTables, 'member'>;
 
 /**
- * Tallies an open vote. `frozen` holds the members at the freeze, which fixes the roll. `present` holds the current
- * members, because anyone who leaves gives up their vote.
+ * Tallies an open vote. `frozen` holds the members at the time the proposal was frozen, who make up the roll. `present`
+ * holds the current members, and is needed because anyone who has left since gives up their vote.
  */
-export function interimTallyOf(
+export function computeInterimTally(
   tables: GovernanceTables,
   row: ProposalRow,
   all: DelegationSnapshot,
@@ -72,7 +72,7 @@ export function interimTallyOf(
   if (!tally) return undefined;
   const counts = { yes: tally.yes, no: tally.no, abstain: tally.abstain, carried: 0 };
   if (row.delegation === null) return counts;
-  const to = delegatesIn(all, row);
+  const to = delegateByPerson(all, row);
   const isOnRoll = (person: string, members: Members): boolean =>
     isOnProposalRoll(row, person, admissionsOf(members, person));
   const voters = [...new Set([...to].flat())].filter((person) => isOnRoll(person, frozen));

@@ -5,7 +5,7 @@ import { msOf } from '#kernel';
 import type { WholeLog } from '#runtime';
 import { readRoll } from '../voting/roll.ts';
 import { countCarriedVotes } from './chains.ts';
-import { scopesOf, type DelegationEvent } from './delegation.ts';
+import { scopesCoveringProposal, type DelegationEvent } from './delegation.ts';
 import type { FrozenDelegation, DelegatedVotes } from '../voting/certificate.ts';
 import type { Ballots, VoteToCount } from '../voting/ballots.ts';
 
@@ -16,8 +16,8 @@ interface VoteAtPosition {
 }
 
 /**
- * Counts the votes delegated to each delegate as of a position, ignoring the cap. Changes after the closing time are
- * ignored even if the polls closed late, because by then everyone can see how people voted.
+ * Counts the votes delegated to each delegate as of a log position, ignoring the cap. Delegations changed after the
+ * scheduled closing time are ignored, even if the polls closed late, because by then everyone can see how people voted.
  */
 export function uncappedVotesByDelegate(
   proposal: string,
@@ -25,7 +25,7 @@ export function uncappedVotesByDelegate(
   { cast, ballots, upTo }: VoteAtPosition,
   log: WholeLog,
 ): ReadonlyMap<string, number> {
-  const scopes: readonly string[] = scopesOf(proposal, topic);
+  const scopes: readonly string[] = scopesCoveringProposal(proposal, topic);
   const given = scopes.map(() => new Map<string, string>());
   const frozenAt = cast.frozen.at.position;
   const closes = msOf(cast.frozen.closesAt);
@@ -40,8 +40,8 @@ export function uncappedVotesByDelegate(
       else if (from === 0 || !data.keeps) reach?.delete(data.person);
     }
   }
-  // A member who resigns gives up their vote at once, although their delegation is revoked later. A member who votes on
-  // paper cannot have a delegate vote online for them.
+  // Find the members whose delegations do not count. A member who resigns gives up their vote at once, although their
+  // delegation is only revoked later. A member who votes on paper cannot have a delegate vote online for them.
   const without = new Set<string>();
   for (const { type, data, time } of log.facts<Extract<MembershipEvent, { type: 'MemberLeft' | 'MemberAdmitted' }>>(
     ['MemberLeft', 'MemberAdmitted'],

@@ -4,7 +4,7 @@ import { Personal } from '#runtime';
 import { Doc, IsText } from '#validation';
 import { StatedText } from '../proposals/proposal.commands.ts';
 
-/** Carries the whole text as it would read once amended. */
+/** The command contains the proposal's whole text as it would read once amended. */
 export class ProposeAmendment extends StatedText {
   @IsUUID()
   readonly proposal!: string;

@@ -163,7 +163,7 @@ export class CommentController {
     @Listing(Paging) { cursor, limit }: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, read } = await this.read(at, viewer);
+    const { position, read } = await this.readComments(at, viewer);
     const page = listComments(read, proposal, { after: cursor, limit });
     await this.disclosures.record(viewer, 'comment', authorsOfRestrictedText(read, page.rows));
     return answer(position, page);
@@ -180,14 +180,14 @@ export class CommentController {
     @Listing(Paging) { cursor, limit }: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, read } = await this.read(at, viewer);
+    const { position, read } = await this.readComments(at, viewer);
     const page =
       findCommentWithHistory(read, proposal, comment, { after: cursor, limit }) ?? notFound('comment', comment);
     await this.disclosures.record(viewer, 'comment', authorsOfRestrictedText(read, [page]));
     return answer(position, page);
   }
 
-  private async read(at: Reading, viewer: Viewer) {
+  private async readComments(at: Reading, viewer: Viewer) {
     const { position, tables: asked } = await this.views.read(commentsView, at);
     const now = at.asOf === undefined ? asked : (await this.views.read(commentsView)).tables;
     return { position, read: { asked, now, viewer, secrets: this.secrets } };

@@ -128,7 +128,7 @@ export interface CommentContext {
   readonly proposal: Proposal;
   /** The representatives of the parties that the measure is about. Loaded only for a steward's ruling. */
   readonly representatives: readonly string[];
-  /** The comment being replied to. */
+  /** The parent comment, if the new comment is a reply. */
   readonly answered: Comment;
   /** The author's earlier contributions to the proposal. */
   readonly contributions?: Contributions;

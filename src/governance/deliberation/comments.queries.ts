@@ -1,6 +1,6 @@
 // Queries for comments. Access depends on a comment's current state, even when reading the past, so a historical query
 // cannot reveal a comment that was later hidden or withdrawn.
-import { mapPage, toPageOptions, visiblePage, type RequestedPage } from '#community';
+import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import { HIDDEN_COMMENT_STATES, type CommentState } from './comment.ts';
@@ -30,15 +30,18 @@ export interface CommentsRead {
 
 const audienceOf = ({ shown }: CommentRow): readonly Audience[] => [shown as 'community' | 'public'];
 
-/** The author and stewards. Auditors can read everything anyway. */
+/**
+ * Who may read a hidden comment or an appeal: the author and stewards. Auditors are not listed because they can read
+ * everything.
+ */
 const restrictedAudienceOf = (row: CommentRow): readonly Audience[] => [{ role: 'steward' }, { person: row.author }];
 
-const stateNow = ({ now }: CommentsRead, row: Pick<CommentRow, 'key' | 'state'>): CommentState =>
+const currentCommentState = ({ now }: CommentsRead, row: Pick<CommentRow, 'key' | 'state'>): CommentState =>
   (now.comment.get(row.key) ?? row).state as CommentState;
 
 function mayReadText(read: CommentsRead, row: CommentRow): boolean {
   const { viewer } = read;
-  const state = stateNow(read, row);
+  const state = currentCommentState(read, row);
   if (state === 'withdrawn') return maySee(viewer, []);
   return HIDDEN_COMMENT_STATES.includes(state) ? maySee(viewer, restrictedAudienceOf(row)) : true;
 }
@@ -52,13 +55,13 @@ function decryptComment(read: CommentsRead, row: CommentRow): CommentShown {
 
 /** Lists a proposal's comments, oldest first. */
 export function listComments(read: CommentsRead, proposal: string, page: RequestedPage): Page<CommentShown> {
-  const visible = visiblePage(read.viewer, audienceOf, (later) =>
+  const visible = readVisiblePage(read.viewer, audienceOf, (later) =>
     read.asked.comment.list({ where: { proposal }, ...toPageOptions(page, later) }),
   );
   return mapPage(visible, (row) => decryptComment(read, row));
 }
 
-/** Finds a comment with its earlier versions. `page` selects among the versions. */
+/** Finds a comment with its earlier versions. `page` says which page of versions to return. */
 export function findCommentWithHistory(
   read: CommentsRead,
   proposal: string,
@@ -82,18 +85,18 @@ export const authorsOfRestrictedText = (read: CommentsRead, rows: readonly Comme
     .filter(
       (row) =>
         row.appeal !== null ||
-        (row.text !== null && [...HIDDEN_COMMENT_STATES, 'withdrawn'].includes(stateNow(read, row))),
+        (row.text !== null && [...HIDDEN_COMMENT_STATES, 'withdrawn'].includes(currentCommentState(read, row))),
     )
     .map(({ author }) => author);
 
-/** An appeal that waits to be decided. */
+/** An appeal against hiding a comment, which a steward has yet to decide. */
 export interface AwaitedAppeal {
   readonly proposal: string;
   readonly comment: string;
 }
 
 /** The appeals that a steward may decide. Skips comments that they wrote or hid, and proposals that involve them. */
-export function appealsAwaiting(
+export function listAppealsForSteward(
   { comment }: CommentTables,
   steward: string,
   isPartyTo: (proposal: string) => boolean,

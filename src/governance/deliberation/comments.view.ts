@@ -13,9 +13,9 @@ const tables = {
       /** Who may read it: 'community' or 'public'. */
       shown: 'text',
       state: 'text',
-      /** The current version. */
+      /** The current text, encrypted. */
       text: 'text',
-      /** The number of versions. */
+      /** How many versions of the text there have been. */
       texts: 'integer',
       madeAt: 'instant',
       editedAt: 'instant?',
@@ -23,7 +23,7 @@ const tables = {
       hiddenAt: 'instant?',
       /** Why it was hidden. */
       reason: 'text?',
-      /** The author's appeal against the hiding. */
+      /** The author's appeal against the comment being hidden. Encrypted. */
       appeal: 'text?',
       decidedBy: 'text?',
       decidedAt: 'instant?',

@@ -1,5 +1,6 @@
-// Limits one member's comments and amendments on one proposal, so that nobody drowns out the others. Each is recorded
-// here first, so the limit holds even if many are sent at once.
+// Limits how many comments and amendments one member can make on one proposal, so that nobody drowns out the others.
+// Each comment or amendment is recorded in this stream before it is posted, so the limit holds even if many are sent at
+// once.
 import {
   accept,
   acceptAfter,
@@ -52,10 +53,13 @@ export const contributionRejections = defineRejections({
   ],
 });
 
-const MOST_COMMENTS = 100;
-const MOST_AMENDMENTS = 10;
+const MAX_COMMENTS = 100;
+const MAX_AMENDMENTS = 10;
 
-/** The contributions that count towards the limits. Amendments count only for the most recently amended revision. */
+/**
+ * The comments and amendments that count towards a member's limits. The limit on amendments is per revision, so
+ * amendments to earlier revisions are dropped.
+ */
 export type Contributions = readonly Contribution[];
 
 const evolve = (state: Contributions, { data: { kind, id, against } }: Recorded<ContributionEvent>): Contributions => [
@@ -69,8 +73,8 @@ export const contributions = { name: 'contributions', initial: [] as Contributio
 function checkContributionLimit(state: Contributions, { kind, against }: Contribution): Rejection | undefined {
   const number = state.filter((one) => one.kind === kind && one.against === against).length;
   if (kind === 'comment')
-    return number < MOST_COMMENTS ? undefined : contributionRejections.TooManyComments({ most: MOST_COMMENTS });
-  return number < MOST_AMENDMENTS ? undefined : contributionRejections.TooManyAmendments({ most: MOST_AMENDMENTS });
+    return number < MAX_COMMENTS ? undefined : contributionRejections.TooManyComments({ most: MAX_COMMENTS });
+  return number < MAX_AMENDMENTS ? undefined : contributionRejections.TooManyAmendments({ most: MAX_AMENDMENTS });
 }
 
 export const contributionDecider = decider<ContributionEvent, Contributions>()({

@@ -23,8 +23,8 @@ const wordsIn = translatable('generatedTitles', {
   } satisfies Record<Office, string>,
 });
 
-/** Builds the title. Omit `name` to get the version that is stored. */
-export function generatedTitle(measure: OrderOnPerson, language: Language, name?: string): string {
+/** Builds the title of a proposal about a person. Omit `name` to get the anonymous title that views store. */
+export function generateTitle(measure: OrderOnPerson, language: Language, name?: string): string {
   const { unnamed, grant, recall, expel, roles } = wordsIn(language);
   if (measure.kind === 'expel-member') return `${name ?? unnamed} ${expel}`;
   return `${name ?? unnamed} ${(measure.kind === 'grant-role' ? grant : recall)({ role: roles[measure.role] })}`;
@@ -39,7 +39,8 @@ interface Titled {
 export type NameOf = (person: string) => string | undefined;
 
 /**
- * Regenerates a text's title, or its options' titles. Titles written by a person are left alone.
+ * Rebuilds a generated title with the name that `nameOf` returns. For an election, rebuilds each option's title. Titles
+ * that a person wrote are left alone.
  * @param language defaults to the language that the title was generated in
  */
 export function regenerateTitles<T extends Titled>(text: T, nameOf: NameOf, language?: Language): T {
@@ -49,9 +50,9 @@ export function regenerateTitles<T extends Titled>(text: T, nameOf: NameOf, lang
     return { ...text, measure: { ...measure, options } };
   }
   if (!('person' in measure)) return text;
-  const generatedIn = LANGUAGES.find((one) => text.title.endsWith(generatedTitle(measure, one, '')));
+  const generatedIn = LANGUAGES.find((one) => text.title.endsWith(generateTitle(measure, one, '')));
   if (!generatedIn) return text;
-  return { ...text, title: generatedTitle(measure, language ?? generatedIn, nameOf(measure.person)) };
+  return { ...text, title: generateTitle(measure, language ?? generatedIn, nameOf(measure.person)) };
 }
 
 /** Removes names from generated titles, so that anyone may read the text. */

@@ -19,7 +19,7 @@ export * from './comments.queries.ts';
 export * from './comments.view.ts';
 export * from './contributions.ts';
 export * from './generated-titles.ts';
-export * from './moves.ts';
+export * from './timeline.ts';
 export * from './named-proposals.ts';
 export * from './sponsoring.process.ts';
 export * from './sponsoring.ts';

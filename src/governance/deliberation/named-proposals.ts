@@ -6,20 +6,20 @@ import { regenerateTitles, type NameOf } from './generated-titles.ts';
 
 export function withNamesInTitles(tables: GovernanceTables, nameOf: NameOf, language?: Language): GovernanceTables {
   const { proposal } = tables;
-  const named = (row: ProposalRow): ProposalRow => regenerateTitles(row, nameOf, language);
+  const withNamedTitle = (row: ProposalRow): ProposalRow => regenerateTitles(row, nameOf, language);
   return {
     ...tables,
     proposal: {
       get(key) {
         const row = proposal.get(key);
-        return row && named(row);
+        return row && withNamedTitle(row);
       },
-      list: (options) => mapPage(proposal.list(options), named),
-      find: (options) => mapPage(proposal.find(options), named),
-      first: (...asked) => proposal.first(...asked).map(named),
+      list: (options) => mapPage(proposal.list(options), withNamedTitle),
+      find: (options) => mapPage(proposal.find(options), withNamedTitle),
+      first: (...asked) => proposal.first(...asked).map(withNamedTitle),
       count: (where) => proposal.count(where),
       *scan(where, after) {
-        for (const row of proposal.scan(where, after)) yield named(row);
+        for (const row of proposal.scan(where, after)) yield withNamedTitle(row);
       },
     },
   };

@@ -1,5 +1,5 @@
-// Tracks who sponsors which revision of a proposal awaiting admission. Sponsors have their own stream, to avoid
-// contention on the proposal's, which other commands guard.
+// Tracks who sponsors which revision of a proposal awaiting admission. Sponsors have their own stream. Other commands
+// require the proposal's stream to stay unchanged, so appending every sponsorship there would cause conflicts.
 import {
   accept,
   decider,
@@ -47,7 +47,7 @@ export const sponsorRejections = defineRejections({
 });
 
 export interface Sponsors {
-  /** The revision that they sponsor. Sponsors of earlier revisions no longer count. */
+  /** The revision that these people sponsor. Sponsors of earlier revisions no longer count. */
   readonly textRevision: number;
   readonly persons: readonly string[];
   /** The number of sponsors when the threshold was reached. */
@@ -56,7 +56,7 @@ export interface Sponsors {
 
 function evolve(state: Sponsors, event: Recorded<SponsorEvent>): Sponsors {
   const { textRevision } = event.data;
-  const { persons, reached } = sponsorsOf(state, textRevision);
+  const { persons, reached } = sponsorsOfRevision(state, textRevision);
   const enough = reached === undefined ? {} : { reached };
   switch (event.type) {
     case 'ProposalSponsored':
@@ -70,8 +70,7 @@ function evolve(state: Sponsors, event: Recorded<SponsorEvent>): Sponsors {
   }
 }
 
-/** The sponsors of one revision. */
-export const sponsorsOf = (state: Sponsors, textRevision: number): Sponsors =>
+export const sponsorsOfRevision = (state: Sponsors, textRevision: number): Sponsors =>
   state.textRevision === textRevision ? state : { textRevision, persons: [] };
 
 export const sponsors = { name: 'sponsors', initial: { textRevision: 0, persons: [] } as Sponsors, evolve };
@@ -109,7 +108,7 @@ export const sponsorshipDecider = decider<SponsorEvent, Sponsors>()({
         const { charter, actor } = context;
         if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
         if (read !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
-        const { persons, reached } = sponsorsOf(state, textRevision);
+        const { persons, reached } = sponsorsOfRevision(state, textRevision);
         if (persons.includes(actor)) return refuse(sponsorRejections.SponsoredAlready({ textRevision }));
         const sponsored: SponsorEvent = {
           type: 'ProposalSponsored',
@@ -127,7 +126,7 @@ export const sponsorshipDecider = decider<SponsorEvent, Sponsors>()({
     WithdrawSponsorship({ proposal: id }: WithdrawSponsorship, state, context: Context): Decision<SponsorEvent> {
       return withSponsorableProposal(context, ({ textRevision }) => {
         const { actor } = context;
-        if (!sponsorsOf(state, textRevision).persons.includes(actor))
+        if (!sponsorsOfRevision(state, textRevision).persons.includes(actor))
           return refuse(sponsorRejections.NoSponsorship({ textRevision }));
         return accept({ type: 'SponsorshipWithdrawn', data: { proposal: id, sponsor: actor, textRevision } });
       });

@@ -29,7 +29,7 @@ interface Context {
   readonly representatives: readonly string[];
   /** The sponsors of the latest revision that had any. */
   readonly sponsors: Sponsors;
-  /** Whether any of those sponsors is still a member. */
+  /** Whether anyone in `sponsors` is still a member. */
   readonly isSponsored: boolean;
 }
 

@@ -9,13 +9,13 @@ export interface Comparable {
   readonly does: unknown;
   /** A proposal's topic, which determines the delegations that apply. */
   readonly topic?: string | null;
-  /** Proposals that have to be enacted before it. */
+  /** The proposals that must be enacted before this one. */
   readonly requires?: readonly string[];
   readonly privacy?: string | null;
 }
 
 export interface Difference {
-  /** The numbers of lines added and removed. */
+  /** The number of lines added. */
   readonly added: number;
   readonly removed: number;
   /** A unified diff with three lines of context. Empty if the texts are the same. */
@@ -26,12 +26,12 @@ export interface Difference {
 export type TextDiff = Difference & { readonly from: number; readonly to: number };
 
 /**
- * The most changed lines for which a minimal diff is computed, as the cost is quadratic. Beyond that, the diff replaces
- * the whole text.
+ * The maximum number of changed lines for which a minimal diff is computed, because the cost is quadratic. With more
+ * changes, the diff shows the whole text as replaced.
  */
 const MAX_LINE_EDITS = 2_000;
 
-const linesOf = ({ title, topic, requires = [], privacy, prose, does }: Comparable): string[] =>
+const toDiffLines = ({ title, topic, requires = [], privacy, prose, does }: Comparable): string[] =>
   [
     title,
     ...(topic ? [`topic: ${topic}`] : []),
@@ -53,16 +53,19 @@ function wholeTextPatch(
   return { oldFileName: names[0], newFileName: names[1], oldHeader: undefined, newHeader: undefined, hunks: [hunk] };
 }
 
-/** Computes the line diff between two texts. */
 export function diffTexts(from: Comparable, to: Comparable, names: readonly [string, string]): Difference {
-  const [before, after] = [linesOf(from), linesOf(to)];
+  const [before, after] = [toDiffLines(from), toDiffLines(to)];
   const [a, b] = [before, after].map((lines) => `${lines.join('\n')}\n`) as [string, string];
   const patch =
     structuredPatch(names[0], names[1], a, b, undefined, undefined, { context: 3, maxEditLength: MAX_LINE_EDITS }) ??
     wholeTextPatch(before, after, names);
-  const starting = (sign: string): number =>
+  const countLinesStartingWith = (sign: string): number =>
     patch.hunks.flatMap(({ lines }) => lines).filter((line) => line.startsWith(sign)).length;
-  return { added: starting('+'), removed: starting('-'), diff: patch.hunks.length === 0 ? '' : formatPatch(patch) };
+  return {
+    added: countLinesStartingWith('+'),
+    removed: countLinesStartingWith('-'),
+    diff: patch.hunks.length === 0 ? '' : formatPatch(patch),
+  };
 }
 
 export const diffNumberedTexts = (
@@ -80,14 +83,17 @@ export interface Passage {
   readonly how: 'kept' | 'lost' | 'gained';
 }
 
-/** The limit for word diffs. It is lower because pages compute them while other requests wait. */
+/**
+ * The maximum number of changed words for which a minimal diff is computed. It is lower than the limit for lines,
+ * because word diffs are computed while rendering a page, which blocks other requests.
+ */
 const MAX_WORD_EDITS = 400;
 
 /** Compares two texts word by word. Adjacent changes are merged into one removal followed by one addition. */
 export function diffPassages(from: string, to: string): readonly Passage[] {
   const found: Passage[] = [];
   let [lost, gained] = ['', ''];
-  const settle = (): void => {
+  const flushChanges = (): void => {
     if (lost.trim() !== '') found.push({ text: lost, how: 'lost' });
     if (gained !== '') found.push({ text: gained, how: gained.trim() === '' ? 'kept' : 'gained' });
     [lost, gained] = ['', ''];
@@ -101,9 +107,9 @@ export function diffPassages(from: string, to: string): readonly Passage[] {
     if (removed || isBetween) lost += value;
     if (added || isBetween) gained += value;
     if (removed || added || isBetween) continue;
-    settle();
+    flushChanges();
     found.push({ text: value, how: 'kept' });
   }
-  settle();
+  flushChanges();
   return found;
 }

@@ -30,7 +30,13 @@ import { TEXT_REJECTIONS } from '../proposals/text-checks.ts';
 import { SINGLE_MEASURES } from '../proposals/measure.commands.ts';
 import { ChooseOne, ReviseProposal } from '../proposals/proposal.commands.ts';
 import type { TextDiff } from './text-diff.ts';
-import { protocolDiff, protocolHistory, revisionDiff, revisionFor, revisionsFor } from './texts.queries.ts';
+import {
+  diffProtocolVersions,
+  listProtocolVersions,
+  diffRevisions,
+  findVisibleRevision,
+  listVisibleRevisions,
+} from './texts.queries.ts';
 import { ENDINGS, textsView } from './texts.view.ts';
 import { Doc } from '#validation';
 
@@ -172,7 +178,7 @@ export class RevisionController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(textsView, at);
-    return answer(position, revisionsFor(tables, viewer, proposal, { after: cursor, limit }));
+    return answer(position, listVisibleRevisions(tables, viewer, proposal, { after: cursor, limit }));
   }
 
   @Get('revisions/:revision')
@@ -188,7 +194,7 @@ export class RevisionController {
     const { position, tables } = await this.views.read(textsView, at);
     return answer(
       position,
-      revisionFor(tables, viewer, proposal, Number(revision)) ?? notFound('text revision', revision),
+      findVisibleRevision(tables, viewer, proposal, Number(revision)) ?? notFound('text revision', revision),
     );
   }
 
@@ -203,9 +209,9 @@ export class RevisionController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(textsView, at);
-    const read = (number: number) =>
-      revisionFor(tables, viewer, proposal, number) ?? notFound('text revision', String(number));
-    return answer(position, revisionDiff(read(from), read(to)));
+    const requireRevision = (number: number) =>
+      findVisibleRevision(tables, viewer, proposal, number) ?? notFound('text revision', String(number));
+    return answer(position, diffRevisions(requireRevision(from), requireRevision(to)));
   }
 }
 
@@ -223,7 +229,7 @@ export class ProtocolHistoryController {
     @Listing(Paging) { cursor, limit }: Paging,
   ) {
     const { position, tables } = await this.views.read(textsView, at);
-    return answer(position, protocolHistory(tables, protocol, { after: cursor, limit }));
+    return answer(position, listProtocolVersions(tables, protocol, { after: cursor, limit }));
   }
 
   @Get('diff')
@@ -234,7 +240,8 @@ export class ProtocolHistoryController {
     const { position, tables } = await this.views.read(textsView, at);
     return answer(
       position,
-      protocolDiff(tables, protocol, from, to) ?? notFound('text of the protocol', `${protocol} ${from} or ${to}`),
+      diffProtocolVersions(tables, protocol, from, to) ??
+        notFound('text of the protocol', `${protocol} ${from} or ${to}`),
     );
   }
 }

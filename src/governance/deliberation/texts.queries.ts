@@ -1,5 +1,5 @@
 // Queries for proposal revisions, protocol history, and diffs of both.
-import { toPageOptions, visiblePage, type RequestedPage } from '#community';
+import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import { diffNumberedTexts, type Comparable, type TextDiff } from './text-diff.ts';
@@ -12,16 +12,19 @@ export type ProtocolTextRow = Read<T['protocolText']['columns']>;
 
 const audienceOf = ({ shown }: RevisionRow): readonly Audience[] => [shown as 'community' | 'public'];
 
-/** Lists the revisions that a viewer may read, oldest first. Those replaced before admission are for members only. */
-export const revisionsFor = (
+/**
+ * Lists the revisions that a viewer may read, oldest first. Only members may read a revision that was replaced before
+ * the proposal was admitted.
+ */
+export const listVisibleRevisions = (
   { revision }: TextTables,
   viewer: Viewer,
   proposal: string,
   page: RequestedPage,
 ): Page<RevisionRow> =>
-  visiblePage(viewer, audienceOf, (later) => revision.list({ where: { proposal }, ...toPageOptions(page, later) }));
+  readVisiblePage(viewer, audienceOf, (later) => revision.list({ where: { proposal }, ...toPageOptions(page, later) }));
 
-export function revisionFor(
+export function findVisibleRevision(
   { revision }: TextTables,
   viewer: Viewer,
   proposal: string,
@@ -31,7 +34,7 @@ export function revisionFor(
   return row && maySee(viewer, audienceOf(row)) ? row : undefined;
 }
 
-export const protocolHistory = (
+export const listProtocolVersions = (
   { protocolText }: TextTables,
   protocol: string,
   page: RequestedPage,
@@ -55,11 +58,11 @@ export const toComparableRevision = ({
   revision,
 });
 
-export const revisionDiff = (from: RevisionRow, to: RevisionRow): TextDiff =>
+export const diffRevisions = (from: RevisionRow, to: RevisionRow): TextDiff =>
   diffNumberedTexts(toComparableRevision(from), toComparableRevision(to));
 
 /** Compares two versions of a protocol. Returns undefined if either does not exist. */
-export function protocolDiff(
+export function diffProtocolVersions(
   { protocolText }: TextTables,
   protocol: string,
   from: number,

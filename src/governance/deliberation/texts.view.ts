@@ -27,7 +27,8 @@ const tables = {
       requires: 'json',
       privacy: 'text?',
       /**
-       * The hash of the text, including topic, requirements and privacy. Freezing this revision records the same hash.
+       * The hash of the text, including topic, requirements and privacy. If this revision is frozen for a vote,
+       * `ProposalFrozen` records the same hash.
        */
       textHash: 'text',
       /** `{ amendment, author }`, if the revision came from an accepted amendment. */
@@ -57,10 +58,10 @@ const tables = {
       /** The proposal that enacted it. */
       proposal: 'text',
       charterRevision: 'integer',
-      /** The log position and time at which it came into force. */
+      /** The log position at which this version came into force. */
       from: 'integer',
       enactedAt: 'instant',
-      /** The log position and time at which it ceased to apply. */
+      /** The log position at which this version ceased to apply. */
       endedFrom: 'integer?',
       endedAt: 'instant?',
       ending: 'text?',

@@ -21,7 +21,7 @@ export class EndDelegation {
   readonly scope!: string;
   /** The delegate at the time the membership ended. */
   readonly to!: string;
-  /** Whether the delegation still applies to votes that are already frozen. */
+  /** Whether the delegation should still apply to votes that are already frozen. */
   readonly keeps!: boolean;
 }
 

@@ -2,15 +2,15 @@
 import { handles } from '#runtime';
 import { delegationStream } from '../delegation/delegation.ts';
 import { delegationsView } from '../delegation/delegation.view.ts';
-import { disputesView, hearingsOf } from '../disputes/dispute.view.ts';
+import { disputesView, listUnruledDisputesOf } from '../disputes/dispute.view.ts';
 import { proposalStream } from '../proposals/proposal.ts';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { EndDelegation, ListHearings, ListUndertakings, WithdrawAbandoned } from './undertakings.commands.ts';
 import {
-  delegationsLeftBy,
+  nextDelegationsToEnd,
   endDelegationDecider,
   hearingsDecider,
-  proposalsLeftBy,
+  nextAbandonedProposals,
   undertakingsDecider,
   undertakingsStream,
   withdrawAbandonedDecider,
@@ -21,13 +21,15 @@ export const serviceCommands = [
     stream: ({ person }) => undertakingsStream(person),
     context: async (leaving, load) => {
       const { endedAt } = leaving;
-      const found = await load.closedSet(protocolStatusView, endedAt, (tables) => proposalsLeftBy(tables, leaving));
+      const found = await load.closedSet(protocolStatusView, endedAt, (tables) =>
+        nextAbandonedProposals(tables, leaving),
+      );
       return {
         found:
           found.next === undefined
             ? {
                 ...found,
-                ...(await load.closedSet(delegationsView, endedAt, (tables) => delegationsLeftBy(tables, leaving))),
+                ...(await load.closedSet(delegationsView, endedAt, (tables) => nextDelegationsToEnd(tables, leaving))),
               }
             : { ...found, delegations: [] },
       };
@@ -36,7 +38,7 @@ export const serviceCommands = [
   handles(hearingsDecider, [ListHearings], {
     stream: ({ person }) => undertakingsStream(person),
     context: async ({ person, vacatedAt }, load) => ({
-      hearings: await load.closedSet(disputesView, vacatedAt, (tables) => hearingsOf(tables, person)),
+      hearings: await load.closedSet(disputesView, vacatedAt, (tables) => listUnruledDisputesOf(tables, person)),
     }),
   }),
   handles(endDelegationDecider, [EndDelegation], { stream: ({ person }) => delegationStream(person) }),

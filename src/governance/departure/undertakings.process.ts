@@ -41,7 +41,7 @@ const delegationTaskKeyOf = ({
   readonly data: { readonly person: string; readonly scope: string };
 }): string => delegationTaskKey(data);
 
-/** Ends a former member's delegations. The task is dropped if a new delegation has replaced the old one. */
+/** Ends the delegations from and to a former member. A task is dropped if a new delegation has replaced the old one. */
 export const endDelegationsProcess = process<UndertakingsEvent | DelegationEvent | UndertakingEvent>()({
   name: 'delegations-ending',
   version: 1,

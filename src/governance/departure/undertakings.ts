@@ -26,7 +26,7 @@ import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalFold, type Proposal } from '../proposals/proposal.ts';
 import type { GovernanceTables } from '../proposals/queries.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
-import { undertakingSettled } from '../proposals/undertaking.events.ts';
+import { undertakingSettledEvent } from '../proposals/undertaking.events.ts';
 import type { EndDelegation, ListHearings, ListUndertakings, WithdrawAbandoned } from './undertakings.commands.ts';
 import type { ProposalState } from '../proposals/machine.ts';
 
@@ -80,10 +80,10 @@ const ABANDONED: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible
 type Leaving = Pick<ListUndertakings, 'person' | 'left' | 'after'>;
 
 /**
- * The next batch of a former member's unadmitted proposals. Proposals are listed first, so it is empty if `after` is a
- * delegation's key.
+ * The next batch of a former member's unadmitted proposals. All proposals are listed before any delegations. So once
+ * the cursor `after` points at a delegation, no proposals are left and the batch is empty.
  */
-export function proposalsLeftBy(
+export function nextAbandonedProposals(
   { proposal: table }: Pick<GovernanceTables, 'proposal'>,
   { person, after }: Omit<Leaving, 'left'>,
 ): Pick<Undertakings, 'proposals' | 'next'> {
@@ -100,9 +100,10 @@ export function proposalsLeftBy(
 type DelegationTables = ReaderOf<(typeof delegationsView)['tables']>;
 
 /**
- * Yields the delegations from the person, then those to them. Starts at the beginning if `after` is a proposal's key.
+ * Yields the delegations that the person gave, then those they received, starting after the cursor `after`. If the
+ * cursor still points at a proposal, starts with the first delegation.
  */
-function* delegationsAfter({ delegation: table }: DelegationTables, { person, after }: Omit<Leaving, 'left'>) {
+function* scanDelegationsInvolving({ delegation: table }: DelegationTables, { person, after }: Omit<Leaving, 'left'>) {
   const last = after === undefined ? undefined : table.get(after);
   const isOwn = last === undefined || last.person === person;
   if (isOwn) yield* table.scan({ person }, last?.key);
@@ -110,16 +111,16 @@ function* delegationsAfter({ delegation: table }: DelegationTables, { person, af
 }
 
 /**
- * The next batch of delegations to end. A member who resigns gives up only their own vote: delegations to them still
- * apply to frozen votes.
+ * The next batch of delegations to end. They normally still apply to votes that are already frozen (`keeps`). The
+ * exception is a delegation given by a member who resigned, because resigning gives up one's own vote.
  */
-export function delegationsLeftBy(
+export function nextDelegationsToEnd(
   tables: DelegationTables,
   leaving: Leaving,
 ): Pick<Undertakings, 'delegations' | 'next'> {
   const delegations: Undertakings['delegations'][number][] = [];
   let next = '';
-  for (const { key, person, scope, to } of delegationsAfter(tables, leaving)) {
+  for (const { key, person, scope, to } of scanDelegationsInvolving(tables, leaving)) {
     if (delegations.length === BATCH_SIZE) return { delegations, next };
     delegations.push({ person, scope, to, keeps: person !== leaving.person || !leaving.left });
     next = key;
@@ -127,7 +128,7 @@ export function delegationsLeftBy(
   return { delegations };
 }
 
-/** The latest departure that was listed, and how far the listing got. */
+/** Identifies the person's latest departure, and records how far the listing of their unfinished business has got. */
 type ListingProgress = { readonly endedAt: number; readonly upTo?: string };
 
 const listingProgressFold: Fold<UndertakingsEvent, ListingProgress> = {
@@ -148,7 +149,8 @@ export const undertakingsDecider = decider<UndertakingsEvent, ListingProgress>()
       state: ListingProgress,
       { actor, found }: { readonly found: Undertakings } & Act,
     ): Decision<UndertakingsEvent> {
-      // The person has since rejoined and left again. The newer list covers the rest of this one.
+      // True if the person has since rejoined and left again. The list for the newer departure then includes whatever
+      // remains from this one.
       const isOver = endedAt < state.endedAt;
       const isNext = after === undefined ? endedAt > state.endedAt : endedAt === state.endedAt && after === state.upTo;
       if (actor !== SYSTEM_ACTOR || !(isNext || isOver))
@@ -190,7 +192,7 @@ export const endDelegationDecider = decider<DelegationEvent, Delegations>()({
       if (before?.to !== to)
         return refuse(
           delegationRejections.NoDelegation({ scope }),
-          undertakingSettled(delegationTaskKey({ person, scope })),
+          undertakingSettledEvent(delegationTaskKey({ person, scope })),
         );
       return accept({
         type: 'DelegationRevoked',
@@ -215,7 +217,7 @@ export const withdrawAbandonedDecider = decider<ProposalEvent, Proposal>()({
       if (!ABANDONED.includes(state.status))
         return refuse(
           proposalRejections.NoLongerWithdrawable({ phase: state.status }),
-          undertakingSettled(state.proposal),
+          undertakingSettledEvent(state.proposal),
         );
       return accept({
         type: 'ProposalWithdrawn',

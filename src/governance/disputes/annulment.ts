@@ -6,7 +6,7 @@ import { openOverrideVote } from '../enactment/contest.ts';
 import { disputeRejections, type Disputes } from './dispute.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalFold, type Proposal } from '../proposals/proposal.ts';
-import { inPhase } from '../proposals/rejections.ts';
+import { withProposalInPhase } from '../proposals/rejections.ts';
 import type { FrozenTerms } from '../voting/certificate.ts';
 
 export const annulmentDecider = decider<ProposalEvent, Proposal>()({
@@ -22,7 +22,7 @@ export const annulmentDecider = decider<ProposalEvent, Proposal>()({
         now,
       }: { readonly disputes: Disputes; readonly sealedFor?: () => FrozenTerms['sealing'] } & Act,
     ): Decision<ProposalEvent> {
-      return inPhase(state, ['contestable', 'failed', 'veto-upheld', 'enacted'], (present) => {
+      return withProposalInPhase(state, ['contestable', 'failed', 'veto-upheld', 'enacted'], (present) => {
         const { proposal: of, round, rollRound } = present;
         const dispute = disputes.find((one) => one.dispute === id);
         if (!dispute) return refuse(disputeRejections.NoSuchDispute());

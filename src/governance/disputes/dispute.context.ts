@@ -4,7 +4,7 @@ import type { Load } from '#runtime';
 import { claimJudgesIn, claims, claimsStream } from '../polling/claim.ts';
 import { objections, objectionsStream } from '../polling/objections.ts';
 import { pollingStream } from '../polling/polling.events.ts';
-import { polling, stationsIn } from '../polling/polling.ts';
+import { polling, stationsInRound } from '../polling/polling.ts';
 import { BALLOTS_KEY } from '../privacy/secrecy.ts';
 import { voteKey } from '../proposals/ballots.rows.ts';
 import { recountInquiry } from '../voting/recount.ts';
@@ -16,24 +16,24 @@ import { drawSecretOf } from './draw-secrets.ts';
 export const NOBODY = { arbiter: [], steward: [] };
 
 /** The arbiters and stewards who were in good standing when the dispute was opened. */
-export function candidatesFor(
+export function loadArbiterCandidates(
   state: Disputes,
   id: string,
   load: Load,
 ): Promise<Readonly<Record<Bench, string[]>>> | Readonly<Record<Bench, string[]>> {
   const dispute = state.find((one) => one.dispute === id);
   if (!dispute) return NOBODY;
-  // Look them up by role: few people hold one, and scanning a whole town would block other requests.
+  // Use the index on role. Few people hold a role, and scanning every member of a town would block other requests.
   return load.closedSet(communityView, dispute.opened.position, ({ role: held }) => {
-    const holding = (role: Bench): string[] =>
+    const activeHoldersOf = (role: Bench): string[] =>
       [...held.scan({ role })].flatMap(({ person, resting }) => (resting ? [] : person));
-    return { arbiter: holding('arbiter'), steward: holding('steward') };
+    return { arbiter: activeHoldersOf('arbiter'), steward: activeHoldersOf('steward') };
   });
 }
 
 /**
- * The people who helped to run the disputed vote: polling officers, whoever named them, and judges of claims and
- * objections.
+ * The people who helped to run the disputed vote: the polling officers, the people who appointed them, and anyone who
+ * judged a provisional ballot or an objection to the roll.
  */
 export function voteOfficialsOf(
   state: Disputes,
@@ -41,7 +41,7 @@ export function voteOfficialsOf(
   load: Load,
 ): readonly string[] {
   const round = state.find((one) => one.dispute === id)?.round ?? 0;
-  const stations = stationsIn(load(polling, pollingStream(of)), round);
+  const stations = stationsInRound(load(polling, pollingStream(of)), round);
   const onRoll = load(objections, objectionsStream(of)).made.flatMap(({ findings }) => Object.keys(findings));
   return [
     ...stations.flatMap(({ officers, namedBy }) => [...officers, ...namedBy]),
@@ -68,8 +68,10 @@ export async function recountDisputedVote(
   return { recounted: publicResult, agrees };
 }
 
-/** The service's secret for a dispute's draw. The nth dispute about a vote gets the nth secret. */
-export function secretFor(state: Disputes, { proposal: of, dispute: id }: DrawArbiters, load: Load): string {
+/**
+ * The service's secret for the random draw of a dispute's arbiters. The nth dispute about a vote gets the nth secret.
+ */
+export function drawSecretForDispute(state: Disputes, { proposal: of, dispute: id }: DrawArbiters, load: Load): string {
   const round = state.find((one) => one.dispute === id)?.round ?? 0;
   return drawSecretOf(
     load.key('lot'),

@@ -19,7 +19,10 @@ export type Remedy = (typeof REMEDIES)[number];
 export const FINDINGS = ['upheld', 'rejected'] as const;
 export type Finding = (typeof FINDINGS)[number];
 
-/** `resumes` is when the contest period ends. It is set only if no other dispute still delays enactment. */
+/**
+ * The fields shared by the events that settle a dispute. `resumes` is the end of the contest period, after which the
+ * measure can be enacted. It is set only if no other dispute still delays enactment.
+ */
 interface Settlement {
   readonly proposal: string;
   readonly dispute: string;
@@ -49,7 +52,7 @@ export type DisputeEvent =
         readonly round: number;
         readonly irregularity: Irregularity;
         readonly remedy: Remedy;
-        /** The number of arbiters to draw, and their deadline. */
+        /** The number of arbiters to draw. */
         readonly arbiters: number;
         readonly until: Instant;
       }
@@ -62,7 +65,10 @@ export type DisputeEvent =
       'DisputeJoined',
       Claim & { readonly proposal: string; readonly dispute: string; readonly claim: string; readonly until: Instant }
     >
-  /** The claimant corrected a mistake; this replaces the earlier claim. `dispute` is the dispute that hears it. */
+  /**
+   * The claimant corrected their claim, and this version replaces the earlier one. `dispute` is the id of the dispute
+   * that the claim opened or joined.
+   */
   | Event<'DisputeCorrected', Claim & { readonly proposal: string; readonly dispute: string; readonly claim: string }>
   /**
    * Anyone can repeat the draw from `secret`, `seed` and `candidates`. Older events have no secret. `office` is set if
@@ -111,7 +117,7 @@ export type DisputeEvent =
     >
   /** There was no ruling, so the vote's result remains valid. */
   | Event<'DisputeLapsed', Settlement & { readonly reason: 'NoRuling' | 'NoArbiters' }>
-  /** `annuls` is true if the recount leads to a different decision. */
+  /** `annuls` is true if the recount leads to a different decision, so that the vote must be annulled. */
   | Event<'VoteRecounted', Settlement & RecountOnRecord & { readonly annuls: boolean }>;
 
 export const disputeEvents = describeEvents<DisputeEvent>({

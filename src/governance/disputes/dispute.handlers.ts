@@ -19,7 +19,13 @@ import {
   RecountVote,
   ReplaceArbiter,
 } from './dispute.commands.ts';
-import { candidatesFor, NOBODY, recountDisputedVote, secretFor, voteOfficialsOf } from './dispute.context.ts';
+import {
+  loadArbiterCandidates,
+  NOBODY,
+  recountDisputedVote,
+  drawSecretForDispute,
+  voteOfficialsOf,
+} from './dispute.context.ts';
 import { disputesStream } from './dispute.events.ts';
 import { disputeDecider, disputes } from './dispute.ts';
 import { rulingDecider } from './ruling.ts';
@@ -54,9 +60,9 @@ const rulingStreams: StreamsOf<typeof rulingDecider> = {
       proposal: of,
       representatives: isDraw ? loadRepresentatives(of, load, now) : [],
       membership: command instanceof GiveOpinion ? load(membership, memberStream(actor)) : membership.initial,
-      candidates: isDraw ? await candidatesFor(state, command.dispute, load) : NOBODY,
+      candidates: isDraw ? await loadArbiterCandidates(state, command.dispute, load) : NOBODY,
       hands: isDraw ? voteOfficialsOf(state, command, load) : [],
-      secret: isDraw ? secretFor(state, command, load) : '',
+      secret: isDraw ? drawSecretForDispute(state, command, load) : '',
       holds: (office, person) => holdsRole(load(membership, memberStream(person)), office),
     };
   },

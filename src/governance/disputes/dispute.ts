@@ -104,14 +104,17 @@ export interface Dispute {
   readonly until: Instant;
   /** True if the deadline was extended after an outage. */
   readonly again?: boolean;
-  /** The number of arbiters to draw. `arbiters` lists those drawn. */
+  /** The number of arbiters to draw. */
   readonly panel: number;
   readonly arbiters?: readonly string[];
-  /** The inputs of the draw, kept so that the next candidate in line can replace an arbiter. */
+  /**
+   * The inputs of the random draw of arbiters. They are kept so that the next candidate in line can replace an arbiter
+   * who leaves.
+   */
   readonly lot?: { readonly seed: string; readonly candidates: readonly string[]; readonly office: Bench };
   /** `earlier` marks an opinion given before the latest claim joined. */
   readonly opinions: readonly { readonly arbiter: string; readonly finding: Finding; readonly earlier?: true }[];
-  /** `upheld` means that the dispute succeeded and calls for its remedy. */
+  /** `upheld` means that the dispute succeeded, so the vote is to be recounted or annulled. */
   readonly status: 'open' | 'upheld' | 'settled';
   readonly recounted?: true;
   /** The log position at which the dispute was opened. Only people in office at that position can be drawn. */
@@ -121,7 +124,7 @@ export interface Dispute {
 /** A proposal's disputes, in order. */
 export type Disputes = readonly Dispute[];
 
-/** Whether somebody opened the dispute, or joined it. */
+/** Whether the person opened or joined the dispute. */
 export const isDisputedBy = ({ by }: Pick<Dispute, 'by'>, person: string): boolean =>
   bucketOf(by, person).includes(person);
 
@@ -140,7 +143,7 @@ export const withOpinion = (opinions: Dispute['opinions'], given: Dispute['opini
 ];
 
 function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
-  const change = (patch: (one: Dispute) => Partial<Dispute>): Disputes =>
+  const updateDispute = (patch: (one: Dispute) => Partial<Dispute>): Disputes =>
     state.map((one) => (one.dispute === event.data.dispute ? { ...one, ...patch(one) } : one));
   switch (event.type) {
     case 'DisputeOpened': {
@@ -164,7 +167,7 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
     }
     case 'DisputeJoined': {
       const { claim, by, until } = event.data;
-      return change((one) => ({
+      return updateDispute((one) => ({
         by: withPerson(one.by, by),
         claims: withClaim(one.claims, claim, by),
         until,
@@ -174,24 +177,26 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
     }
     case 'ArbitersDrawn': {
       const { arbiters, seed, candidates, office = 'arbiter' } = event.data;
-      return change(() => ({ arbiters, lot: { seed, candidates, office } }));
+      return updateDispute(() => ({ arbiters, lot: { seed, candidates, office } }));
     }
     case 'ArbiterReplaced': {
       const { before, arbiter } = event.data;
-      return change(({ arbiters = [] }) => ({ arbiters: arbiters.map((one) => (one === before ? arbiter : one)) }));
+      return updateDispute(({ arbiters = [] }) => ({
+        arbiters: arbiters.map((one) => (one === before ? arbiter : one)),
+      }));
     }
     case 'OpinionGiven': {
       const { arbiter, finding } = event.data;
-      return change(({ opinions }) => ({ opinions: withOpinion(opinions, { arbiter, finding }) }));
+      return updateDispute(({ opinions }) => ({ opinions: withOpinion(opinions, { arbiter, finding }) }));
     }
     case 'DisputeRuled':
-      return change(() => ({ status: event.data.finding === 'upheld' ? 'upheld' : 'settled' }));
+      return updateDispute(() => ({ status: event.data.finding === 'upheld' ? 'upheld' : 'settled' }));
     case 'RulingExtended':
-      return change(() => ({ until: event.data.until, again: true }));
+      return updateDispute(() => ({ until: event.data.until, again: true }));
     case 'DisputeLapsed':
-      return change(() => ({ status: 'settled' }));
+      return updateDispute(() => ({ status: 'settled' }));
     case 'VoteRecounted':
-      return change(() => ({ status: event.data.annuls ? 'upheld' : 'settled', recounted: true }));
+      return updateDispute(() => ({ status: event.data.annuls ? 'upheld' : 'settled', recounted: true }));
     default:
       return state;
   }
@@ -200,7 +205,7 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
 export const disputes = { name: 'disputes', initial: [] as Disputes, evolve };
 
 /**
- * The disputes that delay enactment in a round: those waiting for a ruling or a remedy. Earlier rounds do not count.
+ * The disputes that delay enactment: those about the current round of voting that are waiting for a ruling or a remedy.
  */
 export const blockingDisputes = (state: Disputes, currentRound: number): readonly Dispute[] =>
   state.filter(({ round, status }) => round === currentRound && status !== 'settled');
@@ -222,10 +227,10 @@ interface Context {
 }
 
 /**
- * When the contest period ends once this dispute is settled. Empty if another dispute is unsettled or no enactment is
- * waiting.
+ * Builds the `resumes` field for an event that settles a dispute: the time at which the contest period ends. Returns an
+ * empty object if another dispute is still unsettled, or if the proposal is not waiting to be enacted.
  */
-export function contestResumptionOf(
+export function resumesFieldAfterSettling(
   { status, round, contestableUntil }: ExistingProposal,
   state: Disputes,
   settled: string,
@@ -279,8 +284,8 @@ export const disputeDecider = decider<DisputeEvent, Disputes>()({
       const fault = checkRemedy(remedy, affected, certificate);
       if (fault) return refuse(fault);
       const until = after(now, rule.ruling);
-      // Identical claims join one dispute, so they cannot use up the limit and crowd others out. A different claim, or
-      // one made after the ruling, gets its own arbiters.
+      // A claim with the same irregularity and remedy as an open dispute joins that dispute. Repeated claims therefore
+      // cannot use up the limit on disputes. A different claim, or one made after the ruling, gets its own arbiters.
       const same = onVote.find(
         (one) =>
           one.status === 'open' &&
@@ -358,7 +363,7 @@ export const disputeDecider = decider<DisputeEvent, Disputes>()({
           recounted: recount.recounted,
           agrees: recount.agrees,
           annuls,
-          ...(annuls ? {} : contestResumptionOf(proposal, state, id)),
+          ...(annuls ? {} : resumesFieldAfterSettling(proposal, state, id)),
         },
       });
     },

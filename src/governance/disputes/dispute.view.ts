@@ -38,9 +38,12 @@ const tables = {
       openedAt: 'instant',
       /** The dispute that this claim joined, if any. */
       heardIn: 'text?',
-      /** The deadline as of opening or extension. `hearingTimesOf` also accounts for claims that joined later. */
+      /**
+       * The deadline for a ruling, set when the dispute was opened or extended after an outage. A claim that joins
+       * later moves the deadline without updating this column, so use `hearingTimesOf` to get the real deadline.
+       */
       until: 'instant',
-      /** The draw: `secret`, `seed`, `candidates`, and `arbiters` in the order drawn. */
+      /** The random draw of arbiters: `secret`, `seed`, `candidates`, and `arbiters` in the order drawn. */
       lot: 'json?',
       opinions: 'json',
       /** The result of the recount, and whether it matches the certificate. */
@@ -145,8 +148,8 @@ export const claimantsOf = ({ dispute }: DisputeTables, id: string): string[] =>
   [dispute.get(id), ...dispute.scan({ heardIn: id })].flatMap((one) => one?.by ?? []);
 
 /**
- * When the last claim joined a dispute, and the arbiters' deadline. Both are read from the claims: a whole town can
- * join, and rewriting the dispute's large row each time would be costly.
+ * When the last claim joined a dispute, and the arbiters' deadline. Both are computed from the rows of the joined
+ * claims. A whole town can join, and rewriting the dispute's large row each time would be costly.
  */
 interface HearingTimes {
   readonly joinedAt: string | null;
@@ -199,7 +202,7 @@ const awaitsOpinionFrom = (
   !(opinions as readonly Opinion[]).some(({ arbiter, at }) => arbiter === person && (since === null || at >= since));
 
 /** The disputes that an arbiter still has to rule on. */
-export const hearingsOf = (
+export const listUnruledDisputesOf = (
   { dispute }: DisputeTables,
   person: string,
 ): { readonly proposal: string; readonly dispute: string }[] =>
@@ -216,9 +219,10 @@ export interface AwaitedDispute {
 }
 
 /**
- * The disputes that need this arbiter's opinion, or a fresh one because another claim has joined. Skips annulled votes.
+ * The disputes that need this arbiter's opinion. An arbiter who has given one is asked again if another claim has
+ * joined since. Skips disputes about votes that were annulled or rerun.
  */
-export function disputesAwaiting(
+export function listDisputesAwaitingOpinion(
   tables: DisputeTables,
   { proposal: proposals }: Pick<GovernanceTables, 'proposal'>,
   person: string,

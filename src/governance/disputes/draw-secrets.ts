@@ -26,8 +26,9 @@ export function matchesCommitment(commitment: string, secret: string, n: number)
 }
 
 /**
- * The SHA-256 of three lines: the root of the vote's sealed roll, the secret that the service committed to in advance,
- * and the dispute's id. The id comes from the disputant, who did not know the secret.
+ * The seed for drawing arbiters. It is the SHA-256 of three lines: the root of the vote's sealed roll, the secret that
+ * the service committed to in advance, and the dispute's id. The id comes from the disputant, who did not know the
+ * secret.
  */
-export const seedOf = (rollRoot: string, secret: string, dispute: string): string =>
+export const computeDrawSeed = (rollRoot: string, secret: string, dispute: string): string =>
   sha256([rollRoot, secret, dispute].join('\n'));

@@ -25,7 +25,10 @@ export function couldChangeOutcome(judgement: Judgement, affected: number): bool
   return 'election' in judgement ? couldElectAnother(judgement, votes) : couldFlipYesNoVote(judgement, votes);
 }
 
-/** The most votes that this many voters can hold, assuming they are the delegates who carried the most. */
+/**
+ * The most votes that `persons` voters could control. Assumes the worst case, in which they are the delegates with the
+ * most delegated votes.
+ */
 const maxVotesOf = ({ roll, delegation }: Pick<Judgement, 'roll' | 'delegation'>, persons: number): number =>
   delegation
     ? Math.max(persons, Math.min(roll, persons + Math.min(delegation.carried, persons * delegation.largest)))
@@ -34,29 +37,30 @@ const maxVotesOf = ({ roll, delegation }: Pick<Judgement, 'roll' | 'delegation'>
 type Elected = Pick<Certified, 'roll' | 'rule' | 'outcome'> & ElectionCounts;
 
 /**
- * The winner is safe only if it still qualifies, and still beats every rival, with `affected` votes moved against it.
+ * Whether `affected` changed votes could stop the winner from being elected. Returns false only if the winner would
+ * still meet the quorum and threshold, and still beat every rival, with all those votes cast against it.
  */
 function couldElectAnother({ ballots, abstain, election, roll, rule, outcome }: Elected, affected: number): boolean {
   const { elected } = election;
   if (outcome !== 'passed' || elected === undefined) return true;
   if (!hasQuorum(rule, { decisive: ballots - affected, any: ballots + abstain - affected, roll })) return true;
-  const fails = (yes: number, no: number): boolean =>
+  const couldMissThreshold = (yes: number, no: number): boolean =>
     yes <= affected || decideApproval(rule, { yes: yes - affected, no: no + affected, roll }) !== 'passed';
   const first = election.options.indexOf(elected);
   const others = [...election.options.keys()].filter((option) => option !== first);
   if (election.method === 'approval') {
-    const votes = (option: number): number => election.approvals[option] ?? 0;
+    const approvalsFor = (option: number): number => election.approvals[option] ?? 0;
     return (
-      fails(votes(first), ballots - votes(first)) ||
-      others.some((option) => votes(first) - affected <= votes(option) + affected)
+      couldMissThreshold(approvalsFor(first), ballots - approvalsFor(first)) ||
+      others.some((option) => approvalsFor(first) - affected <= approvalsFor(option) + affected)
     );
   }
-  const above = (a: number, b: number): number => election.pairwise[a]?.[b] ?? 0;
+  const countRankedAbove = (a: number, b: number): number => election.pairwise[a]?.[b] ?? 0;
   const quo = election.options.indexOf(STATUS_QUO);
   // An option that wins every head-to-head comparison comes first under the Schulze method.
   return (
-    fails(above(first, quo), above(quo, first)) ||
-    others.some((option) => above(first, option) - affected <= above(option, first) + affected)
+    couldMissThreshold(countRankedAbove(first, quo), countRankedAbove(quo, first)) ||
+    others.some((option) => countRankedAbove(first, option) - affected <= countRankedAbove(option, first) + affected)
   );
 }
 
@@ -75,44 +79,49 @@ function couldFlipYesNoVote(
       !passes({ yes: yes - turned, no: no - fewerNo, abstain: abstain - Math.min(more - fewerNo, abstain) })
     );
   }
-  // Try to make it pass. Switching a no helps the threshold most; adding a non-voter helps quorum and turnout. Add only
-  // as many non-voters as those two need.
+  // Try to make the vote pass. Switching a no to yes helps most with the threshold. Adding a yes from a non-voter helps
+  // with quorum and turnout, so add only as many non-voters as quorum and turnout need.
   const none = roll - yes - no - abstain;
-  const after = ({ fromNo, fromAbstain, fromNone }: SwitchedToYes) => ({
+  const countsAfterSwitch = ({ fromNo, fromAbstain, fromNone }: SwitchedToYes) => ({
     yes: yes + fromNo + fromAbstain + fromNone,
     no: no - fromNo,
     abstain: abstain - fromAbstain,
   });
-  const missing = (share: { readonly n: number; readonly d: number }, have: number): number =>
+  const votesShortOf = (share: { readonly n: number; readonly d: number }, have: number): number =>
     Math.max(0, Math.ceil((share.n * roll) / share.d) - have);
-  const turnout = missing(rule.turnout ?? { n: 0, d: 1 }, yes + no + abstain);
-  const decisive = missing(rule.quorum, yes + no);
+  const turnout = votesShortOf(rule.turnout ?? { n: 0, d: 1 }, yes + no + abstain);
+  const decisive = votesShortOf(rule.quorum, yes + no);
   const fromNone = Math.min(none, Math.max(turnout, decisive), affected);
   const fromAbstain = Math.min(abstain, Math.max(0, decisive - fromNone), affected - fromNone);
   const fromNo = Math.min(no, affected - fromNone - fromAbstain);
   const rest = affected - fromNone - fromAbstain - fromNo;
   const moreNone = Math.min(none - fromNone, rest);
   return passes(
-    after({ fromNo, fromAbstain: Math.min(abstain, fromAbstain + rest - moreNone), fromNone: fromNone + moreNone }),
+    countsAfterSwitch({
+      fromNo,
+      fromAbstain: Math.min(abstain, fromAbstain + rest - moreNone),
+      fromNone: fromNone + moreNone,
+    }),
   );
 }
 
 /**
- * Counts the votes that rest on two officials' word: paper ballots, shows of hands, provisional ballots and roll
- * corrections.
+ * Counts the votes that cannot be verified from the log, because only two officials vouch for them: paper ballots,
+ * shows of hands, provisional ballots and roll corrections.
  */
 function countAttestedVotes(
   { paper, hands, provisional }: Pick<Certified, 'paper' | 'hands' | 'provisional'>,
   { added, struck }: RollCorrections,
 ): number {
-  // Include the papers that had to be drawn out at random because no voter was marked for them.
+  // Include surplus ballot papers. If a box holds more papers than there are voters marked off, the excess is removed
+  // at random.
   const onPaper = paper ? paper.differences.reduce((sum, { drawn }) => sum + drawn, paper.marked) : 0;
   return onPaper + (hands?.present ?? 0) + (provisional?.claimed ?? 0) + added.length + struck.length;
 }
 
 /**
- * Whether the result could be flipped by 5% of the roll (at least one ballot) plus every vote that rests on officials'
- * word. Including those votes stops anyone from faking a margin too wide to dispute.
+ * Whether the result is close enough to be flipped by 5% of the roll (at least one ballot) plus every vote that only
+ * officials vouch for. Including those votes stops officials from faking a margin too wide to dispute.
  */
 export const isCloseResult = (
   counted: Judgement & Pick<Certified, 'paper' | 'hands' | 'provisional'>,

@@ -1,10 +1,10 @@
 // Rules for deciding a dispute: drawing the arbiters, their majority ruling, and what happens if they miss the
 // deadline.
 import { accept, after, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
-import { holdsRole, drawOf, type Membership } from '#community';
+import { holdsRole, drawCandidates, type Membership } from '#community';
 import { hasConflictOfInterest, type ExistingProposal, type Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
-import { undertakingSettled } from '../proposals/undertaking.events.ts';
+import { undertakingSettledEvent } from '../proposals/undertaking.events.ts';
 import type { DrawArbiters, GiveOpinion, LapseDispute, ReplaceArbiter } from './dispute.commands.ts';
 import {
   claimantOf,
@@ -12,13 +12,13 @@ import {
   disputes,
   isDisputedBy,
   isAwaitingRuling,
-  contestResumptionOf,
+  resumesFieldAfterSettling,
   withOpinion,
   type Dispute,
   type Disputes,
 } from './dispute.ts';
 import { BENCHES, type Bench, type DisputeEvent, type Finding } from './dispute.events.ts';
-import { seedOf } from './draw-secrets.ts';
+import { computeDrawSeed } from './draw-secrets.ts';
 import { restartsAfterOutage } from '../voting/extensions.ts';
 
 interface Context {
@@ -32,7 +32,7 @@ interface Context {
   readonly hands: readonly string[];
   /** The service's secret for this dispute's draw. Each dispute has its own. */
   readonly secret: string;
-  /** Whether somebody holds an office now. */
+  /** Whether the person currently holds the office. */
   readonly holds: (office: Bench, person: string) => boolean;
 }
 
@@ -43,7 +43,12 @@ export const arbiterReplacementKey = ({ dispute, arbiter }: Pick<ReplaceArbiter,
 /**
  * The replacement for an arbiter who left office before giving an opinion. Undefined if none is needed or available.
  */
-function successorOf(arbiter: string, dispute: Dispute, holds: Context['holds'], now: Instant): string | undefined {
+function findReplacementArbiter(
+  arbiter: string,
+  dispute: Dispute,
+  holds: Context['holds'],
+  now: Instant,
+): string | undefined {
   const { status, arbiters = [], lot, opinions, until } = dispute;
   const isArbiter = (person: string): boolean => lot !== undefined && holds(lot.office, person);
   const isMissing =
@@ -53,7 +58,7 @@ function successorOf(arbiter: string, dispute: Dispute, holds: Context['holds'],
     opinions.every((one) => one.arbiter !== arbiter) &&
     !isArbiter(arbiter);
   return isMissing && lot
-    ? drawOf(lot.seed, lot.candidates, lot.candidates.length).find(
+    ? drawCandidates(lot.seed, lot.candidates, lot.candidates.length).find(
         (one) => !arbiters.includes(one) && !isDisputedBy(dispute, one) && isArbiter(one),
       )
     : undefined;
@@ -91,8 +96,8 @@ function tallyOpinions({ arbiters = [], opinions }: Dispute): {
 }
 
 /**
- * How many arbiters to draw. With too few candidates, draws an odd number, so that upholding and rejecting need the
- * same majority.
+ * How many arbiters to draw. If there are too few candidates for a full panel, draws an odd number of them, so that
+ * upholding and rejecting need the same majority.
  */
 export const panelSizeFor = (panel: number, candidates: number): number =>
   candidates < panel && candidates % 2 === 0 ? Math.max(0, candidates - 1) : panel;
@@ -108,18 +113,20 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
     ): Decision<DisputeEvent> {
       return withOpenDispute(state, proposal, id, (dispute, present) => {
         if (dispute.arbiters) return refuse(disputeRejections.DisputeSettled());
-        const seed = seedOf((present.roll as NonNullable<typeof present.roll>).root, secret, id);
+        const seed = computeDrawSeed((present.roll as NonNullable<typeof present.roll>).root, secret, id);
         const isImpartial = (person: string): boolean =>
           !isDisputedBy(dispute, person) && !hasConflictOfInterest(present, person, representatives);
-        const benchWithout = (others: readonly string[]) =>
+        const findCandidatesExcluding = (others: readonly string[]) =>
           BENCHES.map((office) => ({
             office,
             impartial: candidates[office].filter((one) => isImpartial(one) && !others.includes(one)).toSorted(),
           })).find((bench) => bench.impartial.length > 0);
-        // Prefer people who did not help run the vote. If everyone helped, draw from them all. Otherwise two stewards
-        // could name everyone else as an officer and so judge their own case.
-        const { office, impartial } = benchWithout(hands) ?? benchWithout([]) ?? { office: 'arbiter', impartial: [] };
-        const arbiters = drawOf(seed, impartial, panelSizeFor(dispute.panel, impartial.length));
+        // Prefer candidates who did not help to run the vote, but fall back to the helpers if nobody else is left.
+        // Without this fallback, two stewards could rule out every arbiter by making them polling officers, and then
+        // judge their own case.
+        const { office, impartial } = findCandidatesExcluding(hands) ??
+          findCandidatesExcluding([]) ?? { office: 'arbiter', impartial: [] };
+        const arbiters = drawCandidates(seed, impartial, panelSizeFor(dispute.panel, impartial.length));
         const drawn: DisputeEvent = {
           type: 'ArbitersDrawn',
           data: {
@@ -139,7 +146,7 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
             proposal: present.proposal,
             dispute: id,
             reason: 'NoArbiters',
-            ...contestResumptionOf(present, state, id),
+            ...resumesFieldAfterSettling(present, state, id),
           },
         });
       });
@@ -152,11 +159,11 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
       { holds, now }: Context & Act,
     ): Decision<DisputeEvent> {
       const dispute = state.find((one) => one.dispute === id);
-      const successor = dispute && successorOf(arbiter, dispute, holds, now);
+      const successor = dispute && findReplacementArbiter(arbiter, dispute, holds, now);
       if (successor === undefined)
         return refuse(
           disputeRejections.DisputeSettled(),
-          undertakingSettled(arbiterReplacementKey({ dispute: id, arbiter })),
+          undertakingSettledEvent(arbiterReplacementKey({ dispute: id, arbiter })),
         );
       return accept({
         type: 'ArbiterReplaced',
@@ -185,7 +192,7 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
           opinions: withOpinion(dispute.opinions, { arbiter: actor, finding }),
         });
         if (!ruling) return accept(given);
-        const resumes = ruling === 'rejected' ? contestResumptionOf(present, state, id) : {};
+        const resumes = ruling === 'rejected' ? resumesFieldAfterSettling(present, state, id) : {};
         return accept<DisputeEvent>(given, {
           type: 'DisputeRuled',
           data: {
@@ -216,7 +223,7 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
             proposal: present.proposal,
             dispute: id,
             reason: 'NoRuling',
-            ...contestResumptionOf(present, state, id),
+            ...resumesFieldAfterSettling(present, state, id),
           },
         });
       });

@@ -50,7 +50,8 @@ export const undoEmergencyDecider = decider<CharterEvent, Charter>()({
         ratified: { before: until },
       } = suspension;
       const suspended = { protocol, clause, charterRevision: text.charterRevision };
-      // The guardian's original suspension continues until its own end time.
+      // The annulled vote had ratified a guardian's suspension. If that suspension's original end time has not passed,
+      // it continues until then.
       if (act.now < until)
         return accept({ type: 'EmergencyAnnulled', data: { proposal, suspended: { ...suspended, until } } });
       return accept<CharterEvent>({ type: 'SuspensionEnded', data: suspended }, annulled);

@@ -24,8 +24,8 @@ import {
   type ExistingProposal,
   type Proposal,
 } from '../proposals/proposal.ts';
-import { inPhase, proposalRejections } from '../proposals/rejections.ts';
-import { undertakingSettled } from '../proposals/undertaking.events.ts';
+import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
+import { undertakingSettledEvent } from '../proposals/undertaking.events.ts';
 import type { Certificate, FrozenTerms, EnactmentDelays } from '../voting/certificate.ts';
 import { restartsAfterOutage, outageWatchFlag } from '../voting/extensions.ts';
 
@@ -43,10 +43,10 @@ export const vetoRejections = defineRejections({
 const longerDuration = (a: Duration = {}, b: Duration = {}): Duration => (msOfDuration(b) > msOfDuration(a) ? b : a);
 
 /**
- * The contest period for a close result. It applies only if voting lasts at least as long, so that a community that
- * votes within hours does not wait for days.
+ * The contest period (the time allowed for disputes) after a close result. Undefined if the voting period is shorter
+ * than it, so that a community that votes within hours does not then wait for days.
  */
-export const closeResultWaitOf = ({ contest, voting }: Rules): Duration | undefined =>
+export const closeResultContestPeriodOf = ({ contest, voting }: Rules): Duration | undefined =>
   msOfDuration(voting) >= msOfDuration(contest?.close ?? {}) ? contest?.close : undefined;
 
 /**
@@ -54,17 +54,21 @@ export const closeResultWaitOf = ({ contest, voting }: Rules): Duration | undefi
  * wins.
  */
 export function enactmentDelaysFor(measure: Measure, rules: Rules): EnactmentDelays | undefined {
-  const longest = (
+  const longestApplicablePeriod = (
     said: (rules: Rules, of: DecisionClass) => Duration | undefined,
     least: Duration = {},
   ): Duration | undefined => {
     const time = applicableSettings(measure, rules, said).reduce<Duration>(longerDuration, least);
     return msOfDuration(time) > msOfDuration(least) ? time : undefined;
   };
-  const [contest, timelock] = [longest((one, of) => one.contest?.[of]), longest((one, of) => one.timelock?.[of])];
-  // A close result waits so that people can dispute it. Without arbiters they cannot, so it does not wait.
+  const [contest, timelock] = [
+    longestApplicablePeriod((one, of) => one.contest?.[of]),
+    longestApplicablePeriod((one, of) => one.timelock?.[of]),
+  ];
+  // The extra wait after a close result gives people time to dispute it. Without arbiters there can be no dispute, so
+  // there is no extra wait.
   const hasArbiters = rules.disputes !== undefined && rules.disputes.arbiters > 0;
-  const close = hasArbiters ? longest(closeResultWaitOf, contest) : undefined;
+  const close = hasArbiters ? longestApplicablePeriod(closeResultContestPeriodOf, contest) : undefined;
   const veto = rules.veto && rules.veto.guardians > 0 ? { ...rules.veto, voting: rules.voting } : undefined;
   const disputes = (contest || close) && rules.disputes && hasArbiters ? { disputes: rules.disputes } : {};
   return contest || close || timelock || veto
@@ -91,8 +95,8 @@ function contestPeriodOf({ frozen }: ExistingProposal, certificate: Certificate)
 }
 
 /**
- * Builds the event that starts the timelock, if one applies. Guardians can veto during it, unless a vote has already
- * overridden them.
+ * Builds the event that starts the timelock, or returns undefined if none applies. Guardians can veto during the
+ * timelock, unless a vote has already overridden their veto.
  */
 function startTimelock(
   { proposal: id, frozen }: ExistingProposal,
@@ -122,7 +126,8 @@ export function eventsAfterCertification(
   const { outcome } = certificate;
   const { disputes } = frozen?.aftermath ?? {};
   const contest = contestPeriodOf(present, certificate);
-  // An emergency decision takes effect at once. Ordinary voters can dispute it for as long as it lasts unratified.
+  // An emergency decision takes effect at once. Ordinary voters can still dispute it, for as long as it may stay in
+  // force without ratification.
   if (frozen?.emergency)
     return disputes
       ? [
@@ -184,8 +189,8 @@ export const openOverrideVote = (
 };
 
 /**
- * Whether a measure removes a guardian or changes only the veto rules. Bundling in other rules does not shield them
- * from a veto.
+ * Whether a measure removes a guardian or changes only the veto rules. Guardians cannot veto such a measure. They can
+ * veto one that also changes other rules, so that nobody can avoid a veto by bundling.
  */
 function targetsGuardians(measure: SingleMeasure, membershipOf: (person: string) => Membership): boolean {
   switch (measure.kind) {
@@ -220,12 +225,13 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
       state,
       { disputes, now }: { readonly disputes: Disputes } & Act,
     ): Decision<ProposalEvent> {
-      return inPhase(state, ['contestable', 'failed', 'veto-upheld'], (present) => {
+      return withProposalInPhase(state, ['contestable', 'failed', 'veto-upheld'], (present) => {
         const { status, certificate, contestableUntil: until } = present;
         if (until === undefined || now < until) return refuse(proposalRejections.NotYetDue({ due: until ?? null }));
         if (blockingDisputes(disputes, present.round).length > 0)
           return refuse(proposalRejections.NotYetDue({ due: 'the end of its disputes' }));
-        // Restart the period after an outage, unless the vote was disputed: a dispute also delays the end.
+        // After an outage, restart the contest period. Do not restart it if the vote was disputed, because then the
+        // delay may be due to the dispute.
         if (disputes.every(({ round }) => round !== present.round) && restartsAfterOutage(present, until, now)) {
           const counted = certificate as Certificate;
           return accept({
@@ -242,7 +248,7 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
         if (status !== 'contestable')
           return refuse(
             proposalRejections.WrongPhase({ phase: status }),
-            undertakingSettled(contestEndKey(present.proposal)),
+            undertakingSettledEvent(contestEndKey(present.proposal)),
           );
         return accept(
           startTimelock(present, present.rollRound === undefined ? 'ContestOver' : 'VetoOverridden', now) ?? {
@@ -254,7 +260,7 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
     },
 
     EndTimelock(_: EndTimelock, state, { now }: Act): Decision<ProposalEvent> {
-      return inPhase(state, 'timelocked', (present) => {
+      return withProposalInPhase(state, 'timelocked', (present) => {
         const { reason, until: due, vetoUntil } = present.timelock as NonNullable<typeof present.timelock>;
         if (now < due) return refuse(proposalRejections.NotYetDue({ due }));
         const { window } = present.frozen?.aftermath?.veto ?? {};
@@ -274,7 +280,7 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
       state,
       { membership, representatives, membershipOf, sealedFor, actor, now }: VetoContext & Act,
     ): Decision<ProposalEvent> {
-      return inPhase(state, 'timelocked', (present) => {
+      return withProposalInPhase(state, 'timelocked', (present) => {
         const { proposal: id, text, frozen, timelock, vetoes = [] } = present;
         const { veto } = frozen?.aftermath ?? {};
         const vetoUntil = timelock?.vetoUntil;

@@ -1,5 +1,5 @@
-// Enacts a passed proposal on the charter, or refuses it if the text it was written against has changed. Both happen on
-// the charter's stream, so only one of two rival proposals can win.
+// Enacts a passed proposal on the charter, or refuses if the relevant part of the charter has changed since the
+// proposal was frozen. Both outcomes are recorded on the charter's stream, so only one of two rival proposals can win.
 import {
   accept,
   after,
@@ -37,7 +37,7 @@ import { findCharterConflict } from '../proposals/overtaken.ts';
 import type { ConcludeEnactment, EnactMeasure } from '../proposals/proposal.commands.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { electedOptionOf, proposalFold, type Proposal } from '../proposals/proposal.ts';
-import { inPhase, proposalRejections } from '../proposals/rejections.ts';
+import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
 import { requirementStatusOf, type RequiredProposals } from '../proposals/requirements.ts';
 import { checkEmergencyMeasure } from '../sessions/limits.ts';
 
@@ -57,7 +57,10 @@ export const enactmentRejections = defineRejections({
 
 const NOT_IN_TIME = 'NotEnactedInTime';
 
-/** What happened when the charter enacted a proposal and its order was carried out. Empty while still pending. */
+/**
+ * The outcome of trying to enact a proposal, including carrying out any order on a person or party. Empty while
+ * enactment is pending.
+ */
 export interface MeasureEnactmentResult {
   readonly enacted?: { readonly charterRevision: number };
   readonly refused?: { readonly touched: CharterPart; readonly movedTo: number; readonly clauses?: readonly string[] };
@@ -113,7 +116,8 @@ function liftBarrier(
   now: Instant,
   effect: Duration | undefined,
 ): CharterEvent {
-  // If an unratified emergency decision raised the barrier, an emergency lifts it for the rest of its term.
+  // Special case: the barrier was raised by an emergency decision that is not ratified yet. Another emergency decision
+  // then lifts it for the whole of its remaining term.
   const unratified = state.barriers.find((one) => one.barrier === barrier && one.ifRatified !== undefined);
   return {
     type: 'BarrierLifted',
@@ -127,8 +131,8 @@ function liftBarrier(
 }
 
 /**
- * Builds the charter event that enacts a measure. For an emergency decision, `effect` is the longest it lasts without
- * ratification.
+ * Builds the charter event that enacts a measure. `effect` is set only for an emergency decision, and says how long the
+ * decision may stay in force without ratification.
  */
 function toCharterEvent(
   { title, prose, measure }: ProposedText<SingleMeasure>,
@@ -223,7 +227,8 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
         return refuse(enactmentRejections.NotPassed());
       const { proposal: id, frozen } = proposal;
       const before = state.settled[id];
-      // A proposal that was refused, rebased and passed again is judged anew.
+      // A proposal is enacted or refused only once. The exception is one that was refused, then rebased and passed
+      // again.
       if (before && (before.refused === undefined || before.frozenAt === frozen.charterRevision))
         return refuse(enactmentRejections.AlreadyConcluded());
       const { now } = act;
@@ -275,7 +280,7 @@ export const enactmentConclusionDecider = decider<ProposalEvent, Proposal>()({
       state,
       { found }: { readonly found: MeasureEnactmentResult } & Act,
     ): Decision<ProposalEvent> {
-      return inPhase(state, 'passed', ({ proposal: id }) => {
+      return withProposalInPhase(state, 'passed', ({ proposal: id }) => {
         if (found.enacted) {
           return accept({
             type: 'ProposalEnacted',

@@ -29,7 +29,7 @@ export class VetoProposalHandler extends DeciderHandler(preEnactmentDecider, Vet
     membership: load(membership, memberStream(actor)),
     representatives: loadRepresentatives(state, load, now),
     membershipOf: (person) => load(membership, memberStream(person)),
-    // The decider's other commands need these; a veto does not.
+    // Only the decider's other commands read `disputes`, so an empty list will do.
     disputes: disputes.initial,
   }),
 }) {}

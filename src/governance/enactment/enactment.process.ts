@@ -15,7 +15,7 @@ const scheduleContestEnd = (event: AboutProposal, due: Instant) => ({
   data: { proposal: proposalIdOf(event) },
 });
 
-/** A dispute delays enactment. Once the last dispute is settled, the end of the contest is scheduled again. */
+/** A dispute delays enactment. When the last dispute is settled, this schedules the end of the contest period again. */
 const rescheduleContestEnd = (event: AboutProposal & { readonly data: { readonly resumes?: Instant } }) =>
   event.data.resumes === undefined ? undefined : scheduleContestEnd(event, event.data.resumes);
 

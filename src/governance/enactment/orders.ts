@@ -1,5 +1,6 @@
-// Carries out a vote's order on a person or party, once, on their own stream. Carrying it out guards the proposal's
-// stream, and abandoning it guards theirs, so only one of the two can happen.
+// Carries out a vote's order on a person or party, such as granting a role. The event goes on that person's or party's
+// stream. An order is either carried out or abandoned, never both: each of the two appends fails if the other's stream
+// has changed.
 import {
   accept,
   after,
@@ -48,8 +49,8 @@ export type OrderTarget =
   | { readonly order: OrderOnParty; readonly party: Party };
 
 /**
- * The roles that an order would take out of service. None for a grant, or for a suspended person, whose roles are
- * already inactive.
+ * The active roles that the person would lose through an order. Empty for an order that grants a role. Also empty for a
+ * suspended person, whose roles are already inactive.
  */
 function rolesLostBy(order: OrderOnPerson, standing: Membership): readonly string[] {
   if (order.kind === 'grant-role' || !isMember(standing)) return [];
@@ -125,7 +126,10 @@ export type OrderOutcome = 'carried-out' | 'pending' | Rejection;
 const RETRY_PERIOD = { days: 30 };
 const TEMPORARY_REJECTIONS: readonly string[] = ['RoleMinimum'];
 
-/** `since` is when the proposal became ready for enactment. */
+/**
+ * Whether an order is carried out, still pending, or has failed. `since` is when the proposal became ready for
+ * enactment, which starts the retry period.
+ */
 export function orderOutcomeOf(
   concerned: OrderTarget,
   proposal: string,

@@ -3,7 +3,7 @@ import { accept, after, decider, defineRejections, refuse, SYSTEM_ACTOR, type Ac
 import { holdsRole, type Membership } from '#community';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { hasConflictOfInterest, proposalFold, type Proposal } from '../proposals/proposal.ts';
-import { inPhase, proposalRejections } from '../proposals/rejections.ts';
+import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
 import type { CloseCanvass } from './polling.commands.ts';
 import { pollingRejections } from './polling.rejections.ts';
 import { isOfficer, countPendingCorrections, type Polling } from './polling.ts';
@@ -38,7 +38,7 @@ export const canvassDecider = decider<ProposalEvent, Proposal>()({
       state,
       { polling, differences, undecided, membership, representatives, actor, now }: Context & Act,
     ): Decision<ProposalEvent> {
-      return inPhase(state, 'canvass', (present) => {
+      return withProposalInPhase(state, 'canvass', (present) => {
         const { proposal: id, round, canvassUntil = now, frozen } = present;
         const corrections = countPendingCorrections(polling, round);
         const isOpen = differences.length > 0 || undecided > 0 || corrections > 0;

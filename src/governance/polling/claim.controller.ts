@@ -86,7 +86,7 @@ export class ClaimController {
   @Describes('The status of your provisional ballot')
   @Answers(claimRow)
   async own(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
-    const { position, vote, voted, tables } = await this.claims(proposal, at, viewer);
+    const { position, vote, voted, tables } = await this.readClaimTables(proposal, at, viewer);
     const row = tables.claim.get(ballotKey(vote, viewer.person)) ?? notFound('provisional ballot', viewer.person);
     return answer(position, this.decryptClaim(row, voted));
   }
@@ -106,7 +106,7 @@ export class ClaimController {
     @Viewing() viewer: Somebody,
   ) {
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
-    const { position, vote, voted, tables } = await this.claims(proposal, at, viewer);
+    const { position, vote, voted, tables } = await this.readClaimTables(proposal, at, viewer);
     const page = tables.claim.list({ where: { vote }, ...toListOptions(paging) });
     await this.disclosures.record(
       viewer,
@@ -130,7 +130,7 @@ export class ClaimController {
     return this.commands.run(command, acting);
   }
 
-  private async claims(proposal: string, at: Reading, viewer: Somebody) {
+  private async readClaimTables(proposal: string, at: Reading, viewer: Somebody) {
     const status = await this.views.read(protocolStatusView, at);
     const voted = findVisibleProposal(status.tables, viewer, proposal) ?? notFound('proposal', proposal);
     const { position } = status;
@@ -143,12 +143,12 @@ export class ClaimController {
   }
 
   private decryptClaim(row: ClaimRow, voted: ProposalRow) {
-    const clear = (sealed: string) => this.secrets.open(sealed) ?? null;
+    const decrypt = (sealed: string) => this.secrets.open(sealed) ?? null;
     return {
       ...row,
       state: claimStateIn(voted, row),
-      grounds: clear(row.grounds),
-      findings: (row.findings as readonly FindingShown[]).map((one) => ({ ...one, reason: clear(one.reason) })),
+      grounds: decrypt(row.grounds),
+      findings: (row.findings as readonly FindingShown[]).map((one) => ({ ...one, reason: decrypt(one.reason) })),
     };
   }
 }

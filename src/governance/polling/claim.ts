@@ -17,7 +17,7 @@ import { hasConflictOfInterest, VOTING_STATES, type Proposal } from '../proposal
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { FindOnClaim } from './claim.commands.ts';
 import { pollingRejections } from './polling.rejections.ts';
-import { otherWhoAgrees } from './second-opinion.ts';
+import { findSecondOpinion } from './second-opinion.ts';
 import type { Provisional } from './provisional.ts';
 import type { ProposalState } from '../proposals/machine.ts';
 
@@ -36,7 +36,8 @@ interface OfClaim {
 export type ClaimEvent =
   | Event<'ClaimJudged', OfClaim & { readonly steward: string; readonly reason: Encrypted }>
   /**
-   * If the claim is upheld, `choice` holds the ballot in this vote's usual form. It then counts like any other ballot.
+   * If the claim is upheld, `choice` holds the claimant's ballot, encoded like every other ballot in this vote. The
+   * ballot then counts normally.
    */
   | Event<'ClaimSettled', OfClaim & { readonly stewards: readonly [string, string]; readonly choice?: string }>;
 
@@ -59,7 +60,7 @@ export const claimRejections = defineRejections({
 
 type Judged = Readonly<Record<string, ClaimFinding>>;
 
-/** The claims of the latest round in which a steward gave a finding. */
+/** The state of the claims in one round of voting: the latest round in which a steward ruled on a claim. */
 export interface Claims {
   readonly round: number;
   /** The number of decided claims. */
@@ -112,8 +113,8 @@ export const countSettledClaims = ({ round, settled }: Claims, currentRound: num
   round === currentRound ? settled : 0;
 
 /**
- * The states in which claims can be decided. They include voting, because by the canvass everyone knows how close the
- * result is.
+ * The proposal states in which stewards can decide claims. They may do so while voting is still open, because by the
+ * time papers are counted everyone knows how close the result is.
  */
 export const CLAIM_RULING_STATES: readonly string[] = [
   'canvass',
@@ -128,7 +129,10 @@ interface Context {
   /** The membership of the steward giving the finding. */
   readonly membership: Membership;
   readonly provisional: Provisional;
-  /** Converts the concealed choice into the form in which this vote records ballots that count. */
+  /**
+   * Takes a provisional ballot's concealed choice and re-encodes it like an ordinary ballot in this vote, so that it
+   * can be counted.
+   */
   readonly reveal: (choice: string) => string;
 }
 
@@ -152,7 +156,7 @@ export const claimDecider = decider<ClaimEvent, Claims>()({
       if (typeof judged === 'string' || judged?.[actor] === finding) return refuse(claimRejections.ClaimIsSettled());
       const of = { proposal: proposal.proposal, round, voter, finding };
       const found: ClaimEvent = { type: 'ClaimJudged', data: { ...of, steward: actor, reason } };
-      const other = otherWhoAgrees(judged ?? {}, finding, actor);
+      const other = findSecondOpinion(judged ?? {}, finding, actor);
       if (other === undefined) return accept(found);
       // A dry run must not reveal the ballot, or a steward could base the finding on it.
       const counts =

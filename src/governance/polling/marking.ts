@@ -33,7 +33,10 @@ interface OfMark {
   readonly station: string;
 }
 
-/** `marked`: the person voted on paper. `struck`: the mark was a mistake. */
+/**
+ * What an officer reports about a voter. `marked`: the person voted on paper. `struck`: an earlier mark was a mistake
+ * and should be removed.
+ */
 export type MarkSays = 'marked' | 'struck';
 
 export type MarkEvent =
@@ -45,7 +48,7 @@ export type MarkEvent =
       OfMark & {
         readonly officers: readonly [string, string];
         /** Someone helped the voter fill in the paper. */ readonly assisted?: true;
-        /** The mark withdrew the voter's online ballot. */ readonly withdrew?: true;
+        /** The voter's online ballot was withdrawn as a result. */ readonly withdrew?: true;
         /** The voter has an online identity, and can be notified. */ readonly linked?: true;
       }
     >
@@ -84,7 +87,7 @@ export interface Mark {
   };
 }
 
-/** Marks share their stream with the voter's ballots. */
+/** The events on a voter's ballot stream, which holds both their online ballots and their paper marks. */
 type OfVoter = MarkEvent | BallotEvent;
 
 function evolve(state: Mark, event: Recorded<OfVoter>): Mark {
@@ -114,7 +117,7 @@ interface Context {
   readonly polling: Polling;
   /** The acting officer's membership. */
   readonly officer: Membership;
-  /** The voter's online ballot, which a mark replaces. */
+  /** The voter's online ballot, which is withdrawn if they are marked as having voted on paper. */
   readonly ballot: Ballot;
   /** Whether the person is on the roll of the vote. */
   readonly isOnRoll: boolean;
@@ -123,7 +126,7 @@ interface Context {
 }
 
 /** Runs `decide` if the polls are open and the actor is an officer of the station, other than the voter. */
-function asOfficer(
+function withAuthorisedOfficer(
   { station, voter }: MarkVoter,
   { proposal, polling, officer, actor, now }: Context & Act,
   decide: (present: ExistingProposal) => Decision<OfVoter>,
@@ -138,27 +141,32 @@ function asOfficer(
 }
 
 /** The officer who has already made the same statement at this station, if any. */
-const firstOfficerStating = ({ stated }: Mark, says: MarkSays, round: number, station: string): string | undefined =>
+const findOfficerAwaitingConfirmation = (
+  { stated }: Mark,
+  says: MarkSays,
+  round: number,
+  station: string,
+): string | undefined =>
   stated?.says === says && stated.round === round && stated.station === station ? stated.officer : undefined;
 
 export const paperMarkDecider = decider<OfVoter, Mark>()({
   ...paperMarkFold,
   decide: {
     MarkVoter(command: MarkVoter, state, context: Context & Act): Decision<OfVoter> {
-      return asOfficer(command, context, ({ proposal, round }) => {
+      return withAuthorisedOfficer(command, context, ({ proposal, round }) => {
         const { voter, station, assisted } = command;
         const { actor, isOnRoll, isLinked, ballot } = context;
         if (!isOnRoll) return refuse(ballotRejections.NotOnRoll());
         const at = stationMarkedAt(state, round);
         if (at !== undefined) return refuse(ballotRejections.HasVotedOnPaper({ station: at }));
         const of = { proposal, round, voter, station };
-        const first = firstOfficerStating(state, 'marked', round, station);
+        const first = findOfficerAwaitingConfirmation(state, 'marked', round, station);
         const helped = assisted ? { assisted: true as const } : {};
         if (first === undefined)
           return accept({ type: 'MarkStated', data: { ...of, officer: actor, says: 'marked', ...helped } });
         if (first === actor) return refuse(pollingRejections.SecondOfficerNeeded());
         const withdrawal = ballotWithdrawalEvents(ballot, { proposal, round, voter });
-        // One officer reporting assistance is enough, as only one may have seen it.
+        // Record that the voter had help if either officer says so, because only one of them may have seen it.
         const more = {
           ...(state.stated?.assisted ? { assisted: true as const } : helped),
           ...(withdrawal.length > 0 ? { withdrew: true as const } : {}),
@@ -175,12 +183,12 @@ export const paperMarkDecider = decider<OfVoter, Mark>()({
       const { proposal: voted, now } = context;
       if (voted.status !== 'absent' && voted.frozen && now >= voted.frozen.closesAt)
         return refuse(markRejections.MarksStand({ closesAt: voted.frozen.closesAt }));
-      return asOfficer(command, context, ({ proposal, round }) => {
+      return withAuthorisedOfficer(command, context, ({ proposal, round }) => {
         const { voter, station } = command;
         const { actor } = context;
         if (stationMarkedAt(state, round) !== station) return refuse(markRejections.NotMarked());
         const of = { proposal, round, voter, station };
-        const first = firstOfficerStating(state, 'struck', round, station);
+        const first = findOfficerAwaitingConfirmation(state, 'struck', round, station);
         if (first === undefined) return accept({ type: 'MarkStated', data: { ...of, officer: actor, says: 'struck' } });
         return first === actor
           ? refuse(pollingRejections.SecondOfficerNeeded())

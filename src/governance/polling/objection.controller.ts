@@ -162,17 +162,17 @@ export class ObjectionController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables, row: present } = await this.readProposalAndPolling(proposal, at, viewer);
-    const clear = (sealed: string) => this.secrets.open(sealed) ?? null;
+    const decrypt = (sealed: string) => this.secrets.open(sealed) ?? null;
     return answer(
       position,
       mapPage(tables.objection.list({ where: { proposal }, ...toListOptions(paging) }), (row) => ({
         ...row,
         state: objectionStateIn(tables, present, row),
-        grounds: clear(row.grounds),
+        grounds: decrypt(row.grounds),
         findings: (row.findings as readonly ObjectionFound[]).map(({ steward, finding, reasons, reason }) => ({
           steward,
           finding,
-          reason: reasons === undefined ? reason : clear(reasons),
+          reason: reasons === undefined ? reason : decrypt(reasons),
         })),
       })),
     );

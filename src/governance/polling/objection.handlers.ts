@@ -20,10 +20,10 @@ import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands
 import { objectionDecider, objectionsStream } from './objections.ts';
 
 /**
- * Whether a person has any way to vote: online, or on paper because they were imported from the register (even if
- * struck off since). Only such people can be added to a roll.
+ * Whether a person has any way to vote. They can vote online if they have an identity, or on paper if they were
+ * imported from the member register (even if struck off since). Only such people can be added to a roll.
  */
-async function couldVote(id: string, load: Load): Promise<boolean> {
+async function hasAnyWayToVote(id: string, load: Load): Promise<boolean> {
   if (isLinked(load(person, personStream(id)))) return true;
   const { enteredAt } = load(registerFold, REGISTER_STREAM);
   return (
@@ -41,7 +41,8 @@ const objectionStreams: StreamsOf<typeof objectionDecider> = {
       charter: load(charter, CHARTER_STREAM),
       membership: load(membership, memberStream(actor)),
       isKnown:
-        command instanceof ObjectToRoll && (command.says === 'not-entitled' || (await couldVote(command.person, load))),
+        command instanceof ObjectToRoll &&
+        (command.says === 'not-entitled' || (await hasAnyWayToVote(command.person, load))),
     };
   },
 };

@@ -26,7 +26,7 @@ import {
 } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { RollCorrections } from '../voting/on-roll.ts';
-import { otherWhoAgrees } from './second-opinion.ts';
+import { findSecondOpinion } from './second-opinion.ts';
 import type { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 
 export const objectionsStream = (proposal: string): string => `objections-${proposal}`;
@@ -45,8 +45,8 @@ interface OfObjection {
 
 export type ObjectionEvent =
   /**
-   * `until` is the deadline for objections. The freeze waits for decisions until `decideBy`. After `holds`, the roll
-   * must be opened again.
+   * `until` is the deadline for objections. Undecided objections block freezing the proposal until `decideBy`. `holds`
+   * is when the inspection expires: if the proposal is not frozen by then, the roll must be opened again.
    */
   | Event<
       'RollLaidOpen',
@@ -134,8 +134,8 @@ export const objectionRejections = defineRejections({
 });
 
 /**
- * The limits in total and per member. They stop one person from using up all objections, or from striking off many
- * voters with two stewards' help.
+ * The limit on objections to one roll. Each member also has a lower limit, so that nobody can use up this one, or get
+ * many voters struck off with two stewards' help.
  */
 const MAX_OBJECTIONS = 5_000;
 const MAX_OBJECTIONS_PER_MEMBER = 20;
@@ -168,16 +168,19 @@ function evolve(state: Objections, event: Recorded<ObjectionEvent>): Objections 
     const { objection, by, person, says } = event.data;
     return { ...state, made: [...state.made, { objection, by, person, says, findings: {} }] };
   }
-  const change = (one: Objection): Objection =>
+  const applyFinding = (one: Objection): Objection =>
     event.type === 'ObjectionJudged'
       ? { ...one, findings: { ...one.findings, [event.data.steward]: event.data.finding } }
       : { ...one, settled: event.data.finding };
-  return { ...state, made: state.made.map((one) => (one.objection === event.data.objection ? change(one) : one)) };
+  return {
+    ...state,
+    made: state.made.map((one) => (one.objection === event.data.objection ? applyFinding(one) : one)),
+  };
 }
 
 export const objections = { name: 'objections', initial: { made: [] } as Objections, evolve };
 
-/** Why the roll cannot be fixed at `now`; undefined if it can. */
+/** Why the roll cannot be finalised at `now`; undefined if it can. */
 export function whyCannotFixRoll({ laid, made }: Objections, now: Instant): Rejection | undefined {
   if (!laid || now >= laid.holds) return objectionRejections.RollNotLaidOpen();
   if (now < laid.until) return objectionRejections.ObjectionsOpen({ until: laid.until });
@@ -188,8 +191,8 @@ export function whyCannotFixRoll({ laid, made }: Objections, now: Instant): Reje
 }
 
 /**
- * How long the roll has been open, rounded up, plus one second. Used to exclude members admitted since, whom nobody
- * could object to.
+ * How long the roll has been open for inspection, rounded up, plus one second. Members admitted within this time are
+ * left off the roll, because nobody had the chance to object to them.
  */
 export const timeSinceRollOpened = ({ laid }: Objections, now: Instant): Duration => ({
   seconds: laid ? Math.ceil((msOf(now) - laid.time) / 1_000) + 1 : 0,
@@ -197,9 +200,9 @@ export const timeSinceRollOpened = ({ laid }: Objections, now: Instant): Duratio
 
 /** The people whom upheld objections add to or strike from the roll; undefined if there are none. */
 export function rollCorrectionsOf({ made }: Objections): RollCorrections | undefined {
-  const upheld = (kind: ObjectionKind) =>
+  const subjectsOfUpheldObjections = (kind: ObjectionKind) =>
     made.flatMap(({ person, says, settled }) => (settled === 'upheld' && says === kind ? [person] : []));
-  const [added, struck] = [upheld('missing'), upheld('not-entitled')];
+  const [added, struck] = [subjectsOfUpheldObjections('missing'), subjectsOfUpheldObjections('not-entitled')];
   return added.length + struck.length > 0 ? { added, struck } : undefined;
 }
 
@@ -294,7 +297,7 @@ export const objectionDecider = decider<ObjectionEvent, Objections>()({
           type: 'ObjectionJudged',
           data: { ...of, steward: actor, finding, reasons: reason },
         };
-        const other = otherWhoAgrees(one.findings, finding, actor);
+        const other = findSecondOpinion(one.findings, finding, actor);
         if (other === undefined) return accept(judged);
         return accept<ObjectionEvent>(judged, {
           type: 'ObjectionSettled',

@@ -7,7 +7,7 @@ import type { PaperVotes } from '../voting/certificate.ts';
 
 export interface Papers {
   readonly votes: PaperVotes;
-  /** The number of papers for each choice, batch by batch. */
+  /** How many papers show each choice. A choice appears once for every batch that contains it. */
   readonly choices: readonly (readonly [choice: string, times: number])[];
 }
 
@@ -23,7 +23,7 @@ export const hasPaperDiscrepancy = ({ marked, papers, drawn }: StationCounts): b
 interface Canvassed {
   readonly proposal: string;
   readonly round: number;
-  /** The range of log positions, from the freeze to the end of the canvass. */
+  /** The log position of the freeze. The log is read from here to `upTo`, the end of the paper count. */
   readonly from: number;
   readonly upTo: number;
   /** Maps each marked voter to their polling station. */
@@ -36,7 +36,7 @@ export function countPaperBallots(
   log: WholeLog,
 ): Papers | undefined {
   const stations = new Map<string, StationCounts>();
-  const add = (station: string, more: Partial<StationCounts>): void => {
+  const addToStation = (station: string, more: Partial<StationCounts>): void => {
     const { marked, papers, drawn } = stations.get(station) ?? { marked: 0, papers: 0, drawn: 0 };
     stations.set(station, {
       marked: marked + (more.marked ?? 0),
@@ -52,13 +52,13 @@ export function countPaperBallots(
     upTo,
   )) {
     if (data.proposal !== proposal || data.round !== round) continue;
-    if (type === 'StationOpened') add(data.station, {});
+    if (type === 'StationOpened') addToStation(data.station, {});
     else if (type === 'BatchAgreed' || type === 'BatchCorrected') last.set(`${data.station}/${data.batch}`, data);
   }
   const batches = [...last.values()];
-  for (const batch of batches) add(batch.station, { papers: totalPapersIn(batch), drawn: batch.drawn });
+  for (const batch of batches) addToStation(batch.station, { papers: totalPapersIn(batch), drawn: batch.drawn });
   if (stations.size === 0) return undefined;
-  for (const station of marks.values()) add(station, { marked: 1 });
+  for (const station of marks.values()) addToStation(station, { marked: 1 });
   const byStation = [...stations].toSorted(([a], [b]) => (a < b ? -1 : 1));
   const invalid = batches.reduce((sum, batch) => sum + batch.invalid, 0);
   return {

@@ -58,7 +58,7 @@ export function IsChoice(): PropertyDecorator {
   };
 }
 
-const MOST_PAPERS = 1_000_000;
+const MAX_PAPERS = 1_000_000;
 
 export class StatedPapers {
   @Doc('The choice, written as for an online ballot in this vote.')
@@ -68,7 +68,7 @@ export class StatedPapers {
   @Doc('The number of papers with this choice.')
   @IsInt()
   @Min(1)
-  @Max(MOST_PAPERS)
+  @Max(MAX_PAPERS)
   readonly papers!: number;
 }
 
@@ -84,14 +84,14 @@ export class EnterBatch extends AtStation {
   @Optional()
   @IsInt()
   @Min(0)
-  @Max(MOST_PAPERS)
+  @Max(MAX_PAPERS)
   readonly invalid?: number;
 
   @Doc('How many papers were removed at random, unread, because there were more papers than marked voters.')
   @Optional()
   @IsInt()
   @Min(0)
-  @Max(MOST_PAPERS)
+  @Max(MAX_PAPERS)
   readonly drawn?: number;
 
   @Doc(

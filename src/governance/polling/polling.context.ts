@@ -14,8 +14,9 @@ export async function wasOnRollAtFreeze(voted: Proposal, person: string, load: L
 }
 
 /**
- * Whether a person is on the roll and has not given up their vote. People imported from the register (even if struck
- * off since) have no admission on their own stream, so the view is used for them.
+ * Whether a person is on the roll and has not given up their vote. People imported from the member register have no
+ * admission on their own stream, even if they were struck off later. For them, the roll is looked up in the community
+ * view.
  */
 export async function isStillOnRoll(voted: Proposal, person: string, load: Load): Promise<boolean> {
   const standing = load(membership, memberStream(person));

@@ -22,8 +22,8 @@ export interface Batch {
   /** SHA-256 of the scanned papers, which are filed as evidence. */
   readonly scan: string;
   /**
-   * Set for a show of hands. `arrivals` identifies attendees by the log position of their arrival, so that the public
-   * sees no names.
+   * Set if the batch is a show of hands at a meeting. `arrivals` identifies each attendee by the log position of their
+   * arrival, so that the public sees no names.
    */
   readonly hands?: { readonly session: string; readonly arrivals: readonly number[] };
 }

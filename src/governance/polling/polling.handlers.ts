@@ -93,7 +93,8 @@ export class CastProvisionalBallotHandler extends DeciderHandler(provisionalBall
     };
     if (of.status === 'absent') return { ...context, conceal: String };
     const finding = claimOutcomeOf(load(claims, claimsStream(command.proposal)), of.round, actor);
-    // Once the claim is upheld, the ballot is stored like any other in this vote.
+    // Once the voter's claim is upheld, a replacement ballot is stored like any other in this vote. In an open vote,
+    // that means unencrypted.
     const isReadable = finding === 'upheld' && of.frozen?.privacy === undefined;
     return {
       ...context,

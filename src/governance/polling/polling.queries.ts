@@ -66,7 +66,7 @@ function collectUpTo<T>(limit: number, rows: Iterable<ProposalRow>, found: (row:
 }
 
 /** The stations, or changes of officers, that another steward has proposed and this steward can confirm. */
-export function stationsAwaiting(
+export function listStationsToConfirm(
   { station: opened, proposedStation }: PollingTables,
   votes: GovernanceTables,
   { person, roles }: Somebody,
@@ -77,7 +77,7 @@ export function stationsAwaiting(
     limit,
     [...STATION_OPENING_STATES, 'canvass'].flatMap((state) => [...votes.proposal.scan({ state })]),
     function* stations(row) {
-      // Tellers are named on the session's pages.
+      // Skip votes taken at a meeting. Their tellers are appointed on the session's pages.
       if (row.meeting !== null) return;
       for (const { key, station, proposals } of proposedStation.scan({ vote: currentVoteKey(row) })) {
         // New stations cannot be opened during the canvass.
@@ -101,7 +101,7 @@ export const mayRuleOnClaim = (votes: GovernanceTables, row: ProposalRow, claim:
   !hasGivenFinding(claim.findings, viewer.person);
 
 /** The claims that a steward has yet to rule on, except in votes that involve them. */
-export function claimsAwaiting(
+export function listClaimsToRuleOn(
   { claim }: PollingTables,
   votes: GovernanceTables,
   viewer: Somebody,
@@ -119,7 +119,7 @@ export function claimsAwaiting(
 }
 
 /** The objections that a steward has yet to rule on, except those that involve them. */
-export function objectionsAwaiting(
+export function listObjectionsToRuleOn(
   tables: PollingTables,
   votes: GovernanceTables,
   viewer: Somebody,
@@ -143,7 +143,7 @@ export function objectionsAwaiting(
 }
 
 /** The batches that an officer needs to count: those entered only by someone else, and those whose counts differ. */
-export function batchesAwaiting(
+export function listBatchesToCount(
   { station: stations, counting }: PollingTables,
   votes: GovernanceTables,
   { person }: Somebody,

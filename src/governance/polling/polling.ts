@@ -31,13 +31,13 @@ import { proposalRejections } from '../proposals/rejections.ts';
 import type { CorrectBatch, EnterBatch, OpenStation } from './polling.commands.ts';
 import type { Agreement, Batch, StationStaff, OfVote, PollingEvent } from './polling.events.ts';
 import { pollingRejections } from './polling.rejections.ts';
-import { otherWhoAgrees } from './second-opinion.ts';
+import { findSecondOpinion } from './second-opinion.ts';
 import type { ProposalState } from '../proposals/machine.ts';
 
 export interface Station {
   readonly name: string;
   readonly officers: readonly string[];
-  /** The stewards who have named its officers. */
+  /** The stewards who appointed the station's officers. */
   readonly namedBy: readonly string[];
   /** The number of papers in agreed batches, including invalid ones. */
   readonly papers: number;
@@ -48,7 +48,8 @@ export interface Station {
 
 interface BatchOnRecord {
   /**
-   * Each officer's latest entry since the last agreement: a hash of the figures, plus the reason if it is a correction.
+   * The counts entered since the batch was last agreed, by officer. Each has a hash of the figures, plus a reason if it
+   * is a correction.
    */
   readonly entered: Readonly<Record<string, { readonly figures: string; readonly reason?: string }>>;
   /** The figures that two officers agreed on. */
@@ -161,8 +162,8 @@ export const officersOf = ({ stations }: Polling, station: string): readonly str
   getOwn(stations, station)?.officers ?? [];
 
 /**
- * Why a person may not act for a polling station; undefined if they may. A suspended officer may still act, or two
- * stewards could block the count by suspending the officers.
+ * Why a person may not act for a polling station; undefined if they may. A suspended officer may still act. Otherwise
+ * two stewards could block the count by suspending the officers.
  */
 export function whyCannotOfficiate(
   state: Polling,
@@ -175,16 +176,16 @@ export function whyCannotOfficiate(
   return at.officers.includes(person) && isMemberOrSuspended(standing) ? undefined : pollingRejections.NotAnOfficer();
 }
 
-export const stationsIn = ({ round, stations }: Polling, of: number): readonly Station[] =>
+export const stationsInRound = ({ round, stations }: Polling, of: number): readonly Station[] =>
   round === of ? Object.values(stations) : [];
 
 /** Whether a person is an officer of any station of a round. */
 export const isOfficer = (state: Polling, round: number, person: string, standing: Membership): boolean =>
-  isMemberOrSuspended(standing) && stationsIn(state, round).some(({ officers }) => officers.includes(person));
+  isMemberOrSuspended(standing) && stationsInRound(state, round).some(({ officers }) => officers.includes(person));
 
 /** The number of agreed batches with a correction that is waiting for a second officer. */
 export const countPendingCorrections = (state: Polling, of: number): number =>
-  stationsIn(state, of)
+  stationsInRound(state, of)
     .flatMap(({ batches }) => Object.values(batches))
     .filter(({ agreed, entered }) => agreed && Object.keys(entered).length > 0).length;
 
@@ -284,10 +285,10 @@ const toAgreement = (first: string, { proposal, actor }: Context & Act): Agreeme
 });
 
 /**
- * The nominees who cannot serve as officers. Those in `remaining` may stay even if they have since been suspended or
- * become arbiters.
+ * The nominees who cannot serve as polling officers. `remaining` lists the station's current officers, who may stay
+ * even if they have since been suspended or become arbiters.
  */
-export function unfitOfficers(
+export function findIneligibleOfficers(
   voted: ExistingProposal,
   named: readonly string[],
   remaining: readonly string[],
@@ -312,8 +313,9 @@ export function nominateOfficers(
   const [before, named] = [stationAt(state, of.round, of.station), hashNomination(of)];
   if (before && hashNomination(before) === named) return accept();
   const proposed = state.round === of.round ? (getOwn(state.proposed, of.station) ?? {}) : {};
-  // A sole steward can act alone. Otherwise members who vote only on paper could not even elect a second steward.
-  if (otherWhoAgrees(proposed, named, actor) !== undefined || stewards < 2)
+  // If the community has only one steward, no second nomination is needed. Otherwise members who vote only on paper
+  // could not even elect a second steward.
+  if (findSecondOpinion(proposed, named, actor) !== undefined || stewards < 2)
     return accept({ type: 'StationOpened', data: of });
   return proposed[actor] === named
     ? refuse(communityRejections.AnotherSteward())
@@ -337,12 +339,12 @@ export const pollingDecider = decider<PollingEvent, Polling>()({
       if (!STATION_OPENING_STATES.includes(status) && !(status === 'canvass' && before))
         return refuse(proposalRejections.WrongPhase({ phase: status, needed: STATION_OPENING_STATES }));
       if (!proposal.frozen?.canvass) return refuse(pollingRejections.NoPaperVote());
-      // Officers cannot be swapped once voting opens. Two newcomers could agree on made-up figures and end the canvass
-      // before the real count.
+      // Officers cannot be swapped once voting opens. Otherwise two new officers could agree on made-up figures and end
+      // the canvass before the real count.
       const isKept = remaining.every((one) => named.includes(one)) && named.length === Math.max(remaining.length, 2);
       if (before && status !== 'frozen' && !isKept)
         return refuse(pollingRejections.OfficersStay({ officers: remaining }));
-      const unfit = unfitOfficers(proposal, named, remaining, context);
+      const unfit = findIneligibleOfficers(proposal, named, remaining, context);
       if (unfit.length > 0) return refuse(pollingRejections.OfficerIsParty({ officers: unfit }));
       return nominateOfficers(state, { proposal: proposal.proposal, round, station, name, officers: named }, context);
     },

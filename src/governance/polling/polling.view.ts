@@ -17,10 +17,7 @@ const tables = {
       station: 'text',
       name: 'text',
       officers: 'json',
-      /**
-       * The number of papers in agreed batches, including invalid ones. `drawn` counts surplus papers removed at
-       * random.
-       */
+      /** The number of papers in agreed batches, including invalid ones. */
       papers: 'integer',
       drawn: 'integer',
     },
@@ -51,7 +48,10 @@ const tables = {
     { vote: 'text', station: 'text', batch: 'text', officers: 'json', corrects: 'boolean', scan: 'text' },
     [['vote']],
   ),
-  /** Marks, and removals of marks, that wait for a second officer, by `ballotKey`. */
+  /**
+   * One officer's reports that a voter has voted on paper, or was marked by mistake, which a second officer has yet to
+   * confirm. Keyed by `ballotKey`.
+   */
   statedMark: temporal({ vote: 'text', station: 'text', voter: 'text', officer: 'text', says: 'text' }, [
     ['vote', 'station'],
   ]),
@@ -84,7 +84,10 @@ const tables = {
   ),
 };
 
-/** `undecided` means that the deadline passed without a decision. It is derived: the row still says `open`. */
+/**
+ * The states of a claim or objection. `undecided` means that the deadline passed without a decision. It is never
+ * stored: queries derive it for rows that are still `open`.
+ */
 export const CLAIM_STATES = ['open', ...CLAIM_FINDINGS, 'undecided'] as const;
 export type ClaimState = (typeof CLAIM_STATES)[number];
 
@@ -129,7 +132,7 @@ function recordPendingCount(data: Of<'BatchEntered' | 'CorrectionEntered'>, { co
     counting.open(key, { vote: voteKey(proposal, round), station, batch, officers, corrects: 'reason' in data, scan });
 }
 
-function closeStatedMark({ proposal, round, voter }: MarkEvent['data'], { statedMark }: Rows): void {
+function clearPendingMark({ proposal, round, voter }: MarkEvent['data'], { statedMark }: Rows): void {
   const key = ballotKey(voteKey(proposal, round), voter);
   if (statedMark.current(key)) statedMark.close(key);
 }
@@ -179,8 +182,8 @@ export const pollingView = view<PollingEvent | MarkEvent | ProvisionalEvent | Cl
       if (statedMark.current(key)) statedMark.change(key, { station, officer, says });
       else statedMark.open(key, { vote, station, voter, officer, says });
     },
-    VoterMarked: ({ data }, rows) => closeStatedMark(data, rows),
-    VoterMarkStruck: ({ data }, rows) => closeStatedMark(data, rows),
+    VoterMarked: ({ data }, rows) => clearPendingMark(data, rows),
+    VoterMarkStruck: ({ data }, rows) => clearPendingMark(data, rows),
     BatchEntered: ({ data }, rows) => recordPendingCount(data, rows),
     CorrectionEntered: ({ data }, rows) => recordPendingCount(data, rows),
     BatchAgreed(event, rows) {

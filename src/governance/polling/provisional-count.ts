@@ -9,7 +9,7 @@ type ClaimSettled = Extract<ClaimEvent, { type: 'ClaimSettled' }>;
 interface UpheldBallot {
   readonly voter: string;
   readonly choice: string;
-  /** The log position of the decision, or of a later ballot that replaced this one. */
+  /** The log position at which the claim was upheld, or at which the voter later replaced the ballot. */
   readonly position: number;
 }
 
@@ -21,7 +21,7 @@ export interface ProvisionalBallots {
 interface Canvassed {
   readonly proposal: string;
   readonly round: number;
-  /** The range of log positions, from the freeze to the end of the canvass. */
+  /** The log position of the freeze. The log is read from here to `upTo`, the end of the canvass. */
   readonly from: number;
   readonly upTo: number;
 }
@@ -41,7 +41,8 @@ export function readProvisionalBallots(
   )) {
     if (data.proposal !== proposal || data.round !== round) continue;
     const { voter, choice } = data;
-    // Count both event types, because a case file includes the settled claim but not the concealed ballot before it.
+    // Note the voter for either event type. An exported case file contains `ClaimSettled`, but not the concealed ballot
+    // that came before it.
     claimed.add(voter);
     if (choice === undefined) rejected += 1;
     else if (type === 'ClaimSettled' || upheld.has(voter)) upheld.set(voter, { voter, choice, position });

@@ -62,7 +62,7 @@ export const provisionalBallotFold: Fold<ProvisionalEvent, Provisional> = {
   name: 'provisional-ballot',
   initial: undefined,
   evolve: (state: Provisional, event: Recorded<ProvisionalEvent>): Provisional =>
-    // Marks and other ballots are on this stream, too.
+    // Ignore the paper marks and ordinary ballots that share this stream.
     event.type === 'ProvisionalBallotCast' ? { round: event.data.round, choice: event.data.choice } : state,
 };
 
@@ -97,7 +97,7 @@ export const provisionalBallotDecider = decider<ProvisionalEvent, Provisional>()
       if (now >= frozen.closesAt) return refuse(ballotRejections.VotingNotOpen({ closesAt: frozen.closesAt }));
       if (!frozen.canvass || frozen.sealing) return refuse(provisionalRejections.NoProvisionalBallots());
       if (rehearsed) return refuse(ballotRejections.BallotNotTried());
-      // Someone who has left is off the roll, but may already have voted.
+      // Someone who has left the community is no longer on the roll, but may have voted before leaving.
       if (votedAt !== undefined) return refuse(ballotRejections.HasVotedOnPaper({ station: votedAt }));
       if (isOnRoll || hasBallotIn(ballot, round)) return refuse(provisionalRejections.OnRollAlready());
       if (finding === 'rejected') return refuse(claimRejections.ClaimIsSettled());

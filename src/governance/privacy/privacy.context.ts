@@ -13,8 +13,8 @@ export const serviceKeyFor = (id: string, round: number, load: Load): string =>
   publicKeyOf(servicePrivateKey(load.key(BALLOTS_KEY), voteKey(id, round)));
 
 /**
- * The sealing settings for an override vote. The service seals it alone, because trustees' keys are single-use and this
- * vote opens at once.
+ * The sealing settings for a vote on overriding a veto. The service is its only trustee: the earlier trustees' keys
+ * cannot be reused, and the vote opens too soon to collect new ones.
  */
 export function overrideVoteSealing(state: Proposal, load: Load): FrozenTerms['sealing'] {
   if (state.status === 'absent' || !state.frozen?.sealing) return undefined;

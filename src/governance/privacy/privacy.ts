@@ -43,5 +43,5 @@ export function privacyOf(text: ProposedText, rules: Pick<Rules, 'privacy'>): Pr
   return asked === undefined || asked === given || allowed.includes(asked) ? (asked ?? given) : undefined;
 }
 
-export const privacyNotAllowed = (text: ProposedText, rules: Pick<Rules, 'privacy'>): Rejection =>
+export const privacyNotAllowedRejection = (text: ProposedText, rules: Pick<Rules, 'privacy'>): Rejection =>
   privacyRejections.PrivacyNotAllowed({ privacy: text.privacy, allowed: privacyOptionsFor(text, rules).allowed });

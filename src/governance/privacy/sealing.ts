@@ -32,7 +32,7 @@ export interface Trustee {
 export interface BallotOwner {
   /** The vote's key, as returned by `GET /proposals/{proposal}/sealing`. */
   readonly vote: string;
-  /** PersonId. */
+  /** The voter's person id. */
   readonly voter: string;
 }
 
@@ -53,19 +53,19 @@ const fromBase64Url = (text: string): Buffer<ArrayBuffer> => Buffer.from(text, '
 const toBase64Url = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64url');
 
 /** The size of one trustee's share of the content key. A Shamir share has one extra byte for its index. */
-const shareBytes = ({ threshold }: Sealing): number => KEY_BYTES + (threshold === 1 ? 0 : 1);
-const partBytes = (sealing: Sealing): number => KEY_BYTES + shareBytes(sealing) + TAG_BYTES;
+const keyShareSize = ({ threshold }: Sealing): number => KEY_BYTES + (threshold === 1 ? 0 : 1);
+const trusteePartSize = (sealing: Sealing): number => KEY_BYTES + keyShareSize(sealing) + TAG_BYTES;
 const hpkeInfoFor = ({ vote, voter }: BallotOwner, place: number): Buffer<ArrayBuffer> =>
   Buffer.from(`${DOMAIN_LABEL} ${vote} ${voter} ${place}`);
 const commitmentTo = (contentKey: Uint8Array): Buffer =>
   hash('sha256', Buffer.concat([Buffer.from(DOMAIN_LABEL), contentKey]), 'buffer');
 
 /**
- * Whether a text has the length and encoding of this vote's sealed ballots. Nothing more can be checked before the
- * close.
+ * Whether a text has the length and encoding of this vote's sealed ballots. The content cannot be checked until the
+ * polls close and the ballot is opened.
  */
 export function isWellFormedSealedBallot(sealing: Sealing, text: string): boolean {
-  const bytes = COMMITMENT_BYTES + sealing.length + TAG_BYTES + sealing.trustees.length * partBytes(sealing);
+  const bytes = COMMITMENT_BYTES + sealing.length + TAG_BYTES + sealing.trustees.length * trusteePartSize(sealing);
   return (
     text.length === PREFIX.length + Math.ceil((bytes * 4) / 3) &&
     text.startsWith(PREFIX) &&
@@ -107,8 +107,8 @@ export function splitIntoShares(contentKey: Uint8Array, { threshold, trustees }:
 }
 
 /**
- * Seals a choice, hiding both its content and its length. The same content key gives the same ballot, so new ballots
- * need a random key except in tests.
+ * Seals a choice, hiding both its content and its length. Sealing is deterministic for a given content key, so only
+ * tests should pass a fixed key for a new ballot.
  * @throws RangeError if the choice is longer than this vote allows
  */
 export async function sealBallot(
@@ -125,7 +125,8 @@ export async function sealBallot(
   const parts = await Promise.all(
     trustees.map(async ({ key }, place) => {
       const recipientPublicKey = await suite.kem.deserializePublicKey(fromBase64Url(key));
-      // As random as the content key and used only once, as RFC 9180 requires of an ephemeral key.
+      // The seed for HPKE's ephemeral key. It is derived from the random content key and used only once, which is what
+      // RFC 9180 requires.
       const ekm = deriveBytes(contentKey, `ephemeral ${place}`, KEY_BYTES);
       const { enc, ct } = await suite.seal(
         { recipientPublicKey, info: hpkeInfoFor(whose, place), ekm },
@@ -138,7 +139,7 @@ export async function sealBallot(
 }
 
 /** Decrypts a ballot with its content key. Returns undefined if the key, vote or voter is wrong. */
-export function readSealed(
+export function decryptSealedBallot(
   { length }: Sealing,
   { vote, voter }: BallotOwner,
   text: string,
@@ -168,7 +169,7 @@ export type ReleasedKeys = ReadonlyMap<number, string>;
  * Opens a ballot, or returns undefined if it is spoiled. A ballot is valid only if every trustee got the right share,
  * so a dishonest voter cannot make the result depend on which trustees open it.
  */
-export async function openSealed(
+export async function openSealedBallot(
   sealing: Sealing,
   whose: BallotOwner,
   text: string,
@@ -176,7 +177,7 @@ export async function openSealed(
 ): Promise<OpenedBallot | undefined> {
   const bytes = fromBase64Url(text.slice(PREFIX.length));
   const begin = COMMITMENT_BYTES + sealing.length + TAG_BYTES;
-  const size = partBytes(sealing);
+  const size = trusteePartSize(sealing);
   try {
     const shares = await Promise.all(
       [...keys].slice(0, sealing.threshold).map(async ([place, privateKey]) => {
@@ -191,7 +192,7 @@ export async function openSealed(
       }),
     );
     const contentKey = toBase64Url(sealing.threshold === 1 ? (shares[0] ?? new Uint8Array()) : await combine(shares));
-    const choice = readSealed(sealing, whose, text, contentKey);
+    const choice = decryptSealedBallot(sealing, whose, text, contentKey);
     if (choice === undefined) return undefined;
     const isWhole =
       sealing.threshold === sealing.trustees.length ||
@@ -214,7 +215,7 @@ function importRecipientKey(privateKey: string): Recipient {
 
 /** The PKCS #8 header that precedes the 32 bytes of an X25519 private key (RFC 8410). */
 const PKCS8 = Buffer.from('302e020100300506032b656e04220420', 'hex');
-const privateKeyOf = (privateKey: string) =>
+const parsePrivateKey = (privateKey: string) =>
   createPrivateKey({ key: Buffer.concat([PKCS8, fromBase64Url(privateKey)]), format: 'der', type: 'pkcs8' });
 
 /**
@@ -222,7 +223,7 @@ const privateKeyOf = (privateKey: string) =>
  * @throws Error if the input is not an X25519 private key
  */
 export const publicKeyOf = (privateKey: string): string =>
-  String(createPublicKey(privateKeyOf(privateKey)).export({ format: 'jwk' }).x);
+  String(createPublicKey(parsePrivateKey(privateKey)).export({ format: 'jwk' }).x);
 
 /** Generates a trustee's private key. Use it for one vote only, because it is released after the close. */
 export const newPrivateKey = (): string => toBase64Url(crypto.getRandomValues(new Uint8Array(KEY_BYTES)));
@@ -240,15 +241,19 @@ export function isUsableKey(key: string): boolean {
   if (bytes.length !== KEY_BYTES || toBase64Url(bytes) !== key || (bytes.at(-1) ?? 0) > 0x7f) return false;
   try {
     const publicKey = createPublicKey({ key: { kty: 'OKP', crv: 'X25519', x: key }, format: 'jwk' });
-    return diffieHellman({ privateKey: privateKeyOf(toBase64Url(new Uint8Array(KEY_BYTES).fill(1))), publicKey }).some(
-      (byte) => byte !== 0,
-    );
+    return diffieHellman({
+      privateKey: parsePrivateKey(toBase64Url(new Uint8Array(KEY_BYTES).fill(1))),
+      publicKey,
+    }).some((byte) => byte !== 0);
   } catch {
     return false;
   }
 }
 
-/** The trustee name used when the service opens the ballots alone. It could then, technically, open them early. */
+/**
+ * The trustee name used when the service holds the only key to a sealed vote. In that case nothing technical stops the
+ * service from opening ballots early.
+ */
 export const SERVICE_TRUSTEE = 'service';
 
 /** Whether people, rather than the service, hold the keys to the ballots. */

@@ -23,17 +23,17 @@ interface OfTrustee {
   readonly proposal: string;
   /** The round of voting that the key is for. */
   readonly round: number;
-  /** PersonId. */
+  /** The trustee's person id. */
   readonly trustee: string;
-  /** Public key. */
+  /** The trustee's public key. */
   readonly key: string;
 }
 
 export type TrusteeEvent =
   | Event<'TrusteeKeyBrought', OfTrustee>
   /**
-   * `complete` is true if this key reaches the threshold. The service also records this event when it opens the ballots
-   * alone.
+   * `complete` is true if, with this key, enough keys have been released to open the ballots. The service also records
+   * this event for its own key when it is the only trustee.
    */
   | Event<'TrusteeKeyReleased', OfTrustee & { readonly privateKey: string; readonly complete: boolean }>;
 

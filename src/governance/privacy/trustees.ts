@@ -1,6 +1,6 @@
 // Chooses who can open a sealed vote's ballots: trustees who submitted keys, or the service. This is fixed at the
 // freeze.
-import { MOST_OPENING, USUAL_PRIVACY, type Rules } from '#community';
+import { MOST_REQUIRED_TRUSTEES, USUAL_PRIVACY, type Rules } from '#community';
 import { defineRejections, Rejection } from '#kernel';
 import type { FreezeProposal } from '../proposals/proposal.commands.ts';
 import type { ExistingProposal } from '../proposals/proposal.ts';
@@ -20,7 +20,10 @@ export const trusteesRejections = defineRejections({
 });
 
 export interface Sealers {
-  /** The keys named in the freeze that belong to current members, by public key. */
+  /**
+   * The trustee keys listed in the freeze command, by public key. Keys of people who are no longer members are left
+   * out.
+   */
   readonly brought: Readonly<Record<string, TrusteeKey>>;
   /** The service's public key for the vote that begins with this freeze. */
   readonly serviceKey: () => string;
@@ -30,31 +33,31 @@ type Asked = Pick<FreezeProposal, 'trusteeKeys' | 'threshold'>;
 type Fixed = Pick<ExistingProposal, 'proposal' | 'round' | 'text'>;
 
 /** The sealing settings to record at the freeze, or a rejection if the named trustees are not acceptable. */
-export function sealingFor(
+export function buildSealingSettings(
   { proposal, round, text }: Fixed,
   { trusteeKeys, threshold: asked }: Asked,
   { privacy = USUAL_PRIVACY }: Rules,
   sealers: Sealers,
 ): NonNullable<FrozenTerms['sealing']> | Rejection {
   const { trustees: ruled, release } = privacy;
-  // Rule changes are exempt from the minimum. Otherwise a charter that demands more trustees than can be found could
-  // never be changed.
-  const least = text.measure.kind === 'change-rules' ? 0 : Math.min(ruled, MOST_OPENING);
+  // A vote that changes the rules does not need the charter's minimum number of trustees. Otherwise a charter that
+  // demands more trustees than can be found could never be changed.
+  const least = text.measure.kind === 'change-rules' ? 0 : Math.min(ruled, MOST_REQUIRED_TRUSTEES);
   const length = maxChoiceLength(isElection(text.measure) ? text.measure : undefined);
-  const unfit = (fault: string): Rejection => trusteesRejections.InvalidTrustees({ fault });
+  const invalidTrustees = (fault: string): Rejection => trusteesRejections.InvalidTrustees({ fault });
   // Require an explicit list. Otherwise forgetting it would irreversibly make the service the only trustee.
   if (!trusteeKeys)
-    return unfit(
+    return invalidTrustees(
       `say who opens it: the keys of ${Math.max(least, 2) + 1} trustees or more${least > 0 ? '' : ', or none ([]) for the service alone'}`,
     );
   if (trusteeKeys.length === 0 && least === 0 && asked === undefined)
     return { length, threshold: 1, trustees: [{ trustee: SERVICE_TRUSTEE, key: sealers.serviceKey() }], release };
   const threshold = asked ?? Math.max(least, 2, Math.floor(trusteeKeys.length / 2) + 1);
-  if (threshold < least) return unfit(`the charter asks for ${least} trustees or more to open a sealed vote`);
+  if (threshold < least) return invalidTrustees(`the charter asks for ${least} trustees or more to open a sealed vote`);
   // Require a spare trustee. Otherwise one trustee could see who voted and then block the result by withholding their
   // key.
   if (threshold >= trusteeKeys.length)
-    return unfit(
+    return invalidTrustees(
       `${threshold} trustees are to open it, and ${trusteeKeys.length} are named: it takes one more at the least, so that any one can be spared`,
     );
   const trustees = trusteeKeys.flatMap((key) => {
@@ -64,8 +67,9 @@ export function sealingFor(
       : [];
   });
   if (trustees.length < trusteeKeys.length)
-    return unfit('a key was not brought for this vote, or by who is no member any more');
-  if (new Set(trustees.map(({ trustee }) => trustee)).size < trustees.length) return unfit('two keys are one person’s');
+    return invalidTrustees('a key was not brought for this vote, or by who is no member any more');
+  if (new Set(trustees.map(({ trustee }) => trustee)).size < trustees.length)
+    return invalidTrustees('two keys are one person’s');
   return { length, threshold, trustees, release };
 }
 

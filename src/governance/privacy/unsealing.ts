@@ -14,7 +14,7 @@ import {
 import { proposalRejections } from '../proposals/rejections.ts';
 import { voteKey } from '../proposals/ballots.rows.ts';
 import type { UnsealBallots } from './privacy.commands.ts';
-import { openSealed } from './sealing.ts';
+import { openSealedBallot } from './sealing.ts';
 import type { TrusteeEvent } from './trustee.ts';
 
 export const unsealingStream = (proposal: string): string => `unsealing-${proposal}`;
@@ -49,7 +49,7 @@ export const unsealingEvents = describeEvents<UnsealingEvent>({
   BallotsUnsealed: { wire: 'governance.ballots-unsealed.v1', visibility: 'community', withheld: ['serviceKey'] },
 });
 
-/** Progress in opening a round's ballots. `at` is the log position of the latest batch. */
+/** Progress in opening a round's ballots. `at` is the log position of the event that recorded the latest batch. */
 export interface Unsealing {
   readonly round: number;
   readonly through: number;
@@ -67,7 +67,10 @@ interface Context {
   readonly own?: Pick<KeyReleased['data'], 'trustee' | 'key' | 'privateKey'> | undefined;
 }
 
-/** If the service opens the ballots alone, it releases its key on this stream too. */
+/**
+ * Records each batch of opened ballots. If the service is the only trustee, it also records the release of the
+ * service's key, on the same stream.
+ */
 export const unsealingDecider = decider<UnsealingEvent | KeyReleased, Unsealing>()({
   name: 'unsealing',
   initial: { round: 0, through: 0, complete: false, at: 0 },
@@ -106,12 +109,15 @@ export interface UnsealQuery {
 }
 
 /**
- * Limits per batch, on trustee shares and on total characters of choices. They keep each event small and each batch
- * quick.
+ * A batch ends once it reaches this many trustee key shares, or this many characters of opened choices. The limits keep
+ * each event small and each batch quick.
  */
 const [MAX_SHARES_PER_BATCH, MAX_CHARACTERS_PER_BATCH] = [750, 200_000];
 
-/** Opens the next batch of ballots that count. Run it as of the close of the polls. */
+/**
+ * Opens the next batch of sealed ballots, skipping any that were replaced or withdrawn. Run it as of the close of the
+ * polls.
+ */
 export const unsealInquiry: Inquiry<UnsealQuery, Promise<Unsealed>> = {
   name: 'unseal',
   async answer(log, { proposal, after, keys }) {
@@ -126,7 +132,7 @@ export const unsealInquiry: Inquiry<UnsealQuery, Promise<Unsealed>> = {
     let characters = 0;
     /** The revision of each voter's final ballot. Replaced and withdrawn ballots are never opened. */
     const counted = new Map<string, number | undefined>();
-    const lastOf = (voter: string): number | undefined => {
+    const finalBallotRevisionOf = (voter: string): number | undefined => {
       const last = log.fold(ballotDecider, ballotStream(proposal, voter));
       return last.status === 'cast' ? last.revision : undefined;
     };
@@ -137,9 +143,9 @@ export const unsealInquiry: Inquiry<UnsealQuery, Promise<Unsealed>> = {
     )) {
       const { voter } = data;
       if (data.proposal !== proposal || data.round !== round) continue;
-      if (!counted.has(voter)) counted.set(voter, lastOf(voter));
+      if (!counted.has(voter)) counted.set(voter, finalBallotRevisionOf(voter));
       if (counted.get(voter) !== revision) continue;
-      const opened = await openSealed(sealing, { vote, voter }, data.choice, new Map(keys));
+      const opened = await openSealedBallot(sealing, { vote, voter }, data.choice, new Map(keys));
       const choice = opened && canonicalChoice(currentElectionOf(voted), opened.choice);
       ballots.push(opened && choice !== undefined ? { voter, choice, contentKey: opened.contentKey } : { voter });
       characters += choice?.length ?? 0;
@@ -189,7 +195,7 @@ export async function recheckSpoiledBallots(
     else if (type === 'BallotsUnsealed' && data.serviceKey !== undefined) keys.set(0, data.serviceKey);
   }
   for (const [voter, text] of spoiled) {
-    const opened = await openSealed(sealing, { vote: voteKey(proposal, round), voter }, text, keys);
+    const opened = await openSealedBallot(sealing, { vote: voteKey(proposal, round), voter }, text, keys);
     const choice = opened && canonicalChoice(election, opened.choice);
     if (choice !== undefined) found.set(voter, choice);
   }

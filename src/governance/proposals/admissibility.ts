@@ -5,8 +5,8 @@ import type { AdmitSponsored, FindInadmissible } from './proposal.commands.ts';
 import { measureConcerns } from './measure.ts';
 import type { ProposalEvent } from './proposal.events.ts';
 import { proposalFold, type Proposal } from './proposal.ts';
-import { inPhase, proposalRejections } from './rejections.ts';
-import { SPONSORABLE, sponsorsOf, type Sponsors } from '../deliberation/sponsoring.ts';
+import { withProposalInPhase, proposalRejections } from './rejections.ts';
+import { SPONSORABLE, sponsorsOfRevision, type Sponsors } from '../deliberation/sponsoring.ts';
 
 interface Context {
   readonly membership: Membership;
@@ -22,7 +22,7 @@ export const inadmissibilityDecider = decider<ProposalEvent, Proposal>()({
       state,
       { membership, representatives, actor }: Context & Act,
     ): Decision<ProposalEvent> {
-      return inPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
+      return withProposalInPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
         if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
         if (proposer === actor) return refuse(proposalRejections.OwnProposal());
         if (measureConcerns(text.measure, actor, representatives)) return refuse(proposalRejections.OwnCase());
@@ -45,7 +45,7 @@ export const sponsoredAdmissionDecider = decider<ProposalEvent, Proposal>()({
       if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
       if (!SPONSORABLE.includes(state.status))
         return refuse(proposalRejections.WrongPhase({ phase: state.status, needed: SPONSORABLE.join(', ') }));
-      const { reached } = sponsorsOf(sponsors, state.textRevision);
+      const { reached } = sponsorsOfRevision(sponsors, state.textRevision);
       if (reached === undefined) return refuse(proposalRejections.NotYetDue({ due: 'its sponsors' }));
       return accept({
         type: 'ProposalAdmitted',

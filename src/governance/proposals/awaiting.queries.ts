@@ -2,7 +2,7 @@
 import type { Admission, Somebody } from '#community';
 import { mayVoteOnline } from '../voting/on-roll.ts';
 import { measureConcerns, partiesConcernedBy, type Measure } from './measure.ts';
-import { isOvertaken } from './charter-changes.rows.ts';
+import { isBasedOnOutdatedCharter } from './charter-changes.rows.ts';
 import {
   ballotOf,
   hasVotedOnPaper,
@@ -34,7 +34,7 @@ export function proposalsAwaitingRebase(tables: GovernanceTables, proposer: stri
   const waiting: ProposalRow[] = [];
   for (const row of tables.proposal.scan({ proposer })) {
     if (
-      (row.state === 'needs-rebase' || (row.state === 'deliberation' && isOvertaken(tables, row))) &&
+      (row.state === 'needs-rebase' || (row.state === 'deliberation' && isBasedOnOutdatedCharter(tables, row))) &&
       waiting.push(row) === limit
     )
       break;
@@ -58,8 +58,8 @@ export interface OwnFreeze {
 }
 
 /**
- * The viewer's own proposals that are waiting for a steward to freeze them. If the viewer is a steward, lists only
- * those that are about them.
+ * The viewer's own proposals that are waiting for a steward to freeze them. A steward can freeze their own proposal
+ * unless it is about them, so a steward gets only the proposals that are about them.
  */
 export function ownProposalsAwaitingFreeze(
   tables: GovernanceTables,
@@ -70,7 +70,7 @@ export function ownProposalsAwaitingFreeze(
   for (const row of tables.proposal.scan({ proposer: viewer.person })) {
     if (
       row.state !== 'deliberation' ||
-      isOvertaken(tables, row) ||
+      isBasedOnOutdatedCharter(tables, row) ||
       (viewer.roles.includes('steward') && !isAboutViewer(row, viewer))
     )
       continue;
@@ -81,8 +81,8 @@ export function ownProposalsAwaitingFreeze(
 }
 
 /**
- * How many of the newest proposals, per state, to search for a missing proposer. Old ones can stay in deliberation for
- * years.
+ * How many of the newest proposals, per state, to check for a proposer who has left. A limit is needed because old
+ * proposals can stay in deliberation for years.
  */
 const SEARCH_LIMIT = 500;
 
@@ -103,7 +103,8 @@ export function proposalsAwaitingTakeover(
 }
 
 /**
- * Submitted proposals that do not involve the viewer, newest first. Each proposer's latest few come before the rest.
+ * The submitted proposals that the viewer could admit, leaving out any that involve them. The admission queue comes
+ * first, which holds each proposer's latest few. The rest follow, newest first.
  */
 export function proposalsAwaitingAdmission(
   tables: GovernanceTables,

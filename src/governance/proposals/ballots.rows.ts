@@ -21,7 +21,10 @@ export const ballotTables = {
     yes: 'integer',
     no: 'integer',
     abstain: 'integer',
-    /** Ballots that approve or rank options, plus encrypted ballots. */
+    /**
+     * The number of ballots that are not a readable yes, no or abstain: those that approve or rank options, and
+     * encrypted ones.
+     */
     marked: 'integer',
     closesAt: 'instant',
     /** The log positions of ballots timestamped at or after the closing time, by voter. */
@@ -67,7 +70,10 @@ export function projectBallot(
   } else if (before) rows.ballot.close(key);
 }
 
-/** The tally column for a choice. No option can be named yes, no or abstain. */
+/**
+ * The tally column for a choice. An election option can never be named yes, no or abstain, so it always goes in
+ * `marked`.
+ */
 const tallyColumnOf = (choice: string | null): Choice | 'marked' =>
   (CHOICES as readonly (string | null)[]).includes(choice) ? (choice as Choice) : 'marked';
 

@@ -5,8 +5,8 @@ import { charterChangeSince, singleMeasuresOf, type Measure, type ProposedText }
 import { proposalRejections } from './rejections.ts';
 
 /**
- * Refuses a text if its stated charter revision does not exist yet, or if what it would change has changed since.
- * Passes if no revision is stated.
+ * Refuses a text whose base charter revision (`writtenAgainst`) is in the future or out of date. It is out of date if
+ * the part of the charter that the text would change has been changed since. Passes if no revision is given.
  */
 export function checkBaseRevision(
   { measure }: ProposedText,
@@ -20,8 +20,11 @@ export function checkBaseRevision(
   return moved && proposalRejections.NeedsRebase({ ...moved, writtenAgainst });
 }
 
-/** Refuses a text that states no charter revision although it would overwrite existing rules or a protocol. */
-export function checkBaseRevisionStated(
+/**
+ * Refuses a text that would overwrite the rules or an existing protocol without saying which charter revision it is
+ * based on.
+ */
+export function requireBaseRevision(
   { measure }: ProposedText,
   writtenAgainst: number | undefined,
   charter: CharterInForce,
@@ -32,7 +35,7 @@ export function checkBaseRevisionStated(
 
 /**
  * The existing part of the charter that a measure would change, and the route for reading it. Barriers are left out,
- * because an id always refers to the same barrier.
+ * because a barrier's id is never reused for different content.
  */
 function existingPartChangedBy(
   charter: CharterInForce,

@@ -62,9 +62,10 @@ export function barriersCovering(
   now: Instant,
   madeOf: readonly string[] = [],
 ): StandingBarrier[] {
-  const covers = (scope: BarrierScope) => [material, ...madeOf].some((one) => barrierCoversMaterial({ scope }, one));
+  const scopeCoversMaterial = (scope: BarrierScope) =>
+    [material, ...madeOf].some((one) => barrierCoversMaterial({ scope }, one));
   return [...barrier.scan({ state: 'raised' })].flatMap(({ key, title, scope, raisedAt, until, orderedBy }) =>
-    now < until && covers(scope as BarrierScope)
+    now < until && scopeCoversMaterial(scope as BarrierScope)
       ? [{ barrier: key, title, scope: scope as BarrierScope, raisedAt, until, isOrdered: orderedBy !== null }]
       : [],
   );

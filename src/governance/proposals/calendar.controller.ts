@@ -13,15 +13,15 @@ import {
   Public,
   PublicUrl,
   Reading,
-  timeOfPosition,
+  createPositionTimeLookup,
   Viewing,
   Views,
 } from '#http';
 import { mandatesView } from '../sessions/mandates.view.ts';
 import { councilDeadlines } from '../sessions/session.deadlines.ts';
 import { sessionsView } from '../sessions/sessions.view.ts';
-import { calendarEntries } from './deadline.words.ts';
-import { deadlinesFor } from './deadlines.ts';
+import { toCalendarEntries } from './deadline.words.ts';
+import { listVisibleDeadlines } from './deadlines.ts';
 import { protocolStatusView } from './protocol-status.view.ts';
 
 @Controller('calendar')
@@ -49,8 +49,8 @@ export class CalendarController {
       this.views.read(sessionsView, same),
       this.views.read(mandatesView, same),
     ]);
-    const entries = calendarEntries(
-      [...deadlinesFor(governance.tables, viewer), ...councilDeadlines(sessions.tables, mandates.tables)],
+    const entries = toCalendarEntries(
+      [...listVisibleDeadlines(governance.tables, viewer), ...councilDeadlines(sessions.tables, mandates.tables)],
       community,
       this.site.url,
     );
@@ -60,7 +60,7 @@ export class CalendarController {
         ...community,
         language: noticeLocaleOf(community.language),
         entries,
-        timeOf: timeOfPosition(this.log),
+        timeOf: createPositionTimeLookup(this.log),
       }),
       CALENDAR,
     );

@@ -18,18 +18,18 @@ export function recordCharterChange(rows: Rows, touched: CharterPart, movedTo: n
 }
 
 /**
- * Records that what a proposal enacted has expired. Unratified emergency decisions are ignored, since their start was
- * not recorded either.
+ * Records that a part of the charter has expired. Does nothing for an unratified emergency decision, because its
+ * enactment was not recorded as a change either.
  */
 export function recordCharterExpiry(rows: Rows, touched: CharterPart, movedTo: number, proposal: string): void {
   if (rows.movedPart.current(touched)?.by === proposal) recordCharterChange(rows, touched, movedTo, null);
 }
 
 /**
- * Whether another vote has changed the same part of the charter since this text was written. The view's version of
- * `charterChangeSince`.
+ * Whether another vote has changed the same part of the charter since this text was written. This is the same check as
+ * `charterChangeSince`, made against the view's tables.
  */
-export const isOvertaken = (
+export const isBasedOnOutdatedCharter = (
   tables: ReaderOf<typeof charterChangeTables>,
   { measure, writtenAgainst }: { readonly measure: unknown; readonly writtenAgainst: number },
 ): boolean =>

@@ -119,13 +119,16 @@ export class StatedMass implements Quantity {
 
 /** Accepts a duration from one minute to 366 days. */
 const IsClauseDuration = (): PropertyDecorator => {
-  const isLasting = (value: unknown): boolean => {
+  const isWithinDurationLimits = (value: unknown): boolean => {
     const ms = msOfDuration((value ?? {}) as Duration);
     return ms >= 60_000 && ms <= msOfDuration({ days: 366 });
   };
   const within = ValidateBy({
     name: 'isLasting',
-    validator: { validate: isLasting, defaultMessage: () => '$property must be a time from 1 minute to 366 days' },
+    validator: {
+      validate: isWithinDurationLimits,
+      defaultMessage: () => '$property must be a time from 1 minute to 366 days',
+    },
   });
   return (target, property) => {
     for (const decorator of [Nested(() => StatedDuration), within]) decorator(target, property);

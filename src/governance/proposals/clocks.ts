@@ -29,7 +29,8 @@ export interface Clock {
   readonly about: string;
   readonly title: string;
   /**
-   * The emergency decision behind it, if unratified. It ends at `at` unless an ordinary vote ratifies that decision.
+   * The id of the emergency decision that created this protocol, barrier or rally, if it is not ratified yet. Without
+   * ratification by an ordinary vote, the measure ends at `at`.
    */
   readonly unratified?: string;
 }
@@ -61,8 +62,8 @@ const DEADLINES_BY_STATE: Readonly<Partial<Record<ProposalState, readonly (reado
 const MAX_ROWS = 50;
 
 /**
- * The proposals between freeze and enactment that the viewer may see. The list stays short however many have been
- * decided.
+ * The proposals between freeze and enactment that the viewer may see. Only those states are read, so the list does not
+ * grow with the number of past proposals.
  */
 export function proposalsUnderWay(tables: GovernanceTables, viewer: Viewer): readonly ProposalRow[] {
   const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
@@ -87,7 +88,7 @@ export function upcomingExpiries(
   const unratified = new Set(
     decision.list({ where: { ratified: false }, order: 'newest', limit: MAX_ROWS }).rows.map(({ key }) => key),
   );
-  const ends = (
+  const toExpiryClocks = (
     what: ClockKind,
     about: string,
     by: string,
@@ -97,13 +98,15 @@ export function upcomingExpiries(
       ? []
       : [{ what, at: until, about, title, ...(unratified.has(by) ? { unratified: by } : {}) }];
   return [
-    ...protocol.first('until', undefined, MAX_ROWS).flatMap((row) => ends('protocol-ends', row.key, row.proposal, row)),
+    ...protocol
+      .first('until', undefined, MAX_ROWS)
+      .flatMap((row) => toExpiryClocks('protocol-ends', row.key, row.proposal, row)),
     ...barrier
       .list({ where: { state: 'raised' }, order: 'newest', limit: MAX_ROWS })
-      .rows.flatMap((row) => ends('barrier-ends', row.key, row.key, row)),
+      .rows.flatMap((row) => toExpiryClocks('barrier-ends', row.key, row.key, row)),
     ...rally
       .list({ order: 'newest', limit: MAX_ROWS })
-      .rows.flatMap((row) => ends('rally-ends', row.key, row.key, row)),
+      .rows.flatMap((row) => toExpiryClocks('rally-ends', row.key, row.key, row)),
   ];
 }
 

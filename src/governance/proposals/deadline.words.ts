@@ -5,7 +5,7 @@ import { pair, translatable } from '#messages';
 import { paperWordsIn } from '../sessions/record.words.ts';
 
 export interface Deadline {
-  /** Unique in the community, and unchanged when the deadline moves. */
+  /** Unique in the community. It stays the same when the deadline is rescheduled. */
   readonly id: string;
   readonly at: Instant;
   readonly what: DeadlineKind;
@@ -14,7 +14,7 @@ export interface Deadline {
   readonly isCalledOff?: boolean;
   /** The path of the page with the details. */
   readonly path: string;
-  /** The log position of the last change to its subject. */
+  /** The log position at which the proposal, protocol or other thing with this deadline last changed. */
   readonly since: number;
 }
 
@@ -60,7 +60,7 @@ const BEGINNINGS: readonly DeadlineKind[] = ['opens', 'session', 'emergency'];
  * Turns deadlines into calendar entries, in the community's language or else in English. `site` is the service's public
  * URL.
  */
-export function calendarEntries(
+export function toCalendarEntries(
   deadlines: readonly Deadline[],
   { community, language }: { readonly community: string; readonly language: string },
   site: string,

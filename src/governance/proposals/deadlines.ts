@@ -27,8 +27,11 @@ const UNDATED: readonly ProposalState[] = [
 ];
 const DATED = PROPOSAL_STATES.filter((state) => !UNDATED.includes(state));
 
-/** The closing time if a late swing extends the vote; undefined if that can no longer happen. */
-function latestClose({ closesAt, swingFrom, extended, state }: ProposalRow): Instant | undefined {
+/**
+ * The closing time if the vote were extended by a late swing (a change of outcome shortly before the close). Undefined
+ * if that can no longer happen.
+ */
+function latestPossibleClose({ closesAt, swingFrom, extended, state }: ProposalRow): Instant | undefined {
   if (
     closesAt === null ||
     swingFrom === null ||
@@ -57,24 +60,24 @@ function deadlinesOf(row: ProposalRow): Deadline[] {
   // A proposal superseded before its vote is never put to the vote.
   if (opensAt === null || closesAt === null || (state === 'superseded' && outcome === null)) return [];
   const vote = currentVoteKey(row);
-  const deadline = (what: Deadline['what'], at: Instant | null, fact?: string | null): Deadline[] =>
+  const deadlineIfSet = (what: Deadline['what'], at: Instant | null, fact?: string | null): Deadline[] =>
     at === null
       ? []
       : [{ id: `${vote}.${what}`, at, what, title, path: `/proposals/${key}`, since, ...(fact ? { fact } : {}) }];
   return [
-    ...deadline('opens', opensAt),
-    ...deadline('closes', closesAt, outcome),
-    ...deadline('latest-close', latestClose(row) ?? null),
-    ...deadline('unsealing-ends', unsealingUntil),
-    ...deadline('canvass-ends', canvassUntil),
-    ...deadline('contest-ends', contestableUntil),
-    ...deadline('veto-ends', vetoUntil),
-    ...deadline('timelock-ends', timelockedUntil),
+    ...deadlineIfSet('opens', opensAt),
+    ...deadlineIfSet('closes', closesAt, outcome),
+    ...deadlineIfSet('latest-close', latestPossibleClose(row) ?? null),
+    ...deadlineIfSet('unsealing-ends', unsealingUntil),
+    ...deadlineIfSet('canvass-ends', canvassUntil),
+    ...deadlineIfSet('contest-ends', contestableUntil),
+    ...deadlineIfSet('veto-ends', vetoUntil),
+    ...deadlineIfSet('timelock-ends', timelockedUntil),
   ];
 }
 
 /** The proposal deadlines and protocol expiry dates that the viewer may see. */
-export function deadlinesFor(tables: GovernanceTables, viewer: Viewer): Deadline[] {
+export function listVisibleDeadlines(tables: GovernanceTables, viewer: Viewer): Deadline[] {
   const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
   const proposals = DATED.flatMap((state) =>
     tables.proposal.list({ where: { ...shown, state }, order: 'newest', limit: MAX_ROWS }).rows.toReversed(),

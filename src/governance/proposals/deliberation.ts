@@ -1,7 +1,7 @@
 // Decides a proposal's steps from draft to freeze: drafting, rebasing, submitting, admitting, withdrawing and freezing.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, holdsRole, isInForce, isMember } from '#community';
-import { checkBaseRevision, checkBaseRevisionStated } from './basis.ts';
+import { checkBaseRevision, requireBaseRevision } from './basis.ts';
 import { ballotTermsFor, canonicalInstant, decideFreeze, type FreezeContext } from './freezing.ts';
 import {
   measureConcerns,
@@ -22,7 +22,7 @@ import type {
 } from './proposal.commands.ts';
 import type { ProposalEvent } from './proposal.events.ts';
 import { proposalFold, type Proposal } from './proposal.ts';
-import { inPhase, proposalRejections } from './rejections.ts';
+import { withProposalInPhase, proposalRejections } from './rejections.ts';
 import type { ProposalState } from './machine.ts';
 import { checkProposedText, type TextReferences } from './text-checks.ts';
 
@@ -32,7 +32,7 @@ export interface DeliberationContext extends TextReferences, FreezeContext {}
 
 type Context = DeliberationContext & Act;
 
-/** Converts a command's text into plain, canonical data. */
+/** Converts the text fields of a validated command into an ordinary object in canonical form. */
 export function toProposedText({ title, prose, measure, topic, requires = [], privacy }: StatedText): ProposedText {
   const about = {
     ...(topic === undefined ? {} : { topic }),
@@ -77,7 +77,7 @@ export const deliberationDecider = decider<ProposalEvent, Proposal>()({
       const fault =
         checkBaseRevision(text, writtenAgainst, charter) ??
         checkProposedText(text, charter, context) ??
-        checkBaseRevisionStated(text, writtenAgainst, charter);
+        requireBaseRevision(text, writtenAgainst, charter);
       if (fault) return refuse(fault);
       return accept({
         type: 'ProposalDrafted',
@@ -103,7 +103,7 @@ export const deliberationDecider = decider<ProposalEvent, Proposal>()({
       const fault =
         checkBaseRevision(text, writtenAgainst, charter) ??
         checkProposedText(text, charter, context, id) ??
-        checkBaseRevisionStated(text, writtenAgainst, charter);
+        requireBaseRevision(text, writtenAgainst, charter);
       if (fault) return refuse(fault);
       return accept({
         type: 'ProposalRebased',
@@ -112,7 +112,7 @@ export const deliberationDecider = decider<ProposalEvent, Proposal>()({
     },
 
     SubmitProposal(_: SubmitProposal, state, { membership, actor }: Context): Decision<ProposalEvent> {
-      return inPhase(state, 'draft', ({ proposal: id, proposer }) => {
+      return withProposalInPhase(state, 'draft', ({ proposal: id, proposer }) => {
         if (proposer !== actor) return refuse(proposalRejections.NotTheProposer());
         if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
         return accept({ type: 'ProposalSubmitted', data: { proposal: id } });
@@ -124,7 +124,7 @@ export const deliberationDecider = decider<ProposalEvent, Proposal>()({
       state,
       { membership, representatives = [], actor }: Context,
     ): Decision<ProposalEvent> {
-      return inPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
+      return withProposalInPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
         if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
         if (proposer === actor) return refuse(proposalRejections.OwnProposal());
         if (measureConcerns(text.measure, actor, representatives)) return refuse(proposalRejections.OwnCase());

@@ -17,7 +17,7 @@ import {
 import {
   communityRejections,
   holdsRole,
-  isBeingEntered,
+  isImportTakingEffect,
   isInForce,
   isMember,
   registerRejections,
@@ -31,9 +31,9 @@ import {
 } from '#community';
 import { enactmentDelaysFor, earliestEnactment } from '../enactment/contest.ts';
 import { rollCorrectionsOf, timeSinceRollOpened, whyCannotFixRoll, type Objections } from '../polling/objections.ts';
-import { privacyNotAllowed, privacyOf } from '../privacy/privacy.ts';
+import { privacyNotAllowedRejection, privacyOf } from '../privacy/privacy.ts';
 import { hasHumanTrustees } from '../privacy/sealing.ts';
-import { sealingFor, checkNoTrustees, type Sealers } from '../privacy/trustees.ts';
+import { buildSealingSettings, checkNoTrustees, type Sealers } from '../privacy/trustees.ts';
 import type { FrozenTerms, FrozenDelegation } from '../voting/certificate.ts';
 import { earlyCloseTermsFor } from '../voting/early-close.ts';
 import {
@@ -48,13 +48,13 @@ import {
 import type { FreezeProposal } from './proposal.commands.ts';
 import type { ProposalEvent } from './proposal.events.ts';
 import { mayProposerFreeze, type ExistingProposal, type Proposal } from './proposal.ts';
-import { inPhase, proposalRejections } from './rejections.ts';
+import { withProposalInPhase, proposalRejections } from './rejections.ts';
 import { checkRequirements, type RequiredProposals } from './requirements.ts';
 import { expiresBy } from './text-checks.ts';
 
 /**
- * How far reading and voting may each exceed the charter's minimum. The limit stops anyone from burying a proposal by
- * freezing it for years.
+ * How much longer than the charter's minimum the reading period and the voting period may each be. The limit stops
+ * anyone from burying a proposal by freezing it for years.
  */
 const LEEWAY = { days: 30 };
 
@@ -64,11 +64,11 @@ export const canonicalInstant = (instant: string): Instant => instantOf(msOf(ins
 export interface FreezeContext {
   readonly charter: Charter;
   readonly membership: Membership;
-  /** The proposals that the text requires. */
+  /** The other proposals that must be enacted before this one. */
   readonly required?: RequiredProposals;
   /** The keys available for a sealed vote. */
   readonly sealers?: Sealers;
-  /** Shows whether an import of members from a register is under way. */
+  /** The state of the member register. A proposal cannot be frozen while members are being imported from it. */
   readonly register?: Register;
   /** The objections to the roll. */
   readonly objections?: Objections;
@@ -95,18 +95,21 @@ export interface TermsInput {
   readonly present: ExistingProposal;
   readonly rules: Rules;
   readonly privacy: Privacy;
-  /** How far the person freezing the proposal may exceed the charter's reading and voting times. */
+  /** How far the person freezing the proposal may exceed the charter's reading and voting periods. */
   readonly leeway: Duration;
 }
 
-/** The late-swing window. If the outcome changes after `from`, the vote is extended to `until`. */
-export function lateSwingOf({ n, d }: Fraction, opens: Instant, closes: Instant): FrozenTerms['lateSwing'] {
+/**
+ * The window just before the close in which a change of outcome extends the vote. If the outcome changes after `from`,
+ * the vote stays open until `until`.
+ */
+export function lateSwingWindowOf({ n, d }: Fraction, opens: Instant, closes: Instant): FrozenTerms['lateSwing'] {
   const window = Math.floor(((msOf(closes) - msOf(opens)) * n) / d);
   return window === 0 ? undefined : { from: instantOf(msOf(closes) - window), until: instantOf(msOf(closes) + window) };
 }
 
 /** The delegation rules for a vote on this text; undefined if the charter does not allow delegation. */
-function delegationFor({ topic }: ProposedText, { delegation }: Rules): FrozenDelegation | undefined {
+function delegationTermsFor({ topic }: ProposedText, { delegation }: Rules): FrozenDelegation | undefined {
   if (!delegation?.allowed) return undefined;
   const { cap } = delegation;
   return { ...(topic === undefined ? {} : { topic }), ...(cap === undefined ? {} : { cap }) };
@@ -117,8 +120,9 @@ export const rankingTermsFor = (measure: Measure): Pick<FrozenTerms, 'equalLinks
   isElection(measure) ? { equalLinks: 'less-opposed' } : {};
 
 /**
- * How long an outage must be to extend the vote: the charter's limit, or half the vote if that is shorter. Empty if the
- * charter sets no limit, or the vote is too short for an outage to be detected.
+ * How long an outage must last before the vote is extended. This is the charter's limit, or half the voting period if
+ * that is shorter. Returns an empty object if the charter sets no limit, or if the vote is too short for an outage to
+ * be detected.
  */
 export function outageTermsFor({ outage }: Rules, opensAt: Instant, closesAt: Instant): Pick<FrozenTerms, 'outage'> {
   const ruled = msOfDuration(outage ?? {});
@@ -148,10 +152,10 @@ export function ballotTermsFor(
   const latestClosing = after(earliestClose, leeway);
   if (closesAt > latestClosing) return proposalRejections.VotingTooFar({ latest: latestClosing, closesAt });
   const sealing =
-    privacy === 'sealed' ? sealingFor(present, command, rules, sealers as Sealers) : checkNoTrustees(command);
+    privacy === 'sealed' ? buildSealingSettings(present, command, rules, sealers as Sealers) : checkNoTrustees(command);
   if (sealing instanceof Rejection) return sealing;
-  const lateSwing = privacy === 'open' ? lateSwingOf(rules.lateSwing, opensAt, closesAt) : undefined;
-  const delegation = privacy === 'secret' ? undefined : delegationFor(present.text, rules);
+  const lateSwing = privacy === 'open' ? lateSwingWindowOf(rules.lateSwing, opensAt, closesAt) : undefined;
+  const delegation = privacy === 'secret' ? undefined : delegationTermsFor(present.text, rules);
   return {
     opensAt,
     closesAt,
@@ -166,7 +170,7 @@ export function ballotTermsFor(
 }
 
 /** The latest time by which the result will be known. */
-const resultKnownBy = ({ closesAt, lateSwing, canvass = {}, sealing }: VotingTerms): Instant =>
+const latestResultTime = ({ closesAt, lateSwing, canvass = {}, sealing }: VotingTerms): Instant =>
   after(after(lateSwing?.until ?? closesAt, canvass), sealing && hasHumanTrustees(sealing) ? sealing.release : {});
 
 /**
@@ -176,11 +180,14 @@ const resultKnownBy = ({ closesAt, lateSwing, canvass = {}, sealing }: VotingTer
 export function expectedEnactmentTime(measure: Measure, rules: Rules, now: Instant): Instant {
   const opensAt = after(now, rules.reading);
   const closesAt = after(opensAt, rules.voting);
-  const times = defined({ lateSwing: lateSwingOf(rules.lateSwing, opensAt, closesAt), canvass: rules.canvass });
-  return earliestEnactment(resultKnownBy({ opensAt, closesAt, ...times }), enactmentDelaysFor(measure, rules));
+  const times = defined({ lateSwing: lateSwingWindowOf(rules.lateSwing, opensAt, closesAt), canvass: rules.canvass });
+  return earliestEnactment(latestResultTime({ opensAt, closesAt, ...times }), enactmentDelaysFor(measure, rules));
 }
 
-/** Freezes the revision that the actor read. `termsFor` supplies the terms for the method of voting. */
+/**
+ * Freezes a proposal, provided that its text is still the revision that the actor read. `termsFor` supplies the dates
+ * and settings, which differ between a vote by ballot and a vote at a meeting.
+ */
 export function decideFreeze(
   read: { readonly textRevision: number },
   state: Proposal,
@@ -189,7 +196,7 @@ export function decideFreeze(
 ): Decision<ProposalEvent> {
   const { charter, membership, required = {}, register = {}, representatives = [], actor, now } = context;
   const { objections = { made: [] } } = context;
-  return inPhase(state, 'deliberation', (present) => {
+  return withProposalInPhase(state, 'deliberation', (present) => {
     const { proposal: id, text, textRevision, writtenAgainst } = present;
     const mayFreezeOwn = isMember(membership) && mayProposerFreeze(present, actor, now);
     if (!mayFreezeOwn && !holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
@@ -197,7 +204,7 @@ export function decideFreeze(
     if (!mayFreezeOwn && isOwnCase) return refuse(proposalRejections.OwnCase());
     if (read.textRevision !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
     if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
-    if (isBeingEntered(register, now)) return refuse(registerRejections.RegisterBeingEntered());
+    if (isImportTakingEffect(register, now)) return refuse(registerRejections.RegisterBeingEntered());
     const { rules, revision } = charter;
     const hasObjectionPeriod = msOfDuration(rules.objections ?? {}) > 0;
     const objected = hasObjectionPeriod ? whyCannotFixRoll(objections, now) : undefined;
@@ -208,17 +215,17 @@ export function decideFreeze(
       hasObjectionPeriod &&
       msOfDuration(timeSinceRollOpened(objections, now)) > msOfDuration(rules.membershipBeforeFreeze);
     const privacy = privacyOf(text, rules);
-    if (!privacy) return refuse(privacyNotAllowed(text, rules));
+    if (!privacy) return refuse(privacyNotAllowedRejection(text, rules));
     const requirement = checkRequirements(text, required, now);
     if (requirement) return refuse(requirement);
     const moved = charterChangeSince(charter, text.measure, writtenAgainst);
     if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
-    // Only an impartial steward may go beyond the charter's times.
+    // Only a steward whom the proposal is not about may choose longer periods than the charter's.
     const leeway = holdsRole(membership, 'steward') && !isOwnCase ? LEEWAY : {};
     const terms = termsFor({ present, rules, privacy, leeway });
     if (terms instanceof Rejection) return refuse(terms);
     const aftermath = enactmentDelaysFor(text.measure, rules);
-    const enacted = earliestEnactment(resultKnownBy(terms), aftermath);
+    const enacted = earliestEnactment(latestResultTime(terms), aftermath);
     if (expiresBy(text.measure, enacted)) return refuse(proposalRejections.SunsetTooEarly({ earliest: enacted }));
     const corrected: readonly ProposalEvent[] = corrections
       ? [{ type: 'RollCorrected', data: { proposal: id, ...corrections } }]

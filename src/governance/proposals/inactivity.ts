@@ -18,10 +18,14 @@ import { proposalRejections } from './rejections.ts';
 import { proposalIdOf, type AboutProposal } from './proposal-id.ts';
 import type { ProposalState } from './machine.ts';
 
-/** How long an unadmitted proposal may be inactive. It is a year because every vote is decided within one. */
+/**
+ * How long an unadmitted proposal may be inactive before it expires. A year is enough, because no vote that it could be
+ * waiting for takes longer.
+ */
 const INACTIVITY_LIMIT = { days: 365 };
 /**
- * How long a proposal may wait for a rebase. It matches the longest reading and voting times that a charter can set.
+ * How long a proposal may wait for a rebase before it lapses. This equals the longest reading or voting period that a
+ * charter can set.
  */
 const REBASE_LIMIT = { days: 90 };
 

@@ -35,7 +35,7 @@ export const PROPOSAL_MACHINE: Readonly<Record<'absent' | ProposalState, Moves>>
   frozen: {
     RollSealed: 'frozen',
     VotingOpened: 'voting',
-    // A show of hands has been counted.
+    // A vote by show of hands skips the `voting` state: its polls close once the hands are counted.
     PollsClosed: 'polls-closed',
     ProposalLapsed: 'lapsed',
     ProposalReturned: 'deliberation',

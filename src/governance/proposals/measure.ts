@@ -65,7 +65,9 @@ export type SingleMeasure =
 export const ELECTION_METHODS = ['approval', 'ranked'] as const;
 export type ElectionMethod = (typeof ELECTION_METHODS)[number];
 
-/** How a tie is broken: by a random draw (`lot`), or not at all, with the outcome `Tied` (`status-quo`). */
+/**
+ * How a tied election is decided. `lot`: by a random draw. `status-quo`: nothing is elected, and the outcome is `Tied`.
+ */
 export const ELECTION_TIES = ['lot', 'status-quo'] as const;
 export type ElectionTie = (typeof ELECTION_TIES)[number];
 
@@ -148,9 +150,11 @@ export function decidedTextOf(
 }
 
 /**
- * The decision class follows from the kind of measure; an election takes the strictest class among its options. A
- * recall needs only the majority that elected someone, or they could stay in office against most members' wishes. An
- * expulsion needs the same majority as a rule change (two thirds: Robert's Rules of Order, section 63).
+ * Whether a measure needs the ordinary majority or the stricter one for charter changes. An election takes the
+ * strictest class among its options.
+ * Recalling someone from a role is ordinary, like electing them. Otherwise they could stay in office against most
+ * members' wishes.
+ * An expulsion needs the same majority as a rule change (two thirds: Robert's Rules of Order, section 63).
  */
 export const decisionClassOf = (measure: Measure): DecisionClass =>
   singleMeasuresOf(measure).some(({ kind }) => kind === 'change-rules' || kind === 'expel-member')
@@ -158,8 +162,9 @@ export const decisionClassOf = (measure: Measure): DecisionClass =>
     : 'ordinary';
 
 /**
- * Collects a per-class setting from every set of rules that applies to a measure. A rule change must meet both the old
- * and the new rules. A charter measure must also meet the ordinary class's settings.
+ * Collects every value of one setting, such as the timelock, that applies to a measure. A rule change is subject to
+ * both the old and the new rules. A measure in the `charter` decision class is also subject to the `ordinary` class's
+ * settings.
  */
 export function applicableSettings<T>(
   measure: Measure,
@@ -216,17 +221,18 @@ export function partiesAndMaterialsIn(measure: Measure): {
     const scope = way.kind === 'raise-barrier' ? way.scope : undefined;
     for (const party of [
       ...clauses.flatMap(partiesNamedIn),
-      ...(scope ? [scope.parties, scope.exceptions].flatMap(listedIn) : []),
+      ...(scope ? [scope.parties, scope.exceptions].flatMap(explicitEntriesOf) : []),
     ])
       parties.add(party);
-    for (const material of [...clauses.flatMap(materialsNamedIn), ...(scope ? listedIn(scope.materials) : [])])
+    for (const material of [...clauses.flatMap(materialsNamedIn), ...(scope ? explicitEntriesOf(scope.materials) : [])])
       materials.add(material);
   }
   return { parties: [...parties], materials: [...materials] };
 }
 
 /** The listed entries, or none if the value is a keyword such as `all`. */
-const listedIn = (some: readonly string[] | string): readonly string[] => (typeof some === 'string' ? [] : some);
+const explicitEntriesOf = (some: readonly string[] | string): readonly string[] =>
+  typeof some === 'string' ? [] : some;
 
 /**
  * A string that identifies a measure's subject: its kind, the charter parts and roles it affects, and (except in an

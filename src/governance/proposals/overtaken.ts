@@ -37,17 +37,22 @@ function isMoot({ title, prose, measure }: ProposedText<SingleMeasure>, state: C
 }
 
 export interface Overtaken {
-  /** The part of the charter that changed after the freeze, and the revision at which it changed. */
+  /** The part of the charter that changed after the freeze. */
   readonly touched: CharterPart;
   readonly movedTo: number;
-  /** Set if the measure has nothing left to do. `by` is the proposal that superseded it. */
+  /** Set if another change has left the measure with nothing to do. */
   readonly superseded?: true;
   readonly by?: string;
-  /** If it is not superseded, the clauses in force that have changed since the freeze. */
+  /**
+   * The ids of the protocol's clauses that have changed since the freeze. Set only if the measure is not superseded.
+   */
   readonly clauses?: readonly string[];
 }
 
-/** Describes how the charter changed under a frozen text; undefined if the part that it affects is unchanged. */
+/**
+ * Checks whether the part of the charter that a frozen text would change has itself changed since the freeze. Describes
+ * the conflict, or returns undefined if there is none.
+ */
 export function findCharterConflict(
   state: CharterInForce,
   text: ProposedText<SingleMeasure>,

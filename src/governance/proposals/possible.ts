@@ -1,7 +1,7 @@
 // Works out which actions to offer a viewer on a proposal. The deciders still have the final say.
 import type { Admission } from '#community';
 import { maySee, msOf, type Instant, type Viewer } from '#kernel';
-import { isOvertaken } from './charter-changes.rows.ts';
+import { isBasedOnOutdatedCharter } from './charter-changes.rows.ts';
 import { isVotingOpen, ownBallotOf, type GovernanceTables, type OwnBallot, type ProposalRow } from './queries.ts';
 import { awaitsBallot, isAboutViewer } from './awaiting.queries.ts';
 import { proposerMayFreezeFrom } from './proposal.ts';
@@ -15,13 +15,13 @@ export interface AllowedProposalActions {
   readonly ballot: OwnBallot | undefined;
   readonly comment: boolean;
   readonly submit: boolean;
-  /** Change its text. */
+  /** Change the proposal's text. */
   readonly revise: boolean;
   /** Suggest an amendment to someone else's proposal. */
   readonly amend: boolean;
-  /** Rewrite it against the current charter. */
+  /** Rewrite the proposal against the current charter. */
   readonly rebase: boolean;
-  /** Sponsor it, so that it can be admitted without a steward. */
+  /** Sponsor the proposal, so that it can be admitted without a steward. */
   readonly sponsor: boolean;
   readonly withdraw: boolean;
   readonly admit: boolean;
@@ -59,7 +59,7 @@ export function proposalActionsFor(
   const isOwnCase = isAboutViewer(row, { person, parties });
   const isSteward = roles.includes('steward');
   const isInDeliberation = row.state === 'deliberation';
-  const needsRebase = row.state === 'needs-rebase' || (isInDeliberation && isOvertaken(tables, row));
+  const needsRebase = row.state === 'needs-rebase' || (isInDeliberation && isBasedOnOutdatedCharter(tables, row));
   return {
     vote: isVotingOpen(row) && (awaitsBallot(tables, row, person, admissions) || ballot.castAt !== null),
     ballot,

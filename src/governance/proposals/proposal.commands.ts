@@ -12,7 +12,7 @@ import {
   Max,
   Min,
 } from 'class-validator';
-import { MOST_OPENING, MOST_TRUSTEES, PRIVACIES, type Privacy } from '#community';
+import { MOST_REQUIRED_TRUSTEES, MOST_TRUSTEES, PRIVACIES, type Privacy } from '#community';
 import { CHOICES, NONE, STATUS_QUO } from '../voting/choice.ts';
 import { CODE } from './clause.commands.ts';
 import { PROTOCOL, SINGLE_MEASURES, type StatedMeasure } from './measure.commands.ts';
@@ -179,7 +179,7 @@ export class FreezeProposal extends OnText {
   @Optional()
   @IsInt()
   @Min(2)
-  @Max(MOST_OPENING)
+  @Max(MOST_REQUIRED_TRUSTEES)
   readonly threshold?: number;
 }
 

@@ -26,7 +26,10 @@ import { loadRepresentatives } from './representatives.ts';
 import { loadAllRequirements, loadDirectRequirements } from './requirements.ts';
 import { MAX_REFERENCES } from './text-checks.ts';
 
-/** Finds unknown parties and materials in a measure: a clause about a misspelt code would enforce nothing. */
+/**
+ * Finds the parties and materials that a measure names but that are not registered. A clause with a misspelt code would
+ * enforce nothing.
+ */
 function findUnknownReferences({ measure }: Pick<ProposedText, 'measure'>, load: Load) {
   const { parties, materials } = partiesAndMaterialsIn(measure);
   const named = parties.length + materials.length;

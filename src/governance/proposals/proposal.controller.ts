@@ -19,7 +19,7 @@ import {
   Reading,
   Rejects,
   ServiceClock,
-  timedAnswer,
+  timeDependentAnswer,
   Viewing,
   Views,
   withProperties,
@@ -180,8 +180,8 @@ export class ProposalController {
       momentOf(at, this.log, this.clock),
     );
     const named = await this.names.createNameAdder(position, viewer, PROPOSAL_NAME_FIELDS);
-    // A visitor has no actions, so the response does not depend on the time.
-    return (viewer.person === undefined ? answer : timedAnswer)(position, {
+    // An anonymous visitor can take no actions, so their response does not change as time passes.
+    return (viewer.person === undefined ? answer : timeDependentAnswer)(position, {
       ...named(toProposalShown(viewer, row)),
       may,
     });

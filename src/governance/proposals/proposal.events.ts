@@ -1,5 +1,6 @@
-// The events of a proposal from draft to enactment. Its stream holds only phase changes, because every ballot guards on
-// it and other events would force retries.
+// The events of a proposal from draft to enactment. The proposal's stream holds only phase changes. A ballot is
+// accepted only if this stream has not changed in the meantime, so more frequent events would force ballots to be
+// retried.
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Clause, DecisionRule, Outcome, CharterPart, VetoGround } from '#community';
 import type { RollCorrections } from '../voting/on-roll.ts';
@@ -64,7 +65,7 @@ export type ProposalEvent =
         readonly size: number;
         readonly root: string;
         readonly opensAt: Instant;
-        /** A show of hands decides, so no vote is opened. */
+        /** Set if the proposal is decided by a show of hands, so that no online vote is opened. */
         readonly byHands?: true;
         /** In an emergency vote, the number of people who could vote in an ordinary one. */ readonly eligible?: number;
       }
@@ -81,9 +82,12 @@ export type ProposalEvent =
       { readonly proposal: string; readonly reason: 'NotPursued' | 'NotEnactedInTime'; readonly admitted: boolean }
     >
   /**
-   * The proposal returns to deliberation and can be voted on again. An emergency vote had too few present or failed, a
-   * vote did not open in time, or a session ended without its show of hands. `present` and `eligible` are set in an
-   * emergency.
+   * The proposal returns to deliberation and can be voted on again. The reasons are:
+   * `TooFewPresent`: too few members attended an emergency vote.
+   * `NotPassed`: an emergency vote failed.
+   * `NotOpenedInTime`: the vote did not open in time.
+   * `NotCounted`: the session ended without its show of hands.
+   * `present` and `eligible` are set only for an emergency vote.
    */
   | Event<
       'ProposalReturned',
@@ -97,8 +101,8 @@ export type ProposalEvent =
   /** `early` means that a steward closed the polls because everyone had voted. */
   | Event<'PollsClosed', { readonly proposal: string; readonly early?: true }>
   /**
-   * The vote was extended after a late swing or an outage. The swing's direction is not published while the vote is
-   * open. `missed` lists the outages.
+   * The vote was extended, because of an outage or because the outcome changed just before the close (a late swing).
+   * The event does not say which way it changed, since the vote is still open. `missed` lists the outages.
    */
   | Event<
       'VotingExtended',

@@ -21,14 +21,12 @@ import { proposalFold, proposalStream } from './proposal.ts';
 import { renewalDecider } from './renewal.ts';
 import { revisionDecider } from './revising.ts';
 
-/** Starts a proposal as a draft. */
 @CommandHandler(DraftProposal)
 export class DraftProposalHandler extends DeciderHandler(deliberationDecider, DraftProposal, {
   stream: (_, act) => proposalStream(act.newId()),
   context: loadDeliberationContext,
 }) {}
 
-/** Puts a draft before the council. */
 @CommandHandler(SubmitProposal)
 export class SubmitProposalHandler extends DeciderHandler(deliberationDecider, SubmitProposal, {
   stream: (command) => proposalStream(command.proposal),

@@ -44,7 +44,7 @@ export type Proposal =
       readonly pollsClosedAt?: number;
       readonly closedEarly?: true;
       readonly extended?: Extended;
-      /** The deadline for counting paper ballots, and the log position at which counting ended. */
+      /** The deadline for counting paper ballots. */
       readonly canvassUntil?: Instant;
       readonly canvassedAt?: number;
       /** The trustees' deadline for opening sealed ballots. Unset before unsealing, or if the service opens them. */
@@ -65,7 +65,7 @@ export type Proposal =
 
 export interface CertifiedVote {
   readonly round: number;
-  /** The text that was voted on. `election` holds its options, if it had any. */
+  /** The text that was voted on. */
   readonly text: ProposedText;
   readonly election?: ChooseOne;
   readonly frozen: FrozenTerms & { readonly at: FreezePoint };
@@ -91,8 +91,9 @@ const PROPOSER_FREEZE_DELAY = { days: 30 };
 export const proposerMayFreezeFrom = (since: Instant): Instant => after(since, PROPOSER_FREEZE_DELAY);
 
 /**
- * Whether a member may freeze their own proposal, or open its roll, because stewards have left it waiting. This holds
- * even if it is about them: if all the stewards and the proposer are candidates, there may be nobody else to do it.
+ * Whether a member may freeze their own proposal, or open its roll, because stewards have left it waiting. They may do
+ * so even if the proposal is about them. Otherwise nobody could call an election in which the proposer and all the
+ * stewards are candidates.
  */
 export const mayProposerFreeze = ({ proposer, pursuedAt }: ExistingProposal, member: string, now: Instant): boolean =>
   proposer === member && now >= proposerMayFreezeFrom(pursuedAt);
@@ -118,7 +119,10 @@ export function electedOptionOf({ certificate, lastVote }: ExistingProposal): st
 /** A vote on overriding a veto, held on the same roll. */
 type OverrideVote = Extract<ProposalEvent, { type: 'OverrideVotingOpened' }>['data'];
 
-/** A veto is always overridden by ballot, even if a show of hands decided the proposal. */
+/**
+ * Removes the meeting from a vote's terms. A veto is always overridden by ballot, even if a show of hands decided the
+ * proposal.
+ */
 function withoutShowOfHands(frozen: CertifiedVote['frozen']): CertifiedVote['frozen'] {
   const { meeting: _, ...terms } = frozen;
   return terms;

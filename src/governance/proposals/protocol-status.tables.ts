@@ -17,7 +17,7 @@ export const tables = {
       proposal: 'text',
       charterRevision: 'integer',
       enactedAt: 'instant',
-      /** The expiry date, and when the upcoming expiry was announced. */
+      /** The protocol's expiry date, if it has one. */
       until: 'instant?',
       announcedAt: 'instant?',
       /** The suspended clauses: `[{ clause, ground, by, until }]`. */
@@ -38,16 +38,16 @@ export const tables = {
       measure: 'json',
       /** The current revision number. */
       textRevision: 'integer',
-      /** The measure's kind, and the code of the protocol it concerns. */
+      /** The measure's kind. */
       kind: 'text',
       protocol: 'text?',
       /** The charter topic that determines which delegations apply. */
       topic: 'text?',
       /** The ids of the proposals that must be enacted first. */
       requires: 'json',
-      /** The requested privacy; after the freeze, the actual one. */
+      /** The ballot privacy: the requested level before the freeze, and the actual level after it. */
       privacy: 'text?',
-      /** A sealed vote's keys, and the trustees' deadline for opening it. */
+      /** The trustees' keys and other sealing settings, if the vote is sealed. */
       sealing: 'json?',
       unsealingUntil: 'instant?',
       /** The charter revision that the text is based on. */
@@ -65,25 +65,25 @@ export const tables = {
       round: 'integer',
       /** If it needs a rebase, the part of the charter that has changed. */
       touched: 'text?',
-      /** Conflicting clauses that took effect after its freeze, if it needs a rebase. */
+      /** If the proposal needs a rebase, the protocol's clauses that have changed since it was frozen. */
       movedClauses: 'json?',
-      /** The proposal that did, or undid, what this one would have done. */
+      /** The proposal that made this one pointless, by doing the same thing or making it impossible. */
       supersededBy: 'text?',
       /** If enactment failed, the name of the rejection. */
       failure: 'text?',
-      /** These three define the roll: the freeze's log position, its time, and the minimum length of membership. */
+      /** The log position of the freeze. Together with the next two columns, it determines who is on the roll. */
       frozenAt: 'integer?',
       frozenTime: 'instant?',
       membershipBeforeFreeze: 'json?',
       /** `{ added, struck }`: changes to the roll from upheld objections. */
       corrections: 'json?',
       charterRevision: 'integer?',
-      /** Derived from the measure until the freeze, which fixes it. */
+      /** Which of the charter's decision rules applies. It is derived from the measure, and fixed at the freeze. */
       decisionClass: 'text',
       rule: 'json?',
       opensAt: 'instant?',
       closesAt: 'instant?',
-      /** When the late-swing period starts. */
+      /** The start of the late-swing period. A change of outcome after this time extends the vote. */
       swingFrom: 'instant?',
       /** `{ quiet }` if the vote can be closed early. */
       earlyClose: 'json?',
@@ -91,7 +91,10 @@ export const tables = {
       rollSize: 'integer?',
       rollRoot: 'text?',
       pollsClosedAt: 'integer?',
-      /** The time after the close for papers and provisional ballots, if the vote takes them. */
+      /**
+       * How long officials have after the close to count papers and decide provisional ballots. Null if the vote takes
+       * neither.
+       */
       canvass: 'json?',
       /** The deadline for counting paper ballots. */
       canvassUntil: 'instant?',
@@ -109,15 +112,15 @@ export const tables = {
       delegation: 'json?',
       /** `{ session, presence, effect }`, if the vote is held in an emergency session. */
       emergency: 'json?',
-      /** The session whose show of hands decides. */
+      /** The id of the session that decides the proposal by a show of hands, if any. */
       meeting: 'text?',
       contestableUntil: 'instant?',
       /** How many disputes are open on its vote. */
       disputes: 'integer?',
-      /** The end of the timelock, and the deadline for a veto. */
+      /** When the timelock ends and the proposal can be enacted. */
       timelockedUntil: 'instant?',
       vetoUntil: 'instant?',
-      /** `[{ guardian, ground, reasons, at }]`, and the certificate of the vote that was vetoed. */
+      /** The vetoes that guardians have cast: `[{ guardian, ground, reasons, at }]`. */
       vetoes: 'json?',
       vetoedCertificate: 'json?',
     },

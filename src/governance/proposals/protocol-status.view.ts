@@ -308,7 +308,7 @@ export const protocolStatusView = view<
         ...shiftSwingStart(closesAt, rows, proposal),
         pollsClosedAt: null,
       });
-      // A swing that was late for the first close is not late for the extended one.
+      // Reset the list of late ballots, because they are no longer late under the new closing time.
       rows.tally.change(voteKey(proposal, roundOf(rows, proposal)), { closesAt, stampedLater: {} });
     },
     VoterMarked({ data: { proposal, round, voter, station, assisted = false }, time }, rows) {

@@ -46,7 +46,7 @@ export type ProposalPage = ProposalRow & { readonly counts: BallotCounts | null 
 /** `certificateHash` is the certificate's content hash, which a recount should reproduce. */
 export type ProposalShown = ProposalPage & { readonly certificateHash: string | null };
 
-/** @throws Rejection MembersOnly if the viewer may not read members-only data */
+/** Checks that the viewer may read members-only data. @throws Rejection MembersOnly */
 export function assertMembersOnly(viewer: Viewer): void {
   if (!maySee(viewer, ['community'])) throw proposalRejections.MembersOnly();
 }
@@ -64,7 +64,10 @@ export const isElectionVote = ({ measure, vetoedCertificate }: ProposalRow): boo
 /** Whether the current vote's ballots are secret or sealed. */
 const hasPrivateBallots = ({ privacy, frozenAt }: ProposalRow): boolean => frozenAt !== null && privacy !== 'open';
 
-/** @throws Rejection CountsNotTold if the vote is secret or sealed, so that only its certificate gives counts */
+/**
+ * Checks that a vote's running counts may be shown. A secret or sealed vote publishes counts only in its certificate.
+ * @throws Rejection CountsNotTold
+ */
 export function assertCountsVisible(row: ProposalRow): void {
   if (hasPrivateBallots(row)) throw privacyRejections.CountsNotTold({ privacy: row.privacy });
 }
@@ -257,7 +260,10 @@ export const BALLOT_STANDINGS = [
 
 /** A person's ballot in a proposal's latest vote, and whether it counts. */
 export interface OwnBallot {
-  /** Also null while the ballot is sealed, and in a secret vote, so that nobody can press a voter to show it. */
+  /**
+   * The voter's choice, or null if they cast no ballot. It is also null while the ballot is sealed, and in a secret
+   * vote, so that nobody can pressure a voter into showing it.
+   */
   readonly choice: string | null;
   readonly castAt: string | null;
   readonly standing: (typeof BALLOT_STANDINGS)[number];

@@ -13,12 +13,12 @@ const MAX_QUEUED_PER_PROPOSER = 3;
 
 type Rows = RowsOf<typeof queueTables>;
 
-const placesOf = (rows: Rows, proposer: string) =>
+const queuedProposalsOf = (rows: Rows, proposer: string) =>
   (rows.places.current(proposer)?.proposals ?? []) as readonly string[];
 
 /** Queues a submitted proposal. If its proposer is at the limit, their oldest one drops out. */
 export function addToAdmissionQueue(rows: Rows, proposal: string, proposer: string): void {
-  const proposals = [...placesOf(rows, proposer), proposal];
+  const proposals = [...queuedProposalsOf(rows, proposer), proposal];
   if (proposals.length > MAX_QUEUED_PER_PROPOSER) rows.queue.close(proposals.shift() as string);
   if (rows.places.current(proposer)) rows.places.change(proposer, { proposals });
   else rows.places.open(proposer, { proposals });
@@ -30,7 +30,7 @@ export function removeFromAdmissionQueue(rows: Rows, proposal: string): void {
   const proposer = rows.queue.current(proposal)?.proposer;
   if (proposer === undefined) return;
   rows.queue.close(proposal);
-  rows.places.change(proposer, { proposals: placesOf(rows, proposer).filter((one) => one !== proposal) });
+  rows.places.change(proposer, { proposals: queuedProposalsOf(rows, proposer).filter((one) => one !== proposal) });
 }
 
 /** The ids of the queued proposals, newest first. */

@@ -103,7 +103,7 @@ export const proposalRejections = defineRejections({
 });
 
 /** Runs `decide` if the proposal exists and is in one of the given phases; otherwise refuses. */
-export function inPhase(
+export function withProposalInPhase(
   state: Proposal,
   phase: ProposalState | readonly ProposalState[],
   decide: (present: ExistingProposal) => Decision<ProposalEvent>,

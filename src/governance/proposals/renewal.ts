@@ -45,8 +45,8 @@ export const sunsetDecider = decider<CharterEvent, Charter>()({
 });
 
 /**
- * Enough notice for a renewal with the usual reading and voting times. A short-lived protocol gets the last third of
- * its term instead.
+ * How long before a protocol expires the service announces it. This leaves time for a renewal vote with the usual
+ * reading and voting periods. If a third of the protocol's term is shorter than this, that third is used instead.
  */
 const NOTICE = { days: 30 };
 

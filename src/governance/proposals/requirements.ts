@@ -18,7 +18,8 @@ export const requirementRejections = defineRejections({
 });
 
 /**
- * The proposals that a text requires, keyed by ProposalId. `isDisputed` marks a failed one whose vote is under dispute.
+ * The proposals that must be enacted before a given one, keyed by ProposalId. `isDisputed` marks a failed proposal
+ * whose vote is under dispute.
  */
 export type RequiredProposals = Readonly<Record<string, Proposal & { readonly isDisputed?: boolean }>>;
 
@@ -29,7 +30,10 @@ function loadRequiredProposal(id: string, load: Load): RequiredProposals[string]
   return { ...one, isDisputed: blockingDisputes(load(disputes, disputesStream(id)), one.round).length > 0 };
 }
 
-/** Loads a text's direct requirements, which alone decide whether it can be enacted. */
+/**
+ * Loads the proposals that a text requires directly. Indirect requirements are not needed to decide whether it can be
+ * enacted.
+ */
 export const loadDirectRequirements = (
   { requires = [] }: Pick<ProposedText, 'requires'>,
   load: Load,
@@ -39,8 +43,9 @@ export const loadDirectRequirements = (
 const MAX_REQUIREMENTS_FOLLOWED = 200;
 
 /**
- * Loads a text's direct and indirect requirements, nearest first, stopping at those already met. Each stream is
- * guarded, so two concurrent commands cannot create a cycle.
+ * Loads the proposals that a text requires, directly or indirectly, nearest first. Does not follow the requirements of
+ * proposals that are already enacted. The append fails if any loaded stream has changed, so two concurrent commands
+ * cannot create a cycle.
  */
 export function loadAllRequirements({ requires = [] }: Pick<ProposedText, 'requires'>, load: Load): RequiredProposals {
   const found = new Map<string, RequiredProposals[string]>();
@@ -55,7 +60,10 @@ export function loadAllRequirements({ requires = [] }: Pick<ProposedText, 'requi
   return Object.fromEntries(found);
 }
 
-/** The states in which a proposal will not be enacted. A superseded proposal counts as enacted. */
+/**
+ * The states in which a required proposal will never be enacted. `superseded` is not among them, because it counts as
+ * enacted.
+ */
 const FAILED_STATES: readonly Proposal['status'][] = [
   'absent',
   'withdrawn',
@@ -68,7 +76,7 @@ const FAILED_STATES: readonly Proposal['status'][] = [
 ] satisfies readonly ('absent' | ProposalState)[];
 const MET_STATES: readonly Proposal['status'][] = ['enacted', 'superseded'];
 
-/** Whether a required proposal has failed for good. It has not while a dispute could still change the result. */
+/** Whether a required proposal has failed for good. Returns false while a dispute could still change its result. */
 function hasFailed(one: RequiredProposals[string] | undefined, now: Instant): boolean {
   if (!one || one.status === 'absent') return true;
   const { status, contestableUntil, frozen, isDisputed } = one;

@@ -1,7 +1,7 @@
 // Revises a proposal's text before the freeze. Once the proposal is admitted, its subject cannot change.
 import { accept, contentHash, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, isInForce, isMember } from '#community';
-import { checkBaseRevision, checkBaseRevisionStated } from './basis.ts';
+import { checkBaseRevision, requireBaseRevision } from './basis.ts';
 import { toProposedText, type DeliberationContext } from './deliberation.ts';
 import { checkProposedText } from './text-checks.ts';
 import { measureSubjectOf, charterChangeSince, type ProposedText } from './measure.ts';
@@ -41,13 +41,13 @@ export function checkRevision(
   return (
     checkBaseRevision(text, from, charter) ??
     checkProposedText(text, charter, context, present.proposal) ??
-    (before === after ? undefined : checkBaseRevisionStated(text, from, charter))
+    (before === after ? undefined : requireBaseRevision(text, from, charter))
   );
 }
 
 /**
- * Builds the next revision. It keeps the previous base charter revision unless the proposer says they have read a newer
- * one.
+ * Builds the event data for a proposal's next revision. The revision stays based on the same charter revision, unless
+ * the proposer says they have read a newer one (`from`).
  */
 export const nextRevisionOf = (
   { proposal: id, textRevision, writtenAgainst, status }: ExistingProposal,

@@ -20,7 +20,7 @@ import { checkOrderOnParty, checkOrderOnPerson } from '../enactment/orders.ts';
 import { isElection, singleMeasuresOf, type Measure, type ProposedText, type SingleMeasure } from './measure.ts';
 import { proposalRejections } from './rejections.ts';
 import { checkRequirements, type RequiredProposals } from './requirements.ts';
-import { privacyNotAllowed, privacyOf } from '../privacy/privacy.ts';
+import { privacyNotAllowedRejection, privacyOf } from '../privacy/privacy.ts';
 import { sessionRejections } from '../sessions/session.rejections.ts';
 
 /** The state of everything that a text refers to. */
@@ -47,8 +47,8 @@ export const expiresBy = (measure: Measure, instant: Instant): boolean =>
   singleMeasuresOf(measure).some((way) => 'until' in way && way.until !== undefined && way.until <= instant);
 
 /**
- * The most parties and materials that a text can name. Each needs a lookup that blocks other commands. A wider clause
- * should use `all`.
+ * The most parties and materials that a text can name. Each needs a lookup that blocks other commands. A clause that
+ * covers more should use `all`.
  */
 export const MAX_REFERENCES = 1_000;
 
@@ -90,7 +90,7 @@ export function checkProposedText(
   if (context.tooManyNamed !== undefined)
     return proposalRejections.TooManyNamed({ named: context.tooManyNamed, most: MAX_REFERENCES });
   if (topic !== undefined && !topics.includes(topic)) return delegationRejections.NoSuchTopic({ topic, topics });
-  if (!privacyOf(text, charter.rules)) return privacyNotAllowed(text, charter.rules);
+  if (!privacyOf(text, charter.rules)) return privacyNotAllowedRejection(text, charter.rules);
   if (isElection(measure) && new Set(measure.options.map(({ option }) => option)).size < measure.options.length)
     return proposalRejections.OptionTwice();
   const requirement = checkRequirements(text, context.required ?? {}, context.now, ownId);

@@ -2,8 +2,8 @@
 import { describeEvents, type Event } from '#kernel';
 
 /**
- * For example, the delegation was already revoked, the proposal admitted, the dispute decided, or a failed vote's
- * contest period ended. `undertaking` is the task's key.
+ * Closes a task that turned out to be unnecessary, such as ending a delegation that was already revoked. `undertaking`
+ * is the task's key.
  */
 export type UndertakingEvent = Event<'UndertakingSettled', { readonly undertaking: string }>;
 
@@ -12,7 +12,7 @@ export const undertakingEvents = describeEvents<UndertakingEvent>({
   UndertakingSettled: { wire: 'governance.undertaking-settled.v1', visibility: () => [] },
 });
 
-export const undertakingSettled = (undertaking: string): UndertakingEvent => ({
+export const undertakingSettledEvent = (undertaking: string): UndertakingEvent => ({
   type: 'UndertakingSettled',
   data: { undertaking },
 });

@@ -1,6 +1,6 @@
 // Attendance: members check in and out themselves, and at an ordinary session a steward can tick them off.
 import { accept, decider, defineRejections, refuse, type Act, type Decision, type Rejection } from '#kernel';
-import { communityRejections, hasSuffrage, holdsRole, type Admission, type Membership } from '#community';
+import { communityRejections, isEligibleForNewRolls, holdsRole, type Admission, type Membership } from '#community';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { CheckIn, CheckOut, MarkAbsent, MarkPresent } from './session.commands.ts';
 import { isPresent, presence, type Presence, type PresenceEvent } from './presence.ts';
@@ -41,8 +41,9 @@ export const checkInDecider = decider<PresenceEvent, Presence>()({
       { sessions, membership, actor, now, onBehalfOf }: Context,
     ): Decision<PresenceEvent> {
       const session = findActiveSession(sessions, id);
-      // Being present gives a vote, so suspended members may check in: their suspension might be overturned.
-      if (!hasSuffrage(membership.admissions) || onBehalfOf !== undefined)
+      // Suspended members may check in too. Presence gives a vote, which they would need if their suspension were
+      // overturned.
+      if (!isEligibleForNewRolls(membership.admissions) || onBehalfOf !== undefined)
         return refuse(proposalRejections.MembersOnly());
       if (!session || now >= session.endsAt) return refuse(sessionRejections.NoSuchSession());
       if (now < session.beginsAt) return refuse(sessionRejections.SessionNotBegun({ beginsAt: session.beginsAt }));
@@ -75,7 +76,8 @@ function whyCannotTakeAttendance({ session, membership, now }: AttendanceContext
 }
 
 /**
- * Marking someone who is already present (or absent) is not an error, since they may just have checked in themselves.
+ * Decides a steward's attendance marks. Marking someone who is already present (or absent) is not an error, since they
+ * may just have checked in or out themselves.
  */
 export const attendanceDecider = decider<PresenceEvent, Presence>()({
   ...presence,
@@ -83,7 +85,7 @@ export const attendanceDecider = decider<PresenceEvent, Presence>()({
     MarkPresent({ session, person }: MarkPresent, state, context: AttendanceContext): Decision<PresenceEvent> {
       const fault = whyCannotTakeAttendance(context);
       if (fault) return refuse(fault);
-      if (!hasSuffrage(context.admissions)) return refuse(presenceRejections.NoVoteHere());
+      if (!isEligibleForNewRolls(context.admissions)) return refuse(presenceRejections.NoVoteHere());
       if (isPresent(state)) return accept();
       if (state.length >= MAX_PRESENCE_CHANGES) return refuse(presenceRejections.CameTooOften());
       return accept({ type: 'MarkedPresent', data: { session, person, by: context.actor } });

@@ -6,7 +6,7 @@ import {
   capByEmergencyLimit,
   holdsRole,
   isInForce,
-  matterOfScope,
+  effectOfBarrierScope,
   findUnratifiedDecision,
   type Charter,
   type CharterEvent,
@@ -17,7 +17,7 @@ import { proposalRejections } from '../proposals/rejections.ts';
 import type { OrderBarrier } from './mandate.commands.ts';
 import { sessionRejections } from './session.rejections.ts';
 
-/** Just long enough to hold an emergency session. */
+/** How long a guardian's order lasts without ratification: just long enough to hold an emergency session. */
 const MAX_ORDER_DURATION = { hours: 72 };
 
 interface Context
@@ -49,7 +49,7 @@ export const barrierOrderDecider = decider<CharterEvent, Charter>()({
       );
       if (fault) return refuse(fault);
       if (scope.exceptions.some((one) => represented.includes(one))) return refuse(proposalRejections.OwnCase());
-      const before = findUnratifiedDecision(state, [matterOfScope('closes', scope)]);
+      const before = findUnratifiedDecision(state, [effectOfBarrierScope('closes', scope)]);
       if (before) return refuse(sessionRejections.AwaitsRatification({ decision: before.proposal }));
       return accept({
         type: 'BarrierRaised',

@@ -1,5 +1,5 @@
-// Records when a barrier expires, or returns after an emergency lifted it. Both take effect on time, even if the event
-// is written later.
+// Records when a barrier expires, or comes back into force after an emergency decision lifted it temporarily. Both
+// changes take effect at their due time, even if the event is written later.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { charter, type Charter, type CharterEvent } from '#community';
 import { commandToRun, process } from '#runtime';

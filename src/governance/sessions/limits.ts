@@ -1,20 +1,20 @@
 // Limits what an emergency session may decide, based on a measure's effect rather than its title.
 import {
   findProtocolInForce,
-  matterOfClause,
-  matterOfScope,
-  RALLY_MATTER,
+  effectOfClause,
+  effectOfBarrierScope,
+  RALLY_EFFECT,
   findUnratifiedDecision,
   type CharterInForce,
-  type Matter,
+  type DecisionEffect,
 } from '#community';
 import type { Rejection } from '#kernel';
 import { singleMeasuresOf, type Measure, type SingleMeasure } from '../proposals/measure.ts';
 import { sessionRejections } from './session.rejections.ts';
 
 /**
- * Whether a protocol with this code would exempt a party from an untouchable clause. Adopting it would undo an ordinary
- * vote's restriction.
+ * Whether a protocol with this code would exempt a party from an existing ban (an `untouchable` clause). An emergency
+ * session may not adopt such a protocol, because that would undo an ordinary vote's restriction.
  */
 const grantsExemption = ({ protocols }: CharterInForce, code: string): boolean =>
   protocols.some(({ clauses }) =>
@@ -25,18 +25,18 @@ const grantsExemption = ({ protocols }: CharterInForce, code: string): boolean =
 function emergencyMattersOf(
   measure: SingleMeasure,
   charter: CharterInForce,
-): readonly Matter[] | { readonly why: string } {
+): readonly DecisionEffect[] | { readonly why: string } {
   switch (measure.kind) {
     case 'raise-barrier':
-      return [matterOfScope('closes', measure.scope)];
+      return [effectOfBarrierScope('closes', measure.scope)];
     case 'lift-barrier': {
       const barrier = charter.barriers.find((one) => one.barrier === measure.barrier);
       // Lifting a barrier that is itself an unratified emergency measure needs no ratification.
       if (!barrier || barrier.ifRatified !== undefined) return barrier?.lifted ? { why: 'it is lifted' } : [];
-      return [matterOfScope('opens', barrier.scope)];
+      return [effectOfBarrierScope('opens', barrier.scope)];
     }
     case 'mandate-rally':
-      return [RALLY_MATTER];
+      return [RALLY_EFFECT];
     case 'ratify-suspension':
       return charter.suspensions.some(
         ({ protocol, clause, ratified }) => ratified && protocol === measure.protocol && clause === measure.clause,
@@ -49,7 +49,7 @@ function emergencyMattersOf(
       if (findProtocolInForce(charter, measure.protocol)) return { why: 'a protocol of this code is in force' };
       if (grantsExemption(charter, measure.protocol))
         return { why: 'a clause in force frees a party while this protocol is' };
-      return measure.clauses.map(matterOfClause);
+      return measure.clauses.map(effectOfClause);
     default:
       return { why: `${measure.kind} is for ordinary votes` };
   }
@@ -65,7 +65,8 @@ export const isForEmergency = (measure: Measure): boolean =>
 
 /** Why an emergency session cannot decide a measure, or one of its options; undefined if it can. */
 export function checkEmergencyMeasure(measure: Measure, charter: CharterInForce): Rejection | undefined {
-  // Ignore guardians' orders: an order exists to buy time for a session to decide the same matter.
+  // Leave guardians' orders out of the check. An order only buys time, so a session must be able to decide the same
+  // matter.
   const sessions = { emergencies: charter.emergencies.filter(({ by }) => by === undefined) };
   for (const way of singleMeasuresOf(measure)) {
     const matters = emergencyMattersOf(way, charter);

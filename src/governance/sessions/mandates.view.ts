@@ -20,7 +20,7 @@ const tables = {
       until: 'instant',
       /** For an emergency barrier, when it would expire if an ordinary vote ratified it. */
       ifRatified: 'instant?',
-      /** The proposal that lifted it and, if that was an emergency decision, when the lifting ends. */
+      /** The proposal that lifted the barrier, if any. */
       liftedBy: 'text?',
       liftedUntil: 'instant?',
     },
@@ -49,7 +49,6 @@ const tables = {
   }),
 };
 
-/** The kinds of emergency decision. */
 export const EMERGENCY_DECISION_KINDS = [
   'barrier-raised',
   'barrier-lifted',
@@ -114,7 +113,7 @@ export const mandatesView = view<CharterEvent>()({
       rows.rally.open(proposal, { title, purpose, place, calledAt: instantOf(time), until, ifRatified });
     },
     EmergencyAnnulled({ data: { proposal }, time }, rows) {
-      // A ratified decision rests on the ratifying vote, so the annulment does not affect it.
+      // If the decision has been ratified, it stays in force even though the emergency vote was annulled.
       if (rows.decision.current(proposal)?.ratified !== false) return;
       rows.decision.close(proposal);
       if (rows.rally.current(proposal)) rows.rally.change(proposal, { until: instantOf(time), ifRatified: null });

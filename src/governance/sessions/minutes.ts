@@ -29,7 +29,7 @@ const MINUTED_EVENTS = [
   'ProposalSuperseded',
   'ProposalExpired',
 ] as const;
-/** The events that end the minutes' account of a vote. */
+/** After one of these events, the minutes record nothing more about a vote. */
 const FINAL_EVENTS: readonly MinutedEvent['type'][] = [
   'ProposalEnacted',
   'EnactmentFailed',
@@ -124,7 +124,7 @@ const proposalsCountedByHands = (log: WholeLog, session: string, from: number, u
     type === 'BatchAgreed' && data.hands?.session === session ? data.proposal : [],
   );
 
-/** Returns undefined if the session has not been opened. */
+/** Builds a session's minutes. Returns undefined if the session has not been opened. */
 export const minutesInquiry: Inquiry<{ readonly session: string }, Minutes | undefined> = {
   name: 'minutes',
   answer(log, { session }) {

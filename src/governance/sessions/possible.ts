@@ -1,5 +1,5 @@
 // Works out which actions to offer a viewer on a session. The deciders still have the final say.
-import { hasSuffrage, type Admission, type EmergencyRule, type Rules } from '#community';
+import { isEligibleForNewRolls, type Admission, type EmergencyRule, type Rules } from '#community';
 import { after, type Instant, type Viewer } from '#kernel';
 import type { GovernanceTables } from '../proposals/queries.ts';
 import { presenceKey } from './presence.rows.ts';
@@ -107,7 +107,7 @@ export function sessionActionsFor(
   // Only its convener can end an emergency session, so that opponents cannot shut it down.
   const ends = leads && (kind === 'ordinary' || row.convenedBy === person);
   return {
-    checkIn: isRunning && !isThere && hasSuffrage(admissions),
+    checkIn: isRunning && !isThere && isEligibleForNewRolls(admissions),
     checkOut: (isCalled || isOpen) && isThere,
     attendance: leads && isRunning && kind === 'ordinary',
     open: leads && isCalled && isRunning && isClearToOpen(asked, row),

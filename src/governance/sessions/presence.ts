@@ -9,7 +9,7 @@ export type PresenceEvent =
   | Event<'CheckedIn', { readonly session: string; readonly person: string }>
   | Event<'CheckedOut', { readonly session: string; readonly person: string }>
   | Event<'MarkedPresent', Marked>
-  /** A correction: unlike somebody who leaves, this person is not in the minutes. */
+  /** Corrects a mistaken attendance record. The person is left out of the minutes, unlike somebody who checked out. */
   | Event<'MarkedAbsent', Marked>;
 
 /** `by` is the steward who took attendance. */

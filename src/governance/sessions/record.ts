@@ -23,12 +23,12 @@ export interface SessionDocument {
   readonly when: (time: number) => string;
 }
 
-const bylineFor = ({ nameOf }: SessionDocument, words: PaperWords, person: string | undefined): string => {
+const renderByline = ({ nameOf }: SessionDocument, words: PaperWords, person: string | undefined): string => {
   const name = person === undefined ? undefined : nameOf(person);
   return name === undefined ? '' : ` ${words.by} ${escapeMarkdown(name)}`;
 };
 
-const headerLines = ({ kind, community, place, reasons }: SessionDocument, words: PaperWords): string[] => [
+const renderHeaderLines = ({ kind, community, place, reasons }: SessionDocument, words: PaperWords): string[] => [
   `${kind === 'emergency' ? words.emergency : words.session} ${words.of} ${escapeMarkdown(community)}, ${escapeMarkdown(place)}.`,
   ...(reasons === null ? [] : ['', `${words.why}: ${escapeMarkdown(reasons)}`]),
 ];
@@ -54,10 +54,10 @@ export function renderAgenda(
   const times = [
     `- ${words.begins}: ${paper.when(begins)}`,
     `- ${words.ends}: ${paper.when(ends)}`,
-    `- ${words.convened}: ${paper.when(convened)}${bylineFor(paper, words, convenedBy)}`,
+    `- ${words.convened}: ${paper.when(convened)}${renderByline(paper, words, convenedBy)}`,
   ];
   return markdownDocument(`${words.agenda}: ${escapeMarkdown(paper.title)}`, [
-    headerLines(paper, words),
+    renderHeaderLines(paper, words),
     times,
     [`## ${words.agenda}`],
     paper.agenda.length > 0 ? renderAgendaItems(paper, words) : [words.emptyAgenda],
@@ -113,17 +113,17 @@ export const tellersIn = (deed: MinutedEvent): readonly string[] =>
 
 export function renderMinutes(paper: SessionDocument, { opened, closed, present, notes, handled }: Minutes): string {
   const words = paperWordsIn(paper.language);
-  const at = (position: number): string => `(${words.position} ${position})`;
+  const formatLogPosition = (position: number): string => `(${words.position} ${position})`;
   const course = [
-    `- ${words.opened}: ${paper.when(opened.time)}${bylineFor(paper, words, opened.by)}. ${at(opened.position)}`,
+    `- ${words.opened}: ${paper.when(opened.time)}${renderByline(paper, words, opened.by)}. ${formatLogPosition(opened.position)}`,
     closed
-      ? `- ${words.closed}: ${paper.when(closed.time)}${bylineFor(paper, words, closed.by)}. ${at(closed.position)}`
+      ? `- ${words.closed}: ${paper.when(closed.time)}${renderByline(paper, words, closed.by)}. ${formatLogPosition(closed.position)}`
       : `- ${words.stillOpen}`,
   ];
-  const entryLine = ({ position, time, what }: Entry): string => {
+  const renderEntryLine = ({ position, time, what }: Entry): string => {
     const tellers = tellersIn(what).flatMap((person) => paper.nameOf(person) ?? []);
     const countedBy = tellers.length > 0 ? ` ${words.tellers}: ${escapeMarkdown(tellers.join(', '))}.` : '';
-    return `- ${paper.when(time)}: ${describeEvent(what, words, '**')}.${countedBy} ${at(position)}`;
+    return `- ${paper.when(time)}: ${describeEvent(what, words, '**')}.${countedBy} ${formatLogPosition(position)}`;
   };
   const names = present
     .flatMap((person) => paper.nameOf(person) ?? [])
@@ -133,13 +133,14 @@ export function renderMinutes(paper: SessionDocument, { opened, closed, present,
   const deeds = handled.flatMap(({ proposal, title, entries }) => [
     [`### ${escapeMarkdown(title)}`],
     [`(${words.proposal} \`${proposal}\`)`],
-    entries.map(entryLine),
+    entries.map(renderEntryLine),
   ]);
   const noted = notes.map(
-    ({ item, note, position }) => `- ${renderAgendaItem(paper, words, item)}: ${escapeMarkdown(note)} ${at(position)}`,
+    ({ item, note, position }) =>
+      `- ${renderAgendaItem(paper, words, item)}: ${escapeMarkdown(note)} ${formatLogPosition(position)}`,
   );
   return markdownDocument(`${words.minutes}: ${escapeMarkdown(paper.title)}`, [
-    headerLines(paper, words),
+    renderHeaderLines(paper, words),
     course,
     [`## ${words.presence}`],
     attendance,

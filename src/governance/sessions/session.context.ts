@@ -34,7 +34,10 @@ export const droppedProposalIds = (command: object, state: Sessions): readonly s
     ? agendaProposalIds(state, command.session).filter((id) => !command.proposals.includes(id))
     : [];
 
-/** People entered from a register have no admission on their own stream, but the view knows theirs. */
+/**
+ * Loads a person's admissions to membership. People imported from a member register have none on their own stream, so
+ * theirs come from the community view.
+ */
 export async function loadAdmissions(
   session: Session | undefined,
   person: string,

@@ -34,13 +34,13 @@ import {
   rowOf,
   Secrets,
   text,
-  timeOfPosition,
+  createPositionTimeLookup,
   Viewing,
   Views,
 } from '#http';
-import { instantOf, msOf, timeInWords, type Viewer } from '#kernel';
+import { instantOf, msOf, formatTimeInWords, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
-import { calendarEntries } from '../proposals/deadline.words.ts';
+import { toCalendarEntries } from '../proposals/deadline.words.ts';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { findVisibleProposal } from '../proposals/queries.ts';
 import { MARKDOWN } from './markdown.ts';
@@ -336,14 +336,14 @@ export class SessionController {
     const community =
       readCommunity((await this.views.read(communityView, { asOf: position, waitFor: position })).tables) ??
       notFound('community', 'self');
-    const entries = calendarEntries(sessionStartDeadline(row), community, this.site.url);
+    const entries = toCalendarEntries(sessionStartDeadline(row), community, this.site.url);
     return answer(
       position,
       renderCalendar({
         ...community,
         language: noticeLocaleOf(community.language),
         entries,
-        timeOf: timeOfPosition(this.log),
+        timeOf: createPositionTimeLookup(this.log),
       }),
       CALENDAR,
     );
@@ -370,7 +370,7 @@ export class SessionController {
       titleOf: (proposal) => findVisibleProposal(governance.tables, viewer, proposal)?.title,
       nameOf: (person) =>
         readPersonName(community.tables, person, viewer, (sealed) => this.secrets.open(sealed)) ?? undefined,
-      when: (time) => timeInWords(instantOf(time), timeZone, noticeLocaleOf(language)),
+      when: (time) => formatTimeInWords(instantOf(time), timeZone, noticeLocaleOf(language)),
     };
     return { position, row, paper };
   }

@@ -38,7 +38,7 @@ export function councilDeadlines(
   { session }: SessionTables,
   { barrier, rally }: ReaderOf<typeof mandatesView.tables>,
 ): Deadline[] {
-  const ends =
+  const toExpiryDeadline =
     (what: Deadline['what'], pathOf: (key: string) => string) =>
     ({ key, title, until, ifRatified, since }: Ending): Deadline => ({
       id: `${key}.until`,
@@ -53,7 +53,7 @@ export function councilDeadlines(
     ...session.list(newest).rows.flatMap(sessionStartDeadline),
     ...barrier
       .list({ ...newest, where: { state: 'raised' } })
-      .rows.map(ends('barrier-ends', (key) => `/barriers/${key}`)),
-    ...rally.list(newest).rows.map(ends('rally-ends', () => '/rallies')),
+      .rows.map(toExpiryDeadline('barrier-ends', (key) => `/barriers/${key}`)),
+    ...rally.list(newest).rows.map(toExpiryDeadline('rally-ends', () => '/rallies')),
   ];
 }

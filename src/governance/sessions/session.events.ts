@@ -1,5 +1,5 @@
-// The events of council sessions, and the fold of upcoming and open ones. All sessions share one stream, because they
-// are few and an emergency session must be checked against the previous one.
+// The events of council sessions, and the fold that tracks upcoming and open sessions. All sessions share one stream,
+// because they are few and each emergency session must be checked against the previous one.
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 
 export const SESSIONS_STREAM = 'sessions-self';
@@ -29,7 +29,7 @@ export type SessionEvent =
       }
     >
   | Event<'AgendaRevised', { readonly session: string; readonly by: string; readonly agenda: readonly AgendaItem[] }>
-  /** Repeats the title and times, so that invitees can be told what was cancelled. */
+  /** The event repeats the session's title and times, so that invitees can be told what was cancelled. */
   | Event<
       'SessionCalledOff',
       {
@@ -86,7 +86,10 @@ export interface Sessions {
   readonly present: readonly Session[];
   /** When the last completed emergency session began. */
   readonly lastEmergency?: Instant;
-  /** When each convener's last emergency session without a vote began. It delays only that convener's next one. */
+  /**
+   * For each convener, the start of their last emergency session that held no vote. Such a session delays only that
+   * convener's next emergency session.
+   */
   readonly idle?: Readonly<Record<string, Instant>>;
 }
 

@@ -50,8 +50,8 @@ import { sessionRejections } from './session.rejections.ts';
 import type { FrozenTerms } from '../voting/certificate.ts';
 
 /**
- * The limits on a session's length and on how far ahead it can be convened. They stop one emergency session from
- * blocking the next for long.
+ * The longest that a session may last. Together with `MAX_LEAD_TIME`, this stops one emergency session from blocking
+ * the next for long.
  */
 const MAX_DURATION = { ordinary: { days: 7 }, emergency: { days: 1 } };
 const MAX_LEAD_TIME = { ordinary: { days: 365 }, emergency: { days: 14 } };
@@ -107,8 +107,8 @@ function sessionTimesFor(
 }
 
 /**
- * Why an emergency session cannot begin at this time; undefined if it can. `blocks` says which other sessions prevent
- * it.
+ * Why an emergency session cannot begin at this time; undefined if it can. `blocks` says whether another upcoming or
+ * open emergency session counts as a conflict.
  */
 function checkEmergencyInterval(
   { present, lastEmergency, idle = {} }: Sessions,
@@ -166,8 +166,8 @@ function proposalsAwaitingHands(session: string, proposals: readonly Proposal[])
 }
 
 /**
- * Closes a session, unless one of its votes is about to open. Whether it held a vote decides whose next emergency
- * session it delays.
+ * Closes a session, unless one of its votes is about to open. An emergency session that held no vote is marked `idle`.
+ * It then delays only its own convener's next emergency session, rather than everyone's.
  */
 function decideClose(
   { session, kind, open }: Session,
@@ -207,8 +207,8 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
         return refuse(sessionRejections.MayNotConvene());
       const time = sessionTimesFor(command, limits ? after(now, limits.notice) : now, now);
       if (isRejection(time)) return refuse(time);
-      // An unopened session blocks only its own convener. Otherwise someone could block others by convening one and
-      // then cancelling it.
+      // A session that has not opened blocks only its own convener from calling another. Otherwise someone could block
+      // everyone by convening a session and then cancelling it.
       const another =
         limits && checkEmergencyInterval(state, { by: actor, ...time }, limits, ({ open, by }) => open || by === actor);
       if (another) return refuse(another);

@@ -49,5 +49,5 @@ export class CountHands extends OnProposal {
   readonly abstain!: number;
 }
 
-/** Sent by a process when the tellers agree, or when the session ends without their count. */
+/** Sent by a process when the tellers agree on a count, or when the session ends before they do. */
 export class ConcludeShowOfHands extends OnProposal {}

@@ -68,7 +68,7 @@ export class CountHandsHandler extends DeciderHandler(countHandsDecider, CountHa
   stream: (command) => pollingStream(command.proposal),
   context: async (command, load, { actor }, state) => {
     const of = load(proposalFold, proposalStream(command.proposal));
-    // Everybody else is refused anyway, so skip the lookups for them.
+    // Only tellers may enter a count, so skip the attendance lookups for anyone else.
     const listed = officersOf(state, TELLERS.station).includes(actor) ? command.present : [];
     return {
       proposal: of,

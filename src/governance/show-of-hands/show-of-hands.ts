@@ -1,5 +1,6 @@
-// A show of hands: a proposal is frozen for a session and stays frozen, so no ballots are taken. It is certified once
-// its tellers agree, and goes back to deliberation if the session ends first.
+// Rules for deciding a proposal by a show of hands at a session. The proposal stays in the `frozen` state, so no
+// ballots are taken. It is certified once the tellers agree on a count, and goes back to deliberation if the session
+// ends first.
 import { accept, after, decider, defineRejections, refuse, type Act, type Decision, type Instant } from '#kernel';
 import type { Rules } from '#community';
 import { commandToRun, process } from '#runtime';
@@ -10,7 +11,7 @@ import { decisionClassOf, isElection, type ProposedText } from '../proposals/mea
 import { proposalIdOf } from '../proposals/proposal-id.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalFold, type Proposal } from '../proposals/proposal.ts';
-import { inPhase, proposalRejections } from '../proposals/rejections.ts';
+import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
 import { findActiveSession, type SessionEvent, type Sessions } from '../sessions/session.events.ts';
 import { sessionRejections } from '../sessions/session.rejections.ts';
 import type { CallShowOfHands, ConcludeShowOfHands } from './meeting.commands.ts';
@@ -59,8 +60,8 @@ export const meetingRejections = defineRejections({
 /** The minimum notice that members get of a show of hands. */
 export const HANDS_NOTICE = { days: 3 };
 
-/** The earliest time at which a session can begin and still decide a text frozen now. */
-export function earliestMeeting({ reading }: Rules, now: Instant): Instant {
+/** The earliest start of a session that could decide a proposal by a show of hands, if the proposal were frozen now. */
+export function earliestShowOfHandsTime({ reading }: Rules, now: Instant): Instant {
   const [announced, read] = [after(now, HANDS_NOTICE), after(now, reading)];
   return announced > read ? announced : read;
 }
@@ -85,7 +86,7 @@ export const showOfHandsDecider = decider<ProposalEvent, Proposal>()({
         const { kind, agenda, beginsAt: opensAt, endsAt: closesAt } = session;
         const isListed = agenda.some((item) => 'proposal' in item && item.proposal === present.proposal);
         if (kind !== 'ordinary' || !isListed) return meetingRejections.NotOnSessionAgenda();
-        const earliest = earliestMeeting(rules, now);
+        const earliest = earliestShowOfHandsTime(rules, now);
         if (opensAt < earliest) return meetingRejections.SessionTooSoon({ earliest });
         const latest = after(earliest, leeway);
         if (opensAt > latest) return proposalRejections.VotingTooFar({ latest, opensAt });
@@ -103,7 +104,7 @@ export const concludeShowOfHandsDecider = decider<ProposalEvent, Proposal>()({
       state,
       { sessions, isCounted }: Context & { readonly isCounted: boolean },
     ): Decision<ProposalEvent> {
-      return inPhase(state, 'frozen', ({ proposal: id, frozen, roll }) => {
+      return withProposalInPhase(state, 'frozen', ({ proposal: id, frozen, roll }) => {
         if (frozen?.meeting === undefined) return refuse(meetingRejections.NoHandsAwaited());
         if (!roll) return refuse(proposalRejections.RollNotSealed());
         if (isCounted) return accept({ type: 'PollsClosed', data: { proposal: id } });

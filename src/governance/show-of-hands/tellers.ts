@@ -1,4 +1,5 @@
-// The tellers of a show of hands. They are the officers of a polling station, and their count is its only batch.
+// Rules for the tellers, who count a show of hands. They are stored as the officers of a polling station, and their
+// count as that station's only batch.
 import { accept, contentHash, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, holdsRole } from '#community';
 import type { PollingEvent } from '../polling/polling.events.ts';
@@ -9,7 +10,7 @@ import {
   whyCannotOfficiate,
   polling,
   stationAt,
-  unfitOfficers,
+  findIneligibleOfficers,
   type Polling,
   type StaffingContext,
   type Station,
@@ -45,10 +46,10 @@ export const nameTellersDecider = decider<PollingEvent, Polling>()({
     NameTellers({ tellers }: NameTellers, state, context: StaffingContext & Act): Decision<PollingEvent> {
       return withPendingShowOfHands(state, context.proposal, (present) => {
         if (!holdsRole(context.membership, 'steward')) return refuse(communityRejections.StewardRequired());
-        const unfit = unfitOfficers(present, tellers, [], context);
+        const unfit = findIneligibleOfficers(present, tellers, [], context);
         if (unfit.length > 0) return refuse(meetingRejections.TellerIsParty({ tellers: unfit }));
-        // Leave out stewards named as tellers, who cannot approve themselves. Otherwise three founders could never find
-        // a second steward.
+        // Count only the stewards who are not nominated as tellers, since nobody can approve their own nomination.
+        // Otherwise, in a community of three stewards, the second approval could never be given.
         const stewards =
           context.stewards - Object.values(context.officers).filter((one) => holdsRole(one, 'steward')).length;
         const { proposal, round } = present;

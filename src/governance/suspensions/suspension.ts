@@ -31,7 +31,9 @@ import { commandToRun, process } from '#runtime';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { EndSuspension, SuspendClause } from './suspension.commands.ts';
 
-/** Just long enough for everyone to hear about the suspension and bring a proposal. */
+/**
+ * The longest that guardians can suspend a clause: just long enough for everyone to hear about it and bring a proposal.
+ */
 const MAX_SUSPENSION = { hours: 72 };
 
 export const suspensionRejections = defineRejections({
@@ -55,8 +57,8 @@ interface SuspensionContext {
 }
 
 /**
- * Whether a clause names the party, or bars it as one of all external parties. A clause that binds everyone equally is
- * no conflict of interest.
+ * Whether a clause singles out the party: it names the party, or bans all external parties and this is one. A guardian
+ * who represents such a party may not suspend the clause. A clause that binds everyone equally does not count.
  */
 const isAboutParty = (clause: Clause, of: KnownParty): boolean =>
   partiesNamedIn(clause).includes(of.party) ||
@@ -104,7 +106,7 @@ export const suspensionDecider = decider<CharterEvent, Charter>()({
       { actor, now }: Act,
     ): Decision<CharterEvent> {
       if (actor !== SYSTEM_ACTOR) return refuse(proposalRejections.NotYetDue());
-      // A vote may have extended the suspension before the process that sent this command saw the extension.
+      // A vote may have extended the suspension after the process sent this command, so check its end time again.
       const standing =
         isInForce(state) && findProtocolInForce(state, protocol)?.charterRevision === charterRevision
           ? suspensionOf(state, { protocol, clause }, now)

@@ -56,13 +56,16 @@ export interface Gap {
 }
 
 export interface Availability {
-  /** Set while heartbeats are needed: their end time and interval, and the last and next heartbeat. */
+  /**
+   * Set while heartbeats are needed. Says when they can stop (`until`), how often they are due, and when the last and
+   * next ones fall.
+   */
   readonly watch?: { readonly until: Instant; readonly everyMs: number; readonly last: number; readonly next: Instant };
   /** The most recent gaps that were long enough to extend a vote open at the time. */
   readonly gaps: readonly Gap[];
 }
 
-/** More than enough, since votes last a year at most and outages are rare. */
+/** The most gaps to remember. This is more than enough, since votes last a year at most and outages are rare. */
 const MAX_GAPS = 1_000;
 
 function evolve({ watch, gaps }: Availability, event: Recorded<AvailabilityEvent>): Availability {
@@ -118,8 +121,8 @@ export const availabilityDecider = decider<AvailabilityEvent, Availability>()({
 });
 
 /**
- * The periods in which a vote should have been open but was unavailable for longer than its `outage` limit: a late
- * opening, and gaps that ended before the polls closed.
+ * The outages that lasted longer than the vote's `outage` limit while it should have been open. They include a late
+ * opening, and any gap in the heartbeats that ended before the polls closed.
  */
 export function outagesDuringVote(
   { frozen, opened, pollsClosedAt = 0 }: Pick<ExistingProposal, 'frozen' | 'opened' | 'pollsClosedAt'>,

@@ -23,26 +23,29 @@ import { proposalRejections } from '../proposals/rejections.ts';
 export const ballotStream = (proposal: string, voter: string): string => `ballot-${proposal}-${voter}`;
 
 export type BallotEvent =
-  /** `choice` is encrypted if the vote is sealed or secret. `replaces` is the revision of the earlier ballot. */
+  /**
+   * `choice` is encrypted if the vote is sealed or secret. If the voter had already voted, `replaces` is the stream
+   * revision of their earlier ballot.
+   */
   | Event<'BallotCast', BallotCastV1 & { readonly round: number }>
   | Event<'BallotWithdrawn', BallotWithdrawnV1 & { readonly round: number }>;
 
 type BallotWithdrawnV1 = { readonly proposal: string; readonly voter: string; readonly choice: string };
 type BallotCastV1 = BallotWithdrawnV1 & { readonly replaces?: number };
 
-/** Early events have no round, because a proposal could only be voted on once. */
-const inFirstRound = <D>(before: D) => ({ ...before, round: 1 });
+/** Upgrades a version 1 event. Those have no round, because a proposal could then be voted on only once. */
+const withFirstRound = <D>(before: D) => ({ ...before, round: 1 });
 
 export const ballotEvents = describeEvents<BallotEvent>({
   BallotCast: {
     wire: 'governance.ballot-cast.v2',
     visibility: 'community',
-    upcasters: { 'governance.ballot-cast.v1': (before: BallotCastV1) => inFirstRound(before) },
+    upcasters: { 'governance.ballot-cast.v1': (before: BallotCastV1) => withFirstRound(before) },
   },
   BallotWithdrawn: {
     wire: 'governance.ballot-withdrawn.v2',
     visibility: 'community',
-    upcasters: { 'governance.ballot-withdrawn.v1': (before: BallotWithdrawnV1) => inFirstRound(before) },
+    upcasters: { 'governance.ballot-withdrawn.v1': (before: BallotWithdrawnV1) => withFirstRound(before) },
   },
 });
 
@@ -97,7 +100,10 @@ export const ballotRejections = defineRejections({
   NoBallot: [409, 'you have no ballot on record in this vote', 'There is nothing to withdraw.'],
 });
 
-/** Without a limit, one voter could slow down the count for everybody. */
+/**
+ * The most ballots that one voter can cast in a round. Without a limit, one voter could slow down the count for
+ * everybody.
+ */
 const MAX_CASTS = 1_000;
 
 /** `casts` counts every ballot cast in the round, including withdrawn ones. */
@@ -191,8 +197,8 @@ export const ballotDecider = decider<BallotEvent, Ballot>()({
       const data = { proposal, round, voter: context.actor, choice: conceal ? conceal(choice) : choice };
       const before = ballotInRound(state, round);
       if (!before) return accept({ type: 'BallotCast', data });
-      // Secret ballots never match here, as each is encrypted differently. Refusing a repeat would reveal the earlier
-      // choice.
+      // Refuse a repeat of the same choice. This never triggers in a secret vote, where each ballot is encrypted
+      // differently. That is intended: the refusal would reveal the earlier choice.
       if (before.choice === data.choice) return refuse(ballotRejections.SameChoice({ choice }));
       return accept({ type: 'BallotCast', data: { ...data, replaces: before.revision } });
     },

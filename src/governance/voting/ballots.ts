@@ -11,7 +11,7 @@ class ChoiceTable {
   private readonly numbers = new Map<string, number>();
   private readonly texts: string[] = [];
 
-  numberOf(choice: string): number {
+  intern(choice: string): number {
     const known = this.numbers.get(choice);
     if (known !== undefined) return known;
     this.numbers.set(choice, this.texts.length);
@@ -31,7 +31,10 @@ const NONE = -1;
  */
 export class Ballots {
   private readonly spoken = new ChoiceTable();
-  /** One row per ballot cast, in order: its voter, choice and log position. */
+  /**
+   * The voter of each ballot, in the order cast. `said` and `at` hold each ballot's choice and log position at the same
+   * index.
+   */
   private readonly voters: string[] = [];
   private readonly said: number[] = [];
   private readonly at: number[] = [];
@@ -51,7 +54,7 @@ export class Ballots {
     { late, first }: { readonly late: boolean; readonly first: boolean },
   ): void {
     const row = this.voters.push(voter) - 1;
-    this.said.push(this.spoken.numberOf(choice));
+    this.said.push(this.spoken.intern(choice));
     this.at.push(position);
     if (!first) this.changed.set(voter, row);
     if (late) this.late.push(row);
@@ -70,7 +73,7 @@ export class Ballots {
   revealChoices(reveal: (choice: string, voter: string) => string): void {
     for (let row = 0; row < this.said.length; row += 1) {
       if (this.isCounted(row))
-        this.said[row] = this.spoken.numberOf(
+        this.said[row] = this.spoken.intern(
           reveal(this.spoken.textOf(this.said[row] as number), this.voters[row] as string),
         );
     }
@@ -86,7 +89,10 @@ export class Ballots {
     return new Set([...this.voters.filter((_, row) => this.isCounted(row)), ...this.marks.keys()]);
   }
 
-  /** How often each choice was made; a ballot counts once, and once more for each vote that it carries. */
+  /**
+   * How many votes each choice received. A ballot counts once for its voter, and once more for each vote delegated to
+   * them.
+   */
   *choices(carried: ReadonlyMap<string, number> = new Map()): Choices {
     const times: number[] = [];
     for (let row = 0; row < this.said.length; row += 1) {
@@ -99,7 +105,7 @@ export class Ballots {
   }
 
   /** The number of spoiled ballots, including the delegated votes that they carry. */
-  spoiled(carried?: ReadonlyMap<string, number>): number {
+  countSpoiled(carried?: ReadonlyMap<string, number>): number {
     for (const [choice, count] of this.choices(carried)) if (choice === SPOILED) return count;
     return 0;
   }
@@ -111,7 +117,7 @@ export class Ballots {
   hash(): string {
     const hash = createHash('sha256');
     let lines = '';
-    // Sort by position, because provisional ballots were added last whenever they were upheld.
+    // Sort by log position, because upheld provisional ballots are appended after all the others.
     for (const row of [...this.at.keys()].toSorted((a, b) => (this.at[a] as number) - (this.at[b] as number))) {
       if (!this.isCounted(row)) continue;
       lines += `${this.voters[row]} ${this.spoken.textOf(this.said[row] as number)} ${this.at[row]}\n`;

@@ -37,7 +37,10 @@ export interface FrozenTerms {
   readonly meeting?: string;
   /** The waiting periods and veto rules between certification and enactment, if any. */
   readonly aftermath?: EnactmentDelays;
-  /** Changes to the roll from upheld objections, if any. Only older events store these in the public freeze itself. */
+  /**
+   * Changes to the roll from upheld objections, if any. They come from `RollCorrected`. Only older `ProposalFrozen`
+   * events contain them directly.
+   */
   readonly corrections?: RollCorrections;
   /**
    * The time after the close for counting paper ballots and deciding provisional ones. Unset if the vote takes neither.
@@ -47,12 +50,18 @@ export interface FrozenTerms {
   readonly privacy?: ClosedPrivacy;
   /** For a sealed vote: the trustees' keys, and how long they have to release them. */
   readonly sealing?: Sealing & { readonly release: Duration };
-  /** For an election: how a ranked count breaks ties between links with equal support. If unset, they stay tied. */
+  /**
+   * For a ranked election, how to compare two head-to-head wins that have the same number of supporters. If unset, they
+   * count as equally strong.
+   */
   readonly equalLinks?: EqualLinks;
 }
 
 export interface EarlyClose {
-  /** How long all ballots must have been unchanged, unless the vote is open and unanimous. */
+  /**
+   * How long all ballots must have been unchanged before the vote can close early. There is no wait if the ballots are
+   * open (not secret or sealed) and all agree.
+   */
   readonly quiet: Duration;
 }
 
@@ -109,7 +118,7 @@ export interface UnopenedCount {
 export type Counted = PlainCounts | ElectionCounts | UnopenedCount;
 
 export interface Certified {
-  /** The number of people on the roll, and the roll's Merkle root. */
+  /** The number of people on the roll. */
   readonly roll: number;
   readonly rollRoot: string;
   readonly rule: DecisionRule;
@@ -118,8 +127,8 @@ export interface Certified {
   /** The log position up to which ballots count. */
   readonly pollsClosedAt: number;
   /**
-   * The positions of ballots timestamped at or after the closing time. They count, because the decider's clock accepted
-   * them in time.
+   * The log positions of ballots timestamped at or after the closing time. They still count, because they were accepted
+   * before the deadline and only written to the log after it.
    */
   readonly stampedLater: readonly number[];
   /** Why the vote was extended, if it was. */
@@ -153,7 +162,7 @@ export interface EnactmentDelays {
     readonly guardians: number;
     readonly grounds: readonly VetoGround[];
     readonly window: Duration;
-    /** The decision rule for overriding the veto, and how long that vote stays open. */
+    /** The decision rule for a vote on overriding the veto. */
     readonly override: DecisionRule;
     readonly voting: Duration;
   };
@@ -162,7 +171,7 @@ export interface EnactmentDelays {
 
 /** A certificate's summary of delegated votes. */
 export interface DelegatedVotes {
-  /** How many delegates carried votes, and how many they carried besides their own. */
+  /** How many delegates cast votes for other people. */
   readonly delegates: number;
   readonly carried: number;
   /** The most votes that any one delegate carried. */

@@ -20,7 +20,7 @@ export const parseRanking = (ranking: string): string[][] => ranking.split('>').
 
 export const parseApprovals = (choice: string): string[] => (choice === NONE ? [] : choice.split(','));
 
-const sorted = (codes: readonly string[]): string[] => codes.toSorted();
+const sortCodes = (codes: readonly string[]): string[] => codes.toSorted();
 
 /** Whether every code is a valid option, and none is repeated. */
 const areValidOptions = (named: readonly string[], options: readonly string[]): boolean =>
@@ -42,18 +42,19 @@ export function canonicalChoice(election: ChooseOne | undefined, text: string): 
   const options = election.options.map(({ option }) => option);
   if (election.method === 'approval') {
     const approved = parseApprovals(text);
-    return areValidOptions(approved, options) ? sorted(approved).join(',') || NONE : undefined;
+    return areValidOptions(approved, options) ? sortCodes(approved).join(',') || NONE : undefined;
   }
   const groups = parseRanking(text);
   const ranked = [...options, STATUS_QUO];
   if (!areValidOptions(groups.flat(), ranked)) return undefined;
   // Ranking every option equally expresses no preference, so it is an abstention.
-  return groups[0]?.length === ranked.length ? ABSTAIN : groups.map((group) => sorted(group).join('=')).join('>');
+  return groups[0]?.length === ranked.length ? ABSTAIN : groups.map((group) => sortCodes(group).join('=')).join('>');
 }
 
 /**
- * The choice to count for a sealed ballot that decrypts to `text`. An all-equal ranking keeps the form in `onRecord`,
- * because older votes did not count it as an abstention.
+ * The choice to count for a sealed ballot that decrypts to `text`. This is normally its canonical form. The exception
+ * is a ranking in which all options are equal. That is now an abstention, but older votes counted it as a ranking, so
+ * the form recorded at unsealing (`onRecord`) is kept.
  */
 export function unsealedChoiceToCount(
   election: ChooseOne | undefined,

@@ -13,7 +13,7 @@ import type { ChooseOne, ElectionMethod } from '../proposals/measure.ts';
 import { currentElectionOf, proposalFold, proposalStream } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import { privacyRejections } from '../privacy/privacy.ts';
-import { readSealed } from '../privacy/sealing.ts';
+import { decryptSealedBallot } from '../privacy/sealing.ts';
 import { choiceRevealerFor } from '../privacy/secrecy.ts';
 import { readUnsealedBallots } from '../privacy/unsealing.ts';
 import { voteKey } from '../proposals/ballots.rows.ts';
@@ -120,7 +120,7 @@ export function decryptBallotBox(
       const { contentKey = '', choice: onRecord } = unsealed.get(voter) ?? {};
       const choice = unsealedChoiceToCount(
         election,
-        readSealed(sealing, { vote, voter }, sealed, contentKey) ?? '',
+        decryptSealedBallot(sealing, { vote, voter }, sealed, contentKey) ?? '',
         onRecord,
       );
       if (choice === undefined) spoiled.set(voter, sealed);
@@ -146,7 +146,7 @@ export function tallyBallotBox(election: ChooseOne | undefined, box: BallotBox, 
     ...(papers ? { paper: papers.votes } : {}),
     ...(hands ? { hands: hands.shown } : {}),
     ...(provisional ? { provisional } : {}),
-    ...(isSealed ? { spoiled: ballots.spoiled(carried) } : {}),
+    ...(isSealed ? { spoiled: ballots.countSpoiled(carried) } : {}),
   };
   if (election) return { ...countElection(election, choicesIn(box), method), ...rest };
   const counts = { yes: 0, no: 0, abstain: 0 };
@@ -191,8 +191,8 @@ export const ballotCountInquiry: Inquiry<CountQuery, Tally> = {
 };
 
 /**
- * Tallies an open-ballot vote at each of the given ascending positions. Paper ballots are left out, as they are counted
- * after the close.
+ * Tallies a vote at each of the given log positions, which must be in ascending order. Only for votes that are neither
+ * secret nor sealed. Paper ballots are left out, as they are counted after the close.
  */
 export const talliesAtPositionsInquiry: Inquiry<
   { readonly proposal: string; readonly positions: readonly number[] },

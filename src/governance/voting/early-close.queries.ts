@@ -8,7 +8,7 @@ import { earliestCloseTime } from './early-close.ts';
 /** How many people have yet to vote or, once all have, when the vote can be closed. */
 export type EarlyCloseOutlook = { readonly missing: number } | { readonly from: Instant };
 
-/** Undefined if the vote is not open, or will run until its deadline. */
+/** Whether and when a vote can be closed early. Undefined if it is not open, or will run until its deadline. */
 export function earlyCloseOutlookOf(tables: GovernanceTables, row: ProposalRow): EarlyCloseOutlook | undefined {
   const { earlyClose, rollSize, closesAt, privacy } = row;
   const vote = currentVoteKey(row);

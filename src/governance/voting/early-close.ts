@@ -1,4 +1,4 @@
-// Closing a vote early: once everybody has voted, and nobody can be taken by surprise.
+// Rules for closing a vote early. Everybody must have voted, and have had time to respond to the last change.
 import {
   accept,
   after,
@@ -17,7 +17,7 @@ import type { MarkEvent } from '../polling/marking.ts';
 import type { CloseEarly } from '../proposals/proposal.commands.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalFold, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
-import { inPhase, proposalRejections } from '../proposals/rejections.ts';
+import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
 import type { BallotEvent } from './ballot.ts';
 import type { EarlyClose, FrozenTerms } from './certificate.ts';
 
@@ -40,8 +40,8 @@ export const earlyCloseRejections = defineRejections({
 });
 
 /**
- * The early-close terms to record at the freeze. The quiet period is as long as the late-swing period, even in a secret
- * or sealed vote.
+ * The early-close terms to record at the freeze. `quiet` is how long ballots must stay unchanged before an early close.
+ * It is as long as the late-swing period, even in a secret or sealed vote, which has no late-swing extension.
  */
 export function earlyCloseTermsFor(
   { earlyClose, lateSwing: { n, d } }: Rules,
@@ -54,7 +54,7 @@ export function earlyCloseTermsFor(
 
 export interface LastBallot {
   readonly castAt: Instant;
-  /** Null if it cannot be read yet, as on paper. */
+  /** Null for a paper ballot, which cannot be read yet. */
   readonly choice: string | null;
 }
 
@@ -72,7 +72,7 @@ export const lastBallotFold: Fold<BallotEvent | MarkEvent, (LastBallot & { reado
   evolve(state, { type, data, time }) {
     if (type === 'BallotCast') return { round: data.round, castAt: instantOf(time), choice: data.choice };
     if (type === 'VoterMarked') return { round: data.round, castAt: instantOf(time), choice: null };
-    // Marking a voter withdraws their online ballot, but not their paper.
+    // A withdrawal removes only an online ballot. A paper ballot, whose choice is null, still counts.
     if (type === 'BallotWithdrawn') return state?.choice === null ? state : null;
     return type === 'VoterMarkStruck' ? null : state;
   },
@@ -80,7 +80,7 @@ export const lastBallotFold: Fold<BallotEvent | MarkEvent, (LastBallot & { reado
 
 interface Context extends Act {
   readonly membership: Membership;
-  /** One for each person on the roll. Undefined if anybody has not voted. */
+  /** The ballots of everybody on the roll. Undefined if anybody has not voted. */
   readonly ballots: readonly LastBallot[] | undefined;
 }
 
@@ -88,10 +88,11 @@ export const earlyCloseDecider = decider<ProposalEvent, Proposal>()({
   ...proposalFold,
   decide: {
     CloseEarly(_: CloseEarly, state, { membership, ballots, now }: Context): Decision<ProposalEvent> {
-      return inPhase(state, VOTING_STATES, ({ proposal: id, frozen }) => {
+      return withProposalInPhase(state, VOTING_STATES, ({ proposal: id, frozen }) => {
         if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
         if (!frozen?.earlyClose) return refuse(earlyCloseRejections.NoEarlyClose());
-        // The deadline may extend the vote, even if the service has not got round to it yet.
+        // Once the deadline has passed, leave the vote to the normal close, which may extend it. The process may not
+        // have run yet.
         if (now >= frozen.closesAt) return refuse(proposalRejections.WrongPhase({ phase: 'polls-closed' }));
         if (!ballots) return refuse(earlyCloseRejections.BallotsMissing());
         const from = earliestCloseTime(frozen.earlyClose, frozen.privacy === undefined, ballots);

@@ -19,7 +19,7 @@ export type ElectionCount = { readonly ballots: number; readonly abstain: number
 /** An election's result, with enough detail to follow each step. Options are identified by code. */
 export type Election = {
   readonly options: readonly string[];
-  /** Options that meet threshold and floor against the status quo. */
+  /** The options that have enough support against the status quo to meet the decision rule's threshold and floor. */
   readonly eligible: readonly string[];
   /** The eligible options tied for first place, if there is a tie. */
   readonly tied?: readonly string[];
@@ -131,7 +131,7 @@ export interface ElectionTerms {
   readonly roll: number;
   /** The seed for a tie-breaking draw. It was fixed before the vote opened. */
   readonly rollRoot: string;
-  /** The setting fixed at the freeze. */
+  /** How to compare head-to-head wins with equal support, as fixed at the freeze. */
   readonly equalLinks?: EqualLinks | undefined;
 }
 
@@ -174,12 +174,16 @@ function findBestByApproval(
   rule: DecisionRule,
   roll: number,
 ) {
-  const votes = (i: number): number => approvals[i] ?? 0;
+  const approvalsFor = (i: number): number => approvals[i] ?? 0;
   const eligible = codes
     .map((_, i) => i)
-    .filter((i) => decideApproval(rule, { yes: votes(i), no: ballots - votes(i), roll }) === 'passed');
-  const most = Math.max(...eligible.map(votes));
-  return { result: { method, options: codes, approvals }, eligible, best: eligible.filter((i) => votes(i) === most) };
+    .filter((i) => decideApproval(rule, { yes: approvalsFor(i), no: ballots - approvalsFor(i), roll }) === 'passed');
+  const most = Math.max(...eligible.map(approvalsFor));
+  return {
+    result: { method, options: codes, approvals },
+    eligible,
+    best: eligible.filter((i) => approvalsFor(i) === most),
+  };
 }
 
 function findBestByRanking(
@@ -190,10 +194,10 @@ function findBestByRanking(
   const { paths, opposed, strengths, order } = rankBySchulze(pairwise, equalLinks);
   const quo = codes.length;
   const all = [...codes, STATUS_QUO];
-  const against = (i: number, j: number): number => pairwise[i]?.[j] ?? 0;
-  const meets = (i: number): boolean =>
-    decideApproval(rule, { yes: against(i, quo), no: against(quo, i), roll }) === 'passed';
-  const eligible = codes.map((_, i) => i).filter((i) => meets(i) && beats(strengths, i, quo));
+  const countRankedAbove = (i: number, j: number): number => pairwise[i]?.[j] ?? 0;
+  const passesAgainstStatusQuo = (i: number): boolean =>
+    decideApproval(rule, { yes: countRankedAbove(i, quo), no: countRankedAbove(quo, i), roll }) === 'passed';
+  const eligible = codes.map((_, i) => i).filter((i) => passesAgainstStatusQuo(i) && beats(strengths, i, quo));
   const result = {
     method,
     options: all,

@@ -22,8 +22,9 @@ export const outageWatchFlag = ({ frozen }: Timing): { readonly watched?: true }
   frozen?.outage ? { watched: true } : {};
 
 /**
- * Whether a period should start again in full. It does if the service reaches its deadline later than the vote's outage
- * limit, since nobody can tell how much of the period was usable. A period restarts only once.
+ * Whether a waiting period should start again in full because of an outage. It should if the service handles the
+ * period's deadline late, by more than the vote's outage limit. Nobody can then tell how much of the period was usable.
+ * A period restarts only once.
  */
 export const restartsAfterOutage = ({ frozen, again = false }: Timing, until: Instant, now: Instant): boolean =>
   !again && frozen?.outage !== undefined && now > after(until, frozen.outage);

@@ -32,8 +32,8 @@ export function hasVote(
 }
 
 /**
- * Whether a voter may vote online. They need an identity from before the freeze, so that nobody can be given one to
- * sway a vote under way.
+ * Whether a voter may vote online. They need an online identity from before the freeze, so that nobody can be given one
+ * to sway a vote under way.
  */
 export const mayVoteOnline = (frozenAt: number, admissions: readonly Admission[] = []): boolean =>
   admissions.every(({ onScreenSince = 0 }) => onScreenSince <= frozenAt);

@@ -117,7 +117,8 @@ export const recountInquiry: Inquiry<RecountQuery, Promise<Recount>> = {
     if (!vote) throw recountRejections.NotCertified({ phase: state.status });
     const { certificate, frozen, round, election } = vote;
     if (method !== undefined && !election) throw recountRejections.NotAnElection({ method });
-    // Another method publishes totals that the certificate does not, which could expose secret ballots in a small vote.
+    // Counting by another method would reveal totals that are not in the certificate. In a small secret vote, those
+    // could show how people voted.
     if (method !== undefined && frozen.privacy === 'secret')
       throw privacyRejections.CountsNotTold({ privacy: frozen.privacy });
     const rule = overrideDecisionRule(certificate.rule, under);

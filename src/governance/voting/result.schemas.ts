@@ -16,7 +16,7 @@ import {
   type ShowOfHands,
 } from './certificate.ts';
 
-/** The same schemas as in the command that founds a community. */
+/** `rule` and `duration` refer to the schemas that the command for founding a community also uses. */
 export const rule = { $ref: '#/components/schemas/StatedDecisionRule' };
 export const duration = { $ref: '#/components/schemas/StatedDuration' };
 export const root = { type: 'string', description: 'Merkle root of the roll.' };

@@ -36,7 +36,7 @@ export interface OutcomeTerms {
   /** Unset for a yes/no vote. */
   readonly election?: ChooseOne | undefined;
   readonly rule: DecisionRule;
-  /** The number of people on the roll, and its Merkle root. */
+  /** The number of people on the roll. */
   readonly roll: number;
   readonly rollRoot: string;
   readonly equalLinks?: EqualLinks | undefined;

@@ -28,7 +28,7 @@ export function readFrozenProposal(
   return { ...state, frozen: state.frozen };
 }
 
-/** Gives the same seal as the one computed from the view for a small roll. */
+/** Seals a large roll from the log. The result is the same as when a small roll is sealed from the view. */
 export const rollSealInquiry: Inquiry<RollSealQuery, RollSummary> = {
   name: 'roll-seal',
   answer(log, { proposal, key }) {

@@ -2,7 +2,7 @@
 // entries, so each voter can prove their own entry but nobody can recover the list.
 import { HASH_BYTES, hmacOf, leafHash, levelAbove, merkleRoot, rootOfPath } from '#kernel';
 import {
-  admissionsAfter,
+  applyEventToAdmissions,
   ROLL_EVENTS,
   qualifiesForRoll,
   type Admission,
@@ -15,15 +15,15 @@ import { applyRollCorrections } from './on-roll.ts';
 import type { ExistingProposal } from '../proposals/proposal.ts';
 
 /**
- * One entry's salt: an HMAC-SHA-256 under the service's roll key, so only that voter need be told it. `vote` is a
- * `voteKey`.
+ * The salt for one voter's roll entry. It is an HMAC-SHA-256 under the service's roll key, so it can be given to that
+ * voter without revealing anyone else's. `vote` is a `voteKey`.
  */
-export const saltOf = (key: Uint8Array, vote: string, person: string): Buffer =>
+export const deriveRollSalt = (key: Uint8Array, vote: string, person: string): Buffer =>
   Buffer.from(hmacOf(key, `${vote}\n${person}`, 'hex'), 'hex');
 
-/** An entry's leaf: salt ‖ PersonId. */
-const leafOf = (key: Uint8Array, vote: string, person: string): Buffer =>
-  leafHash(saltOf(key, vote, person), Buffer.from(person));
+/** The Merkle leaf hash of a voter's roll entry, computed over their salt followed by their PersonId. */
+const hashRollEntry = (key: Uint8Array, vote: string, person: string): Buffer =>
+  leafHash(deriveRollSalt(key, vote, person), Buffer.from(person));
 
 /** The people on a vote's roll, from the memberships in the log at the freeze. */
 export function readRoll(
@@ -42,7 +42,7 @@ export function readRoll(
       continue;
     }
     const { person } = event.data;
-    admissions.set(person, admissionsAfter(admissions.get(person) ?? [], event));
+    admissions.set(person, applyEventToAdmissions(admissions.get(person) ?? [], event));
   }
   const members = [...admissions].flatMap(([person, own]) =>
     own.some((one) => qualifiesForRoll(one, at, membershipBeforeFreeze)) ? [person] : [],
@@ -53,8 +53,8 @@ export function readRoll(
 }
 
 /** The leaf hashes, sorted by PersonId. */
-const leavesOf = (key: Uint8Array, vote: string, persons: readonly string[]): Buffer[] =>
-  persons.toSorted().map((person) => leafOf(key, vote, person));
+const hashRollEntries = (key: Uint8Array, vote: string, persons: readonly string[]): Buffer[] =>
+  persons.toSorted().map((person) => hashRollEntry(key, vote, person));
 
 /** Computes a roll's size and Merkle root. */
 export function computeRollSeal(
@@ -62,7 +62,7 @@ export function computeRollSeal(
   vote: string,
   persons: readonly string[],
 ): { size: number; root: string } {
-  const leaves = leavesOf(key, vote, persons);
+  const leaves = hashRollEntries(key, vote, persons);
   return { size: leaves.length, root: merkleRoot(leaves).toString('hex') };
 }
 
@@ -73,7 +73,7 @@ export interface RollEntry {
   /** The entry's index on the roll, from 0. */
   readonly index: number;
   readonly size: number;
-  /** Siblings from the entry upwards (RFC 6962, section 2.1.1). */
+  /** The Merkle proof: the sibling hashes from the entry up to the root (RFC 6962, section 2.1.1). */
   readonly path: readonly string[];
   readonly root: string;
 }
@@ -93,7 +93,7 @@ export interface RollTree {
 }
 
 export function buildRollTree(key: Uint8Array, vote: string, persons: readonly string[]): RollTree {
-  let level: readonly Buffer[] = leavesOf(key, vote, persons);
+  let level: readonly Buffer[] = hashRollEntries(key, vote, persons);
   const size = level.length;
   const levels: Uint8Array[] = [];
   while (level.length > 1) {
@@ -125,12 +125,12 @@ export function proveRollEntry(
   const index = indexOfPerson(person, size, personAt);
   if (index === undefined) return undefined;
   const beside = index ^ 1;
-  const path = beside < size ? [leafOf(key, vote, personAt(beside)).toString('hex')] : [];
+  const path = beside < size ? [hashRollEntry(key, vote, personAt(beside)).toString('hex')] : [];
   for (const [height, hashes] of levels.entries()) {
     const at = ((index >> (height + 1)) ^ 1) * HASH_BYTES;
     if (at < hashes.length) path.push(Buffer.from(hashes.subarray(at, at + HASH_BYTES)).toString('hex'));
   }
-  return { person, salt: saltOf(key, vote, person).toString('hex'), index, size, path, root };
+  return { person, salt: deriveRollSalt(key, vote, person).toString('hex'), index, size, path, root };
 }
 
 /**

@@ -1,18 +1,23 @@
 // The Schulze method: turns a pairwise matrix into strongest paths and an order of options. It knows nothing of quorum,
-// threshold or status quo. A link's strength is its winning votes; with equal support, less opposition is stronger.
+// threshold or status quo.
+// A link is one option's head-to-head win over another. Its strength is the number of voters who support the win. Of
+// two links with equal support, the one with less opposition is stronger.
 // Source: M. Schulze, “A new monotonic, clone-independent, reversal symmetric, and Condorcet-consistent single-winner
 // election method”, Social Choice and Welfare 36 (2011), sections 2.1 to 2.3.
 
 /** `[i][j]` is the number of voters who rank option i above option j. */
 export type Matrix = readonly (readonly number[])[];
 
-/** The tie-break between links with equal support. Votes frozen without it treat such links as equal. */
+/**
+ * How to compare two head-to-head wins that have the same number of supporters. With `less-opposed`, a win of 10 to 3
+ * is stronger than a win of 10 to 7. If a vote's terms do not have this setting, the two count as equally strong.
+ */
 export type EqualLinks = 'less-opposed';
 
 export interface SchulzeResult {
   /** `[i][j]`: support of the weakest link on the strongest path from i to j; 0 where there is no path. */
   readonly paths: Matrix;
-  /** `[i][j]`: the opposition to that link. Unset if only support counts. */
+  /** `[i][j]`: the opposition to the weakest link on the strongest path from i to j. Unset if only support counts. */
   readonly opposed?: Matrix;
   /** `[i][j]`: support and opposition combined in one number. Higher is stronger. */
   readonly strengths: Matrix;
@@ -28,7 +33,10 @@ export const beats = (strengths: Matrix, i: number, j: number): boolean =>
 export const unbeatenOptions = (strengths: Matrix, among: readonly number[]): number[] =>
   among.filter((i) => !among.some((j) => beats(strengths, j, i)));
 
-/** Takes a square matrix of non-negative integers and ignores its diagonal. Runs in cubic time. */
+/**
+ * Ranks options by the Schulze method, in cubic time. `pairwise` is a square matrix of non-negative integers, and its
+ * diagonal is ignored.
+ */
 export function rankBySchulze(pairwise: Matrix, equalLinks?: EqualLinks): SchulzeResult {
   // Scale support so that one extra supporting vote outweighs any amount of opposition.
   const scale = equalLinks === undefined ? 1 : 1 + Math.max(0, ...pairwise.flat());

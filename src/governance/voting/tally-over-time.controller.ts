@@ -19,7 +19,7 @@ import {
   Public,
   Reading,
   Rejects,
-  timeOfPosition,
+  createPositionTimeLookup,
   Viewing,
   Views,
 } from '#http';
@@ -29,7 +29,7 @@ import { assertCountsVisible, assertMembersOnly, findVisibleProposal } from '../
 import { ballotRejections } from './ballot.ts';
 import { talliesAtPositionsInquiry } from './counting.ts';
 import { election, markedCounts, plainCounts } from './result.schemas.ts';
-import { tallyOverTime, type TallyOverTime, type TallyPoint } from './tally-over-time.ts';
+import { sampleTallyOverTime, type TallyOverTime, type TallyPoint } from './tally-over-time.ts';
 
 class PointsAsked {
   @Doc('How many points to return, including the start and end. Default: 50. At most 20 for a vote between options.')
@@ -93,11 +93,11 @@ export class TallyOverTimeController {
     const row = findVisibleProposal(read.tables, viewer, proposal) ?? notFound('proposal', proposal);
     if (row.certificate === null) assertMembersOnly(viewer);
     assertCountsVisible(row);
-    const shown = await tallyOverTime(read.tables, row, read.position, points, {
-      timeOf: timeOfPosition(this.log),
+    const shown = await sampleTallyOverTime(read.tables, row, read.position, points, {
+      timeOf: createPositionTimeLookup(this.log),
       positionAt: (time) => this.log.positionAt(time),
       tablesAt: async (asOf) => (await this.views.read(protocolStatusView, { asOf })).tables,
-      // Read as of the last point, so that all requests after the close become identical inquiries.
+      // Read as of the last point, so that all requests after the close ask the same question and can share one answer.
       growth: (positions) =>
         this.inquiries.answer(
           talliesAtPositionsInquiry,

@@ -51,10 +51,10 @@ export interface TallyHistorySource {
 const MAX_ELECTION_POINTS = 20;
 
 /**
- * Samples the current vote's tally up to a position, at `asked` points at most (two or more). Undefined if the vote has
- * not opened.
+ * Samples the current vote's tally at evenly spaced times, up to the log position `upTo`. Returns at most `asked`
+ * points, which must be two or more. Undefined if the vote has not opened.
  */
-export async function tallyOverTime(
+export async function sampleTallyOverTime(
   tables: GovernanceTables,
   row: ProposalRow,
   upTo: number,

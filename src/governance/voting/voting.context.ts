@@ -4,7 +4,7 @@ import type { Load } from '#runtime';
 import { claims, claimsStream, countSettledClaims } from '../polling/claim.ts';
 import { countClaims } from '../polling/counts-at-close.ts';
 import { pollingStream } from '../polling/polling.events.ts';
-import { polling, stationsIn } from '../polling/polling.ts';
+import { polling, stationsInRound } from '../polling/polling.ts';
 import { choiceConcealerFor } from '../privacy/concealing.ts';
 import { hasEnoughKeys } from '../privacy/privacy.context.ts';
 import { BALLOTS_KEY } from '../privacy/secrecy.ts';
@@ -86,10 +86,10 @@ export const countSealedBallots = (
   );
 
 /**
- * The tally of a sealed vote once all its ballots are open, or just their number if keys are missing. Undefined while
- * they are being opened.
+ * The tally of a sealed vote once all its ballots are opened. If too few keys have been released, gives only the number
+ * of unopened ballots. Undefined while the ballots are being opened.
  */
-export async function unsealedTally(state: ExistingProposal, load: Load): Promise<Tally | undefined> {
+export async function loadSealedVoteTally(state: ExistingProposal, load: Load): Promise<Tally | undefined> {
   const { proposal: id, round } = state;
   const opened = load(unsealingDecider, unsealingStream(id));
   if (isUnsealingComplete(opened, round)) return countFromLog(Math.max(opened.at, state.canvassedAt ?? 0), state, load);
@@ -108,9 +108,12 @@ export function secretVoteConcealer(
     : choiceConcealerFor(voted, load, once);
 }
 
-/** Whether the vote needs a canvass, and whether anything is left to do in it. */
+/**
+ * Whether the vote needs a canvass (time to count papers and decide provisional ballots), and whether any of that work
+ * remains.
+ */
 export async function loadCanvassStatus(state: ExistingProposal, load: Load): Promise<CloseVotingContext['canvass']> {
-  if (stationsIn(load(polling, pollingStream(state.proposal)), state.round).length > 0) return 'open';
+  if (stationsInRound(load(polling, pollingStream(state.proposal)), state.round).length > 0) return 'open';
   const claimed = state.frozen?.canvass === undefined ? 0 : await countClaims(state, load);
   if (claimed === 0) return undefined;
   return countSettledClaims(load(claims, claimsStream(state.proposal)), state.round) < claimed ? 'open' : 'complete';
@@ -129,8 +132,8 @@ export async function loadSwingTallies(state: ExistingProposal, load: Load): Pro
 }
 
 /**
- * Loads every voter's ballot, or undefined if one is missing. Reading each voter's stream guards it, so a last-moment
- * change makes the close retry.
+ * Loads the ballot of everyone on the roll, or returns undefined if anyone has not voted. If a ballot changes before
+ * the early close is recorded, the append fails and the command is retried.
  */
 export async function loadAllBallots(state: Proposal, load: Load): Promise<LastBallot[] | undefined> {
   if (state.status === 'absent' || !state.frozen?.earlyClose) return undefined;

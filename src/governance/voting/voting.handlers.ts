@@ -30,7 +30,7 @@ import {
   loadRollSeal,
   loadSwingTallies,
   secretVoteConcealer,
-  unsealedTally,
+  loadSealedVoteTally,
 } from './voting.context.ts';
 import { votingDecider } from './voting.ts';
 
@@ -100,7 +100,7 @@ export const serviceCommands = [
           ? drawSecretOf(load.key('lot'), voteKey(state.proposal, state.round), 0)
           : undefined;
       if (state.status === 'unsealing' && command instanceof CertifyProposal)
-        return { ...none, tally: await unsealedTally(state, load), lot };
+        return { ...none, tally: await loadSealedVoteTally(state, load), lot };
       if (state.status === 'voting-closed' && command instanceof CertifyProposal) {
         // Without ballots there is nothing to open, so the count does not wait for trustees.
         if (state.frozen?.sealing && (await countSealedBallots(state, load)) > 0) return none;

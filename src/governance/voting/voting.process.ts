@@ -1,5 +1,5 @@
-// The processes that move a frozen proposal along: sealing the roll, opening and closing the vote, certifying the
-// result, enacting it, and ending it when it expires.
+// The processes that take a frozen proposal through its remaining steps: sealing the roll, opening and closing the
+// vote, certifying the result and enacting it. The list at the end adds the processes for expiry and heartbeats.
 import type { CharterEvent, MembershipEvent, PartyEvent } from '#community';
 import { commandToRun, process, type Process } from '#runtime';
 import type {
@@ -160,7 +160,8 @@ export const concludeEnactmentProcess = process<ProposalEvent | CharterEvent | M
     SuspensionRatified: immediateTask,
     HoldRepeated: immediateTask,
     MeasureRefused: immediateTask,
-    // Check when the order is made, in case it is already impossible, and again once it has been carried out.
+    // Try to conclude the enactment when the order is issued, in case it is already impossible. Try again once it has
+    // been carried out.
     MeasureOrdered: immediateTask,
     RoleGranted: immediateTask,
     RoleRecalled: immediateTask,

@@ -15,7 +15,7 @@ import {
   type ExistingProposal,
   type Proposal,
 } from '../proposals/proposal.ts';
-import { inPhase, proposalRejections } from '../proposals/rejections.ts';
+import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';
 import type { Certificate, FrozenTerms, MissedPeriod } from './certificate.ts';
 import { voteResultOf, toCertificateCounts, type Tally, type OutcomeTerms } from './result.ts';
 import { restartsAfterOutage, wasExtended, outageWatchFlag } from './extensions.ts';
@@ -40,8 +40,8 @@ export interface CloseVotingContext {
   readonly swing: Swing | undefined;
   readonly missed?: readonly MissedPeriod[] | undefined;
   /**
-   * `open`: papers need counting or claims need deciding. `complete`: all claims are decided and there are no papers.
-   * Unset if there were neither.
+   * The state of the work after the close. `open`: papers need counting or claims need deciding. `complete`: all claims
+   * are decided and there are no papers. Unset if the vote had neither papers nor claims.
    */
   readonly canvass?: 'open' | 'complete' | undefined;
 }
@@ -71,7 +71,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
   ...proposalFold,
   decide: {
     SealRoll(_: SealRoll, state, { roll }: { readonly roll: RollSummary | undefined } & Act): Decision<ProposalEvent> {
-      return inPhase(state, 'frozen', (present) => {
+      return withProposalInPhase(state, 'frozen', (present) => {
         if (present.roll || !roll) return refuse(proposalRejections.WrongPhase({ phase: 'roll sealed' }));
         const { opensAt, meeting } = present.frozen as FrozenTerms;
         return accept({
@@ -86,7 +86,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
       state,
       { charter, now }: { readonly charter?: Charter | undefined } & Act,
     ): Decision<ProposalEvent> {
-      return inPhase(state, 'frozen', (present) => {
+      return withProposalInPhase(state, 'frozen', (present) => {
         const { proposal: id, frozen, roll } = present;
         const { opensAt, closesAt, emergency, meeting } = frozen as FrozenTerms;
         if (meeting !== undefined) return refuse(proposalRejections.WrongPhase({ phase: 'frozen', meeting }));
@@ -121,7 +121,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
     },
 
     ClosePolls(_: ClosePolls, state, { now }: Act): Decision<ProposalEvent> {
-      return inPhase(state, VOTING_STATES, ({ proposal: id, frozen }) => {
+      return withProposalInPhase(state, VOTING_STATES, ({ proposal: id, frozen }) => {
         const { closesAt } = frozen as FrozenTerms;
         if (now < closesAt) return refuse(proposalRejections.NotYetDue({ due: closesAt }));
         return accept({ type: 'PollsClosed', data: { proposal: id } });
@@ -133,18 +133,21 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
       state,
       { swing, missed = [], canvass: needed, now: currentTime }: CloseVotingContext & Act,
     ): Decision<ProposalEvent> {
-      return inPhase(state, 'polls-closed', (closing) => {
+      return withProposalInPhase(state, 'polls-closed', (closing) => {
         const { proposal: id, pollsClosedAt, frozen, extended, closedEarly } = closing;
         const { lateSwing, closesAt, canvass } = frozen as FrozenTerms;
         const closed = { proposal: id, pollsClosedAt: pollsClosedAt as number };
         // Count the extension from now if the close is handled late, so that voters get all of it.
-        const extendBy = (ms: number) => ({
+        const extendedDeadlineFields = (ms: number) => ({
           closesAt: instantOf(Math.max(msOf(closesAt), msOf(currentTime)) + ms),
           ...outageWatchFlag(closing),
         });
         if (!closedEarly && missed.length > 0 && !wasExtended(extended, 'Outage')) {
           const lost = missed.reduce((sum, { from, to }) => sum + msOf(to) - msOf(from), 0);
-          return accept({ type: 'VotingExtended', data: { ...closed, reason: 'Outage', missed, ...extendBy(lost) } });
+          return accept({
+            type: 'VotingExtended',
+            data: { ...closed, reason: 'Outage', missed, ...extendedDeadlineFields(lost) },
+          });
         }
         if (!closedEarly && lateSwing && swing && !wasExtended(extended, 'LateSwing')) {
           if (
@@ -153,7 +156,11 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
           ) {
             return accept({
               type: 'VotingExtended',
-              data: { ...closed, reason: 'LateSwing', ...extendBy(msOf(lateSwing.until) - msOf(closesAt)) },
+              data: {
+                ...closed,
+                reason: 'LateSwing',
+                ...extendedDeadlineFields(msOf(lateSwing.until) - msOf(closesAt)),
+              },
             });
           }
         }
@@ -174,7 +181,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
       state,
       { tally, lot, now }: { readonly tally: Tally | undefined; readonly lot?: string | undefined } & Act,
     ): Decision<ProposalEvent> {
-      return inPhase(state, ['voting-closed', 'unsealing'], (present) => {
+      return withProposalInPhase(state, ['voting-closed', 'unsealing'], (present) => {
         const { unsealingUntil } = present;
         if (present.status === 'voting-closed' && present.frozen?.sealing && !tally)
           return accept(beginUnsealing(present, now));

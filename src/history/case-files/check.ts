@@ -10,7 +10,7 @@ import {
   type ProvenExcerpt,
 } from '../proofs/index.ts';
 import { toRecordedEvent, type Inquiry } from '#runtime';
-import { findContradiction, findingsOf, type Findings } from './findings.ts';
+import { findContradiction, deriveFindings, type Findings } from './findings.ts';
 import { readSignedBlock, type Cover } from './format.ts';
 import { caseFileRejections as rejections, MOST_ENTRIES } from './rejections.ts';
 
@@ -30,7 +30,8 @@ const REFUSALS: Readonly<Record<Flaw, () => Rejection>> = {
 };
 
 /**
- * Turns any error from `read` into a rejection of the file, since anybody can generate a key and sign nonsense with it.
+ * Runs `read`, and turns any error into a rejection of the file. A valid signature does not mean valid content: anybody
+ * can generate a key and sign nonsense with it.
  */
 export function rejectIfUnreadable<R>(read: () => R): R {
   try {
@@ -52,7 +53,7 @@ function toRecorded(catalogue: EventCatalogue, event: EntryEvent, last: number):
  * @param key the public key that the user entered, never one taken from the file
  * @throws Rejection with the reason
  */
-export const checkFile = (file: Buffer, key: string, catalogue: EventCatalogue) =>
+export const verifyCaseFile = (file: Buffer, key: string, catalogue: EventCatalogue) =>
   rejectIfUnreadable((): { readonly summary: Summary; readonly excerpt: ProvenExcerpt } => {
     const verifier = parsePublicKey(key);
     const { checkpoint, entries, hashes, ...cover } = readSignedBlock(file, verifier);
@@ -60,15 +61,15 @@ export const checkFile = (file: Buffer, key: string, catalogue: EventCatalogue) 
     const excerpt = verifyExcerpt({ checkpoint, entries, hashes }, verifier);
     if (cover.position > excerpt.size) throw rejections.CaseFileNotInHistory();
     const events = excerpt.events.map((event) => toRecorded(catalogue, event, cover.position));
-    const findings = findingsOf(catalogue, events, cover, cover.stated);
+    const findings = deriveFindings(catalogue, events, cover, cover.stated);
     const fault = Object.keys(findings).length === 0 ? 'its subject is not among them' : findContradiction(findings);
     if (fault !== undefined) throw rejections.CaseFileContradicts({ fault });
     return { summary: { ...cover, shown: events.length, findings }, excerpt };
   });
 
 /**
- * The largest real file takes about a second to check. This timeout stops a crafted file from blocking a thread that
- * also counts votes.
+ * The time limit for checking a file. The largest real file takes about a second. The limit stops a crafted file from
+ * blocking the worker thread, which also counts votes.
  */
 const LONGEST_CHECK_MS = 10_000;
 
@@ -76,7 +77,9 @@ const LONGEST_CHECK_MS = 10_000;
 export const caseFileCheck: Inquiry<{ readonly file: string; readonly key: string }, Summary> = {
   name: 'case-file-check',
   answer({ catalogue }, { file, key }) {
-    const check = (): Summary => checkFile(Buffer.from(file, 'base64'), key, catalogue).summary;
-    return rejectIfUnreadable(() => runInNewContext('check()', { check }, { timeout: LONGEST_CHECK_MS }) as Summary);
+    const verifyUpload = (): Summary => verifyCaseFile(Buffer.from(file, 'base64'), key, catalogue).summary;
+    return rejectIfUnreadable(
+      () => runInNewContext('check()', { check: verifyUpload }, { timeout: LONGEST_CHECK_MS }) as Summary,
+    );
   },
 };

@@ -1,10 +1,10 @@
-// Selects the log entries for a case file: those that tell the story and those that support the outcome. Entries that
-// the reader may not see are left out.
+// Selects the log entries for a case file. The "story" entries show what happened, and the others are needed to
+// recompute the outcome. Entries that the reader may not see are left out.
 import { caseStream } from '../cases/index.ts';
 import { defined, maySee, type EventCatalogue, type Recorded, type Viewer } from '#kernel';
 import type { Inquiry } from '#runtime';
-import { findingsOf, subjectOfCase, type Findings } from './findings.ts';
-import { eventsOf, filterLog } from './partial-log.ts';
+import { deriveFindings, subjectOfCase, type Findings } from './findings.ts';
+import { readStreamEvents, filterLog } from './partial-log.ts';
 import { chooseHandoverEntries, chooseLotEntries, chooseRefusalEntries } from './material.ts';
 import type { SelectionContext, ChosenEntries, StatedFacts, Subject } from './subject.ts';
 import { caseFileRejections, MOST_ENTRIES } from './rejections.ts';
@@ -13,9 +13,12 @@ import { chooseVoteEntries } from './vote.ts';
 export interface Selection {
   /** In log order. */
   readonly entries: readonly Recorded[];
-  /** Positions of the entries that tell what happened. The others only support the outcome. */
+  /**
+   * The log positions of the entries that show what happened. The other entries are only needed to recompute the
+   * outcome.
+   */
   readonly story: readonly number[];
-  /** How many entries of the story the reader may not see. */
+  /** How many entries about the subject are left out because the reader may not see them. */
   readonly hidden: number;
   readonly stated: StatedFacts;
   readonly findings: Findings;
@@ -31,8 +34,8 @@ function limitToMemberRights({ person, linked, member, roles, parties }: Viewer)
 }
 
 /**
- * An entry is included whole or not at all. Entries with a withheld field are left out: a trustee's key, for example,
- * could decrypt replaced ballots.
+ * Whether the reader may have this entry in a case file. An entry cannot be included in part, so one with a secret
+ * (`withheld`) field is left out. A trustee's key, for example, could decrypt replaced ballots.
  */
 function isShownTo(reader: Viewer, catalogue: EventCatalogue, event: Recorded): boolean {
   const { withheld = [] } = catalogue.describe(event.type);
@@ -53,7 +56,7 @@ function chooseEntries({ kind, id, lot = '' }: Subject, choosing: SelectionConte
       const subject = subjectOfCase(filterLog(choosing.whole, choosing.maySee), id);
       if (!subject) return { story: [] };
       const chosen = chooseEntries(subject, choosing);
-      return { ...chosen, story: [...chosen.story, ...eventsOf(choosing.whole, caseStream(id))] };
+      return { ...chosen, story: [...chosen.story, ...readStreamEvents(choosing.whole, caseStream(id))] };
     }
   }
 }
@@ -66,16 +69,16 @@ export const caseFileEntries: Inquiry<{ readonly subject: Subject; readonly view
     const view = reader.member ? 'member' : 'limited';
     const isShown = (event: Recorded): boolean => isShownTo(reader, whole.catalogue, event);
     const taken = new Map<number, Recorded>();
-    function take(event: Recorded): boolean {
+    function includeIfVisible(event: Recorded): boolean {
       if (!isShown(event)) return false;
       if (taken.set(event.position, event).size > MOST_ENTRIES) throw caseFileRejections.TooMuchForOneFile();
       return true;
     }
-    const support: SelectionContext['support'] = (work, concerns) =>
-      void work(filterLog(whole, (one) => concerns(one) && take(one)));
+    const includeSupportingEntries: SelectionContext['support'] = (work, concerns) =>
+      void work(filterLog(whole, (one) => concerns(one) && includeIfVisible(one)));
 
-    const chosen = chooseEntries(subject, { whole, view, maySee: isShown, support });
-    const story = new Set(chosen.story.filter(take).map(({ position }) => position));
+    const chosen = chooseEntries(subject, { whole, view, maySee: isShown, support: includeSupportingEntries });
+    const story = new Set(chosen.story.filter(includeIfVisible).map(({ position }) => position));
     if (story.size === 0) return undefined;
     const entries = [...taken.values()].toSorted((a, b) => a.position - b.position);
     const stated: StatedFacts = { view, ...chosen.stated };
@@ -84,7 +87,7 @@ export const caseFileEntries: Inquiry<{ readonly subject: Subject; readonly view
       story: [...story],
       hidden: new Set(chosen.story.map(({ position }) => position)).size - story.size,
       stated,
-      findings: findingsOf(whole.catalogue, entries, subject, stated),
+      findings: deriveFindings(whole.catalogue, entries, subject, stated),
     };
   },
 };

@@ -1,19 +1,20 @@
-// Derives the findings from a case file's entries. The service prints them in the file, and a verifier recomputes them.
+// Works out what a case file's entries show, such as a vote's result or a lot's owner. The service prints these
+// findings in the file, and a verifier recomputes them.
 import { caseFold, caseStream } from '../cases/index.ts';
 import { defined, type EventCatalogue, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
 import { logFromEvents } from './partial-log.ts';
 import {
-  handoverFindings,
-  lotFindings,
-  refusalFindings,
+  deriveHandoverFindings,
+  deriveLotFindings,
+  deriveRefusalFindings,
   type HandoverFound,
   type LotFound,
   type RefusalFound,
 } from './material.ts';
 import type { StatedFacts, Subject } from './subject.ts';
-import { disputeFindings, caseRulingFindings, type RulingFound } from './rulings.ts';
-import { voteFindings, type VoteFound } from './vote.ts';
+import { deriveDisputeFindings, deriveCaseRulingFindings, type RulingFound } from './rulings.ts';
+import { deriveVoteFindings, type VoteFound } from './vote.ts';
 
 export interface Findings {
   readonly votes?: readonly VoteFound[];
@@ -31,31 +32,31 @@ export function subjectOfCase(log: WholeLog, id: string): Subject | undefined {
     : { kind: state.about, id: state.subject, ...defined({ lot: state.lot }) };
 }
 
-/** `entries` must be in log order. */
-export function findingsOf(
+/** Works out what the entries show about the subject. `entries` must be in log order. */
+export function deriveFindings(
   catalogue: EventCatalogue,
   entries: readonly Recorded[],
   subject: Subject,
   stated: StatedFacts,
 ): Findings {
   const log = logFromEvents(catalogue, entries);
-  function about({ kind, id }: Subject): Findings {
+  function deriveFindingsAbout({ kind, id }: Subject): Findings {
     switch (kind) {
       case 'vote':
-        return { votes: voteFindings(log, id, stated), rulings: disputeFindings(log, id, stated) };
+        return { votes: deriveVoteFindings(log, id, stated), rulings: deriveDisputeFindings(log, id, stated) };
       case 'lot':
-        return { lot: lotFindings(log, id, stated) };
+        return { lot: deriveLotFindings(log, id, stated) };
       case 'handover':
-        return defined({ handover: handoverFindings(log, entries, id, stated) });
+        return defined({ handover: deriveHandoverFindings(log, entries, id, stated) });
       case 'refusal':
-        return defined({ refusal: refusalFindings(log, id, stated) });
+        return defined({ refusal: deriveRefusalFindings(log, id, stated) });
       case 'case': {
-        const [matter, ruling] = [subjectOfCase(log, id), caseRulingFindings(log, id)];
-        return matter && ruling ? { ...about(matter), rulings: [ruling] } : {};
+        const [matter, ruling] = [subjectOfCase(log, id), deriveCaseRulingFindings(log, id)];
+        return matter && ruling ? { ...deriveFindingsAbout(matter), rulings: [ruling] } : {};
       }
     }
   }
-  return about(subject);
+  return deriveFindingsAbout(subject);
 }
 
 /** Describes the first finding that the entries contradict, if there is one. */

@@ -27,12 +27,12 @@ const BLOCK_START = '\n<script type="application/json" id="case-file">';
 const BLOCK_END = '</script>\n';
 const [NOTE_START, NOTE_END] = ['<!--\n', '-->\n'];
 /**
- * Allows exactly one signature line. Signed notes can have several, but here an extra line could close the HTML comment
- * and inject content.
+ * The shape of the signature block, with exactly one signature line. The signed-note format allows several, but here an
+ * extra line could close the surrounding HTML comment and inject content.
  */
 const NOTE = /^[^\n]+\n[^\n]+\n\n[^\n]+\n$/;
 
-const noteTextFor = (signed: string | Uint8Array): string => `${FORMAT}\n${hash('sha256', signed, 'base64')}\n`;
+const buildTextToSign = (signed: string | Uint8Array): string => `${FORMAT}\n${hash('sha256', signed, 'base64')}\n`;
 
 /**
  * Assembles and signs a case file. `page` is HTML without a doctype.
@@ -40,7 +40,7 @@ const noteTextFor = (signed: string | Uint8Array): string => `${FORMAT}\n${hash(
  */
 export function signCaseFile(page: string, block: Block, signedNote: (text: string) => string): string {
   const signed = `${START}${page}${BLOCK_START}${JSON.stringify(block).replaceAll('<', '\\u003c')}${BLOCK_END}`;
-  const file = `${signed}${NOTE_START}${signedNote(noteTextFor(signed))}${NOTE_END}`;
+  const file = `${signed}${NOTE_START}${signedNote(buildTextToSign(signed))}${NOTE_END}`;
   if (Buffer.byteLength(file) > LARGEST_FILE) throw rejections.TooMuchForOneFile();
   return file;
 }
@@ -66,7 +66,7 @@ export function readSignedBlock(file: Buffer, key: VerifierKey): Block {
   const note = comment.slice(0, -NOTE_END.length);
   if (!comment.endsWith(NOTE_END) || !NOTE.test(note)) throw rejections.CaseFileCut();
   const signed = file.subarray(0, end);
-  if (verifyNote(note, key) !== noteTextFor(signed)) throw rejections.CaseFileChanged();
+  if (verifyNote(note, key) !== buildTextToSign(signed)) throw rejections.CaseFileChanged();
 
   const start = signed.lastIndexOf(BLOCK_START) + BLOCK_START.length;
   const block = JSON.parse(signed.toString('utf8', start, end - BLOCK_END.length)) as Block;

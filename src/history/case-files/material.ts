@@ -12,48 +12,53 @@ import {
 } from '#custody';
 import { contentHash, defined, type Quantity, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { eventsOf, ofType, logUpTo } from './partial-log.ts';
+import { readStreamEvents, filterEventsByType, logUpTo } from './partial-log.ts';
 import type { SelectionContext, ChosenEntries, Holding, StatedFacts } from './subject.ts';
 
 type OnLot = Recorded<AnyLotEvent | DifferenceEvent>;
 
 const foldLot = (log: WholeLog, lot: string): Lot => log.fold(lotFold, lotStream(lot));
-const historyOf = (log: WholeLog, lot: string) => eventsOf<AnyLotEvent | DifferenceEvent>(log, lotStream(lot));
-const isSame = (a: object | undefined, b: object | undefined) => contentHash(a ?? null) === contentHash(b ?? null);
+const lotEventsOf = (log: WholeLog, lot: string) =>
+  readStreamEvents<AnyLotEvent | DifferenceEvent>(log, lotStream(lot));
+const hasSameContent = (a: object | undefined, b: object | undefined) =>
+  contentHash(a ?? null) === contentHash(b ?? null);
 
-const holdingOf = (lot: Lot): Holding | undefined =>
+const toHolding = (lot: Lot): Holding | undefined =>
   lot.status === 'held' ? { quantity: lot.quantity, owner: lot.owner, custodian: lot.custodian } : undefined;
 
 /**
- * Adds the events of any corrections. A booking holds only the correction's id; who asked for it, and why, is in the
- * correction's own stream.
+ * Adds the events of any corrections to a lot's events. A `QuantityBooked` event holds only the correction's id. Who
+ * asked for the correction, and why, is in the correction's own stream.
  */
 const withCorrections = (log: WholeLog, events: readonly OnLot[]): Recorded[] => [
   ...events,
-  ...ofType(events, 'QuantityBooked')
+  ...filterEventsByType(events, 'QuantityBooked')
     .flatMap(({ data: { partOf } }) =>
-      partOf?.kind === 'correction' ? eventsOf(log, correctionStream(partOf.id)) : [],
+      partOf?.kind === 'correction' ? readStreamEvents(log, correctionStream(partOf.id)) : [],
     )
     .filter(({ type }) => type === 'CorrectionProposed' || type === 'CorrectionMade'),
 ];
 
 export interface LotFound {
-  /** Omitted if the file has only part of the lot's history, because a partial history cannot be folded. */
+  /**
+   * The lot's amount, owner and holder. Omitted if the file has only part of the lot's history, because they cannot be
+   * computed from a part.
+   */
   readonly held?: Holding & { readonly material: string };
   readonly agrees: boolean;
 }
 
 export function chooseLotEntries(lot: string, { whole, maySee }: SelectionContext): ChosenEntries {
-  const history = historyOf(whole, lot);
-  const holding = history.every(maySee) ? holdingOf(foldLot(whole, lot)) : undefined;
+  const history = lotEventsOf(whole, lot);
+  const holding = history.every(maySee) ? toHolding(foldLot(whole, lot)) : undefined;
   return { story: withCorrections(whole, history), stated: defined({ holding }) };
 }
 
-export function lotFindings(log: WholeLog, id: string, { holding }: StatedFacts): LotFound {
+export function deriveLotFindings(log: WholeLog, id: string, { holding }: StatedFacts): LotFound {
   if (!holding) return { agrees: true };
   const lot = foldLot(log, id);
   if (lot.status === 'absent') return { agrees: false };
-  return { held: { ...holding, material: lot.material }, agrees: isSame(holdingOf(lot), holding) };
+  return { held: { ...holding, material: lot.material }, agrees: hasSameContent(toHolding(lot), holding) };
 }
 
 const ENDS = {
@@ -70,7 +75,7 @@ export interface HandoverFound {
   readonly offered: Quantity;
   /** `entered` means that a keeper recorded the handover without the receiver confirming it. */
   readonly state: 'offered' | 'entered' | (typeof ENDS)[keyof typeof ENDS];
-  /** The amount that arrived, after any corrections, and the part of it that the receiver refused. */
+  /** The amount that arrived, after any corrections. `refused` is the part of it that the receiver turned down. */
   readonly arrived?: Quantity;
   readonly refused?: Quantity;
   /** The amount first recorded as arrived. Set only if it was corrected later. */
@@ -89,7 +94,7 @@ function belongsToHandover(transfer: string, event: Recorded): boolean {
 }
 
 const quantityOffered = (log: WholeLog, { data, position }: OnLot): Quantity | undefined =>
-  holdingOf(foldLot(logUpTo(log, position), data.lot))?.quantity;
+  toHolding(foldLot(logUpTo(log, position), data.lot))?.quantity;
 
 /** Yields the lot and every lot it was merged into. A weight corrected after a merge is booked on the merged lot. */
 function* lotAndSuccessors(log: WholeLog, lot: string): Generator<string> {
@@ -107,9 +112,9 @@ export function chooseHandoverEntries(
   { whole, view, maySee, support }: SelectionContext,
 ): ChosenEntries {
   const events = [...lotAndSuccessors(whole, lot)]
-    .flatMap((id) => historyOf(whole, id))
+    .flatMap((id) => lotEventsOf(whole, id))
     .filter((event) => belongsToHandover(transfer, event));
-  const [offer] = ofType(events, 'CustodyOffered');
+  const [offer] = filterEventsByType(events, 'CustodyOffered');
   if (!offer || !maySee(offer)) return { story: [] };
   if (view === 'member')
     support(
@@ -119,20 +124,20 @@ export function chooseHandoverEntries(
   return { story: withCorrections(whole, events), stated: defined({ offered: quantityOffered(whole, offer) }) };
 }
 
-export function handoverFindings(
+export function deriveHandoverFindings(
   log: WholeLog,
   entries: readonly Recorded[],
   transfer: string,
   { view, offered }: StatedFacts,
 ): HandoverFound | undefined {
   const events = entries.filter((event): event is OnLot => belongsToHandover(transfer, event));
-  const [offer] = ofType(events, 'CustodyOffered');
+  const [offer] = filterEventsByType(events, 'CustodyOffered');
   if (!offer || !offered) return undefined;
   const { material, from, to } = offer.data;
   const end = events.find(({ type }) => type in ENDS);
-  const { arrival, entered } = ofType(events, 'OfferAccepted')[0]?.data ?? {};
-  const reweighed = ofType(events, 'QuantityBooked').findLast(({ data }) => data.reweighed)?.data.reweighed;
-  const [explained] = ofType(events, 'DifferenceExplained');
+  const { arrival, entered } = filterEventsByType(events, 'OfferAccepted')[0]?.data ?? {};
+  const reweighed = filterEventsByType(events, 'QuantityBooked').findLast(({ data }) => data.reweighed)?.data.reweighed;
+  const [explained] = filterEventsByType(events, 'DifferenceExplained');
   return {
     material,
     from,
@@ -146,7 +151,7 @@ export function handoverFindings(
       answer: explained && (explained.data.agrees ? ('agreed' as const) : ('disputed' as const)),
     }),
     isOfferChecked: view === 'member',
-    agrees: view === 'limited' || isSame(quantityOffered(log, offer), offered),
+    agrees: view === 'limited' || hasSameContent(quantityOffered(log, offer), offered),
   };
 }
 
@@ -162,15 +167,19 @@ export interface RefusalFound {
 }
 
 const findRefusalEvent = (log: WholeLog, attempt: string): Recorded<AttemptEvent> | undefined =>
-  eventsOf<AttemptEvent>(log, attemptStream(attempt)).find(
+  readStreamEvents<AttemptEvent>(log, attemptStream(attempt)).find(
     ({ type }) => type === 'SiphonAttempted' || type === 'OfferDenied',
   );
 
 /**
- * Re-runs the check behind a refusal. Only members see a lot's full history, so other readers' files are checked
- * without it.
+ * Re-runs the rule check that caused a refusal. Only members may see a lot's full history, so for anybody else's case
+ * file the check runs without that history.
  */
-function isForbidden(refusal: Recorded<AttemptEvent>, before: WholeLog, view: StatedFacts['view']): boolean {
+function isRefusalConfirmedByRules(
+  refusal: Recorded<AttemptEvent>,
+  before: WholeLog,
+  view: StatedFacts['view'],
+): boolean {
   const { lot } = refusal.data;
   return isRefusalReproducible(
     refusal,
@@ -186,13 +195,13 @@ export function chooseRefusalEntries(
   const refusal = findRefusalEvent(whole, attempt);
   if (!refusal || !maySee(refusal)) return { story: [] };
   support(
-    (log) => isForbidden(refusal, log, view),
+    (log) => isRefusalConfirmedByRules(refusal, log, view),
     ({ position }) => position < refusal.position,
   );
   return { story: [refusal] };
 }
 
-export function refusalFindings(log: WholeLog, attempt: string, { view }: StatedFacts): RefusalFound | undefined {
+export function deriveRefusalFindings(log: WholeLog, attempt: string, { view }: StatedFacts): RefusalFound | undefined {
   const refusal = findRefusalEvent(log, attempt);
   if (!refusal) return undefined;
   const { material, quantity, clauses, barriers = [] } = refusal.data;
@@ -201,6 +210,6 @@ export function refusalFindings(log: WholeLog, attempt: string, { view }: Stated
     material,
     quantity,
     grounds: [...clauses, ...barriers].map(({ words }) => words),
-    isChecked: isForbidden(refusal, logUpTo(log, refusal.position - 1), view),
+    isChecked: isRefusalConfirmedByRules(refusal, logUpTo(log, refusal.position - 1), view),
   };
 }

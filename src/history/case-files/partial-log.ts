@@ -14,8 +14,8 @@ function createLog(catalogue: EventCatalogue, ofStream: (stream: string) => read
   };
 }
 
-/** A stream's own events and those that touch it, in log order. */
-export function eventsOf<E extends Event = Event>(log: WholeLog, stream: string): Recorded<E>[] {
+/** A stream's own events, plus the events of other streams that also affect it, in log order. */
+export function readStreamEvents<E extends Event = Event>(log: WholeLog, stream: string): Recorded<E>[] {
   const events: Recorded<E>[] = [];
   log.fold<E, undefined>({ name: 'events', initial: undefined, evolve: (_, event) => void events.push(event) }, stream);
   return events;
@@ -24,7 +24,7 @@ export function eventsOf<E extends Event = Event>(log: WholeLog, stream: string)
 export const filterLog = (log: WholeLog, keep: (event: Recorded) => boolean): WholeLog =>
   createLog(
     log.catalogue,
-    (stream) => eventsOf(log, stream).filter(keep),
+    (stream) => readStreamEvents(log, stream).filter(keep),
     function* (types, after, upTo) {
       for (const event of log.events(types, after, upTo)) if (keep(event)) yield event;
     },
@@ -32,7 +32,7 @@ export const filterLog = (log: WholeLog, keep: (event: Recorded) => boolean): Wh
 
 export const logUpTo = (log: WholeLog, last: number): WholeLog => filterLog(log, ({ position }) => position <= last);
 
-/** `events` must be in log order. */
+/** Builds a `WholeLog` from a list of events, which must be in log order. */
 export function logFromEvents(catalogue: EventCatalogue, events: readonly Recorded[]): WholeLog {
   const streams = new Map<string, Recorded[]>();
   for (const event of events)
@@ -46,5 +46,5 @@ export function logFromEvents(catalogue: EventCatalogue, events: readonly Record
   );
 }
 
-export const ofType = <E extends Event, T extends E['type']>(events: readonly Recorded<E>[], type: T) =>
+export const filterEventsByType = <E extends Event, T extends E['type']>(events: readonly Recorded<E>[], type: T) =>
   events.filter((event): event is Recorded<E> & { readonly type: T } => event.type === type);

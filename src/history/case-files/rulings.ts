@@ -1,21 +1,21 @@
 // Finds the rulings on disputes and cases, and checks them against the judges' opinions.
-import { caseFold, caseStream, verdictOf, type CaseEvent, type CaseState } from '../cases/index.ts';
+import { caseFold, caseStream, tallyOpinions, type CaseEvent, type CaseState } from '../cases/index.ts';
 import { disputes, disputesStream, type DisputeEvent, type Irregularity, type Remedy } from '#governance';
 import { defined, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { eventsOf, ofType, logUpTo } from './partial-log.ts';
+import { readStreamEvents, filterEventsByType, logUpTo } from './partial-log.ts';
 import type { StatedFacts } from './subject.ts';
 
 export interface RulingFound {
   readonly status: CaseState;
   /** How many judges were for and against the complaint. Omitted if there is no ruling. */
   readonly votes?: { readonly for: number; readonly against: number };
-  /** Whether the file shows the opinions behind a ruling. */
+  /** Whether the file contains the judges' opinions, so that the ruling could be checked against them. */
   readonly isChecked: boolean;
   readonly agrees: boolean;
   /**
-   * For a dispute about a vote only: the position of its first entry, the remedy sought, the ground, and the recount's
-   * result.
+   * The log position of the dispute's first entry. This field and the next three are set only for a dispute about a
+   * vote.
    */
   readonly position?: number;
   readonly remedy?: Remedy;
@@ -23,15 +23,15 @@ export interface RulingFound {
   readonly recount?: 'same' | 'different';
 }
 
-const withoutRuling = (status: CaseState): RulingFound => ({ status, isChecked: false, agrees: true });
+const findingWithoutRuling = (status: CaseState): RulingFound => ({ status, isChecked: false, agrees: true });
 
 function checkDisputeRuling(
   log: WholeLog,
   events: readonly Recorded<DisputeEvent>[],
   view: StatedFacts['view'],
 ): RulingFound {
-  const [ruled] = ofType(events, 'DisputeRuled');
-  if (!ruled) return withoutRuling(ofType(events, 'DisputeLapsed').length > 0 ? 'lapsed' : 'open');
+  const [ruled] = filterEventsByType(events, 'DisputeRuled');
+  if (!ruled) return findingWithoutRuling(filterEventsByType(events, 'DisputeLapsed').length > 0 ? 'lapsed' : 'open');
   const { proposal, dispute: id, finding: status, for: inFavour, against } = ruled.data;
   const votes = { for: inFavour, against };
   if (view === 'limited') return { status, votes, isChecked: false, agrees: true };
@@ -43,12 +43,13 @@ function checkDisputeRuling(
   return { status, votes, isChecked: true, agrees };
 }
 
-export function disputeFindings(log: WholeLog, proposal: string, { view }: StatedFacts): RulingFound[] {
-  const all = eventsOf<DisputeEvent>(log, disputesStream(proposal));
+export function deriveDisputeFindings(log: WholeLog, proposal: string, { view }: StatedFacts): RulingFound[] {
+  const all = readStreamEvents<DisputeEvent>(log, disputesStream(proposal));
   return [...Map.groupBy(all, ({ data }) => data.dispute).values()].map((events) => {
-    const remedy = [...ofType(events, 'DisputeOpened'), ...ofType(events, 'DisputeRuled')][0]?.data.remedy;
-    const ground = ofType(events, 'DisputeOpened')[0]?.data.irregularity;
-    const [recounted] = ofType(events, 'VoteRecounted');
+    const remedy = [...filterEventsByType(events, 'DisputeOpened'), ...filterEventsByType(events, 'DisputeRuled')][0]
+      ?.data.remedy;
+    const ground = filterEventsByType(events, 'DisputeOpened')[0]?.data.irregularity;
+    const [recounted] = filterEventsByType(events, 'VoteRecounted');
     const recount = recounted && (recounted.data.agrees ? ('same' as const) : ('different' as const));
     return {
       ...checkDisputeRuling(log, events, view),
@@ -57,13 +58,13 @@ export function disputeFindings(log: WholeLog, proposal: string, { view }: State
   });
 }
 
-export function caseRulingFindings(log: WholeLog, id: string): RulingFound | undefined {
+export function deriveCaseRulingFindings(log: WholeLog, id: string): RulingFound | undefined {
   const state = log.fold(caseFold, caseStream(id));
   if (state.status === 'absent') return undefined;
-  const [ruled] = ofType(eventsOf<CaseEvent>(log, caseStream(id)), 'CaseRuled');
-  if (!ruled) return withoutRuling(state.status);
+  const [ruled] = filterEventsByType(readStreamEvents<CaseEvent>(log, caseStream(id)), 'CaseRuled');
+  if (!ruled) return findingWithoutRuling(state.status);
   const { finding, for: inFavour, against } = ruled.data;
-  const verdict = verdictOf(state);
+  const verdict = tallyOpinions(state);
   const agrees = verdict.finding === finding && verdict.for === inFavour && verdict.against === against;
   return { status: finding, votes: { for: inFavour, against }, isChecked: true, agrees };
 }

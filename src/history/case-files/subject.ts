@@ -21,13 +21,13 @@ export interface Holding {
 
 export interface StatedFacts {
   /**
-   * A `member` file has every entry that members need to recompute the outcome. A `limited` file was made for a
-   * non-member.
+   * Whom the file was made for. A `member` file has every entry that is needed to recompute the outcome. A `limited`
+   * file has only what a non-member may see.
    */
   readonly view: 'member' | 'limited';
   /**
-   * How many votes each delegate carried, keyed by the certificate's log position. The delegations themselves are
-   * private.
+   * How many votes each delegate cast on behalf of others, keyed by the log position of the vote's certificate. Only
+   * these totals are given, because who delegated to whom is private.
    */
   readonly loads?: Readonly<Record<string, readonly (readonly [delegate: string, votes: number])[]>>;
   /** The lot's current quantity, owner and custodian. Omitted if the file has only part of the lot's history. */
@@ -45,13 +45,14 @@ export interface SelectionContext {
   readonly view: StatedFacts['view'];
   readonly maySee: (event: Recorded) => boolean;
   /**
-   * Runs `work` on the entries that the reader may see and that pass `concerns`, and adds those it reads to the file.
+   * Adds to the file the entries that a computation needs. It runs `work` on a filtered log, and includes every entry
+   * that `work` reads. That log has only the entries that pass `concerns` and that the reader may see.
    */
   readonly support: (work: (log: WholeLog) => unknown, concerns: (event: Recorded) => boolean) => void;
 }
 
 export interface ChosenEntries {
-  /** The entries that tell what happened, including those that the reader may not see. */
+  /** The entries that show what happened, including those that the reader may not see. */
   readonly story: readonly Recorded[];
   readonly stated?: Omit<StatedFacts, 'view'>;
 }

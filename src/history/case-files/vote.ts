@@ -1,5 +1,5 @@
-// Entries and findings for case files about a vote. Each certified round is recounted, as far as the reader may see the
-// ballots.
+// Entries and findings for case files about a vote. Each certified round is recounted, unless the reader may not see
+// its ballots.
 import { decideVoteOutcome, ROLL_EVENTS } from '#community';
 import {
   readBallotBox,
@@ -20,11 +20,11 @@ import {
 } from '#governance';
 import { contentHash, defined, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { eventsOf, ofType, logUpTo } from './partial-log.ts';
+import { readStreamEvents, filterEventsByType, logUpTo } from './partial-log.ts';
 import type { SelectionContext, ChosenEntries, StatedFacts } from './subject.ts';
 
 export interface VoteFound {
-  /** The certificate's log position and time. */
+  /** The log position of the vote's certificate. */
   readonly position: number;
   readonly time: number;
   readonly certificate: Certificate;
@@ -32,8 +32,10 @@ export interface VoteFound {
   readonly elected?: string;
   readonly isAnnulled: boolean;
   /**
-   * What could be checked. `turnout` means that the ballots can be counted but not read; `certificate` means that the
-   * file has no ballots.
+   * How much of the vote could be checked:
+   * - `ballots`: the ballots were read and recounted
+   * - `turnout`: the ballots could be counted, but not read
+   * - `certificate`: the file has no ballots
    */
   readonly checked: 'ballots' | 'turnout' | 'certificate';
   readonly agrees: boolean;
@@ -41,20 +43,22 @@ export interface VoteFound {
 
 type Loads = NonNullable<StatedFacts['loads']>[string];
 
-const certificatesIn = (events: readonly Recorded<ProposalEvent>[]) => ofType(events, 'ProposalCertified');
+const certificatesIn = (events: readonly Recorded<ProposalEvent>[]) => filterEventsByType(events, 'ProposalCertified');
 
-/** `log` must end at the certificate, because a proposal's state holds only its latest vote. */
+/** The proposal's latest certified vote. To get an earlier round, pass a log that ends at that round's certificate. */
 function latestCertifiedVote(log: WholeLog, proposal: string): CertifiedVote | undefined {
   const state = log.fold(proposalFold, proposalStream(proposal));
   return state.status === 'absent' ? undefined : lastCertifiedVote(state);
 }
 
-const ballotBoxOf = (log: WholeLog, proposal: string, vote: CertifiedVote): BallotBox =>
+const readCertifiedBallotBox = (log: WholeLog, proposal: string, vote: CertifiedVote): BallotBox =>
   readBallotBox(proposal, { ...vote, canvassedAt: vote.certificate.canvassedAt }, vote.certificate.pollsClosedAt, log);
 
 /**
- * Whether the ballots' choices can be read. Early versions stored the service's key in the final unsealing entry; files
- * never include such an entry.
+ * Whether the case file has what is needed to read the ballots' choices. For sealed ballots, that is the final
+ * `BallotsUnsealed` entry.
+ * Early versions of the service stored their own key in that entry. Such an entry is never put in a case file, so those
+ * ballots cannot be read.
  */
 function areBallotsReadable(log: WholeLog, proposal: string, { frozen, round }: CertifiedVote): boolean {
   if (!frozen.sealing) return !frozen.privacy;
@@ -62,13 +66,13 @@ function areBallotsReadable(log: WholeLog, proposal: string, { frozen, round }: 
   return unsealed.some(({ data }) => data.proposal === proposal && data.round === round && data.complete);
 }
 
-const isSame = (a: object, b: object): boolean => contentHash(a) === contentHash(b);
+const hasSameContent = (a: object, b: object): boolean => contentHash(a) === contentHash(b);
 
 /** Whether every property of `found` has the same value in the certificate. */
 const matchesCertificate = (certificate: Certificate, found: object): boolean =>
-  isSame(found, Object.fromEntries(Object.entries(certificate).filter(([name]) => name in found)));
+  hasSameContent(found, Object.fromEntries(Object.entries(certificate).filter(([name]) => name in found)));
 
-function isTurnoutRight({ ballots, carried }: BallotBox, certificate: Certificate): boolean {
+function turnoutMatchesCertificate({ ballots, carried }: BallotBox, certificate: Certificate): boolean {
   if ('unopened' in certificate) return ballots.size === certificate.unopened;
   const { paper, spoiled = 0, abstain } = certificate;
   const counted = abstain + ('election' in certificate ? certificate.ballots : certificate.yes + certificate.no);
@@ -76,21 +80,21 @@ function isTurnoutRight({ ballots, carried }: BallotBox, certificate: Certificat
   return cast + (paper?.papers ?? 0) === counted + spoiled && ballots.marks.size === (paper?.marked ?? 0);
 }
 
-const followsItsRule = (certificate: Certificate): boolean =>
+const outcomeMatchesVotingRule = (certificate: Certificate): boolean =>
   !('yes' in certificate) || decideVoteOutcome(certificate.rule, certificate) === certificate.outcome;
 
 function recountVote(log: WholeLog, proposal: string, vote: CertifiedVote, loads: Loads = []) {
   const { certificate, election } = vote;
   const { delegation, ...frozen } = vote.frozen;
   const carried = new Map(loads);
-  const box = { ...ballotBoxOf(log, proposal, { ...vote, frozen }), ...(delegation ? { carried } : {}) };
+  const box = { ...readCertifiedBallotBox(log, proposal, { ...vote, frozen }), ...(delegation ? { carried } : {}) };
   const roll = readRoll(frozen, log).length + (box.provisional?.upheld ?? 0);
   const isRollRight = matchesCertificate(certificate, {
     roll,
     ...(delegation ? { delegation: summariseDelegatedVotes(carried) } : {}),
   });
   if ('unopened' in certificate || !areBallotsReadable(log, proposal, vote)) {
-    const agrees = isRollRight && isTurnoutRight(box, certificate) && followsItsRule(certificate);
+    const agrees = isRollRight && turnoutMatchesCertificate(box, certificate) && outcomeMatchesVotingRule(certificate);
     return { checked: 'turnout', agrees } as const;
   }
   decryptBallotBox(box, vote, { proposal }, log);
@@ -102,14 +106,14 @@ function recountVote(log: WholeLog, proposal: string, vote: CertifiedVote, loads
   return { checked: 'ballots', agrees } as const;
 }
 
-export function voteFindings(log: WholeLog, proposal: string, { view, loads = {} }: StatedFacts): VoteFound[] {
-  const events = eventsOf<ProposalEvent>(log, proposalStream(proposal));
-  const annulments = ofType(events, 'ProposalAnnulled');
+export function deriveVoteFindings(log: WholeLog, proposal: string, { view, loads = {} }: StatedFacts): VoteFound[] {
+  const events = readStreamEvents<ProposalEvent>(log, proposalStream(proposal));
+  const annulments = filterEventsByType(events, 'ProposalAnnulled');
   return certificatesIn(events).map(({ position, time, data: certificate }, index, all): VoteFound => {
     const next = all[index + 1]?.position ?? Infinity;
     const isAnnulled = annulments.some((one) => one.position > position && one.position < next);
     const found = { position, time, certificate, isAnnulled };
-    if (view === 'limited') return { ...found, checked: 'certificate', agrees: followsItsRule(certificate) };
+    if (view === 'limited') return { ...found, checked: 'certificate', agrees: outcomeMatchesVotingRule(certificate) };
     const then = logUpTo(log, position);
     const vote = latestCertifiedVote(then, proposal);
     if (!vote) return { ...found, checked: 'ballots', agrees: false };
@@ -122,8 +126,8 @@ export function voteFindings(log: WholeLog, proposal: string, { view, loads = {}
 const ROLL_EVENT_TYPES: ReadonlySet<string> = new Set([...ROLL_EVENTS, 'MembersEntered']);
 
 /**
- * Whether an event matters to this vote. Counting also scans other proposals' ballots and other sessions' attendance,
- * which do not belong in the file.
+ * Whether an event belongs in this vote's case file. The recount also reads other proposals' ballots and other
+ * sessions' attendance, and those must be left out.
  */
 function isRelevantToVote(proposal: string, { frozen }: CertifiedVote, { type, data }: Recorded): boolean {
   const of = data as { readonly proposal?: string; readonly session?: string };
@@ -132,8 +136,8 @@ function isRelevantToVote(proposal: string, { frozen }: CertifiedVote, { type, d
 }
 
 export function chooseVoteEntries(proposal: string, { whole, view, support }: SelectionContext): ChosenEntries {
-  const events = eventsOf<ProposalEvent>(whole, proposalStream(proposal));
-  const story = [...events, ...eventsOf(whole, disputesStream(proposal))];
+  const events = readStreamEvents<ProposalEvent>(whole, proposalStream(proposal));
+  const story = [...events, ...readStreamEvents(whole, disputesStream(proposal))];
   if (view === 'limited') return { story };
   const loads: Record<string, Loads> = {};
   for (const { position } of certificatesIn(events)) {
@@ -143,7 +147,7 @@ export function chooseVoteEntries(proposal: string, { whole, view, support }: Se
       (log) => recountVote(log, proposal, vote),
       (event) => event.position <= position && isRelevantToVote(proposal, vote, event),
     );
-    const carried = vote.frozen.delegation && ballotBoxOf(then, proposal, vote).carried;
+    const carried = vote.frozen.delegation && readCertifiedBallotBox(then, proposal, vote).carried;
     // Sort by delegate, because the original order could hint at who delegated.
     if (carried) loads[position] = [...carried].toSorted(([a], [b]) => (a < b ? -1 : 1));
   }

@@ -12,7 +12,10 @@ import { BENCHES, type Bench } from '#governance';
 import type { Instant } from '#kernel';
 import { activeRoleHolders } from './sides.ts';
 
-/** The fallback rule. A charter can switch off disputes about votes, but a buyer's complaint must still be heard. */
+/**
+ * The panel size and deadline to use if the charter sets no arbiters. A charter can switch off disputes about votes,
+ * but a buyer's complaint must still be heard.
+ */
 const DEFAULT_CASE_RULE: DisputeRule = { arbiters: 3, ruling: { days: 7 } };
 
 export const ruleForCases = (rule: DisputeRule | undefined): DisputeRule =>
@@ -20,21 +23,22 @@ export const ruleForCases = (rule: DisputeRule | undefined): DisputeRule =>
 
 export type OfficeHolders = Readonly<Record<Bench, readonly string[]>>;
 
-export const officeHolders = (people: Pick<CommunityTables, 'role'>): OfficeHolders => ({
+export const listArbitersAndStewards = (people: Pick<CommunityTables, 'role'>): OfficeHolders => ({
   arbiter: activeRoleHolders(people, 'arbiter'),
   steward: activeRoleHolders(people, 'steward'),
 });
 
 /**
- * The members who are parties to the case, plus the parties' representatives. Holding a community office does not
- * disqualify a judge, or a small community could never judge a buyer's complaint.
+ * The people who may not judge a case: members who are parties to it, and the parties' representatives.
+ * The community's own officers are not excluded. Otherwise a small community could never judge a buyer's complaint
+ * against it.
  */
-export const interestedPersons = (parties: readonly PartyId[], load: LoadNow, now: Instant): string[] =>
+export const listPeopleWithConflictOfInterest = (parties: readonly PartyId[], load: LoadNow, now: Instant): string[] =>
   parties.flatMap((id) => [id, ...representativesOf(load(party, partyStream(id)), now)]);
 
 export interface Eligible {
   readonly office: Bench;
-  /** Sorted. Empty if every office holder is disqualified. */
+  /** The people who may be drawn as judges, sorted by id. Empty if every office holder is disqualified. */
   readonly candidates: readonly string[];
 }
 

@@ -1,33 +1,36 @@
 // Loads the state that the decisions in case.handlers.ts need.
-import { evidenceStream, viewerOf } from '#community';
+import { evidenceStream, loadViewer } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { evidenceFilerFold, type Speaker } from './case.decider.ts';
 import { caseStream, docketStream } from './case.events.ts';
 import { docketFold, type Case } from './case.ts';
-import { loadMatter, toNamedSubject } from './matter.ts';
-import { isOurPartyInLog, sideOf } from './sides.ts';
+import { loadCaseMatter, toNamedSubject } from './matter.ts';
+import { isOurPartyInLog, findPartySpokenFor } from './sides.ts';
 
-export const stream = (command: { readonly case: string }): string => caseStream(command.case);
+export const caseStreamForCommand = (command: { readonly case: string }): string => caseStream(command.case);
 
-/** Loads the docket stream so that the append is guarded on it. An event may only touch guarded streams. */
-export function guardDocket(state: Case, load: Load): object {
+/**
+ * Loads the docket stream, which tracks the latest case about a subject. Closing a case also writes to that stream, and
+ * an event may only be written to streams that were loaded.
+ */
+export function loadDocketStream(state: Case, load: Load): object {
   if (state.status !== 'absent') load(docketFold, docketStream(state.subject));
   return {};
 }
 
-export const loadActors = (state: Case, load: Load): readonly string[] =>
-  state.status === 'absent' ? [] : (loadMatter(toNamedSubject(state), load)?.acted ?? []);
+export const loadPeopleInvolved = (state: Case, load: Load): readonly string[] =>
+  state.status === 'absent' ? [] : (loadCaseMatter(toNamedSubject(state), load)?.acted ?? []);
 
-export function loadSpeaker(
+export function loadStatementContext(
   parties: readonly string[],
   evidence: readonly string[],
   load: Load,
   { actor, now }: Act,
 ): Speaker {
-  const viewer = viewerOf(actor, load, now);
+  const viewer = loadViewer(actor, load, now);
   return {
-    side: sideOf(viewer, parties, isOurPartyInLog(load)),
+    side: findPartySpokenFor(viewer, parties, isOurPartyInLog(load)),
     isMember: viewer.member,
     filers: evidence.map((hash) => load(evidenceFilerFold, evidenceStream(hash))),
   };

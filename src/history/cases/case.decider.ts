@@ -66,8 +66,8 @@ function checkAttachments(
 }
 
 /**
- * A subject gets only one case, as there are no appeals. A lot can be in use for years, so it may get a new case if it
- * has changed since the ruling.
+ * A handover or a refusal can be ruled on only once, as there are no appeals. A lot can be in use for years, so a new
+ * case about a lot is allowed if the lot has changed since the ruling.
  */
 function checkNotRepeated({ changedAt = 0 }: Matter, earlier: Docket): Rejection | undefined {
   if (!earlier) return undefined;

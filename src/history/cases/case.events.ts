@@ -7,7 +7,10 @@ import type { Encrypted } from '#runtime';
 
 export const caseStream = (id: string): string => `case-${id}`;
 
-/** Opening and closing a case also touch this stream, so that a subject can have only one open case at a time. */
+/**
+ * The stream that tracks the cases about one handover, lot or refusal. Opening or closing a case also writes to it, so
+ * that each subject can have only one open case at a time.
+ */
 export const docketStream = (subject: string): string => `docket-${subject}`;
 
 export const SUBJECT_KINDS = ['handover', 'lot', 'refusal'] as const;
@@ -39,19 +42,22 @@ export type CaseEvent =
            */
           readonly lot?: string;
           readonly material: string;
-          /** The party that complains. */
+          /** The party that brought the complaint. */
           readonly party: PartyId;
           /**
-           * The people who acted in the handover. Not stored for a lot, where the list would reveal entries that
-           * outside parties may not see.
+           * The ids of the people who took part in the handover. Not stored for a case about a lot, because that list
+           * would reveal entries that outside parties may not see.
            */
           readonly acted?: readonly string[];
-          /** The number of judges to draw, and their deadline. */
+          /** The number of judges to draw. */
           readonly panel: number;
           readonly until: Instant;
         }
     >
-  /** `party` is omitted if the author acted in the matter but represents neither side. */
+  /**
+   * `party` is the side that the statement speaks for. It is omitted if the author was involved in what happened, but
+   * represents neither side.
+   */
   | Event<'CaseStatementAdded', OfCase & StatementFields & { readonly party?: PartyId }>
   /**
    * Anybody can repeat the draw from `seed` and `candidates`. `judges` is empty if every office holder is disqualified.
@@ -72,15 +78,15 @@ export type CaseEvent =
   /** The deadline passed without a ruling. */
   | Event<'CaseLapsed', OfCase>;
 
-const visibility = ({ parties }: OfCase) => membersAnd(...parties);
-const touches = ({ subject }: OfCase): readonly string[] => [docketStream(subject)];
+const membersAndCaseParties = ({ parties }: OfCase) => membersAnd(...parties);
+const docketStreamsOf = ({ subject }: OfCase): readonly string[] => [docketStream(subject)];
 
 export const caseEvents = describeEvents<CaseEvent>({
-  CaseOpened: { wire: 'cases.case-opened.v1', visibility, touches },
-  CaseStatementAdded: { wire: 'cases.case-statement-added.v1', visibility },
-  CaseJudgesDrawn: { wire: 'cases.case-judges-drawn.v1', visibility },
-  CaseOpinionGiven: { wire: 'cases.case-opinion-given.v1', visibility },
-  CaseRuled: { wire: 'cases.case-ruled.v1', visibility, touches },
-  CaseWithdrawn: { wire: 'cases.case-withdrawn.v1', visibility, touches },
-  CaseLapsed: { wire: 'cases.case-lapsed.v1', visibility, touches },
+  CaseOpened: { wire: 'cases.case-opened.v1', visibility: membersAndCaseParties, touches: docketStreamsOf },
+  CaseStatementAdded: { wire: 'cases.case-statement-added.v1', visibility: membersAndCaseParties },
+  CaseJudgesDrawn: { wire: 'cases.case-judges-drawn.v1', visibility: membersAndCaseParties },
+  CaseOpinionGiven: { wire: 'cases.case-opinion-given.v1', visibility: membersAndCaseParties },
+  CaseRuled: { wire: 'cases.case-ruled.v1', visibility: membersAndCaseParties, touches: docketStreamsOf },
+  CaseWithdrawn: { wire: 'cases.case-withdrawn.v1', visibility: membersAndCaseParties, touches: docketStreamsOf },
+  CaseLapsed: { wire: 'cases.case-lapsed.v1', visibility: membersAndCaseParties, touches: docketStreamsOf },
 });

@@ -1,10 +1,17 @@
-// Command handlers for cases.
 import { CommandHandler } from '@nestjs/cqrs';
-import { charter, CHARTER_STREAM, communityView, evidenceStream, membership, memberStream, viewerOf } from '#community';
+import {
+  charter,
+  CHARTER_STREAM,
+  communityView,
+  evidenceStream,
+  membership,
+  memberStream,
+  loadViewer,
+} from '#community';
 import { drawSecretOf } from '#governance';
 import { DeciderHandler } from '#http';
 import { handles } from '#runtime';
-import { interestedPersons, officeHolders } from './bench.ts';
+import { listPeopleWithConflictOfInterest, listArbitersAndStewards } from './bench.ts';
 import {
   AddCaseStatement,
   DrawCaseJudges,
@@ -14,20 +21,20 @@ import {
   OpenCase,
   WithdrawCase,
 } from './case.commands.ts';
-import { guardDocket, loadActors, loadSpeaker, stream } from './case.context.ts';
+import { loadDocketStream, loadPeopleInvolved, loadStatementContext, caseStreamForCommand } from './case.context.ts';
 import { caseEvidenceDecider, caseStatementDecider, openCaseDecider, withdrawCaseDecider } from './case.decider.ts';
 import { caseStream, docketStream } from './case.events.ts';
 import { docketFold } from './case.ts';
 import { caseOpinionDecider, drawJudgesDecider, lapseCaseDecider } from './judging.decider.ts';
-import { loadMatter } from './matter.ts';
+import { loadCaseMatter } from './matter.ts';
 
 @CommandHandler(OpenCase)
 export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
   stream: (_, act) => caseStream(act.newId()),
   context(command, load, act) {
-    const [matter, ours] = [loadMatter(command, load), load(charter, CHARTER_STREAM)];
+    const [matter, ours] = [loadCaseMatter(command, load), load(charter, CHARTER_STREAM)];
     return {
-      ...loadSpeaker(matter?.entitled ?? [], command.evidence ?? [], load, act),
+      ...loadStatementContext(matter?.entitled ?? [], command.evidence ?? [], load, act),
       matter,
       earlier: matter ? load(docketFold, docketStream(matter.subject)) : null,
       rule: ours.status === 'absent' ? undefined : ours.rules.disputes,
@@ -37,45 +44,48 @@ export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
 
 @CommandHandler(AddCaseStatement)
 export class AddCaseStatementHandler extends DeciderHandler(caseStatementDecider, AddCaseStatement, {
-  stream,
+  stream: caseStreamForCommand,
   context: ({ evidence = [] }, load, act, state) => ({
-    ...loadSpeaker(state.status === 'absent' ? [] : state.parties, evidence, load, act),
-    acted: loadActors(state, load),
+    ...loadStatementContext(state.status === 'absent' ? [] : state.parties, evidence, load, act),
+    acted: loadPeopleInvolved(state, load),
   }),
 }) {}
 
 @CommandHandler(GiveCaseOpinion)
 export class GiveCaseOpinionHandler extends DeciderHandler(caseOpinionDecider, GiveCaseOpinion, {
-  stream,
+  stream: caseStreamForCommand,
   context: (_, load, { actor }, state) => ({
-    ...guardDocket(state, load),
+    ...loadDocketStream(state, load),
     membership: load(membership, memberStream(actor)),
   }),
 }) {}
 
 @CommandHandler(WithdrawCase)
 export class WithdrawCaseHandler extends DeciderHandler(withdrawCaseDecider, WithdrawCase, {
-  stream,
-  context: (_, load, _act, state) => guardDocket(state, load),
+  stream: caseStreamForCommand,
+  context: (_, load, _act, state) => loadDocketStream(state, load),
 }) {}
 
 @CommandHandler(FileCaseEvidence)
 export class FileCaseEvidenceHandler extends DeciderHandler(caseEvidenceDecider, FileCaseEvidence, {
   stream: ({ hash }) => evidenceStream(hash),
-  context: (_, load, { actor, now }) => ({ viewer: viewerOf(actor, load, now) }),
+  context: (_, load, { actor, now }) => ({ viewer: loadViewer(actor, load, now) }),
 }) {}
 
 export const serviceCommands = [
   handles(drawJudgesDecider, [DrawCaseJudges], {
-    stream,
+    stream: caseStreamForCommand,
     async context(_, load, { now }, state) {
       if (state.status === 'absent') return { holders: { arbiter: [], steward: [] }, barred: [], seed: '' };
       return {
-        holders: await load.closedSet(communityView, state.openedAt, officeHolders),
-        barred: [...loadActors(state, load), ...interestedPersons(state.parties, load, now)],
+        holders: await load.closedSet(communityView, state.openedAt, listArbitersAndStewards),
+        barred: [...loadPeopleInvolved(state, load), ...listPeopleWithConflictOfInterest(state.parties, load, now)],
         seed: drawSecretOf(load.key('lot'), docketStream(state.subject), 1),
       };
     },
   }),
-  handles(lapseCaseDecider, [LapseCase], { stream, context: (_, load, _act, state) => guardDocket(state, load) }),
+  handles(lapseCaseDecider, [LapseCase], {
+    stream: caseStreamForCommand,
+    context: (_, load, _act, state) => loadDocketStream(state, load),
+  }),
 ];

@@ -10,7 +10,7 @@ export interface KnownCase extends OfCase {
   readonly status: CaseState;
   readonly about: SubjectKind;
   readonly lot?: string;
-  /** The party that complains. */
+  /** The party that brought the complaint. */
   readonly party: string;
   /** The log position at which the case was opened. Judges are drawn from the office holders at that position. */
   readonly openedAt: number;
@@ -39,7 +39,7 @@ export const answerDeadline = (opened: number, until: Instant): Instant =>
  * The parties whose statements the judges must still wait for. A refusal needs no answer, because its grounds are on
  * record.
  */
-export const awaitedParties = (
+export const listPartiesYetToAnswer = (
   { about, parties, heard }: Pick<KnownCase, 'about' | 'parties' | 'heard'>,
   answerBy: Instant,
   now: Instant,
@@ -76,8 +76,8 @@ function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent>
 export const caseFold: Fold<CaseEvent, Case> = { name: 'case', initial: { status: 'absent' }, evolve };
 
 /**
- * A subject's latest case, or null if there is none or it was withdrawn or lapsed. `ruledAt` is the ruling's log
- * position, if there is a ruling.
+ * The latest case about one handover, lot or refusal. Null if there is none, or if it was withdrawn or lapsed.
+ * `ruledAt` is the log position of the ruling, if there is one.
  */
 export type Docket = { readonly case: string; readonly ruledAt?: number } | null;
 
@@ -91,7 +91,7 @@ export const docketFold: Fold<CaseEvent, Docket> = {
 };
 
 /** The votes for and against the complaint, with a finding once a majority of the judges agree. */
-export function verdictOf({ bench, opinions }: Pick<KnownCase, 'bench' | 'opinions'>): {
+export function tallyOpinions({ bench, opinions }: Pick<KnownCase, 'bench' | 'opinions'>): {
   readonly finding?: Finding;
   readonly for: number;
   readonly against: number;

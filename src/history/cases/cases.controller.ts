@@ -30,7 +30,7 @@ import { defined, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import { AddCaseStatement, FileCaseEvidence, GiveCaseOpinion, OpenCase, WithdrawCase } from './case.commands.ts';
 import { CASE_STATES, type CaseState } from './case.ts';
-import { caseById, listCases, isAttachedToCase, caseStatements } from './cases.queries.ts';
+import { caseById, listCases, isAttachedToCase, listCaseStatements } from './cases.queries.ts';
 import { caseRow, caseWithStatements } from './cases.schemas.ts';
 import { casesView } from './cases.view.ts';
 import { mayFileForCases } from './case.decider.ts';
@@ -92,7 +92,7 @@ export class CasesController {
     @Acting() acting: Acting,
     @Viewing() viewer: Viewer,
   ): Promise<FiledEvidence> {
-    // Check before storing the upload. The decider checks again.
+    // Check permission before storing the upload. The decider checks it again.
     if (!mayFileForCases(viewer)) throw caseRejections.MayNotFileCaseEvidence();
     return this.files.storeAndFile(new FileCaseEvidence(), file, acting);
   }
@@ -145,7 +145,10 @@ export class CasesController {
   async one(@PathId('case', 'The case’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(casesView, at);
     const row = caseById(tables, viewer, id) ?? notFound('case', id);
-    return answer(position, { ...row, statements: caseStatements(tables, row, (sealed) => this.secrets.open(sealed)) });
+    return answer(position, {
+      ...row,
+      statements: listCaseStatements(tables, row, (sealed) => this.secrets.open(sealed)),
+    });
   }
 
   @Get(':case/evidence/:hash')
@@ -168,6 +171,6 @@ export class CasesController {
     const defence = await this.views.read(defenceLogView, { asOf: position, waitFor: position });
     const file = defence.tables.evidence.get(hash) ?? notFound('evidence', hash);
     void reply.header('biolithic-position', String(position));
-    return canStripMetadata(file) ? this.files.picture(file) : this.files.original(file);
+    return canStripMetadata(file) ? this.files.downloadWithoutMetadata(file) : this.files.downloadOriginal(file);
   }
 }

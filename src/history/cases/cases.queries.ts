@@ -1,5 +1,5 @@
 // Queries on cases. Members see all cases; other people see those of the parties they represent.
-import { toPageOptions, visiblePage, type RequestedPage } from '#community';
+import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { membersAnd } from '#custody';
 import type { Bench } from '#governance';
 import { maySee, type Viewer } from '#kernel';
@@ -43,14 +43,14 @@ export const listCases = (
   where: { readonly subject?: string; readonly lot?: string; readonly state?: CaseState },
   asked: RequestedPage = {},
 ): Page<CaseRow> =>
-  visiblePage(
+  readVisiblePage(
     viewer,
     audienceOf,
     (later) => tables.case.find({ where, order: 'newest', ...toPageOptions(asked, later) }) as Page<CaseRow>,
   );
 
 /** A case's statements, decrypted, oldest first. The first one is the complaint. */
-export const caseStatements = (
+export const listCaseStatements = (
   tables: CaseTables,
   { key }: CaseRow,
   open: (sealed: string) => string | undefined,

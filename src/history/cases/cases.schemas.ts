@@ -1,4 +1,3 @@
-// Response schemas for cases.
 import { BENCHES, FINDINGS } from '#governance';
 import { objectOf, rowOf, uuids, withProperties } from '#http';
 import { SUBJECT_KINDS } from './case.events.ts';

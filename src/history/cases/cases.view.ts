@@ -35,7 +35,7 @@ const tables = {
     },
     [['subject'], ['lot'], ['state']],
   ),
-  /** Keyed by log position. The statement's text is encrypted. */
+  /** The statements given in cases, keyed by log position. Their text is encrypted. */
   statement: temporal(
     { case: 'text', by: 'text', party: 'text?', statement: 'text', evidence: 'json', at: 'instant' },
     [['case']],

@@ -9,7 +9,7 @@ export * from './case.ts';
 export * from './cases.queries.ts';
 export * from './cases.view.ts';
 export { toNamedSubject, type NamedSubject } from './matter.ts';
-export { isOurPartyInView, sideOf, speakersOf } from './sides.ts';
+export { isOurPartyInView, findPartySpokenFor, listSpeakersForParty } from './sides.ts';
 
 export const casesRegistry: Registered = {
   events: [caseEvents],

@@ -1,4 +1,4 @@
-// Loads the subject of a case from the log, with its parties and the people who acted in it.
+// Loads the handover, lot or refusal that a case is about (its "matter"), with the parties and people involved.
 import { charter, CHARTER_STREAM, type LoadNow, type PartyId } from '#community';
 import { attemptStream, lotFold, lotStream, type AnyLotEvent, type AttemptEvent } from '#custody';
 import { defined, type Fold } from '#kernel';
@@ -18,7 +18,10 @@ export interface Matter {
   readonly material: string;
   /** The parties that may open a case. */
   readonly entitled: readonly PartyId[];
-  /** The entitled parties, plus the community if there would otherwise be nobody to answer the complaint. */
+  /**
+   * The parties to the case: those in `entitled`, plus the community if there would otherwise be nobody to answer the
+   * complaint.
+   */
   readonly parties: readonly PartyId[];
   readonly acted: readonly string[];
   /** The log position of the lot's latest event. Set only for a case about a lot. */
@@ -30,8 +33,8 @@ type Facts = Omit<Matter, 'parties'>;
 const appendUnique = (list: readonly string[], one: string) => (list.includes(one) ? list : [...list, one]);
 
 /**
- * The transfer that a lot event belongs to, if any. Offers, confirmations, answers, explained differences and weight
- * corrections all have one.
+ * The id of the transfer that a lot event belongs to, if any. This covers an offer, its confirmation, its acceptance or
+ * refusal, and later explanations or corrections of its weight.
  */
 function transferIdOf({ data }: AnyLotEvent): string | undefined {
   if ('transfer' in data) return data.transfer;
@@ -69,7 +72,7 @@ const refusalFold: Fold<AttemptEvent, Facts | null> = {
   },
 };
 
-function loadFacts({ lot, transfer, refusal }: NamedSubject, load: LoadNow): Facts | undefined {
+function loadSubjectFacts({ lot, transfer, refusal }: NamedSubject, load: LoadNow): Facts | undefined {
   if (refusal !== undefined && (lot ?? transfer) !== undefined) return undefined;
   if (refusal !== undefined) return load(refusalFold, attemptStream(refusal)) ?? undefined;
   if (lot === undefined) return undefined;
@@ -85,14 +88,14 @@ function loadFacts({ lot, transfer, refusal }: NamedSubject, load: LoadNow): Fac
   return { about: 'lot', subject: lot, lot, material, entitled, ...load(lotActorsFold, lotStream(lot)) };
 }
 
-export function loadMatter(named: NamedSubject, load: LoadNow): Matter | undefined {
-  const [facts, ours] = [loadFacts(named, load), load(charter, CHARTER_STREAM)];
+export function loadCaseMatter(named: NamedSubject, load: LoadNow): Matter | undefined {
+  const [facts, ours] = [loadSubjectFacts(named, load), load(charter, CHARTER_STREAM)];
   if (!facts || ours.status === 'absent') return undefined;
   const { entitled } = facts;
   return { ...facts, parties: entitled.length > 1 ? entitled : appendUnique(entitled, ours.community) };
 }
 
-/** Converts a case's subject to the ids that `loadMatter` takes. */
+/** Converts a case's subject to the ids that `loadCaseMatter` takes. */
 export const toNamedSubject = (of: {
   readonly about: string;
   readonly subject: string;

@@ -4,8 +4,13 @@ import { charter, CHARTER_STREAM, type CommunityTables, type LoadNow } from '#co
 import { panelSizeFor, type Bench } from '#governance';
 import { after, type Instant } from '#kernel';
 import { CommandExecutor } from '#runtime';
-import { findEligibleJudges, officeHolders, interestedPersons, ruleForCases } from './bench.ts';
-import { loadMatter, type Matter, type NamedSubject } from './matter.ts';
+import {
+  findEligibleJudges,
+  listArbitersAndStewards,
+  listPeopleWithConflictOfInterest,
+  ruleForCases,
+} from './bench.ts';
+import { loadCaseMatter, type Matter, type NamedSubject } from './matter.ts';
 
 export interface CaseOutlook {
   readonly matter: Matter;
@@ -22,10 +27,10 @@ export class CaseOutlooks {
   /** Returns undefined if the subject does not exist. */
   preview(named: NamedSubject, opener: string, people: CommunityTables, now: Instant): CaseOutlook | undefined {
     const load: LoadNow = (fold, stream) => this.executor.folds.load(fold, stream).state;
-    const [matter, ours] = [loadMatter(named, load), load(charter, CHARTER_STREAM)];
+    const [matter, ours] = [loadCaseMatter(named, load), load(charter, CHARTER_STREAM)];
     if (!matter || ours.status === 'absent') return undefined;
-    const barred = [opener, ...matter.acted, ...interestedPersons(matter.parties, load, now)];
-    const { office, candidates } = findEligibleJudges(officeHolders(people), barred);
+    const barred = [opener, ...matter.acted, ...listPeopleWithConflictOfInterest(matter.parties, load, now)];
+    const { office, candidates } = findEligibleJudges(listArbitersAndStewards(people), barred);
     const { arbiters, ruling } = ruleForCases(ours.rules.disputes);
     const judges = Math.min(candidates.length, panelSizeFor(arbiters, candidates.length));
     return { matter, office, judges, until: after(now, ruling) };

@@ -31,10 +31,10 @@ export const isOurPartyInView =
     readCommunity(people)?.community === id || people.party.get(id)?.kind === 'facility';
 
 /**
- * The party that the viewer speaks for. An officer with a personal stake in the case speaks for that party, not for the
- * community.
+ * The party that the viewer speaks for in a case. Keepers and stewards speak for the community, unless they are a party
+ * themselves or represent one.
  */
-export function sideOf(viewer: Viewer, parties: readonly PartyId[], isOurs: IsOurs): PartyId | undefined {
+export function findPartySpokenFor(viewer: Viewer, parties: readonly PartyId[], isOurs: IsOurs): PartyId | undefined {
   const own = parties.filter((one) => one === viewer.person || viewer.parties.includes(one));
   const isOfficer = OFFICERS.some((role) => viewer.roles.includes(role));
   return own.find((one) => !isOurs(one)) ?? own[0] ?? (isOfficer ? parties.find(isOurs) : undefined);
@@ -44,7 +44,7 @@ export const activeRoleHolders = ({ role: held }: Pick<CommunityTables, 'role'>,
   [...held.scan({ role })].flatMap(({ person, resting }) => (resting ? [] : person));
 
 /** Everybody who speaks for a party. Empty for an outside party that has no representative with an account. */
-export function speakersOf(id: PartyId, people: CommunityTables, now: Instant): string[] {
+export function listSpeakersForParty(id: PartyId, people: CommunityTables, now: Instant): string[] {
   if (people.person.get(id)) return [id];
   const appointed = [...people.representative.scan({ party: id })].filter(({ until }) => until > now);
   const officers = isOurPartyInView(people)(id) ? OFFICERS.flatMap((role) => activeRoleHolders(people, role)) : [];

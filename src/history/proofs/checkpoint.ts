@@ -1,6 +1,6 @@
 // Checkpoints (c2sp.org/tlog-checkpoint). A checkpoint is a community's signed statement of its log's size and Merkle
 // root.
-import { base64, parseCount, parseHash } from './encoding.ts';
+import { encodeBase64, parseCount, parseHash } from './encoding.ts';
 import { NotProven } from './not-proven.ts';
 import { verifyNote, signNote, type Signer, type VerifierKey } from './note.ts';
 
@@ -10,11 +10,11 @@ export interface TreeHead {
   readonly root: Buffer;
 }
 
-/** The name of a community's log, and of its key. */
-export const logOriginOf = (community: string): string => `biolithic/${community}`;
+/** The name of a community's log (its "origin"). The community's signing key has the same name. */
+export const logOriginName = (community: string): string => `biolithic/${community}`;
 
 export const signCheckpoint = ({ size, root }: TreeHead, signer: Signer): string =>
-  signNote(`${signer.name}\n${size}\n${base64(root)}\n`, signer);
+  signNote(`${signer.name}\n${size}\n${encodeBase64(root)}\n`, signer);
 
 /** @throws NotProven */
 export function verifyCheckpoint(checkpoint: string, key: VerifierKey): TreeHead {

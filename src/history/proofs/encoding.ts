@@ -3,7 +3,7 @@
 import { HASH_BYTES } from '#kernel';
 import { NotProven } from './not-proven.ts';
 
-export const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
+export const encodeBase64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
 
 /**
  * Decodes standard base64 with padding. Returns undefined for anything else, whereas `Buffer.from` would skip invalid

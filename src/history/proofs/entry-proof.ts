@@ -2,7 +2,7 @@
 // and text if the entry is disclosed.
 import { HASH_BYTES, leafHash, rootOfPath } from '#kernel';
 import { verifyCheckpoint, type TreeHead } from './checkpoint.ts';
-import { base64, decodeBase64, parseCount, parseHash } from './encoding.ts';
+import { encodeBase64, decodeBase64, parseCount, parseHash } from './encoding.ts';
 import { parseEntryEvent, leafOfEntry, type Entry, type EntryEvent } from './entry.ts';
 import { NotProven } from './not-proven.ts';
 import type { VerifierKey } from './note.ts';
@@ -18,7 +18,10 @@ export interface ProvenEntry extends TreeHead {
   readonly event?: EntryEvent;
 }
 
-/** @param proven the entry, to disclose its contents, or just its leaf, to hide them */
+/**
+ * Writes the proof of one entry as text.
+ * @param proven pass the whole entry to disclose its contents, or just its leaf to hide them
+ */
 export function formatProof(
   proven: Entry | Buffer,
   position: number,
@@ -28,7 +31,14 @@ export function formatProof(
   const extra = Buffer.isBuffer(proven)
     ? proven
     : Buffer.concat([leafOfEntry(proven), parseHash(proven[1]), Buffer.from(proven[2])]);
-  return [FORMAT, `extra ${base64(extra)}`, `index ${position - 1}`, ...path.map(base64), '', checkpoint].join('\n');
+  return [
+    FORMAT,
+    `extra ${encodeBase64(extra)}`,
+    `index ${position - 1}`,
+    ...path.map(encodeBase64),
+    '',
+    checkpoint,
+  ].join('\n');
 }
 
 /** @throws NotProven */
@@ -41,16 +51,16 @@ export function verifyProof(proof: string, key: VerifierKey): ProvenEntry {
   const index = parseCount(/^index (.+)$/.exec(indexLine)?.[1]);
   const head = verifyCheckpoint(proof.slice(blank + 2), key);
   const leaf = extra.subarray(0, LEAF_BYTES);
-  if (!rootOfPath(leafHash(leaf), index, head.size, path.map(parseHash))?.equals(head.root)) throw notInHistory();
+  if (!rootOfPath(leafHash(leaf), index, head.size, path.map(parseHash))?.equals(head.root)) throw notInHistoryError();
 
   const chain = leaf.subarray(0, HASH_BYTES);
   const proven = { ...head, position: index + 1, chain: chain.toString('hex') };
   if (extra.length === LEAF_BYTES) return proven;
   const [salt, text] = [extra.subarray(LEAF_BYTES, LEAF_BYTES + HASH_BYTES), extra.subarray(LEAF_BYTES + HASH_BYTES)];
-  const entry: Entry = [base64(chain), base64(salt), text.toString()];
+  const entry: Entry = [encodeBase64(chain), encodeBase64(salt), text.toString()];
   const event = parseEntryEvent(entry);
-  if (!leafOfEntry(entry).equals(leaf) || event.position !== proven.position) throw notInHistory();
+  if (!leafOfEntry(entry).equals(leaf) || event.position !== proven.position) throw notInHistoryError();
   return { ...proven, event };
 }
 
-const notInHistory = () => new NotProven('not-in-history', 'the entry is not in the signed history');
+const notInHistoryError = () => new NotProven('not-in-history', 'the entry is not in the signed history');

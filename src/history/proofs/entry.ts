@@ -1,44 +1,53 @@
 // Encodes a log row as a leaf of the Merkle tree. This format is published and must never change.
 import type { EventMetadata, StoredEvent, StoredRow } from '#event-log';
 import { sha256 } from '#kernel';
-import { base64, parseHash } from './encoding.ts';
+import { encodeBase64, parseHash } from './encoding.ts';
 import { NotProven } from './not-proven.ts';
 
-/** Everything needed to disclose one row: its chain hash and salt in base64, and its text. */
+/** Everything needed to disclose one log row: its chain hash and its salt, both in base64, and its text. */
 export type Entry = readonly [chain: string, salt: string, text: string];
 
-/** An entry omits `attempt`, `index` and `recordedAt`, which folds do not need. */
+/**
+ * The event that a disclosed entry holds. It has no `attempt`, `index` or `recordedAt`, because folds do not need them.
+ */
 export type EntryEvent = Omit<StoredEvent, 'attempt' | 'index' | 'recordedAt'>;
 
 /**
- * The salt is derived from the stored metadata, which is never disclosed and contains a keyed hash shared by all events
- * of an append. Without that secret, anyone could use the surrounding hashes to test guesses at a private entry's
- * contents.
+ * The secret salt for a row's leaf. Without a salt, anybody could guess a private entry's contents and test the guess
+ * against the published hashes.
+ * It is derived from the stored metadata, which is never disclosed and contains a keyed hash of the append.
  */
-const saltOf = ({ chain, metadata }: StoredRow): Buffer => sha256(chain, Buffer.from(metadata));
+const deriveSalt = ({ chain, metadata }: StoredRow): Buffer => sha256(chain, Buffer.from(metadata));
 
-function textOf(row: StoredRow): string {
+function serialiseRow(row: StoredRow): string {
   const { actor, onBehalfOf = null, touches = [] } = JSON.parse(row.metadata) as EventMetadata;
   const { position, stream, revision, type, commandId, time } = row;
   const fields = [position, stream, revision, type, commandId, time, row.void, actor, onBehalfOf, touches];
   return `${JSON.stringify(fields).slice(0, -1)},${row.data}]`;
 }
 
-const leafOf = (chain: Uint8Array, salt: Buffer, text: string): Buffer =>
+const computeLeaf = (chain: Uint8Array, salt: Buffer, text: string): Buffer =>
   Buffer.concat([chain, sha256(salt, Buffer.from(text))]);
 
-export const entryOf = (row: StoredRow): Entry => [base64(row.chain), base64(saltOf(row)), textOf(row)];
+export const toDisclosedEntry = (row: StoredRow): Entry => [
+  encodeBase64(row.chain),
+  encodeBase64(deriveSalt(row)),
+  serialiseRow(row),
+];
 
 /** The row's 64-byte leaf, which reveals nothing about its contents. */
-export const leafOfRow = (row: StoredRow): Buffer => leafOf(row.chain, saltOf(row), textOf(row));
+export const leafOfRow = (row: StoredRow): Buffer => computeLeaf(row.chain, deriveSalt(row), serialiseRow(row));
 
 /** @throws NotProven */
-export const leafOfEntry = ([chain, salt, text]: Entry): Buffer => leafOf(parseHash(chain), parseHash(salt), text);
+export const leafOfEntry = ([chain, salt, text]: Entry): Buffer => computeLeaf(parseHash(chain), parseHash(salt), text);
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
-/** Rejects lone surrogates, which would all be hashed as the same replacement character. */
+/**
+ * Whether the value is an `Entry`. Strings with lone surrogates are rejected, because different ones would produce the
+ * same hash.
+ */
 export const isEntry = (value: unknown): value is Entry =>
   Array.isArray(value) && value.length === 3 && value.every((part) => isText(part) && part.isWellFormed());
 

@@ -6,21 +6,21 @@ import { parseEntryEvent, isEntry, leafOfEntry, type Entry, type EntryEvent } fr
 import { formatProof } from './entry-proof.ts';
 import { NotProven } from './not-proven.ts';
 import type { VerifierKey } from './note.ts';
-import { hiddenSpans, inclusionSpans, PartialTree, type Span } from './tree.ts';
+import { undisclosedSpans, inclusionSpans, PartialTree, type Span } from './tree.ts';
 
 /** An excerpt as it is serialised to JSON. */
 export interface Excerpt {
   readonly checkpoint: string;
-  /** In log order. */
+  /** The disclosed entries, in log order. */
   readonly entries: readonly Entry[];
   /** The roots of the largest subtrees that contain no disclosed entry, from left to right, in base64. */
   readonly hashes: readonly string[];
 }
 
 export interface ProvenExcerpt extends TreeHead {
-  /** In log order. */
+  /** The events of the disclosed entries, in log order. */
   readonly events: readonly EntryEvent[];
-  /** The log's root as of a disclosed entry. Undefined for other positions. */
+  /** The Merkle root of the log up to and including a disclosed entry. Undefined for other positions. */
   rootAt(position: number): Buffer | undefined;
   /** The chain hash of a disclosed entry, in hexadecimal. Undefined for other positions. */
   chainAt(position: number): string | undefined;
@@ -45,15 +45,15 @@ export function verifyExcerpt(claimed: Partial<Record<keyof Excerpt, unknown>>, 
   const tree = new PartialTree();
   indexes.forEach((index, at) => tree.set([index, index + 1], leafHash(leafOfEntry(entries[at] as Entry))));
   let used = 0;
-  for (const span of hiddenSpans(indexes, size)) {
-    if (used === hashes.length) throw notInHistory();
+  for (const span of undisclosedSpans(indexes, size)) {
+    if (used === hashes.length) throw notInHistoryError();
     tree.set(span, parseHash(hashes[used++]));
   }
-  if (used < hashes.length || !tree.rootOf([0, size])?.equals(root)) throw notInHistory();
+  if (used < hashes.length || !tree.rootOf([0, size])?.equals(root)) throw notInHistoryError();
 
   const shown = new Map(events.map(({ position }, at) => [position, entries[at] as Entry]));
-  // Never undefined here, because every sibling of a disclosed leaf, and every subtree to its left, consists of known
-  // subtrees.
+  // The cast is safe. This is only called for subtrees beside or before a disclosed entry, and the excerpt's hashes
+  // cover all of those.
   const rootOf = (span: Span) => tree.rootOf(span) as Buffer;
   return {
     size,
@@ -71,4 +71,4 @@ export function verifyExcerpt(claimed: Partial<Record<keyof Excerpt, unknown>>, 
   };
 }
 
-const notInHistory = () => new NotProven('not-in-history', 'the entries are not those of the signed history');
+const notInHistoryError = () => new NotProven('not-in-history', 'the entries are not those of the signed history');

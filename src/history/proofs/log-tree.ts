@@ -18,7 +18,10 @@ export interface Rows {
   chainAt(position: number): string | undefined;
 }
 
-/** The roots of all blocks up to a position, plus the chain hash there, which identifies the log they came from. */
+/**
+ * The Merkle roots of all blocks up to a log position. The chain hash at that position identifies the log that they
+ * came from.
+ */
 export interface BlockRoots extends Checkpoint {
   readonly roots: readonly Buffer[];
 }
@@ -30,9 +33,12 @@ interface Block {
 }
 
 const hashAt = (level: Buffer, index: number): Buffer => level.subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES);
-/** Copies a long-lived hash into its own buffer, so that it does not pin a slab of Node's shared buffer pool. */
+/**
+ * Copies a hash that we keep for a long time into its own buffer. A slice of Node's shared buffer pool would stop the
+ * whole pool chunk from being freed.
+ */
 const unpooledCopy = (hash: Buffer): Buffer => Buffer.alloc(HASH_BYTES, hash);
-const sizeOf = ({ levels: [leaves] }: Block): number => (leaves?.length ?? 0) / HASH_BYTES;
+const countHashedRows = ({ levels: [leaves] }: Block): number => (leaves?.length ?? 0) / HASH_BYTES;
 
 export class LogTree {
   private readonly roots: Buffer[];
@@ -47,7 +53,7 @@ export class LogTree {
   }
 
   /** Whether this tree was built from the given log. False if the log was replaced, or restored to an earlier point. */
-  matches(log: Rows): boolean {
+  wasBuiltFrom(log: Rows): boolean {
     return this.seen.position === 0 || log.chainAt(this.seen.position) === this.seen.chain;
   }
 
@@ -61,7 +67,7 @@ export class LogTree {
   }
 
   /** Hashes every complete block within the first `size` rows. */
-  grow(log: Rows, size: number): void {
+  hashBlocksUpTo(log: Rows, size: number): void {
     while (this.covered + ROWS_PER_BLOCK <= size) {
       const { levels } = this.loadBlock(log, this.roots.length, ROWS_PER_BLOCK);
       this.roots.push(levels.at(-1) as Buffer);
@@ -69,18 +75,18 @@ export class LogTree {
   }
 
   /**
-   * The root of a subtree. Call `grow` first, so that the tree covers the span.
+   * The Merkle root of a range of rows. Call `hashBlocksUpTo` first, so that the tree covers that range.
    * @throws LogUnavailable if the log is damaged
    */
   rootOf(log: Rows, span: Span): Buffer {
     const [from, to] = span;
     const width = to - from;
     const middle = splitPointOf(span);
-    const joined = () => nodeHash(this.rootOf(log, [from, middle]), this.rootOf(log, [middle, to]));
-    if (width > 1 && middle - from !== to - middle) return joined();
+    const hashBothHalves = () => nodeHash(this.rootOf(log, [from, middle]), this.rootOf(log, [middle, to]));
+    if (width > 1 && middle - from !== to - middle) return hashBothHalves();
     if (width === ROWS_PER_BLOCK) return this.roots[from / ROWS_PER_BLOCK] as Buffer;
     if (width > ROWS_PER_BLOCK) {
-      const root = this.above.get(span.join()) ?? unpooledCopy(joined());
+      const root = this.above.get(span.join()) ?? unpooledCopy(hashBothHalves());
       this.above.set(span.join(), root);
       return root;
     }
@@ -93,7 +99,7 @@ export class LogTree {
   private loadBlock(log: Rows, number: number, size: number): Block {
     const key = String(number);
     const known = this.recent.get(key);
-    const had = known ? sizeOf(known) : 0;
+    const had = known ? countHashedRows(known) : 0;
     if (known && had >= size) return known;
 
     const rows = log.readRows(number * ROWS_PER_BLOCK + had, size - had);

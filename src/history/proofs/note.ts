@@ -1,14 +1,14 @@
 // Signed notes (c2sp.org/signed-note) using Ed25519, and the text format of their public keys.
 import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
 import { sha256 } from '#kernel';
-import { base64, decodeBase64 } from './encoding.ts';
+import { encodeBase64, decodeBase64 } from './encoding.ts';
 import { NotProven } from './not-proven.ts';
 
 /** The public half of a community's key. */
 export interface VerifierKey {
-  /** `biolithic/<community id>`. */
+  /** The key's name, in the form `biolithic/<community id>`. */
   readonly name: string;
-  /** 32 bytes. */
+  /** The raw Ed25519 public key, 32 bytes long. */
   readonly publicKey: Buffer;
 }
 
@@ -20,7 +20,10 @@ const ED25519 = Buffer.of(1);
 const ID_BYTES = 4;
 const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
 const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex');
-/** Leaves room for the 16 signatures of 5 kB that the specification asks verifiers to accept. */
+/**
+ * The size limit for a signed note. The specification asks verifiers to accept 16 signatures of 5 kB each, and this
+ * leaves room for them.
+ */
 const LONGEST_NOTE = 128 * 1024;
 
 const keyIdOf = ({ name, publicKey }: VerifierKey): Buffer =>
@@ -40,7 +43,7 @@ export function isSignedBy(publicKey: Uint8Array, message: Uint8Array, signature
 
 /** Formats a key as `name+id+key`, which other signed-note tools can read. */
 export const formatPublicKey = (key: VerifierKey): string =>
-  `${key.name}+${keyIdOf(key).toString('hex')}+${base64(Buffer.concat([ED25519, key.publicKey]))}`;
+  `${key.name}+${keyIdOf(key).toString('hex')}+${encodeBase64(Buffer.concat([ED25519, key.publicKey]))}`;
 
 /**
  * Parses a public key. White space is ignored, since keys are copied from paper, and the embedded id catches typos.
@@ -60,7 +63,7 @@ export function parsePublicKey(typed: string): VerifierKey {
 /** @param text whole lines, each ending in a newline */
 export function signNote(text: string, signer: Signer): string {
   const signature = Buffer.concat([keyIdOf(signer), signer.sign(Buffer.from(text))]);
-  return `${text}\n— ${signer.name} ${base64(signature)}\n`;
+  return `${text}\n— ${signer.name} ${encodeBase64(signature)}\n`;
 }
 
 /**

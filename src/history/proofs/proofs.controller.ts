@@ -18,7 +18,7 @@ import {
   Reading,
   Rejects,
   text,
-  timedAnswer,
+  timeDependentAnswer,
   Viewing,
   waitForLogPosition,
 } from '#http';
@@ -74,7 +74,7 @@ export class ProofsController {
   @Answers(publicKey)
   @Rejects('CommunityNotFounded')
   async key(@Reading() at: Reading) {
-    return timedAnswer(await this.sizeAt(at), { key: formatPublicKey(this.proofs.key()) });
+    return timeDependentAnswer(await this.resolveLogSize(at), { key: formatPublicKey(this.proofs.publicKey()) });
   }
 
   @Get('checkpoint')
@@ -86,9 +86,9 @@ export class ProofsController {
   @Answers(text(), 'one', { mediaType: 'text/plain' })
   @Rejects('CommunityNotFounded')
   async checkpoint(@Reading() at: Reading) {
-    const size = await this.sizeAt(at);
+    const size = await this.resolveLogSize(at);
     if (size === 0) notFound('checkpoint', '0');
-    return answer(size, await this.proofs.checkpoint(size), PLAIN);
+    return answer(size, await this.proofs.createCheckpoint(size), PLAIN);
   }
 
   @Get('consistency')
@@ -102,9 +102,10 @@ export class ProofsController {
   async consistency(@Listing(Sizes) { from, to }: Sizes, @Reading() at: Reading) {
     if (from > to)
       throw edgeRejections.MalformedRequest({ problems: [{ property: 'from', problem: 'from must not exceed to' }] });
-    // A replica must catch up first, because witnesses treat a refusal as proof that entries were lost.
-    if (to > (await this.sizeAt(at))) await this.log.catchUp();
-    return timedAnswer(to, { from, to, hashes: await this.proofs.consistency(from, to) });
+    // A replica that is behind must catch up before it answers. If it refused `to` as too large, a witness would
+    // conclude that we had lost log entries.
+    if (to > (await this.resolveLogSize(at))) await this.log.catchUp();
+    return timeDependentAnswer(to, { from, to, hashes: await this.proofs.proveConsistency(from, to) });
   }
 
   @Get('proofs/:position')
@@ -121,14 +122,14 @@ export class ProofsController {
     @Viewing() viewer: Viewer,
     @Res({ passthrough: true }) reply: FastifyReply,
   ) {
-    const size = await this.sizeAt(at);
+    const size = await this.resolveLogSize(at);
     const position = /^[1-9]\d{0,14}$/.test(asked) ? Number(asked) : Infinity;
     const [stored] = position <= size ? this.log.readAll(position - 1, 1, 'proven') : [];
     const event = (stored && toRecordedEvent(this.catalogue, stored)) ?? notFound('entry', asked);
     const audience = this.catalogue.audienceOf(event);
     if (!maySee(viewer, audience)) notFound('entry', asked);
 
-    const proof = await this.proofs.proof(
+    const proof = await this.proofs.proveEntry(
       position,
       size,
       this.catalogue.describe(event.type).withheld ? 'hidden' : 'shown',
@@ -138,7 +139,7 @@ export class ProofsController {
     return answer(size, proof, PLAIN);
   }
 
-  private async sizeAt({ asOf, waitFor }: Reading): Promise<number> {
+  private async resolveLogSize({ asOf, waitFor }: Reading): Promise<number> {
     await waitForLogPosition(this.log, Math.max(asOf ?? 0, waitFor ?? 0));
     return asOf ?? this.log.head().position;
   }

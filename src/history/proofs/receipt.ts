@@ -1,7 +1,7 @@
-// A receipt is the service's signed statement that an entry is in the log, without its contents. A ballot's receipt
-// proves that a person voted, but not how.
+// A receipt is the service's signed statement that an entry is in the log. It does not reveal the entry's contents, so
+// a ballot's receipt proves that a person voted, but not how.
 import { canonicalJson, INSTANT, isUuid, type Instant } from '#kernel';
-import { logOriginOf } from './checkpoint.ts';
+import { logOriginName } from './checkpoint.ts';
 import { verifyProof } from './entry-proof.ts';
 import type { ProvenExcerpt } from './excerpt.ts';
 import { NotProven } from './not-proven.ts';
@@ -15,7 +15,7 @@ export interface Statement {
   readonly position: number;
   /** The log's chain hash at that position, which covers the entry and all earlier ones. */
   readonly hash: string;
-  /** Log time of the entry. */
+  /** The entry's timestamp in the log. */
   readonly time: Instant;
 }
 
@@ -25,7 +25,10 @@ export interface Receipt {
   readonly key: string;
   /** Ed25519 signature over the canonical JSON (RFC 8785) of the statement, base64url. */
   readonly signature: string;
-  /** The entry's `.tlog-proof` against the log up to that entry. Older receipts have none. */
+  /**
+   * The proof that the entry is in the log, in `.tlog-proof` format. It covers the log up to that entry. Older receipts
+   * have none.
+   */
   readonly proof?: string;
 }
 
@@ -33,18 +36,18 @@ const HASH = /^[0-9a-f]{64}$/;
 const KEY = /^[\w-]{43}$/;
 const SIGNATURE = /^[\w-]{86}$/;
 
-const bytesOf = (statement: Statement): Buffer => Buffer.from(canonicalJson(statement));
-const isText = (value: unknown, form: RegExp): value is string => typeof value === 'string' && form.test(value);
+const toCanonicalBytes = (statement: Statement): Buffer => Buffer.from(canonicalJson(statement));
+const matchesPattern = (value: unknown, form: RegExp): value is string => typeof value === 'string' && form.test(value);
 
 export const signReceipt = (statement: Statement, signer: Signer): Receipt => ({
   statement,
   key: signer.publicKey.toString('base64url'),
-  signature: signer.sign(bytesOf(statement)).toString('base64url'),
+  signature: signer.sign(toCanonicalBytes(statement)).toString('base64url'),
 });
 
 /** Whether the key in the receipt signed its statement. This does not check who owns that key. */
 export const hasValidSignature = ({ statement, key, signature }: Receipt): boolean =>
-  isSignedBy(Buffer.from(key, 'base64url'), bytesOf(statement), Buffer.from(signature, 'base64url'));
+  isSignedBy(Buffer.from(key, 'base64url'), toCanonicalBytes(statement), Buffer.from(signature, 'base64url'));
 
 /** Returns undefined if the text is not a receipt. */
 export function parseReceipt(text: string): Receipt | undefined {
@@ -57,8 +60,9 @@ export function parseReceipt(text: string): Receipt | undefined {
   const { statement, key, signature, proof } = (read ?? {}) as Partial<Record<keyof Receipt, unknown>>;
   const { format, community, position, hash, time } = (statement ?? {}) as Partial<Record<keyof Statement, unknown>>;
   const isPlaced = isUuid(community) && typeof position === 'number' && Number.isSafeInteger(position) && position > 0;
-  if (format !== 'biolithic-receipt-1' || !isPlaced || !isText(hash, HASH) || !isText(time, INSTANT)) return undefined;
-  if (!isText(key, KEY) || !isText(signature, SIGNATURE)) return undefined;
+  if (format !== 'biolithic-receipt-1' || !isPlaced || !matchesPattern(hash, HASH) || !matchesPattern(time, INSTANT))
+    return undefined;
+  if (!matchesPattern(key, KEY) || !matchesPattern(signature, SIGNATURE)) return undefined;
   const receipt: Receipt = { statement: { format, community, position, hash, time }, key, signature };
   if (proof === undefined) return receipt;
   return typeof proof === 'string' ? { ...receipt, proof } : undefined;
@@ -70,7 +74,7 @@ export function parseReceipt(text: string): Receipt | undefined {
  */
 export function verifyReceipt(receipt: Receipt, key: VerifierKey): Buffer | undefined {
   const { statement, proof } = receipt;
-  if (receipt.key !== key.publicKey.toString('base64url') || logOriginOf(statement.community) !== key.name)
+  if (receipt.key !== key.publicKey.toString('base64url') || logOriginName(statement.community) !== key.name)
     throw new NotProven('other-key', 'the receipt was not signed with this key');
   if (!hasValidSignature(receipt)) throw new NotProven('bad-signature', 'the receipt was changed after it was signed');
   if (proof === undefined) return undefined;

@@ -1,4 +1,5 @@
-// An HTTP client for witnessing another service's log. It follows no redirects, and has a timeout and a size limit.
+// An HTTP client that fetches another service's checkpoints and proofs, to check that its log was not rewritten. It
+// follows no redirects, and has a timeout and a size limit.
 import { parseHash } from './encoding.ts';
 import { NotProven } from './not-proven.ts';
 import type { WitnessedLog } from './witness.ts';
@@ -12,7 +13,7 @@ export class LogNotReached extends Error {
 }
 
 const MOST_BYTES = 128 * 1024;
-/** Long enough for a service that is hashing a million entries for the first time. */
+/** The request timeout. It is long because the other service may be hashing a million entries for the first time. */
 const TIMEOUT_MS = 60_000;
 
 interface Reply {
@@ -24,11 +25,11 @@ interface Reply {
  * @param address the service's URL, such as `https://commons.example`
  * @param timeoutMs the timeout for each request
  */
-export const remoteLog = (address: string, timeoutMs = TIMEOUT_MS): WitnessedLog =>
-  remoteLogUsing((url) => get(url, timeoutMs), address);
+export const connectToRemoteLog = (address: string, timeoutMs = TIMEOUT_MS): WitnessedLog =>
+  connectToRemoteLogWith((url) => fetchWithLimits(url, timeoutMs), address);
 
-/** Like `remoteLog`, but with the caller's own function for requests. Its errors are passed through. */
-export function remoteLogUsing(read: (url: string) => Promise<Reply>, address: string): WitnessedLog {
+/** Like `connectToRemoteLog`, but makes its requests with `read`. Errors from `read` are passed through. */
+export function connectToRemoteLogWith(read: (url: string) => Promise<Reply>, address: string): WitnessedLog {
   const base = address.replace(/\/+$/, '');
   return {
     async checkpoint() {
@@ -38,8 +39,8 @@ export function remoteLogUsing(read: (url: string) => Promise<Reply>, address: s
     async consistency(from, to) {
       const url = `${base}/record/consistency?from=${from}&to=${to}`;
       const reply = await read(url);
-      if (reply.status === 422 && fieldOf(reply.text, 'name') === 'PositionBeyondHead') return undefined;
-      const hashes = fieldOf(requireOkBody(url, reply), 'hashes');
+      if (reply.status === 422 && readJsonField(reply.text, 'name') === 'PositionBeyondHead') return undefined;
+      const hashes = readJsonField(requireOkBody(url, reply), 'hashes');
       if (!Array.isArray(hashes)) throw new NotProven('malformed', 'the answer is not a consistency proof');
       return hashes.map(parseHash);
     },
@@ -52,7 +53,7 @@ function requireOkBody(url: string, { status, text }: Reply): string {
   throw new LogNotReached(url, isRedirect ? 'redirects: give the address it leads to' : `answered with ${status}`);
 }
 
-function fieldOf(json: string, name: string): unknown {
+function readJsonField(json: string, name: string): unknown {
   try {
     return (JSON.parse(json) as Record<string, unknown> | null)?.[name];
   } catch {
@@ -60,7 +61,7 @@ function fieldOf(json: string, name: string): unknown {
   }
 }
 
-async function get(url: string, timeoutMs: number): Promise<Reply> {
+async function fetchWithLimits(url: string, timeoutMs: number): Promise<Reply> {
   const signal = AbortSignal.timeout(timeoutMs);
   const chunks: Uint8Array[] = [];
   let bytes = 0;

@@ -8,7 +8,7 @@ const FORMAT = Buffer.from('biolithic-tree-2');
 
 const isFileError = (error: unknown): boolean => (error as NodeJS.ErrnoException).syscall !== undefined;
 
-/** undefined if the file is missing, unreadable or damaged. */
+/** Returns undefined if the cache file is missing, unreadable or damaged. */
 export function readCache(file: string): BlockRoots | undefined {
   let bytes: Buffer;
   try {

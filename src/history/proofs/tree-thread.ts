@@ -4,7 +4,10 @@ import { LogUnavailable, type LogLocation } from '#event-log';
 import { runtimeRejections } from '#runtime';
 import type { FromTree, TreeAnswer, TreeQuestion } from './tree-worker.ts';
 
-/** Requests beyond this many are rejected. That can happen while a long log is being hashed for the first time. */
+/**
+ * The most requests that may wait for the worker; more are rejected. The queue can fill while a long log is being
+ * hashed for the first time.
+ */
 const MOST_WAITING = 256;
 
 export class TreeThread {
@@ -22,7 +25,7 @@ export class TreeThread {
     if (this.closed) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
     if (this.waiting.length >= MOST_WAITING) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
     const answer = Promise.withResolvers<TreeAnswer>();
-    this.worker ??= this.start();
+    this.worker ??= this.startWorker();
     this.worker.postMessage(question);
     this.waiting.push(answer);
     return answer.promise;
@@ -33,7 +36,7 @@ export class TreeThread {
     await this.worker?.terminate();
   }
 
-  private start(): Worker {
+  private startWorker(): Worker {
     const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
     const worker = new Worker(new URL(`./tree-worker.${extension}`, import.meta.url), { workerData: this.log });
     let failure: unknown;

@@ -2,8 +2,8 @@
 import { dirname, join } from 'node:path';
 import { parentPort, workerData, type MessagePort } from 'node:worker_threads';
 import { LogError, openLogReader, type LogLocation } from '#event-log';
-import { base64 } from './encoding.ts';
-import { entryOf, type Entry } from './entry.ts';
+import { encodeBase64 } from './encoding.ts';
+import { toDisclosedEntry, type Entry } from './entry.ts';
 import { ROWS_PER_BLOCK, LogTree, type Rows } from './log-tree.ts';
 import type { Span } from './tree.ts';
 import { readCache, writeCache } from './tree-cache.ts';
@@ -24,7 +24,10 @@ export interface TreeAnswer {
 
 export type FromTree = TreeAnswer | { readonly unreadable: string };
 
-/** During a long build the cache is saved every this many rows, so that a restart loses only about a second of work. */
+/**
+ * While a long log is being hashed, the cache is saved after each batch of this many rows. A restart then loses only
+ * about a second of work.
+ */
 const SAVED_EVERY = 65_536;
 /** The cache is not saved for fewer new rows than this, because rehashing them is quicker. */
 const WORTH_SAVING = 256;
@@ -36,16 +39,16 @@ let tree = new LogTree(readCache(cache));
 let saved = tree.covered;
 
 function computeAnswer(log: Rows, { size, spans, positions }: TreeQuestion): TreeAnswer {
-  if (!tree.matches(log)) [tree, saved] = [new LogTree(), 0];
+  if (!tree.wasBuiltFrom(log)) [tree, saved] = [new LogTree(), 0];
   while (tree.covered + ROWS_PER_BLOCK <= size) {
-    tree.grow(log, Math.min(size, tree.covered + SAVED_EVERY));
+    tree.hashBlocksUpTo(log, Math.min(size, tree.covered + SAVED_EVERY));
     if (tree.covered - saved < WORTH_SAVING) continue;
     writeCache(cache, tree.blockRoots(log));
     saved = tree.covered;
   }
   return {
-    roots: spans.map((span) => base64(tree.rootOf(log, span))),
-    entries: positions.flatMap((position) => log.readRows(position - 1, 1).map(entryOf)),
+    roots: spans.map((span) => encodeBase64(tree.rootOf(log, span))),
+    entries: positions.flatMap((position) => log.readRows(position - 1, 1).map(toDisclosedEntry)),
   };
 }
 

@@ -1,9 +1,9 @@
-// Computes the subtrees that make up each kind of proof (RFC 6962, section 2.1). Leaves are counted from 0, so index =
-// position − 1.
+// Works out which subtrees of the Merkle tree each kind of proof needs (RFC 6962, section 2.1). Leaves are counted from
+// 0, so a leaf's index is its log position minus 1.
 import { nodeHash } from '#kernel';
 import type { TreeHead } from './checkpoint.ts';
 
-/** The leaves with from ≤ index < to. */
+/** A range of leaves in the Merkle tree. `from` is included and `to` is not. */
 export type Span = readonly [from: number, to: number];
 
 /**
@@ -43,18 +43,18 @@ export function consistencySpans(earlier: number, size: number): Span[] {
  * The largest subtrees that contain none of these leaves, from left to right. `indexes` must be ascending and below
  * `size`.
  */
-export function* hiddenSpans(indexes: readonly number[], size: number): Generator<Span> {
+export function* undisclosedSpans(indexes: readonly number[], size: number): Generator<Span> {
   let next = 0;
-  function* within([from, to]: Span): Generator<Span> {
+  function* undisclosedSpansIn([from, to]: Span): Generator<Span> {
     if ((indexes[next] ?? size) >= to) yield [from, to];
     else if (to - from === 1) next += 1;
     else {
       const middle = splitPointOf([from, to]);
-      yield* within([from, middle]);
-      yield* within([middle, to]);
+      yield* undisclosedSpansIn([from, middle]);
+      yield* undisclosedSpansIn([middle, to]);
     }
   }
-  yield* within([0, size]);
+  yield* undisclosedSpansIn([0, size]);
 }
 
 /** A tree of which only some subtrees are known. */

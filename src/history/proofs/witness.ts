@@ -1,4 +1,4 @@
-// Witnesses a community's log, by checking that it has only grown since a saved checkpoint.
+// Acts as a witness to a community's log: checks that the log has only grown since a checkpoint that we saved.
 import { verifyCheckpoint, type TreeHead } from './checkpoint.ts';
 import type { VerifierKey } from './note.ts';
 import { isConsistent } from './tree.ts';
@@ -15,7 +15,7 @@ export type Verdict =
   | 'first'
   | 'unchanged'
   | 'grown'
-  /** An earlier checkpoint of the same history, for example from a replica that is behind. */
+  /** The log returned an earlier checkpoint of the same history, for example from a replica that is behind. */
   | 'lagging'
   /** The log has lost entries that it had signed, for example after restoring an older backup. */
   | 'shortened'
@@ -29,10 +29,13 @@ export interface Sighting {
   readonly size: number;
 }
 
-export const isAlarm = (verdict: Verdict): boolean => verdict === 'shortened' || verdict === 'rewritten';
+export const showsLogWasAltered = (verdict: Verdict): boolean => verdict === 'shortened' || verdict === 'rewritten';
 
-/** Whether the new checkpoint should replace the saved one. After an alarm, both must be kept as evidence. */
-export const isNewer = (verdict: Verdict): boolean => verdict === 'first' || verdict === 'grown';
+/**
+ * Whether the new checkpoint should replace the saved one. It must not if the log was rewritten or shortened, because
+ * then both are evidence.
+ */
+export const shouldReplaceSavedCheckpoint = (verdict: Verdict): boolean => verdict === 'first' || verdict === 'grown';
 
 /**
  * Fetches the log's checkpoint and compares it with the saved one. Errors from `log` are passed through.

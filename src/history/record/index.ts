@@ -3,6 +3,12 @@ import type { Registered } from '#runtime';
 import { recordView } from './record.view.ts';
 
 export type { BallotRun, RecordQuery } from './record.queries.ts';
-export { aboutMaterial, aboutProtocol, parseSubjectCode, isRoutine, SUBJECT_PATTERN } from './subjects.ts';
+export {
+  materialSubjectKey,
+  protocolSubjectKey,
+  parseSubjectCode,
+  isBookkeepingEvent,
+  SUBJECT_PATTERN,
+} from './subjects.ts';
 
 export const recordRegistry: Registered = { views: [recordView] };

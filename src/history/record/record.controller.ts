@@ -46,7 +46,10 @@ class RecordFilter extends Paging {
 
 const PAGE = 50;
 
-/** A cursor is just the position of the last row, so it reveals nothing beyond that row. */
+/**
+ * The log position at which the next page starts. The cursor is just the position of the previous page's last row, so
+ * it reveals nothing that the reader has not seen.
+ */
 function positionBefore(cursor: string): number {
   if (!/^[1-9]\d{0,14}$/.test(cursor)) throw cursorRejections.InvalidCursor();
   return Number(cursor) - 1;
@@ -79,7 +82,7 @@ export class RecordController {
       cursor === undefined ? position : positionBefore(cursor),
     );
     const after = from === undefined ? 0 : this.log.positionAt(msOf(from) - 1);
-    const { entries, before } = await this.record.page(viewer, { about, by, after, upTo, limit, eachBallot: true });
+    const { entries, before } = await this.record.readPage(viewer, { about, by, after, upTo, limit, eachBallot: true });
     const rows = entries.map((event) => ({
       ...event,
       type: this.catalogue.describe(event.type).wire,

@@ -1,23 +1,24 @@
-// Finds a page of the record in its index. With one filter, the cost depends on the page size. With two, it depends at
-// worst on the shorter of their match lists.
+// Looks up a page of the record in the record's index.
+// With one filter, the cost depends on the page size. With two filters, the worst case is reading every match of the
+// rarer one.
 import { defined, maySee, type Viewer } from '#kernel';
 import type { ReaderOf, Seek } from '#runtime';
 import { actorTag, ALL_TAG, audienceTag, REACHES, type Reach, type recordView } from './record.view.ts';
-import { allOf, anyOf, type Direction } from './seeking.ts';
+import { intersectionOfSeeks, unionOfSeeks, type Direction } from './seeking.ts';
 
 export type RecordTables = ReaderOf<typeof recordView.tables>;
 
 export interface RecordQuery {
-  /** An id, or the result of `aboutProtocol` or `aboutMaterial`. */
+  /** Only entries about this subject: an id, or the result of `protocolSubjectKey` or `materialSubjectKey`. */
   readonly about?: string | undefined;
-  /** The person who acted. */
+  /** Only entries for what the person with this id did. */
   readonly by?: string | undefined;
   /** Only positions after this one. */
   readonly after?: number | undefined;
   readonly upTo: number;
-  /** Capped at 400. */
+  /** The maximum number of entries to return. Values above 400 are treated as 400. */
   readonly limit: number;
-  /** If true, each ballot is its own entry. Otherwise consecutive ballots are collapsed into runs. */
+  /** If true, each ballot is its own entry. Otherwise consecutive ballots are collapsed into one `BallotRun`. */
   readonly eachBallot?: boolean;
 }
 
@@ -34,7 +35,7 @@ export interface BallotRun {
 }
 
 export interface FoundPositions {
-  /** Newest first. */
+  /** The log positions of the matching entries, newest first. */
   readonly positions: readonly number[];
   /** Whether there are older matching entries that the viewer may see. */
   readonly hasOlder: boolean;
@@ -45,18 +46,25 @@ const MOST_COUNTED = 100;
 
 const seesBallots = (viewer: Viewer): boolean => maySee(viewer, ['community']);
 
-const seesAllOf = (viewer: Viewer, reach: Reach): boolean => maySee(viewer, reach === 'confidential' ? [] : [reach]);
+const maySeeWholeVisibilityLevel = (viewer: Viewer, reach: Reach): boolean =>
+  maySee(viewer, reach === 'confidential' ? [] : [reach]);
 
-/** Returns a seek function over the entries that have all the tags and that the viewer may see. */
+/**
+ * Returns a function that finds the next matching entry from a given log position. An entry matches if it has all the
+ * tags and the viewer may see it.
+ */
 function seekEntries({ entry }: RecordTables, viewer: Viewer, tags: readonly string[], direction: Direction): Seek {
   const { person, roles, parties } = viewer;
   const names = [...roles, ...parties, ...(person === undefined ? [] : [person])].map(audienceTag);
   const byReach = REACHES.map((reach) => {
-    const tagged = (tag: string): Seek => entry.seeker({ reach, tag }, direction === 1 ? 'oldest' : 'newest');
-    const lists = [...(seesAllOf(viewer, reach) ? [] : [anyOf(names.map(tagged), direction)]), ...tags.map(tagged)];
-    return lists.length === 0 ? tagged(ALL_TAG) : allOf(lists);
+    const seekByTag = (tag: string): Seek => entry.seeker({ reach, tag }, direction === 1 ? 'oldest' : 'newest');
+    const lists = [
+      ...(maySeeWholeVisibilityLevel(viewer, reach) ? [] : [unionOfSeeks(names.map(seekByTag), direction)]),
+      ...tags.map(seekByTag),
+    ];
+    return lists.length === 0 ? seekByTag(ALL_TAG) : intersectionOfSeeks(lists);
   });
-  return anyOf(byReach, direction);
+  return unionOfSeeks(byReach, direction);
 }
 
 function newestBallots({ ballot }: RecordTables, { about, by }: Pick<RecordQuery, 'about' | 'by'>, limit: number) {
@@ -68,7 +76,7 @@ function newestBallots({ ballot }: RecordTables, { about, by }: Pick<RecordQuery
     .slice(0, limit);
 }
 
-/** `tables` must be read as of `upTo`. */
+/** Finds the log positions of one page of the record. `tables` must be read as of `asked.upTo`. */
 export function findPositions(tables: RecordTables, viewer: Viewer, asked: RecordQuery): FoundPositions {
   const { about, by, after = 0, upTo, eachBallot = false } = asked;
   const limit = Math.min(asked.limit, MOST_ENTRIES);
@@ -82,8 +90,8 @@ export function findPositions(tables: RecordTables, viewer: Viewer, asked: Recor
   return { positions: all.toSorted((a, b) => b - a).slice(0, limit), hasOlder: all.length > limit };
 }
 
-/** Finds the runs of ballots before, between and after a page's entries. */
-export async function ballotRuns(
+/** Finds the groups of consecutive ballots that fall before, between and after a page's entries. */
+export async function findBallotRuns(
   tablesAt: (position: number) => Promise<RecordTables>,
   viewer: Viewer,
   { about, by, after = 0, upTo, eachBallot = false }: RecordQuery,
@@ -111,7 +119,7 @@ export async function ballotRuns(
 }
 
 /** The first entry about a subject after `position` that the viewer may see. Ballots are skipped. */
-export const positionAfter = (
+export const findNextEntryPosition = (
   tables: RecordTables,
   viewer: Viewer,
   about: string,

@@ -5,8 +5,8 @@ import { LogDisclosures, LogReader, Views } from '#http';
 import { EventCatalogue, maySee, type Recorded, type Viewer } from '#kernel';
 import { toRecordedEvent } from '#runtime';
 import {
-  ballotRuns,
-  positionAfter,
+  findBallotRuns,
+  findNextEntryPosition,
   findPositions,
   type BallotRun,
   type RecordQuery,
@@ -15,7 +15,7 @@ import {
 import { recordView } from './record.view.ts';
 
 export interface RecordPage {
-  /** Newest first, without their withheld properties. */
+  /** The page's events, newest first. Their secret (`withheld`) properties are removed. */
   readonly entries: readonly Recorded[];
   readonly runs: readonly BallotRun[];
   /** The cursor for older entries: the position of the last entry on this page. Omitted if there are no more. */
@@ -31,22 +31,22 @@ export class RecordReader {
     private readonly disclosures: LogDisclosures,
   ) {}
 
-  async page(viewer: Viewer, asked: RecordQuery): Promise<RecordPage> {
+  async readPage(viewer: Viewer, asked: RecordQuery): Promise<RecordPage> {
     const found = findPositions(await this.tablesAt(asked.upTo), viewer, asked);
-    const entries = await this.entriesAt(viewer, found.positions);
-    const runs = await ballotRuns(this.tablesAt, viewer, asked, found);
+    const entries = await this.readVisibleEntries(viewer, found.positions);
+    const runs = await findBallotRuns(this.tablesAt, viewer, asked, found);
     return { entries, runs, ...(found.hasOlder && { before: found.positions.at(-1) as number }) };
   }
 
   /** The position of the next entry about a subject, searching up to the present. */
-  async next(viewer: Viewer, about: string, position: number): Promise<number | undefined> {
-    return positionAfter((await this.views.read(recordView)).tables, viewer, about, position);
+  async findNextPosition(viewer: Viewer, about: string, position: number): Promise<number | undefined> {
+    return findNextEntryPosition((await this.views.read(recordView)).tables, viewer, about, position);
   }
 
   private readonly tablesAt = async (position: number): Promise<RecordTables> =>
     (await this.views.read(recordView, { asOf: position, waitFor: position })).tables;
 
-  private async entriesAt(viewer: Viewer, positions: readonly number[]): Promise<Recorded[]> {
+  private async readVisibleEntries(viewer: Viewer, positions: readonly number[]): Promise<Recorded[]> {
     const { log, catalogue } = this;
     const events = positions
       .flatMap((position) => log.readAll(position - 1, 1))

@@ -1,21 +1,26 @@
-// The record's index: event positions by visibility, subject, actor and audience. Queries intersect these lists,
-// because a list for every combination would make the index three times the size of the log.
+// The record's index. It lists event positions separately by visibility, subject, actor and audience, and queries
+// intersect those lists.
+// Storing a list for every combination would make the index three times the size of the log.
 import { isUuid, type Audience, type Event } from '#kernel';
 import { facts, temporal, view } from '#runtime';
-import { isRoutine, subjectsMentionedIn } from './subjects.ts';
+import { isBookkeepingEvent, subjectsMentionedIn } from './subjects.ts';
 
-/** An event's general visibility, apart from any audience that it names. Auditors see all three levels. */
+/**
+ * The three levels of visibility for an event. An event can also be shown to specific roles, parties or people.
+ * Auditors see all three levels.
+ */
 export const REACHES = ['public', 'community', 'confidential'] as const;
 export type Reach = (typeof REACHES)[number];
 
 /**
- * Every entry has this tag. Its other tags are its subjects, its actor (`actorTag`) and its audiences (`audienceTag`).
+ * A tag that every entry has, for queries without a filter. An entry's other tags are its subjects, its actor
+ * (`actorTag`) and its audiences (`audienceTag`).
  */
 export const ALL_TAG = '';
 export const actorTag = (person: string): string => `by ${person}`;
 export const audienceTag = (roleOrId: string): string => `for ${roleOrId}`;
 
-const reachOf = (audiences: readonly Audience[]): Reach =>
+const visibilityLevelOf = (audiences: readonly Audience[]): Reach =>
   (['public', 'community'] as const).find((reach) => audiences.includes(reach)) ?? 'confidential';
 
 function audienceIds(audience: Audience): string[] {
@@ -26,7 +31,7 @@ function audienceIds(audience: Audience): string[] {
 
 export const recordView = view<Event>()({
   name: 'record',
-  // Also raise the version when an existing event's audience changes.
+  // Raise this version also when the audience of an existing event type changes, because the index stores audiences.
   version: 3,
   tables: {
     entry: facts({ reach: 'text', tag: 'text' }, [['reach', 'tag']]),
@@ -41,14 +46,14 @@ export const recordView = view<Event>()({
   project: {
     '*'(event, rows, catalogue) {
       const { type, data, actor } = event;
-      if (isRoutine(type)) return;
+      if (isBookkeepingEvent(type)) return;
       if (type === 'BallotCast')
         return rows.ballot.add({ proposal: (data as { proposal: string }).proposal, by: actor });
       const { case: id, lot } = data as { readonly case?: string; readonly lot?: string };
       if (type === 'CaseOpened' && id && lot) rows.disputed.open(id, { lot });
       const disputed = id === undefined ? undefined : rows.disputed.current(id)?.lot;
       const audiences = catalogue.audienceOf(event);
-      const reach = reachOf(audiences);
+      const reach = visibilityLevelOf(audiences);
       const tags = new Set([ALL_TAG, ...subjectsMentionedIn(catalogue.visibleDataOf(event))]);
       if (disputed) tags.add(disputed);
       if (isUuid(actor)) tags.add(actorTag(actor));

@@ -1,14 +1,14 @@
-// Unions and intersections of sorted lists of positions. Each list is a seek function, so long stretches are skipped
-// without being read.
+// Unions and intersections of sorted lists of log positions. Each list is given as a function that finds its next
+// position from a starting point, so long stretches are skipped without being read.
 import type { Seek } from '#runtime';
 
 /**
- * 1 moves towards newer positions, -1 towards older ones. Successive calls to a combined seek must move in that
- * direction.
+ * The direction of a search: 1 moves towards newer log positions, and -1 towards older ones. Successive calls to a
+ * union or intersection must keep moving in that direction.
  */
 export type Direction = 1 | -1;
 
-export function anyOf(seeks: readonly Seek[], direction: Direction): Seek {
+export function unionOfSeeks(seeks: readonly Seek[], direction: Direction): Seek {
   let lists = seeks.map((seek) => ({ seek, at: -direction * Infinity }));
   return (from) => {
     lists = lists.flatMap(({ seek, at }) => {
@@ -20,7 +20,7 @@ export function anyOf(seeks: readonly Seek[], direction: Direction): Seek {
 }
 
 /** Intersects the lists by advancing each in turn until they all reach the same position. */
-export const allOf =
+export const intersectionOfSeeks =
   (seeks: readonly Seek[]): Seek =>
   (from) => {
     let at = from;

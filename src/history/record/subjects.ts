@@ -34,14 +34,14 @@ const ROUTINE = new Set([
   'YieldsRevised',
 ]);
 
-export const isRoutine = (type: string): boolean => ROUTINE.has(type);
+export const isBookkeepingEvent = (type: string): boolean => ROUTINE.has(type);
 
 /**
- * Protocols and materials have codes instead of ids. The prefix is needed because a protocol and a material may share a
- * code.
+ * The key under which the record indexes a protocol. Protocols and materials have codes instead of ids, and the prefix
+ * is needed because a protocol and a material may share a code.
  */
-export const aboutProtocol = (code: string): string => `protocol:${code}`;
-export const aboutMaterial = (code: string): string => `material:${code}`;
+export const protocolSubjectKey = (code: string): string => `protocol:${code}`;
+export const materialSubjectKey = (code: string): string => `material:${code}`;
 
 export const parseSubjectCode = (thing: string, kind: 'protocol' | 'material'): string | undefined =>
   thing.startsWith(`${kind}:`) ? thing.slice(kind.length + 1) : undefined;
@@ -49,24 +49,30 @@ export const parseSubjectCode = (thing: string, kind: 'protocol' | 'material'): 
 /** Matches a subject: an id, `protocol:CODE` or `material:CODE`. */
 export const SUBJECT_PATTERN = /^([0-9a-f-]{36}|(protocol|material):[\w.-]{1,100})$/;
 
-/** Properties that can list as many people as the roll. The event is not indexed under each of them. */
+/**
+ * Properties that can list every voter on the roll. They are skipped, so that the event is not indexed under each of
+ * those people.
+ */
 const UNINDEXED_LISTS = new Set(['ballots', 'candidates']);
 
-/** Keeps an event with a huge list, such as an imported register, within a view's limit of facts per event. */
+/**
+ * The most subjects under which one event is indexed. A view can add only a limited number of rows per event, and an
+ * imported register would exceed that.
+ */
 const MOST_SUBJECTS = 2_000;
 
 /** The ids, protocols and materials that an event's data mentions. */
 export function subjectsMentionedIn(data: unknown): ReadonlySet<string> {
   const things = new Set<string>();
-  const look = (name: string, value: unknown): void => {
+  const collectSubjects = (name: string, value: unknown): void => {
     if (things.size === MOST_SUBJECTS || UNINDEXED_LISTS.has(name)) return;
     if (isUuid(value)) things.add(value);
-    else if (typeof value === 'string' && name === 'protocol') things.add(aboutProtocol(value));
-    else if (typeof value === 'string' && name === 'material') things.add(aboutMaterial(value));
-    else if (Array.isArray(value)) for (const one of value) look(name, one);
+    else if (typeof value === 'string' && name === 'protocol') things.add(protocolSubjectKey(value));
+    else if (typeof value === 'string' && name === 'material') things.add(materialSubjectKey(value));
+    else if (Array.isArray(value)) for (const one of value) collectSubjects(name, one);
     else if (typeof value === 'object' && value !== null)
-      for (const [key, one] of Object.entries(value)) look(key, one);
+      for (const [key, one] of Object.entries(value)) collectSubjects(key, one);
   };
-  look('', data);
+  collectSubjects('', data);
   return things;
 }

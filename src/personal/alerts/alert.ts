@@ -1,5 +1,6 @@
-// An alert is sent in rounds. A replica claims a round, then sends to every receiver that is still waiting. The next
-// round is due when this one expires, which covers both retries and a replica that crashes halfway.
+// An alert is sent in rounds. A replica claims a round, then sends to every receiver that has not had the alert yet.
+// When the round expires, the next one is due. This retries failed sends, and also takes over from a replica that
+// crashed during its round.
 import {
   accept,
   decider,
@@ -20,9 +21,9 @@ export interface AlertOwed extends PendingNotice {
   readonly kind: AlertKind;
   /** The alert's id, the same in every round and on every replica. Webhooks receive it as `webhook-id`. */
   readonly alert: string;
-  /** Key of the obligation that the first round discharges. */
+  /** The key of the obligation that scheduled the alert. Claiming the first round discharges that obligation. */
   readonly notice: string;
-  /** Starts at 1. */
+  /** The number of the round, starting at 1. */
   readonly round: number;
 }
 
@@ -32,7 +33,7 @@ export type Failure = (typeof FAILURES)[number];
 /** The result of sending to one receiver. No `cause` means that the alert was accepted. */
 export interface Outcome {
   readonly cause?: Failure;
-  /** The HTTP status of a refusal. */
+  /** The HTTP status, if the receiver responded with an error. */
   readonly status?: number;
 }
 
@@ -46,11 +47,15 @@ export interface Delivery extends Outcome {
 
 const MINUTE = 60_000;
 
-/** When to stop sending an alert, in ms. Alarms expire sooner, because a late siren does harm. */
-export const staleAt = ({ kind, since }: AlertOwed): number => msOf(since) + (kind === 'alarm' ? 15 : 60) * MINUTE;
+/**
+ * The time after which an alert is no longer sent, in ms. Alarms expire after 15 minutes instead of 60, because a late
+ * siren does harm.
+ */
+export const alertExpiryOf = ({ kind, since }: AlertOwed): number =>
+  msOf(since) + (kind === 'alarm' ? 15 : 60) * MINUTE;
 
 /** A round's length in ms: 15 seconds at first, doubling each round up to five minutes. */
-export const lengthOfRound = (round: number): number => Math.min(15_000 * 2 ** (round - 1), 5 * MINUTE);
+export const roundDurationMs = (round: number): number => Math.min(15_000 * 2 ** (round - 1), 5 * MINUTE);
 
 export const alertStream = (alert: string): string => `alert-${alert}`;
 
@@ -68,8 +73,8 @@ export type AlertEvent =
 
 export const alertEvents = describeEvents<AlertEvent>({
   AlertRoundTaken: { wire: 'alerts.round-taken.v1', visibility: () => [] },
-  // Members need to see who missed an alarm. They cannot see other alerts, because a vote reminder reveals who has not
-  // voted.
+  // Members can see the delivery of alarms, because they need to know who missed one. Other alerts are hidden, because
+  // a vote reminder reveals who has not voted.
   AlertSent: { wire: 'alerts.alert-sent.v1', visibility: ({ kind }) => (kind === 'alarm' ? ['community'] : []) },
 });
 
@@ -83,14 +88,17 @@ export const alertRejections = defineRejections({
 
 const FINISHED = Number.MAX_SAFE_INTEGER;
 
-/** The state is the number of the latest claimed round, or `FINISHED`. */
+/**
+ * Lets only one replica claim each round of an alert. Its state is the number of the latest claimed round, or
+ * `FINISHED`.
+ */
 export const alertDecider = decider<AlertEvent, number>()({
   name: 'alerts',
   initial: 0,
   decide: {
     TakeAlertRound({ owed }: TakeAlertRound, taken, { now }: Act) {
       if (owed.round <= taken) return refuse(alertRejections.AlertTakenElsewhere());
-      const until = instantOf(msOf(now) + lengthOfRound(owed.round));
+      const until = instantOf(msOf(now) + roundDurationMs(owed.round));
       return accept<AlertEvent>({ type: 'AlertRoundTaken', data: { owed, until } });
     },
 

@@ -21,7 +21,7 @@ import {
   Views,
 } from '#http';
 import { Doc, Optional } from '#validation';
-import { devicesOf, reachOf, listUndeliveredAlerts } from './alerts.queries.ts';
+import { pushDevicesOf, countAlertReach, listUndeliveredAlerts } from './alerts.queries.ts';
 import { myPush, reach, undeliveredAlert } from './alerts.schemas.ts';
 import { alertsView } from './alerts.view.ts';
 import { SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
@@ -50,7 +50,7 @@ export class AlertsController {
   @Answers(myPush)
   async mine(@Reading() at: Reading, @Viewing() { person }: Somebody) {
     const { position, tables } = await this.views.read(alertsView, at);
-    const subscriptions = devicesOf(tables, person).map((one) => ({
+    const subscriptions = pushDevicesOf(tables, person).map((one) => ({
       subscription: one.subscription,
       signIn: one.signIn ?? null,
       at: one.at,
@@ -92,6 +92,6 @@ export class AlertsController {
   @Answers(reach)
   async reach(@Reading() at: Reading, @PathId('subject', SUBJECT) subject: string) {
     const { position, tables } = await this.views.read(alertsView, at);
-    return answer(position, reachOf(tables, subject));
+    return answer(position, countAlertReach(tables, subject));
   }
 }

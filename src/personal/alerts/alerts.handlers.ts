@@ -1,4 +1,3 @@
-// The streams that each command on subscriptions and alerts reads and writes.
 import { CommandHandler } from '@nestjs/cqrs';
 import { signInDecider, signInStream } from '#community';
 import { DeciderHandler } from '#http';
@@ -9,16 +8,18 @@ import { alertDecider, alertStream } from './alert.ts';
 import { DropSubscription, SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
 import { subscriptionDecider, subscriptionStream } from './subscription.ts';
 
-const stream = (_: object, { actor }: Act): string => subscriptionStream(actor);
+const actorSubscriptionStream = (_: object, { actor }: Act): string => subscriptionStream(actor);
 
 @CommandHandler(SwitchPushOn)
 export class SwitchPushOnHandler extends DeciderHandler(subscriptionDecider, SwitchPushOn, {
-  stream,
+  stream: actorSubscriptionStream,
   context: (_, load, { actor }) => ({ browsers: load(signInDecider, signInStream(actor)) }),
 }) {}
 
 @CommandHandler(SwitchPushOff)
-export class SwitchPushOffHandler extends DeciderHandler(subscriptionDecider, SwitchPushOff, { stream }) {}
+export class SwitchPushOffHandler extends DeciderHandler(subscriptionDecider, SwitchPushOff, {
+  stream: actorSubscriptionStream,
+}) {}
 
 export const serviceCommands = [
   handles(subscriptionDecider, [DropSubscription], {

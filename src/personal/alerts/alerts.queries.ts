@@ -5,7 +5,7 @@ import type { Failure } from './alert.ts';
 import type { AlertTables, Device } from './alerts.view.ts';
 import type { AlertKind } from './webhook-option/index.ts';
 
-export const devicesOf = ({ subscriber }: AlertTables, person: string): readonly Device[] =>
+export const pushDevicesOf = ({ subscriber }: AlertTables, person: string): readonly Device[] =>
   (subscriber.get(person)?.devices ?? []) as readonly Device[];
 
 export interface Reach {
@@ -14,7 +14,7 @@ export interface Reach {
 }
 
 /** Counts the people and webhooks that accepted an alert about an incident, a call for help or a proposal. */
-export const reachOf = ({ reached }: AlertTables, subject: string): Reach => ({
+export const countAlertReach = ({ reached }: AlertTables, subject: string): Reach => ({
   people: reached.count({ subject, isPerson: true }),
   webhooks: reached.count({ subject, isPerson: false }),
 });
@@ -30,7 +30,10 @@ export interface Undelivered {
   readonly at: Instant;
 }
 
-/** Newest first. People are named only for alarms, so that somebody can phone them instead. */
+/**
+ * Lists undelivered alerts, newest first. The recipient is named only for alarms, so that somebody can phone them
+ * instead.
+ */
 export function listUndeliveredAlerts(
   { delivery }: AlertTables,
   { subject: about, ...page }: { readonly subject?: string; readonly after?: string; readonly limit?: number },

@@ -29,7 +29,10 @@ const tables = {
     },
     [['isDelivered'], ['subject', 'isDelivered']],
   ),
-  /** One row per subject and person or webhook, however many devices and alarms there were. */
+  /**
+   * Who has received an alert about each subject. A person or webhook has one row per subject, however many devices or
+   * alerts there were.
+   */
   reached: temporal({ subject: 'text', isPerson: 'boolean' }, [['subject', 'isPerson']]),
   /** Incidents and calls that need no more alerts. */
   ended: temporal({ at: 'instant' }),
@@ -76,7 +79,7 @@ export const alertsView = view<
       changeDevices(rows, person, (devices) => [...devices, { ...device, at: instantOf(time) }]),
     PushSwitchedOff: ({ data: { person, subscription } }, rows) =>
       changeDevices(rows, person, (devices) => devices.filter((one) => one.subscription !== subscription)),
-    // A phone that was lost or lent out must not go on showing alarms.
+    // Signing a browser out also ends its push subscription, so that a lost or borrowed phone stops showing alarms.
     SignedOut: ({ data: { person, signIn } }, rows) =>
       changeDevices(rows, person, (devices) => devices.filter((one) => one.signIn !== signIn)),
     IdentityReplaced: ({ data: { person } }, rows) => changeDevices(rows, person, () => []),

@@ -1,5 +1,5 @@
-// A person's push subscriptions, one per device. They are encrypted, because anyone who has one can make that phone
-// ring.
+// A person's push subscriptions, one per device. They are stored encrypted, because anyone who knows a subscription can
+// send notifications to that phone.
 import { signInRejections, type SignIns } from '#community';
 import {
   accept,
@@ -48,7 +48,7 @@ const MAX_DEVICES = 10;
 
 type Subscriptions = readonly Pick<Subscription, 'subscription' | 'signIn'>[];
 
-function switchOff(held: Subscriptions, data: Extract<SubscriptionEvent, { type: 'PushSwitchedOff' }>['data']) {
+function decideSwitchOff(held: Subscriptions, data: Extract<SubscriptionEvent, { type: 'PushSwitchedOff' }>['data']) {
   if (!held.some(({ subscription }) => subscription === data.subscription))
     return refuse(subscriptionRejections.AlertsAlreadyOff());
   return accept<SubscriptionEvent>({ type: 'PushSwitchedOff', data });
@@ -67,7 +67,8 @@ export const subscriptionDecider = decider<SubscriptionEvent, Subscriptions>()({
         id === undefined || browsers.devices.some((one) => one.signIn === id);
       if (!isSignedIn(signIn)) return refuse(signInRejections.NotSignedIn());
       const replaced = held.filter((one) => signIn !== undefined && one.signIn === signIn);
-      // Count only signed-in devices: signing out ends a subscription without an event in this stream.
+      // Count only the subscriptions of browsers that are still signed in. Signing out ends a subscription, but writes
+      // no event to this stream.
       if (held.filter((one) => isSignedIn(one.signIn)).length - replaced.length >= MAX_DEVICES)
         return refuse(subscriptionRejections.TooManyAlertDevices());
       return accept<SubscriptionEvent>(
@@ -80,10 +81,10 @@ export const subscriptionDecider = decider<SubscriptionEvent, Subscriptions>()({
     },
 
     SwitchPushOff: ({ subscription }: SwitchPushOff, held, { actor }: Act) =>
-      switchOff(held, { person: actor, subscription }),
+      decideSwitchOff(held, { person: actor, subscription }),
 
     DropSubscription: ({ person, subscription }: DropSubscription, held) =>
-      switchOff(held, { person, subscription, isGone: true }),
+      decideSwitchOff(held, { person, subscription, isGone: true }),
   },
   evolve: (held, { type, data }) =>
     type === 'PushSwitchedOn'

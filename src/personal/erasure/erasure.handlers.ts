@@ -1,4 +1,3 @@
-// The streams that an erasure reads and writes.
 import { CommandHandler } from '@nestjs/cqrs';
 import {
   loadImportEntry,
@@ -16,9 +15,13 @@ import type { Load } from '#runtime';
 import { DropErasureRequest, ErasePerson, OrderErasure, RequestErasure } from './erasure.commands.ts';
 import { erasureDecider, type ErasureContext } from './erasure.ts';
 
-const stream = (command: ErasePerson): string => memberStream(command.person);
+const erasureStreamOf = (command: ErasePerson): string => memberStream(command.person);
 
-const context = async ({ person: id }: ErasePerson, load: Load, { actor, now }: Act): Promise<ErasureContext> => ({
+const loadErasureContext = async (
+  { person: id }: ErasePerson,
+  load: Load,
+  { actor, now }: Act,
+): Promise<ErasureContext> => ({
   officer: load(membership, memberStream(actor)),
   isLinked: isLinked(load(person, personStream(id))),
   isRegistered: (await loadImportEntry(id, load)) !== undefined,
@@ -27,16 +30,25 @@ const context = async ({ person: id }: ErasePerson, load: Load, { actor, now }: 
 });
 
 @CommandHandler(RequestErasure)
-export class RequestErasureHandler extends DeciderHandler(erasureDecider, RequestErasure, { stream, context }) {}
+export class RequestErasureHandler extends DeciderHandler(erasureDecider, RequestErasure, {
+  stream: erasureStreamOf,
+  context: loadErasureContext,
+}) {}
 
 @CommandHandler(DropErasureRequest)
 export class DropErasureRequestHandler extends DeciderHandler(erasureDecider, DropErasureRequest, {
-  stream,
-  context,
+  stream: erasureStreamOf,
+  context: loadErasureContext,
 }) {}
 
 @CommandHandler(ErasePerson)
-export class ErasePersonHandler extends DeciderHandler(erasureDecider, ErasePerson, { stream, context }) {}
+export class ErasePersonHandler extends DeciderHandler(erasureDecider, ErasePerson, {
+  stream: erasureStreamOf,
+  context: loadErasureContext,
+}) {}
 
 @CommandHandler(OrderErasure)
-export class OrderErasureHandler extends DeciderHandler(erasureDecider, OrderErasure, { stream, context }) {}
+export class OrderErasureHandler extends DeciderHandler(erasureDecider, OrderErasure, {
+  stream: erasureStreamOf,
+  context: loadErasureContext,
+}) {}

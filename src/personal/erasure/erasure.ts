@@ -1,5 +1,6 @@
-// Erasure cannot be undone, so it takes two people: one requests it, and a steward who is not the requester carries it
-// out. Only a member can request their own erasure, so stewards cannot use it to get rid of a voter.
+// Decides erasures. An erasure cannot be undone, so it takes two people: one requests it, and a different person, a
+// steward, carries it out. Nobody but the member can request the erasure of a current member, so stewards cannot use it
+// to get rid of a voter.
 import {
   isMemberOrSuspended,
   communityRejections,
@@ -30,7 +31,7 @@ function evolve(state: Erasure, event: Recorded<ErasureStreamEvent>): Erasure {
       return { standing: state.standing };
     case 'PersonErased':
       return { standing: state.standing, isErased: true };
-    // Somebody who comes back no longer wants to be erased.
+    // A person who applies, appeals or is admitted wants to stay, so their erasure request is dropped.
     case 'MembershipApplied':
     case 'RefusalAppealed':
     case 'MemberAdmitted':
@@ -45,10 +46,10 @@ export interface ErasureContext {
   readonly officer: Membership;
   /** Whether the person has ever accepted an invitation. */
   readonly isLinked: boolean;
-  /** Whether the person is a member only through a register. */
+  /** Whether the person was imported from a register and has never signed in. */
   readonly isRegistered: boolean;
   readonly representsParty: boolean;
-  /** The person's roles that would be left with too few holders. */
+  /** The roles that would have too few holders if this person left. */
   readonly indispensable: readonly Office[];
 }
 
@@ -116,8 +117,9 @@ export const erasureDecider = decider<ErasureStreamEvent, Erasure>()({
     },
 
     /**
-     * Sent by the operator, who holds the keys anyway. The service also sends it when a key is already gone, and then
-     * ignores role minimums.
+     * Erases a person without a request. The operator may do this, since they hold the encryption keys anyway. The
+     * service also sends it on finding that a person's key is already gone. In that case, the minimum number of role
+     * holders is not checked.
      */
     OrderErasure({ person }: OrderErasure, state, context: Context): Decision<ErasureStreamEvent> {
       const { actor, isRegistered } = context;

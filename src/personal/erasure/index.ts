@@ -4,6 +4,6 @@ import { erasureEvents } from '#community';
 import { erasuresView } from './erasures.view.ts';
 
 export { erasuresView } from './erasures.view.ts';
-export { removeLetters } from './letters.ts';
+export { deleteEmailFiles } from './letters.ts';
 
 export const erasureRegistry: Registered = { events: [erasureEvents], views: [erasuresView] };

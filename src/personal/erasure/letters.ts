@@ -1,12 +1,13 @@
-// Deletes an erased person's emails. Without a mail server, emails are written to files with the address unencrypted.
-// They are found by id, because another replica may already have destroyed the key that decrypts the address.
+// Deletes an erased person's emails. Without a mail server, emails are written to files, which contain the address
+// unencrypted. The files are matched by id, not by address, because another replica may already have destroyed the key
+// that decrypts the address.
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { encodeContactId } from '../notices/index.ts';
 
 /** @param contacts the ids of every address that these people have entered */
-export async function removeLetters(
+export async function deleteEmailFiles(
   directory: string,
   people: readonly string[],
   contacts: readonly string[],
@@ -22,7 +23,10 @@ export async function removeLetters(
   }
 }
 
-/** A sign-in link contains the person's id. Email encoding breaks long lines with `=`, so join them first. */
+/**
+ * Whether the email file has a sign-in link for one of these people. Such a link contains the person's id. Email
+ * encoding breaks long lines with `=`, so the lines are joined first.
+ */
 async function containsSignInLinkFor(file: string, people: readonly string[]): Promise<boolean> {
   const text = (await readFile(file, 'latin1')).replaceAll('=\r\n', '');
   return people.some((person) => text.includes(person));

@@ -23,7 +23,10 @@ interface Sources {
 /** How many events to read before yielding to the event loop. */
 const STEP = 100;
 
-/** Decrypts one of the person's own texts. Typed text could merely look encrypted, so it counts only if it decrypts. */
+/**
+ * Decrypts a value if it is one of the person's own encrypted texts, and otherwise returns undefined. A user can type
+ * text that merely looks encrypted, so failing to decrypt is not an error.
+ */
 function decryptOwnText(person: string, value: unknown, { secrets }: Sources): string | undefined {
   if (typeof value !== 'string' || !value.startsWith(`sealed.1.${person}.`)) return undefined;
   try {
@@ -38,7 +41,8 @@ function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): Ow
   const { catalogue } = sources;
   const event = toRecordedEvent(catalogue, stored);
   if (!event) return undefined;
-  // Ignore the viewer's roles, because anything read as an officer would have to be recorded as a disclosure.
+  // Check visibility as if the viewer had no roles. If the export included events that only officers may see, each
+  // would have to be recorded as a disclosure.
   const isShown = maySee({ ...viewer, roles: [] }, catalogue.audienceOf(event));
   if (!isShown && event.actor !== viewer.person) return undefined;
   const fields = Object.entries(catalogue.visibleDataOf(event) as object).flatMap(
@@ -51,17 +55,19 @@ function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): Ow
   return { position, time: instantOf(time), type, by: actor, data: Object.fromEntries(fields) };
 }
 
-function* eventsOf(person: string, { log, acts, position }: Sources): Generator<StoredEvent> {
+function* readEventsOfPerson(person: string, { log, acts, position }: Sources): Generator<StoredEvent> {
   for (const stream of [personStream(person), memberStream(person)]) yield* log.readStream(stream);
-  // Create a new seeker each time, because one must not be kept across a yield.
-  const firstFrom = (from: number) => acts.act.seeker({ person }, 'oldest')(from);
-  for (let at = firstFrom(1); at !== undefined && at <= position; at = firstFrom(at + 1)) yield* log.readAll(at - 1, 1);
+  // Create a new seeker for each look-up. This generator pauses between look-ups, and a seeker must not be kept across
+  // a pause.
+  const findFirstActFrom = (from: number) => acts.act.seeker({ person }, 'oldest')(from);
+  for (let at = findFirstActFrom(1); at !== undefined && at <= position; at = findFirstActFrom(at + 1))
+    yield* log.readAll(at - 1, 1);
 }
 
-/** Oldest first. */
+/** Collects the log entries for a person's data export, oldest first. */
 export function* collectOwnEntries(viewer: Somebody, sources: Sources): Generator<undefined, OwnEntry[]> {
   const entries = new Map<number, OwnEntry>();
-  for (const stored of eventsOf(viewer.person, sources)) {
+  for (const stored of readEventsOfPerson(viewer.person, sources)) {
     const entry = stored.position <= sources.position ? toOwnEntry(stored, viewer, sources) : undefined;
     if (entry && entries.set(entry.position, entry).size % STEP === 0) yield;
   }

@@ -1,7 +1,7 @@
-// Secret addresses for a person's calendar, since calendar apps cannot send a token. Each can be revoked separately,
-// and only a hash of its code is stored.
+// Secret URLs for a person's calendar, needed because calendar apps cannot send a token. Each URL can be revoked
+// separately. Only a hash of its code is stored.
 import { hash, timingSafeEqual } from 'node:crypto';
-import { codeHash, invitationCode, type PersonErased, type PersonEvent } from '#community';
+import { hashSecretCode, deriveInvitationCode, type PersonErased, type PersonEvent } from '#community';
 import {
   accept,
   decider,
@@ -47,14 +47,17 @@ export const calendarRejections = defineRejections({
 
 const MAX_ADDRESSES = 10;
 
-/** Names the service-wide key from which calendar codes are derived. */
+/** The name of the service-wide secret key from which calendar codes are derived. */
 export const CALENDAR_KEY = 'calendar';
 
-/** An address's secret code: 43 base64url characters. It is derived, so a retry returns the same code. */
-export const calendarCode = invitationCode;
+/**
+ * Derives a calendar address's secret code (43 base64url characters) from its id, so that a retried request returns the
+ * same code.
+ */
+export const calendarCode = deriveInvitationCode;
 
-/** The last part of an address's URL. */
-export const calendarSecret = (key: Uint8Array, address: string): string =>
+/** Builds the secret last segment of a calendar's URL: `<id>.<code>.ics`. */
+export const calendarUrlSegment = (key: Uint8Array, address: string): string =>
   `${address}.${calendarCode(key, address)}.ics`;
 
 interface Context {
@@ -76,7 +79,7 @@ export const calendarAddressDecider = decider<CalendarAddressEvent, Addresses>()
         data: {
           person: actor,
           address,
-          codeHash: codeHash(codeOf(address)),
+          codeHash: hashSecretCode(codeOf(address)),
           ...(label === undefined ? {} : { label }),
         },
       });
@@ -95,11 +98,14 @@ export const calendarAddressDecider = decider<CalendarAddressEvent, Addresses>()
 const tables = {
   /** Unrevoked addresses, keyed by id. `given` is the log position of their creation. The label is encrypted. */
   address: temporal({ person: 'text', codeHash: 'text', label: 'text?', given: 'integer' }, [['person']]),
-  /** Keyed by person: the log position at which they were last relinked or erased. Older addresses no longer work. */
+  /**
+   * Keyed by person: the log position at which they were last relinked or erased. Calendar addresses created before
+   * then no longer work.
+   */
   identity: temporal({ replaced: 'integer' }),
 };
 
-function endAddresses({ identity }: RowsOf<typeof tables>, person: string, replaced: number): void {
+function invalidateEarlierAddresses({ identity }: RowsOf<typeof tables>, person: string, replaced: number): void {
   if (identity.current(person)) identity.change(person, { replaced });
   else identity.open(person, { replaced });
 }
@@ -112,8 +118,8 @@ export const calendarAddressesView = view<CalendarAddressEvent | PersonErased | 
     CalendarAddressGiven: ({ data: { address, person, codeHash: hashed, label = null }, position }, rows) =>
       rows.address.open(address, { person, codeHash: hashed, label, given: position }),
     CalendarAddressRevoked: ({ data: { address } }, rows) => rows.address.close(address),
-    IdentityReplaced: ({ data, position }, rows) => endAddresses(rows, data.person, position),
-    PersonErased: ({ data, position }, rows) => endAddresses(rows, data.person, position),
+    IdentityReplaced: ({ data, position }, rows) => invalidateEarlierAddresses(rows, data.person, position),
+    PersonErased: ({ data, position }, rows) => invalidateEarlierAddresses(rows, data.person, position),
   },
 });
 
@@ -121,8 +127,8 @@ export const calendarAddressesView = view<CalendarAddressEvent | PersonErased | 
 const SECRET = /^([0-9a-f-]{36})\.([A-Za-z0-9_-]{43})(?:\.ics)?$/;
 
 /**
- * The owner of a secret address. Undefined if the address is unknown, revoked, or older than the owner's current
- * identity.
+ * Returns the id of the person whose calendar a secret address opens. Undefined if the address is unknown or revoked,
+ * or was created before its owner was last relinked.
  */
 export function findCalendarOwner({ address, identity }: ReaderOf<typeof tables>, secret: string): string | undefined {
   const [, id = '', code = ''] = SECRET.exec(secret) ?? [];

@@ -2,7 +2,7 @@
 import { Controller, Get } from '@nestjs/common';
 import { communityView } from '#community';
 import type { Viewer } from '#kernel';
-import { materialCustodyView, offersTo } from '#custody';
+import { materialCustodyView, listOpenOffersTo } from '#custody';
 import { upcomingExpiries, mandatesView, protocolStatusView, CLOCK_KINDS, proposalsUnderWay } from '#governance';
 import {
   Answers,
@@ -13,7 +13,7 @@ import {
   Public,
   Reading,
   ServiceClock,
-  timedAnswer,
+  timeDependentAnswer,
   Viewing,
   Views,
 } from '#http';
@@ -69,12 +69,12 @@ export class DeadlineController {
       {
         underWay: proposalsUnderWay(governance, viewer),
         endings: upcomingExpiries(governance, mandates, now),
-        offers: recipients.flatMap((party) => offersTo(custody, party, MOST)),
+        offers: recipients.flatMap((party) => listOpenOffersTo(custody, party, MOST)),
         materials: (code) => custody.material.get(code)?.name ?? code,
       },
       now,
       MOST,
     );
-    return timedAnswer(position, { rows: clocks.map((clock) => ({ ...clock, path: deadlinePathOf(clock) })) });
+    return timeDependentAnswer(position, { rows: clocks.map((clock) => ({ ...clock, path: deadlinePathOf(clock) })) });
   }
 }

@@ -11,7 +11,7 @@ import {
 } from '#community';
 import { materialCustodyView } from '#custody';
 import {
-  calendarEntries,
+  toCalendarEntries,
   councilDeadlines,
   mandatesView,
   protocolStatusView,
@@ -38,7 +38,7 @@ import {
   Rejects,
   rowOf,
   Secrets,
-  timeOfPosition,
+  createPositionTimeLookup,
   Viewing,
   Views,
   type Answer,
@@ -47,12 +47,12 @@ import { Standing } from '#community/people/standing.service.ts';
 import { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-address.commands.ts';
 import {
   calendarAddressesView,
-  calendarSecret,
+  calendarUrlSegment,
   CALENDAR_KEY,
   findCalendarOwner,
   type CalendarAddressEvent,
 } from './calendar-address.ts';
-import { myDeadlines } from './my-calendar.ts';
+import { listPersonalDeadlines } from './my-calendar.ts';
 import { Doc } from '#validation';
 
 type Given = Extract<CalendarAddressEvent, { type: 'CalendarAddressGiven' }>;
@@ -100,7 +100,7 @@ export class MyCalendarController {
   )
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
   mine(@Reading() at: Reading, @Viewing() viewer: Somebody): Promise<Answer> {
-    return this.calendarOf(viewer, at);
+    return this.buildCalendarAnswer(viewer, at);
   }
 
   @Post('my-page/calendar/addresses')
@@ -119,7 +119,7 @@ export class MyCalendarController {
     const { address } = ack.dataOf<Given>('CalendarAddressGiven');
     return new CalendarAddressAnswer(
       ack,
-      `${this.site.url}/calendars/${calendarSecret(this.secrets.key(CALENDAR_KEY), address)}`,
+      `${this.site.url}/calendars/${calendarUrlSegment(this.secrets.key(CALENDAR_KEY), address)}`,
     );
   }
 
@@ -159,10 +159,10 @@ export class MyCalendarController {
     const { position } = this.log.head();
     const { tables } = await this.views.read(calendarAddressesView, { waitFor: position });
     const owner = findCalendarOwner(tables, secret) ?? notFound('calendar', 'of this address');
-    return this.calendarOf(this.standing.viewerOf(owner) as Somebody, { waitFor: position });
+    return this.buildCalendarAnswer(this.standing.viewerOf(owner) as Somebody, { waitFor: position });
   }
 
-  private async calendarOf(viewer: Somebody, at: Reading): Promise<Answer> {
+  private async buildCalendarAnswer(viewer: Somebody, at: Reading): Promise<Answer> {
     const { position, tables: community } = await this.views.read(communityView, at);
     const same = { asOf: position, waitFor: position };
     const [governance, custody, sessions, mandates] = await Promise.all([
@@ -172,10 +172,10 @@ export class MyCalendarController {
       this.views.read(mandatesView, same),
     ]);
     const here = readCommunity(community) ?? notFound('community', 'self');
-    const open = (sealed: string) => this.secrets.open(sealed);
-    const named = withNamesInTitles(governance.tables, (person) => readAnyName(community, person, viewer, open));
+    const decrypt = (sealed: string) => this.secrets.open(sealed);
+    const named = withNamesInTitles(governance.tables, (person) => readAnyName(community, person, viewer, decrypt));
     const deadlines = [
-      ...myDeadlines({ community, governance: named, custody: custody.tables }, viewer),
+      ...listPersonalDeadlines({ community, governance: named, custody: custody.tables }, viewer),
       ...councilDeadlines(sessions.tables, mandates.tables),
     ];
     return answer(
@@ -183,8 +183,8 @@ export class MyCalendarController {
       renderCalendar({
         ...here,
         language: noticeLocaleOf(here.language),
-        entries: calendarEntries(deadlines, here, this.site.url),
-        timeOf: timeOfPosition(this.log),
+        entries: toCalendarEntries(deadlines, here, this.site.url),
+        timeOf: createPositionTimeLookup(this.log),
       }),
       CALENDAR,
     );

@@ -1,7 +1,7 @@
 // Collects the deadlines for a person's calendar.
 import { admissionsOf, type Somebody } from '#community';
-import { offersTo } from '#custody';
-import { ballotDeadlines, deadlinesFor, type Deadline } from '#governance';
+import { listOpenOffersTo } from '#custody';
+import { ballotDeadlines, listVisibleDeadlines, type Deadline } from '#governance';
 import { transferPartiesOf, type MyPageTables } from './my-page.ts';
 
 const MOST_OFFERS = 100;
@@ -9,14 +9,16 @@ const MOST_OFFERS = 100;
 /**
  * The community deadlines that the viewer may see, plus the deadlines of their own ballots and of offers made to them.
  */
-export function myDeadlines(
+export function listPersonalDeadlines(
   tables: Pick<MyPageTables, 'community' | 'governance' | 'custody'>,
   viewer: Somebody,
 ): Deadline[] {
   const { person } = viewer;
-  const offers = transferPartiesOf(tables, viewer).flatMap((party) => offersTo(tables.custody, party, MOST_OFFERS));
+  const offers = transferPartiesOf(tables, viewer).flatMap((party) =>
+    listOpenOffersTo(tables.custody, party, MOST_OFFERS),
+  );
   return [
-    ...deadlinesFor(tables.governance, viewer),
+    ...listVisibleDeadlines(tables.governance, viewer),
     ...ballotDeadlines(tables.governance, person, admissionsOf(tables.community, person)),
     ...offers.flatMap(({ key, lot, material, expiresAt, since }): Deadline[] =>
       expiresAt === null

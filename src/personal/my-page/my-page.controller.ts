@@ -25,11 +25,11 @@ import {
   Reading,
   Secrets,
   ServiceClock,
-  timeOfPosition,
+  createPositionTimeLookup,
   Viewing,
   Views,
   answer,
-  timedAnswer,
+  timeDependentAnswer,
 } from '#http';
 import { instantOf } from '#kernel';
 import { readOwnContact, noticesView } from '../notices/index.ts';
@@ -81,11 +81,11 @@ export class MyPageController {
       this.views.read(accountsView, same),
       this.views.read(defenceLogView, same),
     ]);
-    const open = (sealed: string) => this.secrets.open(sealed);
+    const decrypt = (sealed: string) => this.secrets.open(sealed);
     const tables = {
       community,
       acts: acts.tables,
-      governance: withNamesInTitles(governance.tables, (person) => readAnyName(community, person, viewer, open)),
+      governance: withNamesInTitles(governance.tables, (person) => readAnyName(community, person, viewer, decrypt)),
       sessions: sessions.tables,
       trustees: trustees.tables,
       polling: polling.tables,
@@ -97,10 +97,10 @@ export class MyPageController {
       accounts: held.tables,
       defence: defence.tables,
     };
-    const now = instantOf(at.asOf === undefined ? this.clock.now() : timeOfPosition(this.log)(position));
+    const now = instantOf(at.asOf === undefined ? this.clock.now() : createPositionTimeLookup(this.log)(position));
     const notices = await this.views.read(noticesView, same);
-    const mine = buildMyPage(tables, viewer, open, now);
-    return timedAnswer(position, {
+    const mine = buildMyPage(tables, viewer, decrypt, now);
+    return timeDependentAnswer(position, {
       ...mine,
       tasks: await this.tasks.tasksFor(request, position, now, mine.waiting),
       contact: readOwnContact(notices.tables, this.secrets, viewer.person),

@@ -1,4 +1,3 @@
-// Handlers for the commands on a person's calendar addresses.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';

@@ -3,7 +3,7 @@
 import {
   listActsOfPerson,
   admissionsOf,
-  hasSuffrage,
+  isEligibleForNewRolls,
   listImportsAwaiting,
   readMember,
   readPersonName,
@@ -28,10 +28,10 @@ import {
   type Term,
 } from '#community';
 import {
-  dutiesOf,
-  offersTo,
-  overdueLots,
-  requestsTo,
+  outstandingReportsOf,
+  listOpenOffersTo,
+  listOverdueLots,
+  listOpenRequestsTo,
   type AccountTables,
   type CustodyTables,
   type DutyRow,
@@ -42,22 +42,22 @@ import {
 import { reportsToCorroborate, type DefenceTables } from '#defence/defence-log';
 import {
   amendmentsAwaiting,
-  appealsAwaiting,
+  listAppealsForSteward,
   proposalsAwaitingAdmission,
   proposalsAwaitingTakeover,
   proposalsAwaitingRebase,
   votesAwaitingBallot,
-  batchesAwaiting,
-  claimsAwaiting,
+  listBatchesToCount,
+  listClaimsToRuleOn,
   listLostDelegations,
-  disputesAwaiting,
+  listDisputesAwaitingOpinion,
   protocolsEndingSoon,
   isInvolvedInProposal,
   votesAwaitingKey,
-  objectionsAwaiting,
+  listObjectionsToRuleOn,
   ownProposalsAwaitingFreeze,
   sessionsToAttend,
-  stationsAwaiting,
+  listStationsToConfirm,
   type AmendmentTables,
   type AwaitedAmendment,
   type AwaitedAppeal,
@@ -83,7 +83,7 @@ import {
 import type { Role, Viewer, Instant } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
 
-/** The most rows of each kind. The full lists have the rest. */
+/** The most rows to load for each list on the page. Each list has a route of its own for the rest. */
 const MOST = 100;
 
 /** The views that the page reads, all as of the same log position. */
@@ -108,14 +108,20 @@ export interface MyParty {
   readonly party: string;
   readonly name: string;
   readonly scope: readonly Scope[];
-  /** Null for the community itself, which its keepers represent. */
+  /**
+   * When the appointment ends. Null if the party is the community itself, which keepers represent for as long as they
+   * hold the role.
+   */
   readonly until: Instant | null;
 }
 
 export interface MyPage {
   readonly person: string;
   readonly name: string | null;
-  /** `none` means linked, but neither a member nor an applicant. */
+  /**
+   * `none` means that the person is known to the community but has never applied or been a member, such as a party's
+   * representative.
+   */
   readonly status: 'none' | MembershipState;
   readonly roles: readonly Role[];
   /** Roles held for a fixed term, the earliest to end first. */
@@ -125,7 +131,7 @@ export interface MyPage {
   readonly suspension: OwnSuspension | null;
   /** A pending move of my account to a new identity. I can stop it until `effectiveAt`. */
   readonly relinking: RelinkingShown | null;
-  /** When my membership will end, if two stewards have reported me gone. I can stop it until then. */
+  /** When my membership will end, if two stewards have agreed to strike me off. I can stop that until then. */
   readonly endsAt: Instant | null;
   readonly waiting: {
     /** The charter, if I am a founder and have not accepted it yet. */
@@ -151,8 +157,8 @@ export interface MyPage {
     /** For stewards: persons who have applied for membership, newest first. */
     readonly applications: readonly string[];
     /**
-     * For stewards: other people's proposals that await admission. Newest first, with each proposer's latest few ahead
-     * of the rest.
+     * For stewards: other people's proposals that await admission, newest first. Only the latest few from each proposer
+     * are listed at the top; their older ones come after everybody else's.
      */
     readonly proposals: readonly TitledProposal[];
     /** For stewards: admitted proposals that wait to be frozen, newest first. */
@@ -188,7 +194,7 @@ export interface MyPage {
     /** Amendments to my proposals, for me to accept or reject. */
     readonly amendments: readonly AwaitedAmendment[];
   };
-  /** Newest first. */
+  /** The latest actions taken by me or in my name, newest first. */
   readonly acts: Page<ActShown>;
 }
 
@@ -207,7 +213,10 @@ export interface ReportToCorroborate {
   readonly needed: number;
 }
 
-export function myParties({ community }: Pick<MyPageTables, 'community'>, { parties, person }: Viewer): MyParty[] {
+export function listRepresentedParties(
+  { community }: Pick<MyPageTables, 'community'>,
+  { parties, person }: Viewer,
+): MyParty[] {
   const self = community.community.get(SELF);
   return parties.flatMap((party): MyParty[] => {
     if (self?.community === party) return [{ party, name: self.name, scope: ['transfers'], until: null }];
@@ -224,7 +233,7 @@ function charterAwaitingAcceptance(
 ): MyPage['waiting']['charter'] {
   const self = community.community.get(SELF);
   if (self?.status !== 'forming' || (self.founders as readonly string[]).includes(person)) return null;
-  // A founder whose seat was offered to somebody else has lost it.
+  // If this founder's invitation was replaced, they no longer have a seat and cannot accept the charter.
   if (community.seat.count({ person }) === 0) return null;
   return { name: self.name, charterText: self.charterText };
 }
@@ -242,7 +251,12 @@ function listStewardWork(
     applications: applied.map(({ key }) => key),
     proposals: proposalsAwaitingAdmission(governance, viewer, MOST).map(toTitledProposal),
     freezes: freezes.map(toTitledProposal),
-    appeals: appealsAwaiting(comments, person, (proposal) => isInvolvedInProposal(governance, proposal, viewer), MOST),
+    appeals: listAppealsForSteward(
+      comments,
+      person,
+      (proposal) => isInvolvedInProposal(governance, proposal, viewer),
+      MOST,
+    ),
   };
 }
 
@@ -260,14 +274,14 @@ const toTitledProposal = ({
 /** The viewer's own id, and the ids of the parties that they may transfer material for. */
 export const transferPartiesOf = (tables: Pick<MyPageTables, 'community'>, viewer: Somebody): string[] => [
   viewer.person,
-  ...myParties(tables, viewer)
+  ...listRepresentedParties(tables, viewer)
     .filter(({ scope }) => scope.includes('transfers'))
     .map(({ party }) => party),
 ];
 
 /**
- * Everything that needs the viewer's attention. `now` is the time of the log position being read. The viewer's roles
- * and parties are always the current ones.
+ * Lists everything that needs the viewer's attention. When reading a past log position, `now` is that position's time,
+ * but the viewer's roles and parties are still the current ones.
  */
 export function listAwaitingAttention(
   tables: Omit<MyPageTables, 'acts'>,
@@ -277,17 +291,17 @@ export function listAwaitingAttention(
   const { person } = viewer;
   const movers = transferPartiesOf(tables, viewer);
   const admissions = admissionsOf(tables.community, person);
-  const isThere = (proposer: string): boolean =>
+  const isStillMember = (proposer: string): boolean =>
     ['member', 'suspended'].includes(tables.community.member.get(proposer)?.status ?? 'none');
   return {
     charter: charterAwaitingAcceptance(tables, person),
     ballots: votesAwaitingBallot(tables.governance, person, admissions),
     keys: votesAwaitingKey(tables.trustees, tables.governance, person, MOST),
-    disputes: disputesAwaiting(tables.disputes, tables.governance, person, MOST),
-    offers: movers.flatMap((party) => offersTo(tables.custody, party, MOST)),
-    requests: movers.flatMap((party) => requestsTo(tables.custody, party, MOST)),
-    overdue: overdueLots(tables.custody, viewer, MOST, viewer.roles.includes('keeper') ? undefined : movers),
-    reports: movers.flatMap((party) => dutiesOf(tables.accounts, party, MOST)),
+    disputes: listDisputesAwaitingOpinion(tables.disputes, tables.governance, person, MOST),
+    offers: movers.flatMap((party) => listOpenOffersTo(tables.custody, party, MOST)),
+    requests: movers.flatMap((party) => listOpenRequestsTo(tables.custody, party, MOST)),
+    overdue: listOverdueLots(tables.custody, viewer, MOST, viewer.roles.includes('keeper') ? undefined : movers),
+    reports: movers.flatMap((party) => outstandingReportsOf(tables.accounts, party, MOST)),
     sabotage: reportsToCorroborate(tables.defence, viewer, MOST).map(
       ({ key: sabotage, facility, reportedAt, corroborations, needed }) => ({
         sabotage,
@@ -299,18 +313,20 @@ export function listAwaitingAttention(
     ),
     ...listStewardWork(tables, viewer),
     suspensions: listSuspensionsAwaiting(tables.community, viewer, now, MOST),
-    sessions: hasSuffrage(admissions) ? sessionsToAttend(tables.sessions, tables.governance, person, MOST) : [],
+    sessions: isEligibleForNewRolls(admissions)
+      ? sessionsToAttend(tables.sessions, tables.governance, person, MOST)
+      : [],
     sunsets: viewer.member ? protocolsEndingSoon(tables.governance, MOST) : [],
     relinkings: listRelinkingsAwaiting(tables.community, viewer, now, MOST),
     strikings: listStrikingsAwaiting(tables.community, viewer, MOST),
     imports: listImportsAwaiting(tables.community, viewer, MOST),
-    claims: claimsAwaiting(tables.polling, tables.governance, viewer, MOST),
-    objections: objectionsAwaiting(tables.polling, tables.governance, viewer, MOST),
+    claims: listClaimsToRuleOn(tables.polling, tables.governance, viewer, MOST),
+    objections: listObjectionsToRuleOn(tables.polling, tables.governance, viewer, MOST),
     delegations: viewer.member ? listLostDelegations(tables.delegations, person, now, MOST) : [],
-    stations: stationsAwaiting(tables.polling, tables.governance, viewer, MOST),
-    batches: batchesAwaiting(tables.polling, tables.governance, viewer, MOST),
+    stations: listStationsToConfirm(tables.polling, tables.governance, viewer, MOST),
+    batches: listBatchesToCount(tables.polling, tables.governance, viewer, MOST),
     orphans: viewer.member
-      ? proposalsAwaitingTakeover(tables.governance, viewer, isThere, MOST).map(toTitledProposal)
+      ? proposalsAwaitingTakeover(tables.governance, viewer, isStillMember, MOST).map(toTitledProposal)
       : [],
     ownFreezes: viewer.member ? ownProposalsAwaitingFreeze(tables.governance, viewer, MOST) : [],
     rebases: proposalsAwaitingRebase(tables.governance, person, MOST).map(toTitledProposal),
@@ -327,7 +343,7 @@ export function buildMyPage(tables: MyPageTables, viewer: Somebody, open: Decryp
     status: member?.status ?? 'none',
     roles: member?.roles ?? [],
     terms: member?.terms ?? [],
-    parties: myParties(tables, viewer),
+    parties: listRepresentedParties(tables, viewer),
     suspension: readOwnSuspension(tables.community, person),
     relinking: relinkingOf(tables.community, person),
     endsAt: member?.endsAt ?? null,

@@ -1,8 +1,18 @@
 // Checks a receipt's signature, and whether the log still matches it. The entry's contents are never revealed.
 import type { LogReader } from '#event-log';
-import { NotProven, verifyReceipt, logOriginOf, type Receipt, type Statement, type VerifierKey } from '#history/proofs';
+import {
+  NotProven,
+  verifyReceipt,
+  logOriginName,
+  type Receipt,
+  type Statement,
+  type VerifierKey,
+} from '#history/proofs';
 
-/** `with-another-key` means that the service has since lost its key, or that somebody else made the receipt. */
+/**
+ * Who signed the receipt. `with-another-key` means that the signature is valid but not from our current key. Either the
+ * service has lost its old key, or somebody else made the receipt.
+ */
 export type Signature = 'ours' | 'with-another-key' | 'not-valid';
 
 export interface CheckedReceipt {
@@ -14,14 +24,17 @@ export interface CheckedReceipt {
   readonly isInLog: boolean;
 }
 
-/** @param key this community's public key; absent before it is founded */
+/**
+ * Checks the receipt's signature, and compares its hash with the log.
+ * @param key this community's public key, or undefined before the community is founded
+ */
 export function checkReceiptAgainstLog(
   receipt: Receipt,
   log: Pick<LogReader, 'chainAt'>,
   key: VerifierKey | undefined,
 ): CheckedReceipt {
   const { statement } = receipt;
-  const isFromHere = logOriginOf(statement.community) === key?.name;
+  const isFromHere = logOriginName(statement.community) === key?.name;
   return {
     statement,
     signature: checkSignature(receipt, key),
@@ -33,7 +46,7 @@ export function checkReceiptAgainstLog(
 function checkSignature(receipt: Receipt, ours: VerifierKey | undefined): Signature {
   const publicKey = Buffer.from(receipt.key, 'base64url');
   try {
-    verifyReceipt(receipt, { name: logOriginOf(receipt.statement.community), publicKey });
+    verifyReceipt(receipt, { name: logOriginName(receipt.statement.community), publicKey });
   } catch (error) {
     if (error instanceof NotProven) return 'not-valid';
     throw error;

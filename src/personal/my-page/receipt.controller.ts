@@ -58,6 +58,6 @@ export class ReceiptController {
     const stated = /^[1-9]\d{0,14}$/.test(position)
       ? buildReceiptStatement(this.log, community, Number(position), person)
       : undefined;
-    return answer(asOf, await this.proofs.receipt(stated ?? notFound('entry of yours', position)));
+    return answer(asOf, await this.proofs.createReceipt(stated ?? notFound('entry of yours', position)));
   }
 }

@@ -1,4 +1,4 @@
-// Who gets a receipt for an entry, and what it states.
+// Builds the statement that a receipt signs. Only the person who made a log entry can get a receipt for it.
 import type { LogReader } from '#event-log';
 import { instantOf } from '#kernel';
 import type { Statement } from '#history/proofs';

@@ -1,4 +1,5 @@
-// The source of a person's tasks. The pages module implements it, because tasks have texts and links.
+// Supplies a person's tasks to the API. The pages module implements it, because a task includes translated text and a
+// link to a page.
 import type { FastifyRequest } from 'fastify';
 import type { Instant } from '#kernel';
 import type { Waiting } from './my-page.ts';

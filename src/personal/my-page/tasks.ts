@@ -1,7 +1,13 @@
-// A person's to-do list, as Today and the JSON of My page both show it.
+// A person's to-do list. The Today page and the `GET /my-page` API both show it.
 import { msOf, type Instant } from '#kernel';
 
-/** `alarm`: drop everything. `high`: a vote or a hearing can be missed. `normal`: somebody is waiting. `low`: good to know. */
+/**
+ * How urgent a task is:
+ * - alarm: it needs attention right now
+ * - high: the person could miss a vote or a hearing
+ * - normal: somebody is waiting for them
+ * - low: for information only
+ */
 export const URGENCIES = ['alarm', 'high', 'normal', 'low'] as const;
 export type Urgency = (typeof URGENCIES)[number];
 
@@ -17,10 +23,10 @@ export interface Task {
   readonly deadline?: Instant | undefined;
 }
 
-const rank = ({ urgency }: Task): number => URGENCIES.indexOf(urgency);
+const urgencyRankOf = ({ urgency }: Task): number => URGENCIES.indexOf(urgency);
 const deadlineMsOf = ({ deadline }: Task): number =>
   deadline === undefined ? Number.MAX_SAFE_INTEGER : msOf(deadline);
 
-/** By urgency, then by deadline. */
+/** Sorts tasks by urgency, then by deadline. */
 export const sortByUrgency = (tasks: readonly Task[]): Task[] =>
-  tasks.toSorted((a, b) => rank(a) - rank(b) || deadlineMsOf(a) - deadlineMsOf(b));
+  tasks.toSorted((a, b) => urgencyRankOf(a) - urgencyRankOf(b) || deadlineMsOf(a) - deadlineMsOf(b));

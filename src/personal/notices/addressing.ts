@@ -1,7 +1,7 @@
-// Works out a notice's recipients and contents at the moment of sending, so that nobody is told about something that is
-// over or that they have already done.
-import { judgesOf, speakersOf, type CaseTables } from '#history/cases';
-import { admissionsOf, readCommunity, hasSuffrage, type CommunityTables } from '#community';
+// Works out a notice's recipients and contents when it is sent, not when it is scheduled. That way nobody is notified
+// of something that is over or that they have already done.
+import { judgesOf, listSpeakersForParty, type CaseTables } from '#history/cases';
+import { admissionsOf, readCommunity, isEligibleForNewRolls, type CommunityTables } from '#community';
 import type { CustodyTables } from '#custody';
 import {
   awaitsBallot,
@@ -51,13 +51,16 @@ export interface Facts {
 }
 
 export interface AddressedNotice {
-  /** The recipients' ids. If absent, the notice goes to everybody with an address for whom `concerns` is true. */
+  /**
+   * The recipients' ids. If absent, the notice goes to everybody who has an email address and for whom `concerns`
+   * returns true.
+   */
   readonly persons?: readonly string[];
   readonly concerns?: (person: string) => boolean;
   readonly facts: Facts;
 }
 
-/** An optional notice is dropped if it is still undelivered after this long. Binding notices are not. */
+/** An optional notice is dropped if it is still undelivered after this long. Binding notices never expire. */
 const OPTIONAL_NOTICE_LIFETIME = { days: 7 };
 
 const MY_PAGE = '/my-page';
@@ -66,7 +69,9 @@ type People = Pick<NoticeTables, 'community'>;
 
 const isMember = ({ community }: People, person: string): boolean => community.member.get(person)?.status === 'member';
 
-/** Returns undefined if the notice is no longer needed. */
+/**
+ * Works out who should get a notice, and the values for its text. Returns undefined if the notice is no longer needed.
+ */
 export function addressNotice(owed: PendingNotice, tables: NoticeTables, now: Instant): AddressedNotice | undefined {
   const { kind, subject, since, persons = [], facts = {} } = owed;
   if (!isBindingNotice(kind) && now > after(since, OPTIONAL_NOTICE_LIFETIME)) return undefined;
@@ -95,7 +100,8 @@ export function addressNotice(owed: PendingNotice, tables: NoticeTables, now: In
         { path: `/disputes/${subject}` },
       );
       if (!about) return undefined;
-      // Use a filter instead of a list: a whole town may have joined, too many to store in the obligation.
+      // Return a filter instead of a list of ids. Thousands may have joined the dispute, and a list would be stored in
+      // the log with the unsent rest of the notice.
       const whom = new Set(about.persons);
       return { facts: about.facts, concerns: (person) => whom.has(person) };
     }
@@ -122,7 +128,7 @@ export function addressNotice(owed: PendingNotice, tables: NoticeTables, now: In
         : { persons, facts: { title, path: MY_PAGE, ...(facts['until'] === undefined ? {} : { at: facts['until'] }) } };
     }
     case 'trustee':
-      // The ballots cannot be opened until enough trustees release their keys.
+      // Notify the trustees, because the ballots cannot be opened until enough of them release their keys.
       return addressProposalNotice(
         subject,
         tables,
@@ -154,12 +160,12 @@ export function addressNotice(owed: PendingNotice, tables: NoticeTables, now: In
     case 'session':
     case 'session-off': {
       const { title = '', at = since, until = since } = facts;
-      // Invite everybody who could be on a roll, even if they are suspended.
+      // Invite everybody who could vote, including members whose suspension is not yet final.
       return until <= now
         ? undefined
         : {
             facts: { title, at, path: `/sessions/${subject}/agenda` },
-            concerns: (person) => hasSuffrage(admissionsOf(tables.community, person)),
+            concerns: (person) => isEligibleForNewRolls(admissionsOf(tables.community, person)),
           };
     }
     case 'offer-lapses':
@@ -216,12 +222,12 @@ function addressSunset(subject: string, tables: NoticeTables, now: Instant): Add
   const protocol = tables.governance.protocol.get(subject);
   if (!protocol?.until || protocol.until <= now) return undefined;
   // Notify representatives too, because clauses also apply to their parties.
-  const represents = (person: string): boolean =>
+  const isAffectedRepresentative = (person: string): boolean =>
     (protocol.clauses as readonly unknown[]).length > 0 &&
     tables.community.representative.list({ where: { person }, limit: 100 }).rows.some(({ until }) => until > now);
   return {
     facts: { title: protocol.title, at: protocol.until, path: `/protocols/${subject}` },
-    concerns: (person) => isMember(tables, person) || represents(person),
+    concerns: (person) => isMember(tables, person) || isAffectedRepresentative(person),
   };
 }
 
@@ -239,7 +245,8 @@ export function addressVote(
       concerns: (person) => isOnProposalRoll(row, person, admissionsOf(community, person)),
     };
   if (!row?.closesAt || !isVotingOpen(row) || row.closesAt <= now) return undefined;
-  // If an outage delayed this notice until the vote's last day, the closing reminder is enough.
+  // Skip a "vote opens" notice that an outage has delayed until the vote's last day. The closing reminder goes out then
+  // anyway.
   const reminded =
     kind === 'vote-opens' &&
     now > after(since, { hours: 12 }) &&
@@ -268,7 +275,8 @@ function addressResult(
       path: `/proposals/${proposal}`,
       ...(isDisputable ? { at: until } : {}),
     },
-    // For an emergency vote, this includes those who were absent, because they can dispute it.
+    // Notify everybody on the roll. For an emergency vote, that includes members who missed the session, because they
+    // can dispute the result.
     concerns: (person) => isOnProposalRoll(row, person, admissionsOf(community, person)),
   };
 }
@@ -307,8 +315,8 @@ function addressProposalNotice(
 }
 
 /**
- * The people who handle a party's material: the community's keepers, a party's representatives, or the member
- * themselves.
+ * The people who handle material for a party. For the community, these are its keepers. For a registered party, they
+ * are the representatives who may make transfers. A member handles their own.
  */
 function materialHandlersOf(party: string, community: CommunityTables, now: Instant): readonly string[] {
   if (readCommunity(community)?.community === party)
@@ -345,7 +353,10 @@ function addressCorrection(
   };
 }
 
-/** When a case opens, skip the judges, who get their own notice, and the person who opened it. */
+/**
+ * Chooses the recipients of a notice about a custody case. The notice that a case has opened skips the person who
+ * opened it, and also the judges, who get a notice of their own.
+ */
 function addressCaseNotice(
   { kind, subject }: PendingNotice,
   { cases, custody, community }: NoticeTables,
@@ -356,7 +367,7 @@ function addressCaseNotice(
   const judges = judgesOf(row);
   const actors = (row.acted as readonly string[]).filter((person) => isMember({ community }, person));
   const sides = [
-    ...(row.parties as readonly string[]).flatMap((party) => speakersOf(party, community, now)),
+    ...(row.parties as readonly string[]).flatMap((party) => listSpeakersForParty(party, community, now)),
     ...actors,
   ];
   const persons =

@@ -1,6 +1,6 @@
 // Composes a notice's subject and text in the reader's language.
 import { describeVoteResult } from '#governance';
-import { deadlineInWords, timeInWords } from '#kernel';
+import { formatDeadlineInWords, formatTimeInWords } from '#kernel';
 import type { Language } from '#messages';
 import type { Facts } from './addressing.ts';
 import { letterWordsIn } from './letters.words.ts';
@@ -15,7 +15,7 @@ export const toSubjectLine = (text: string): string =>
     .trim()
     .slice(0, 200);
 
-/** Notices that say when something happens or begins. All others name a deadline. */
+/** The notices whose time is when something happens or begins. In all other notices, the time is a deadline. */
 const NOTICES_WITH_START_TIME: readonly NoticeKind[] = [
   'emergency',
   'relinking',
@@ -42,7 +42,7 @@ export function composeNoticeText(
   code = '',
 ): SubjectAndText {
   const phrases = letterWordsIn(language);
-  const inWords = byHands || NOTICES_WITH_START_TIME.includes(kind) ? timeInWords : deadlineInWords;
+  const inWords = byHands || NOTICES_WITH_START_TIME.includes(kind) ? formatTimeInWords : formatDeadlineInWords;
   const [subject, text] = (byHands ? phrases.showOfHands : phrases.of[kind])({
     title: toSubjectLine(title),
     at: at === undefined ? '' : `${inWords(at, timeZone, language)} (${timeZone})`,

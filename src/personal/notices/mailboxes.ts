@@ -1,5 +1,5 @@
-// Finds the people behind an email address, so that they can be sent a sign-in link. Addresses are encrypted, so each
-// is decrypted once and then cached as a keyed hash.
+// Finds the people who use an email address, so that they can be sent a sign-in link. Stored addresses are encrypted,
+// so each is decrypted once and then cached as a keyed hash.
 import { hmacOf } from '#kernel';
 import { runInSteps, type ReaderOf } from '#runtime';
 import type { noticesView } from './notices.view.ts';
@@ -29,20 +29,23 @@ export class Mailboxes {
     return hmacOf(this.key(), `mailbox ${normaliseAddress(address)}`, 'hex').slice(0, 32);
   }
 
-  /** Ids of the people who have confirmed this address, as several may share one. Searches run one at a time. */
-  ownersOf(address: string, tables: Contacts): Promise<readonly string[]> {
-    const found = this.reading.then(() => runInSteps(this.search(this.hashAddress(address), tables)));
+  /**
+   * Finds the ids of the people who have confirmed this address. Several people may share one. Searches run one at a
+   * time.
+   */
+  findAddressOwners(address: string, tables: Contacts): Promise<readonly string[]> {
+    const found = this.reading.then(() => runInSteps(this.scanForOwners(this.hashAddress(address), tables)));
     this.reading = found.catch(() => undefined);
     return found;
   }
 
-  private *search(mark: string, { contact }: Contacts): Generator<undefined, readonly string[]> {
+  private *scanForOwners(mark: string, { contact }: Contacts): Generator<undefined, readonly string[]> {
     const owners: string[] = [];
     let read = 0;
     for (const { key: person, contact: id, address } of contact.scan({ state: 'in-use' })) {
       if (++read % STEP === 0) yield;
       if (id === null || address === null) continue;
-      // If the key was destroyed, hash the id instead, which matches no address.
+      // If the address can no longer be decrypted, cache the hash of its id instead. That will never match an address.
       if (!this.known.has(id)) this.known.set(id, this.hashAddress(this.open(address) ?? id));
       if (this.known.get(id) === mark) owners.push(person);
     }

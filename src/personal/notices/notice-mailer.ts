@@ -1,12 +1,12 @@
-// Sends pending notices by email and records the results. It replaces the command executor in an obligation runner of
-// its own, so that a slow mail server cannot delay a vote.
+// Sends pending notices by email and records the results. It has an obligation runner of its own, which calls it as if
+// it were the command executor. That way a slow mail server cannot delay other scheduled work, such as closing a vote.
 import { hash } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
 import { casesView } from '#history/cases';
 import {
   readCommunity,
   communityView,
-  contactCode,
+  deriveContactCode,
   CONTACT_KEY,
   pickNoticeLanguage,
   type OptionalNotice,
@@ -49,17 +49,17 @@ export interface NoticeMailerParts {
   readonly site: { readonly url: string };
   /** Called with the outcome of each email. */
   readonly written?: (outcome: 'sent' | 'refused' | 'deferred' | 'unavailable') => void;
-  /** Id of this run of the service. Absent if there are no other replicas. */
+  /** A unique id for this process, used for the lease on sending email. Absent if there are no other replicas. */
   readonly replica?: string;
 }
 
 /**
- * Emails are sent `BATCH` at a time. Progress is recorded after `MAX_PER_ROUND` emails, which limits the duplicates
- * after a crash.
+ * Emails are sent `BATCH` at a time. Progress is recorded at least every `MAX_PER_ROUND` emails, which limits how many
+ * are sent twice after a crash.
  */
 const BATCH = 50;
 const MAX_PER_ROUND = 250;
-/** Progress is also recorded after this long. */
+/** The longest time to send emails before recording progress. */
 const MAX_ROUND_MS = 30_000;
 /** The delays before each retry of a deferred email. After the last one, it counts as failed. */
 const RETRY_DELAYS: readonly Duration[] = [{ minutes: 5 }, { minutes: 30 }, { hours: 3 }, { hours: 12 }];
@@ -67,7 +67,10 @@ const OUTAGE_RETRY_DELAY: Duration = { minutes: 1 };
 const LEASE_DURATION: Duration = { minutes: 3 };
 const LEASE_RENEWAL_MARGIN_MS = 90_000;
 
-/** No other event discharges these kinds, so they must be recorded even when they have become obsolete. */
+/**
+ * For these kinds of notice, no later event discharges the obligation. So the mailer must write a record even when the
+ * notice has become obsolete, or the obligation would stay open for ever.
+ */
 const NEVER_OTHERWISE_DISCHARGED: readonly NoticeKind[] = [
   'result',
   'ruling',
@@ -93,12 +96,12 @@ interface Round {
   readonly served: RecordNotice['served'][number][];
   readonly failed: RecordNotice['failed'][number][];
   readonly deferred: string[];
-  /** The rest of the notice, starting with the first person not yet emailed. */
+  /** Set if the round stopped early: a notice that resumes with the first person not yet emailed. */
   left?: { readonly owed: PendingNotice; readonly due?: Instant };
 }
 
 const countAttempts = ({ sent, failed, deferred }: Round): number => sent + failed.length + deferred.length;
-const isIdle = (round: Round): boolean => countAttempts(round) === 0;
+const hasNoAttempts = (round: Round): boolean => countAttempts(round) === 0;
 
 export class NoticeMailer {
   private readonly parts: NoticeMailerParts;
@@ -110,7 +113,7 @@ export class NoticeMailer {
     this.parts = parts;
   }
 
-  /** Passes the process's command body through unchanged. */
+  /** Required by the executor's interface. The mailer needs no command object, so it returns the body unchanged. */
   readonly commandNamed = (_name: string, body: object): object => body;
 
   /** Lets the current batch finish and be recorded, and starts no more. */
@@ -119,8 +122,9 @@ export class NoticeMailer {
   }
 
   /**
-   * @returns the log position of the record. It is 0 if there was nobody to email, and the obligation then stays open
-   * until the notice is obsolete.
+   * Sends one round of a notice, and records the results.
+   * @returns the log position of the record. If there was nobody to email, nothing is recorded and it is 0. The
+   * obligation then stays open until the notice is obsolete.
    * @throws MailUnavailable if nothing could be sent
    * @throws Rejection
    */
@@ -137,10 +141,11 @@ export class NoticeMailer {
       ? await this.sendRound(owed, about, tables)
       : { sent: 0, served: [], failed: [], deferred: [] };
     const isResumed = owed.after !== undefined || owed.tries !== undefined;
-    // A summons is recorded even if it reaches nobody.
+    // The summons to an emergency session is recorded even if it reaches nobody, along with how many members have no
+    // address.
     const unaddressed = about && isSummons(owed.kind) && !isResumed ? await countUnreachable(about, tables) : undefined;
     if (
-      isIdle(round) &&
+      hasNoAttempts(round) &&
       !round.left &&
       !isResumed &&
       !unaddressed &&
@@ -156,7 +161,7 @@ export class NoticeMailer {
       served: isRecordedPerPerson(owed.kind) ? round.served : [],
       failed: round.failed,
       ...(unaddressed === undefined ? {} : { unaddressed }),
-      rest: this.followUps(notice, owed, round),
+      rest: this.buildFollowUps(notice, owed, round),
     };
     return executor.execute({ command: executor.commandNamed('RecordNotice', body), actor: SYSTEM_ACTOR, commandId });
   }
@@ -176,7 +181,7 @@ export class NoticeMailer {
     ]);
     return {
       community: community.tables,
-      // Letters about proposals go to members, so generated titles name the person.
+      // Put people's names into generated proposal titles. That is safe, because emails about proposals go to members.
       governance: withNamesInTitles(governance.tables, (person) => {
         const name = community.tables.person.get(person)?.name;
         return name ? this.parts.secrets.open(name) : undefined;
@@ -193,10 +198,10 @@ export class NoticeMailer {
     const { clock } = this.parts;
     const round: Round = { sent: 0, served: [], failed: [], deferred: [] };
     const began = clock.monotonic();
-    for (const { persons, from } of recipientBatches(owed, about, tables)) {
-      if (this.stopping && isIdle(round)) throw new MailUnavailable('the service stops');
+    for (const { persons, from } of batchRecipients(owed, about, tables)) {
+      if (this.stopping && hasNoAttempts(round)) throw new MailUnavailable('the service stops');
       if (
-        !isIdle(round) &&
+        !hasNoAttempts(round) &&
         (this.stopping || countAttempts(round) >= MAX_PER_ROUND || clock.monotonic() - began > MAX_ROUND_MS)
       )
         return { ...round, left: { owed: from } };
@@ -209,8 +214,8 @@ export class NoticeMailer {
         tried.every(({ outcome }) => outcome === 'unavailable') &&
         !(await this.parts.mail.works())
       ) {
-        if (isIdle(round)) throw first.error;
-        return { ...round, left: { owed: from, due: this.fromNow(OUTAGE_RETRY_DELAY) } };
+        if (hasNoAttempts(round)) throw first.error;
+        return { ...round, left: { owed: from, due: this.instantAfter(OUTAGE_RETRY_DELAY) } };
       }
       persons.forEach((person, index) => this.tallyResult(round, owed, person, written[index] as SendResult, tables));
       await turn();
@@ -227,17 +232,17 @@ export class NoticeMailer {
   ): void {
     const row = notices.contact.get(person);
     const contact = (kind === 'confirmation' ? row?.awaiting : row?.contact) ?? undefined;
-    const fail = (cause: string, of?: string): void =>
+    const addFailure = (cause: string, of?: string): void =>
       void round.failed.push({ person, cause, ...(of === undefined ? {} : { contact: of }) });
     if (written.outcome === 'sent') {
       round.sent += 1;
       round.served.push({ person, letter: written.letter });
-    } else if (written.outcome === 'refused') fail(written.cause, contact);
+    } else if (written.outcome === 'refused') addFailure(written.cause, contact);
     else if (written.outcome === 'nowhere') {
-      if (isRecordedPerPerson(kind)) fail(row?.state === 'refused' ? 'AddressRefused' : 'NoAddress');
+      if (isRecordedPerPerson(kind)) addFailure(row?.state === 'refused' ? 'AddressRefused' : 'NoAddress');
     } else if (tries < RETRY_DELAYS.length) round.deferred.push(person);
-    // The retries are used up. Keep the address, because it is not at fault.
-    else fail(written.outcome === 'deferred' ? written.cause : 'Unavailable');
+    // The retries are used up. Record a failure but keep using the address, because the mail server never rejected it.
+    else addFailure(written.outcome === 'deferred' ? written.cause : 'Unavailable');
   }
 
   private async sendTo(
@@ -259,7 +264,7 @@ export class NoticeMailer {
     const contact = owed.kind === 'confirmation' ? row.awaiting : row.contact;
     const key = secrets.key(CONTACT_KEY);
     const letter = letterIdOf(owed, contact ?? '');
-    const code = owed.kind === 'confirmation' ? contactCode(key, contact ?? '') : '';
+    const code = owed.kind === 'confirmation' ? deriveContactCode(key, contact ?? '') : '';
     const leaving =
       owed.kind === 'confirmation' || isBindingNotice(owed.kind)
         ? {}
@@ -282,8 +287,8 @@ export class NoticeMailer {
   }
 
   /**
-   * Undefined if the key was destroyed. A missing or damaged key is returned as an error, so that it does not block
-   * everybody else's email.
+   * Decrypts an address. Returns undefined if the person's key was destroyed. If the key is missing or damaged, the
+   * error is returned instead of thrown, so that it does not block everybody else's email.
    */
   private decryptAddress(sealed: string): string | undefined | MailUnavailable {
     try {
@@ -294,7 +299,7 @@ export class NoticeMailer {
   }
 
   /** The follow-up obligations: the unsent rest of the notice, and a retry of the deferred emails. */
-  private followUps(
+  private buildFollowUps(
     notice: string,
     { tries = 0, after: _after, ...owed }: PendingNotice,
     { left, deferred }: Round,
@@ -303,10 +308,13 @@ export class NoticeMailer {
     const rest: RecordNotice['rest'][number][] = left ? [{ notice, ...left }] : [];
     if (deferred.length === 0 || !again) return rest;
     const key = `${notice}.${hash('sha256', [tries, ...deferred].join(' ')).slice(0, 12)}`;
-    return [...rest, { notice: key, due: this.fromNow(again), owed: { ...owed, persons: deferred, tries: tries + 1 } }];
+    return [
+      ...rest,
+      { notice: key, due: this.instantAfter(again), owed: { ...owed, persons: deferred, tries: tries + 1 } },
+    ];
   }
 
-  private fromNow(time: Duration): Instant {
+  private instantAfter(time: Duration): Instant {
     return after(instantOf(this.parts.clock.now()), time);
   }
 
@@ -314,7 +322,7 @@ export class NoticeMailer {
   private async renewLease(): Promise<void> {
     const { replica, clock, executor } = this.parts;
     if (replica === undefined || this.heldUntil - clock.now() > LEASE_RENEWAL_MARGIN_MS) return;
-    const body: HoldPost = { by: replica, until: this.fromNow(LEASE_DURATION) };
+    const body: HoldPost = { by: replica, until: this.instantAfter(LEASE_DURATION) };
     await executor.execute({
       command: executor.commandNamed('HoldPost', body),
       actor: SYSTEM_ACTOR,
@@ -327,8 +335,8 @@ export class NoticeMailer {
 type ContactRow = NonNullable<ReturnType<Tables['notices']['contact']['get']>>;
 
 /**
- * The encrypted address to send a notice to. For an optional notice, undefined if it is turned off or the address was
- * confirmed too late.
+ * Returns the encrypted address to send a notice to, or undefined if the person should not get it. An optional notice
+ * is skipped if the person has turned it off, or confirmed their address only after the notice became due.
  */
 function recipientAddressOf(
   { state, address, confirmedAt, off, awaiting, awaitingAddress }: ContactRow,
@@ -353,8 +361,11 @@ async function countUnreachable(
   return number;
 }
 
-/** Yields the recipients in batches, each with the pending notice that would resume from that batch. */
-function* recipientBatches(
+/**
+ * Yields the recipients in batches. Each batch comes with `from`, the pending notice to store if sending has to stop
+ * before that batch.
+ */
+function* batchRecipients(
   owed: PendingNotice,
   { persons: named, concerns = () => true }: AddressedNotice,
   { notices }: Tables,

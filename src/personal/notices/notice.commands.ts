@@ -27,7 +27,7 @@ export class RecordReturn {
   readonly person!: string;
   readonly contact!: string;
   readonly cause!: string;
-  /** Whether the cause proves that there is no such mailbox. */
+  /** Whether the bounce's status code proves that the mailbox does not exist. */
   readonly isGone!: boolean;
 }
 
@@ -42,7 +42,7 @@ export class ReturnLetter {
 }
 
 export class HoldPost {
-  /** Identifies one run of one replica. */
+  /** The id of the process that wants the lease. It changes whenever a replica restarts. */
   readonly by!: string;
   readonly until!: Instant;
 }

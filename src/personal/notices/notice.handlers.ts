@@ -1,4 +1,3 @@
-// Handlers for the commands that record notices.
 import { CommandHandler } from '@nestjs/cqrs';
 import { contact, contactStream } from '#community';
 import { DeciderHandler } from '#http';
@@ -10,12 +9,12 @@ import {
   noticeRecordDecider,
   noticeStream,
   POST_STREAM,
-  returnStream,
+  bounceStream,
 } from './notice.ts';
 
 @CommandHandler(RecordReturn)
 export class RecordReturnHandler extends DeciderHandler(bounceDecider, RecordReturn, {
-  stream: (command) => returnStream(command.contact),
+  stream: (command) => bounceStream(command.contact),
   context: (command, load) => ({ contact: load(contact, contactStream(command.person)) }),
 }) {}
 

@@ -1,5 +1,5 @@
-// The record of notices. It counts how many people were notified, and names a person only if the notice is binding or
-// did not arrive.
+// Events and deciders that record the delivery of notices. They normally record only how many people were notified. A
+// person is named only if the notice is binding or did not reach them.
 import { hash } from 'node:crypto';
 import { BINDING_NOTICES, type Contact, type OptionalNotice } from '#community';
 import {
@@ -23,7 +23,7 @@ export interface PendingNotice {
   readonly kind: NoticeKind;
   /** Id of the proposal, dispute, transfer or other thing that the notice is about. */
   readonly subject: string;
-  /** When it became due. Addresses confirmed later do not get it, unless it is binding. */
+  /** When the notice became due. An optional notice is not sent to addresses that were confirmed after this. */
   readonly since: Instant;
   /** The recipients' ids. If absent, they are worked out from the subject. */
   readonly persons?: readonly string[];
@@ -56,14 +56,17 @@ export type NoticeEvent =
         /** The email's id, used to match a bounce. */ readonly letter?: string;
       }
     >
-  /** `cause` is `NoAddress` or the mail server's status. `contact` is set if that address will no longer be used. */
+  /**
+   * A notice did not reach a person. `cause` is a reason such as `NoAddress`, or the mail server's status. `contact` is
+   * set if that address will no longer be used.
+   */
   | Event<
       'NoticeFailed',
       NoticeReference & { readonly person: string; readonly cause: string; readonly contact?: string }
     >
   /**
-   * One batch was sent. `rest` lists what remains to send, now or later. For a notice to all members, `unaddressed`
-   * counts those without a working address.
+   * One round of a notice was sent. `rest` lists what remains to be sent, now or later. For a notice to all members,
+   * `unaddressed` counts the members without a working address.
    */
   | Event<
       'NoticesSent',
@@ -76,22 +79,28 @@ export type NoticeEvent =
       }
     >;
 
-/** The recipients of this notice would reveal who had delegated to whom, which is private. */
+/**
+ * Whether a notice's recipients must be hidden from stewards. The recipients of `delegate-gone` would reveal who had
+ * delegated their vote to whom.
+ */
 export const isConfidential = (kind: NoticeKind): boolean => kind === 'delegate-gone';
 
-const stewardAudience = (kind: NoticeKind) => (isConfidential(kind) ? [] : ([{ role: 'steward' }] as const));
+const stewardsUnlessConfidential = (kind: NoticeKind) => (isConfidential(kind) ? [] : ([{ role: 'steward' }] as const));
 
 export const noticeEvents = describeEvents<NoticeEvent>({
   NoticeServed: { wire: 'notices.notice-served.v1', visibility: ({ person }) => [{ role: 'steward' }, { person }] },
   NoticeFailed: {
     wire: 'notices.notice-failed.v1',
-    visibility: ({ person, kind }) => [...stewardAudience(kind), { person }],
+    visibility: ({ person, kind }) => [...stewardsUnlessConfidential(kind), { person }],
   },
   // Hidden from members, because `rest` may name people.
-  NoticesSent: { wire: 'notices.notices-sent.v1', visibility: ({ kind }) => stewardAudience(kind) },
+  NoticesSent: { wire: 'notices.notices-sent.v1', visibility: ({ kind }) => stewardsUnlessConfidential(kind) },
 });
 
-/** Whether the notice summons every member, so that a decision's validity depends on it. */
+/**
+ * Whether the notice summons all members to an emergency session. The session's decisions are valid only if it was
+ * sent.
+ */
 export const isSummons = (kind: NoticeKind): boolean => kind === 'emergency';
 
 /** Binding notices are recorded per person, except those sent to every member, which would flood the log. */
@@ -132,8 +141,8 @@ export const noticeRecordDecider = decider<NoticeEvent, null>()({
 });
 
 /**
- * An email's id, made from its kind, subject and address. It is short enough for a header line, and stays the same if
- * the email is sent again.
+ * Builds an email's id from the notice and the recipient's contact id. It is short enough for a header line, and stays
+ * the same if the email is sent again.
  */
 export const letterIdOf = (
   { kind, subject, since }: Pick<PendingNotice, 'kind' | 'subject' | 'since'>,
@@ -155,21 +164,24 @@ export function parseLetterId(id: string): {
   };
 }
 
-export const returnStream = (contact: string): string => `returned-${contact}`;
+export const bounceStream = (contact: string): string => `returned-${contact}`;
 
 export const returnRejections = defineRejections({
   ReturnedBefore: [409, 'mail to this address has already been stopped', 'You do not need to do anything else.'],
 });
 
 /**
- * Records emails that bounced after the mail server accepted them. Only the operator may report one, because a steward
- * could abuse it to cut somebody off from notices.
+ * Records emails that bounced after the mail server accepted them. Only the operator may report a bounce, because a
+ * steward could use a false report to cut somebody off from notices.
  */
 export const bounceDecider = decider<NoticeEvent, boolean>()({
   name: 'returned-letters',
   initial: false,
   decide: {
-    /** The context's `contact` is the recipient's. */
+    /**
+     * Records a bounce, unless the address is no longer in use. `contact` in the context is the recipient's current
+     * contact state.
+     */
     RecordReturn(
       { notice, kind, subject, person, contact: to, cause, isGone }: RecordReturn,
       isKnown,

@@ -1,5 +1,6 @@
-// Schedules notices: which event causes which notice, and when it is due. A notice is discharged when it is sent or
-// becomes obsolete, as when its vote is over. One that reaches nobody leaves no trace in the log, unless it is binding.
+// Schedules notices: which event causes which notice, and when it is due. A notice's obligation ends when it is sent or
+// becomes obsolete, for example because its vote is over. If an optional notice has no recipients, nothing is written
+// to the log.
 import type { CallEvent } from '#defence/calls-for-help';
 import type { CaseEvent, OfCase } from '#history/cases';
 import type { CharterEvent, ContactEvent, MembershipEvent, PartyEvent, PersonEvent } from '#community';
@@ -36,28 +37,33 @@ function scheduleNotice(
   return { key: noticeKey(kind, subject), data, ...(due === undefined ? {} : { due }) };
 }
 
-/** When to send a reminder: `days` before the end, or when a quarter of the time is left, whichever is later. */
+/** When to send a reminder: `days` before the end, or when a quarter of the period is left, whichever is later. */
 const reminderTime = ({ time }: Happened, end: Instant, days: number): Instant =>
   instantOf(msOf(end) - Math.min(days * DAY, Math.max(0, Math.floor((msOf(end) - time) / 4))));
 
 type OfVote = Happened & { readonly data: { readonly proposal: string; readonly closesAt: Instant } };
-export const voteClosingNotice = (event: OfVote): NewObligation =>
+export const scheduleVoteClosingNotice = (event: OfVote): NewObligation =>
   scheduleNotice(event, 'vote-closes', event.data.proposal, {}, reminderTime(event, event.data.closesAt, 1));
-const voteNotices = (event: OfVote): NewObligation[] => [
+const scheduleVoteNotices = (event: OfVote): NewObligation[] => [
   scheduleNotice(event, 'vote-opens', event.data.proposal),
-  voteClosingNotice(event),
+  scheduleVoteClosingNotice(event),
 ];
 
-/** Each kind of alarm gets its own notice, so that an injury is still reported if it joins an open break-in. */
-export function alarmNotice(event: Happened & { readonly data: Alarm }): NewObligation {
+/**
+ * Schedules the notice for an alarm. Each kind of alarm in an incident gets its own notice. So if somebody reports an
+ * injury during an open break-in, people are notified again.
+ */
+export function scheduleAlarmNotice(event: Happened & { readonly data: Alarm }): NewObligation {
   const { incident, kind, by, contacts, location = '', tappedAt = instantOf(event.time) } = event.data;
   const facts = { title: location, alarm: kind, by, contacts: contacts.join(), at: tappedAt };
   return { ...scheduleNotice(event, 'alarm', incident, { facts }), key: noticeKey('alarm', `${incident}.${kind}`) };
 }
-export const alarmKeys = ({ data: { incident } }: { readonly data: { readonly incident: string } }): string[] =>
+export const alarmNoticeKeys = ({ data: { incident } }: { readonly data: { readonly incident: string } }): string[] =>
   INCIDENT_KINDS.map((kind) => noticeKey('alarm', `${incident}.${kind}`));
 
-export function callForHelpNotice(event: Happened & Extract<CallEvent, { type: 'CallForHelpOpened' }>): NewObligation {
+export function scheduleCallForHelpNotice(
+  event: Happened & Extract<CallEvent, { type: 'CallForHelpOpened' }>,
+): NewObligation {
   const { call, by, title, until, occasion, subject: cause } = event.data;
   return scheduleNotice(event, 'call-for-help', call, { facts: { title, by, until, occasion, cause } });
 }
@@ -87,11 +93,11 @@ const disputeNoticeKeys = ({ data: { dispute } }: { readonly data: { readonly di
   noticeKey('hearing', dispute),
   noticeKey('arbiter', dispute),
 ];
-const rulingNotice = (
+const scheduleRulingNotice = (
   event: Happened & { readonly data: { readonly dispute: string; readonly proposal: string } },
 ): NewObligation => scheduleNotice(event, 'ruling', event.data.dispute, { facts: { proposal: event.data.proposal } });
 
-const caseClosedNotice = (event: Happened & { readonly data: OfCase }): NewObligation =>
+const scheduleCaseClosedNotice = (event: Happened & { readonly data: OfCase }): NewObligation =>
   scheduleNotice(event, 'case-closed', event.data.case);
 const openCaseNoticeKeys = ({ data }: { readonly data: OfCase }): string[] => [
   noticeKey('case-opened', data.case),
@@ -143,11 +149,12 @@ export const noticesProcess = process<
       event.data.told
         ? scheduleNotice(event, 'token', event.data.tokenId, { persons: [event.data.person] })
         : undefined,
-    // A show of hands has no opening event, so notify everybody on the roll now.
+    // A vote by show of hands has no `VotingOpened` event, so send its "vote opens" notice as soon as the proposal is
+    // frozen.
     ProposalFrozen: (event) => scheduleNotice(event, event.data.meeting ? 'vote-opens' : 'freeze', event.data.proposal),
-    VotingOpened: voteNotices,
-    VotingExtended: voteNotices,
-    OverrideVotingOpened: voteNotices,
+    VotingOpened: scheduleVoteNotices,
+    VotingExtended: scheduleVoteNotices,
+    OverrideVotingOpened: scheduleVoteNotices,
     ProposalCertified: (event) => scheduleNotice(event, 'result', event.data.proposal),
     UnsealingBegan: (event) =>
       event.data.until === undefined
@@ -161,7 +168,8 @@ export const noticesProcess = process<
         ? scheduleNotice(event, 'objection', `${proposal}.${person}`, { persons: [person], facts: { proposal } })
         : undefined;
     },
-    // Notify the voter, who can have a false entry removed while the polls are open.
+    // Tell the voter that they were marked as having voted on paper. If that is false, they can have the mark removed
+    // while the polls are open.
     VoterMarked: (event) => {
       const { proposal, voter, withdrew, linked } = event.data;
       return withdrew || linked
@@ -186,16 +194,17 @@ export const noticesProcess = process<
         facts: { proposal, dispute },
       });
     },
-    DisputeRuled: rulingNotice,
-    DisputeLapsed: rulingNotice,
-    // Sent after the draw, so that no judge is asked to give their side.
+    DisputeRuled: scheduleRulingNotice,
+    DisputeLapsed: scheduleRulingNotice,
+    // Send both notices only after the judges are drawn. Otherwise somebody could be invited to give a statement and
+    // then be drawn as a judge.
     CaseJudgesDrawn: (event) => [
       scheduleNotice(event, 'case-opened', event.data.case),
       scheduleNotice(event, 'case-judge', event.data.case),
     ],
-    CaseRuled: caseClosedNotice,
-    CaseWithdrawn: caseClosedNotice,
-    CaseLapsed: caseClosedNotice,
+    CaseRuled: scheduleCaseClosedNotice,
+    CaseWithdrawn: scheduleCaseClosedNotice,
+    CaseLapsed: scheduleCaseClosedNotice,
     RoleGranted(event) {
       const { person, role, until } = event.data;
       const [subject, rest] = [
@@ -236,7 +245,8 @@ export const noticesProcess = process<
     ApplicationRefused: (event) =>
       scheduleNotice(event, 'refusal', event.data.person, { persons: [event.data.person] }),
     SunsetAnnounced: (event) => scheduleNotice(event, 'sunset', event.data.protocol),
-    // Wait for the last part of the list, so that everybody is notified only once.
+    // A former member's delegations may be listed across several events. Schedule the notice only on the last one, so
+    // that everybody is notified once.
     UndertakingsListed(event) {
       const { person, endedAt, delegations, next } = event.data;
       return next === undefined && delegations.some(({ to }) => to === person)
@@ -263,9 +273,9 @@ export const noticesProcess = process<
       const { session, title, beginsAt: at, endsAt: until } = event.data;
       return scheduleNotice(event, 'session-off', session, { facts: { title, at, until } });
     },
-    IncidentOpened: alarmNotice,
-    AlarmJoined: (event) => (event.data.repeats ? undefined : alarmNotice(event)),
-    CallForHelpOpened: callForHelpNotice,
+    IncidentOpened: scheduleAlarmNotice,
+    AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleAlarmNotice(event)),
+    CallForHelpOpened: scheduleCallForHelpNotice,
     NoticesSent: ({ data: { rest } }) =>
       rest.map(({ notice, due, owed: data }) => ({ key: notice, data, ...(due === undefined ? {} : { due }) })),
   },
@@ -307,7 +317,7 @@ export const noticesProcess = process<
     OfferDeclined: offerNoticeKey,
     OfferWithdrawn: offerNoticeKey,
     OfferLapsed: offerNoticeKey,
-    IncidentClosed: alarmKeys,
+    IncidentClosed: alarmNoticeKeys,
     CallForHelpEnded: ({ data: { call } }) => noticeKey('call-for-help', call),
   },
   run: ({ key, data }) => ({ command: 'Tell', body: { notice: key, owed: data as PendingNotice } }),

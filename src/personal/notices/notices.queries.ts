@@ -15,7 +15,7 @@ export type ServiceRow = Read<T['service']['columns']>;
 
 export interface ContactShown {
   readonly state: (typeof CONTACT_STATES)[number];
-  /** Decrypted. Null if there is none. */
+  /** The confirmed email address, decrypted. Null if there is none. */
   readonly address: string | null;
   /** The mail server's reason, if sending to this address has stopped. */
   readonly cause: string | null;
@@ -64,11 +64,12 @@ export function readOwnContact(
   person: string,
 ): ContactShown {
   const row = contact.get(person);
-  const clear = (sealed: string | null | undefined): string | null => (sealed ? (secrets.open(sealed) ?? null) : null);
-  const awaiting = clear(row?.awaitingAddress);
+  const decryptOrNull = (sealed: string | null | undefined): string | null =>
+    sealed ? (secrets.open(sealed) ?? null) : null;
+  const awaiting = decryptOrNull(row?.awaitingAddress);
   return {
     state: (row?.state ?? 'none') as ContactShown['state'],
-    address: clear(row?.address),
+    address: decryptOrNull(row?.address),
     cause: row?.cause ?? null,
     awaiting: awaiting !== null && row?.awaitingUntil ? { address: awaiting, until: row.awaitingUntil } : null,
   };
@@ -94,10 +95,10 @@ export function needsNewCode(
   now: Instant,
 ): boolean {
   if (!awaiting) return false;
-  const last = (stream: string, type: string) =>
+  const findLastEvent = (stream: string, type: string) =>
     log.readStream(stream).findLast((entry) => !entry.void && entry.type === type);
-  const sent = last(noticeStream(noticeKey('confirmation', person)), noticeEvents.NoticesSent.wire);
-  const entered = last(contactStream(person), contactEvents.ContactEntered.wire);
+  const sent = findLastEvent(noticeStream(noticeKey('confirmation', person)), noticeEvents.NoticesSent.wire);
+  const entered = findLastEvent(contactStream(person), contactEvents.ContactEntered.wire);
   const wasFiled =
     sent !== undefined &&
     sent.position > (entered?.position ?? 0) &&
@@ -117,7 +118,7 @@ export function findBouncedLetter(
   const { letter, kind, contact: to } = parseLetterId(id);
   const person = contact.list({ where: { contact: to }, limit: 1 }).rows[0]?.key;
   if (person === undefined) return undefined;
-  // The notice can be identified only if it was recorded per person.
+  // Find the notice that the email belonged to. That is possible only for notices that are recorded per person.
   const row = service
     .list({ where: { person }, order: 'newest', limit: 500 })
     .rows.find((one) => one.letter === letter);

@@ -18,7 +18,10 @@ const tables = {
       confirmedAt: 'instant?',
       /** The mail server's reason for refusing. */
       cause: 'text?',
-      /** A new address that awaits confirmation: its id, the address and the deadline. */
+      /**
+       * The contact id of a new address that awaits confirmation. The next two columns hold that address and its
+       * deadline.
+       */
       awaiting: 'text?',
       awaitingAddress: 'text?',
       awaitingUntil: 'instant?',

@@ -5,7 +5,7 @@ import { toSubjectLine } from './letters.ts';
 
 export interface SignInWords {
   readonly community: string;
-  /** The name of the person it signs in, because two people may share a mailbox. */
+  /** The name of the person whom the link signs in. The email shows it, because two people may share a mailbox. */
   readonly name: string;
   readonly url: string;
   /** The expiry, already formatted for the reader. */
@@ -30,12 +30,12 @@ const wordsIn = translatable('requestedLetters', {
   },
 });
 
-export function signInLetter(language: Language, { community, ...details }: SignInWords): LetterText {
+export function composeSignInEmail(language: Language, { community, ...details }: SignInWords): LetterText {
   const { subject, text } = wordsIn(language).signIn;
   return { subject: subject({ community: toSubjectLine(community) }), text: text(details) };
 }
 
-export function testLetter(language: Language, community: string): LetterText {
+export function composeTestEmail(language: Language, community: string): LetterText {
   const { subject, text } = wordsIn(language).test;
   return { subject: subject({ community: toSubjectLine(community) }), text };
 }

@@ -4,13 +4,15 @@ import { createHmac, timingSafeEqual } from 'node:crypto';
 import { translatable, type Language } from '#messages';
 import { parseLetterId } from './notice.ts';
 
-const macOf = (key: Uint8Array, letter: string): string =>
+const signUnsubscribeLink = (key: Uint8Array, letter: string): string =>
   createHmac('sha256', key).update(`unsubscribe ${letter}`).digest('base64url').slice(0, 22);
 
 /**
- * The token in an unsubscribe link, which proves that its holder got the email. `key` is the service's `CONTACT_KEY`.
+ * Builds the token in an unsubscribe link, which proves that its holder received the email. `key` is the service's
+ * `CONTACT_KEY`.
  */
-export const unsubscribeTokenOf = (key: Uint8Array, letter: string): string => `${letter}.${macOf(key, letter)}`;
+export const unsubscribeTokenOf = (key: Uint8Array, letter: string): string =>
+  `${letter}.${signUnsubscribeLink(key, letter)}`;
 
 /** The contact id in an unsubscribe token, or undefined if the token is not valid. */
 export function verifyUnsubscribeToken(key: Uint8Array, receipt: string): string | undefined {
@@ -26,7 +28,10 @@ const wordsIn = translatable('unsubscribing', {
   done: 'You get no more notices. On your page you can have them again.',
 });
 
-/** Opening this page changes nothing, because software also follows the links in emails. */
+/**
+ * Renders the unsubscribe page. The reader must press a button, because mail scanners open the links in emails
+ * automatically.
+ */
 export function renderUnsubscribePage(language: Language, isDone: boolean): string {
   const { title, ask, button, done } = wordsIn(language);
   const body = isDone ? `<p>${done}</p>` : `<p>${ask}</p>\n<form method="post"><button>${button}</button></form>`;

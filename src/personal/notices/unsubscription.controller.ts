@@ -47,7 +47,7 @@ export class UnsubscriptionController {
   @Describes('The unsubscribe page', 'Emails link to this page. Nothing changes until the reader presses its button.')
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/html' })
   async ask(@PathId('receipt', RECEIPT) receipt: string) {
-    const { language, position } = await this.reader(receipt);
+    const { language, position } = await this.findUnsubscriber(receipt);
     return answer(position, renderUnsubscribePage(language, false), PAGE);
   }
 
@@ -62,21 +62,21 @@ export class UnsubscriptionController {
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/html' })
   async leave(@PathId('receipt', RECEIPT) receipt: string, @FileContent() { content }: FileContent) {
     content.resume();
-    const { person, language, chosen } = await this.reader(receipt);
+    const { person, language, chosen } = await this.findUnsubscriber(receipt);
     const command = Object.assign(new ChooseNotices(), {
       off: OPTIONAL_NOTICES,
       ...(chosen === null ? {} : { language: chosen }),
     });
-    const acting = (actor: string): Acting => ({
+    const actingAs = (actor: string): Acting => ({
       actor,
       commandId: commandIdOfRequest(actor, `unsubscription ${receipt}`),
-      as: acting,
+      as: actingAs,
     });
-    const { position } = await this.commands.run(command, acting(person));
+    const { position } = await this.commands.run(command, actingAs(person));
     return answer(position, renderUnsubscribePage(language, true), PAGE);
   }
 
-  private async reader(receipt: string): Promise<Reader> {
+  private async findUnsubscriber(receipt: string): Promise<Reader> {
     const { position } = this.log.head();
     const [{ tables }, community] = await Promise.all([
       this.views.read(noticesView, { waitFor: position }),

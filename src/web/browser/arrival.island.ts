@@ -16,26 +16,26 @@ const fetchDocument = (url: string) =>
 function enablePreview(form: HTMLFormElement): void {
   const parts = [...form.querySelectorAll<HTMLElement>('[data-preview]')];
   const fields = [...form.querySelectorAll<HTMLInputElement>('#arrived, #refused')];
-  const amounts = (): string => new URLSearchParams(fields.map(({ name, value }) => [name, value])).toString();
+  const amountsAsQuery = (): string => new URLSearchParams(fields.map(({ name, value }) => [name, value])).toString();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  async function refresh(): Promise<void> {
-    const asked = amounts();
+  async function refreshPreview(): Promise<void> {
+    const asked = amountsAsQuery();
     const page = await fetchDocument(`${form.action}?${asked}`);
-    if (asked !== amounts()) return;
+    if (asked !== amountsAsQuery()) return;
     // If the request failed, show no figures rather than stale ones.
     for (const part of parts) part.replaceChildren(...(page?.getElementById(part.id)?.childNodes ?? []));
   }
 
-  function changed(): void {
+  function onAmountChanged(): void {
     form.querySelector('#accepted')?.replaceChildren();
     clearTimeout(timer);
-    timer = setTimeout(() => void refresh(), PAUSE_MS);
+    timer = setTimeout(() => void refreshPreview(), PAUSE_MS);
   }
 
   for (const part of parts) part.hidden = false;
-  for (const field of fields) field.addEventListener('input', changed);
-  if (fields.some(({ value, defaultValue }) => value !== defaultValue)) changed();
+  for (const field of fields) field.addEventListener('input', onAmountChanged);
+  if (fields.some(({ value, defaultValue }) => value !== defaultValue)) onAmountChanged();
 }
 
 for (const form of document.querySelectorAll<HTMLFormElement>('form#arrival')) enablePreview(form);

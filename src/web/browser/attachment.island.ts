@@ -1,5 +1,5 @@
-// Uploads an evidence file as soon as it is chosen. The form waits for the upload, and asks before submitting without
-// the file.
+// Uploads an evidence file as soon as it is chosen. Submitting the form waits for the upload. If the upload failed, the
+// user is asked whether to submit without the file.
 interface Settings {
   /** The upload URL. */
   readonly to: string;
@@ -16,7 +16,7 @@ function mimeTypeOf({ name, type }: File, types: Settings['types']): string {
 }
 
 /** Uses XMLHttpRequest because `fetch` cannot report upload progress. */
-function upload(to: string, file: File, type: string, progress: HTMLProgressElement): XMLHttpRequest {
+function startUpload(to: string, file: File, type: string, progress: HTMLProgressElement): XMLHttpRequest {
   const request = new XMLHttpRequest();
   request.open('POST', to);
   request.responseType = 'json';
@@ -40,7 +40,7 @@ function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void 
   let held: SubmitEvent | undefined;
   let hasFailed = false;
 
-  function show(text: string, isFailure = false): void {
+  function showStatus(text: string, isFailure = false): void {
     hasFailed = isFailure;
     status.textContent = text;
     status.classList.toggle('err', isFailure);
@@ -48,27 +48,30 @@ function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void 
     remove.hidden = !running && hash.value === '';
   }
 
-  function detach(): void {
+  function cancelAttachment(): void {
     running?.abort();
     running = held = undefined;
     hash.value = '';
   }
 
-  /** Empties the field, so that the same file can be chosen again. */
-  function clear(text: string): void {
-    detach();
+  /**
+   * Drops the attachment and shows `text` as an error, if there is one. The file input is emptied so that the same file
+   * can be chosen again.
+   */
+  function resetField(text: string): void {
+    cancelAttachment();
     field.value = '';
-    show(text, text !== '');
+    showStatus(text, text !== '');
   }
 
   function onUploadFinished({ status: code, response }: XMLHttpRequest): void {
-    if (code === 413) return clear(words.tooLarge);
+    if (code === 413) return resetField(words.tooLarge);
     if (code !== 200)
-      return clear(refusals[(response as { readonly name?: string } | null)?.name ?? ''] ?? words.failed);
+      return resetField(refusals[(response as { readonly name?: string } | null)?.name ?? ''] ?? words.failed);
     const pressed = held;
     running = held = undefined;
     hash.value = (response as { readonly hash: string }).hash;
-    show(words.added);
+    showStatus(words.added);
     if (pressed) form.requestSubmit(pressed.submitter);
   }
 
@@ -76,19 +79,19 @@ function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void 
     const file = field.files?.[0];
     // Some browsers empty the field when the file dialog is cancelled. Keep the current attachment in that case.
     if (!file) return;
-    if (file.size > limit) return clear(words.tooLarge);
-    detach();
-    const request = (running = upload(to, file, mimeTypeOf(file, types), progress));
+    if (file.size > limit) return resetField(words.tooLarge);
+    cancelAttachment();
+    const request = (running = startUpload(to, file, mimeTypeOf(file, types), progress));
     for (const end of ['load', 'error']) request.addEventListener(end, () => onUploadFinished(request));
-    show(words.sending);
+    showStatus(words.sending);
   });
 
-  remove.addEventListener('click', () => clear(''));
+  remove.addEventListener('click', () => resetField(''));
 
   form.addEventListener('submit', (event) => {
     if (running) {
       held = event;
-      show(`${words.sending} ${words.waiting}`);
+      showStatus(`${words.sending} ${words.waiting}`);
     } else if (!hasFailed || confirm(words.without)) return;
     event.preventDefault();
     place.closest('details')?.setAttribute('open', '');
@@ -96,7 +99,7 @@ function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void 
   });
 
   // The browser may have restored the uploaded file's hash after the user pressed Back.
-  if (hash.value !== '') show(words.added);
+  if (hash.value !== '') showStatus(words.added);
   place.hidden = false;
 }
 

@@ -10,7 +10,7 @@ const CHOICE_FIELDS = 'input[name="choice"], input[name="method"], input[name="a
 
 async function sealFormChoice(ballotForm: HTMLFormElement): Promise<string> {
   const fields = new FormData(ballotForm);
-  const text = (name: string): string | undefined => fields.get(name)?.toString();
+  const readField = (name: string): string | undefined => fields.get(name)?.toString();
   const rank = Object.fromEntries(
     [...fields]
       .filter(([name]) => name.startsWith('rank.'))
@@ -24,8 +24,8 @@ async function sealFormChoice(ballotForm: HTMLFormElement): Promise<string> {
     sealing,
     whose,
     encodeChoice({
-      choice: text('choice'),
-      method: text('method'),
+      choice: readField('choice'),
+      method: readField('method'),
       approved: fields.getAll('approved[]').map(String),
       rank,
     }),

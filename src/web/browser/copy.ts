@@ -10,7 +10,10 @@ export async function forgetCopiesExcept(reader: string | undefined): Promise<vo
   await Promise.all(others.map((name) => caches.delete(name)));
 }
 
-/** Replaces the cached page only after all its assets are cached. `scripts` lists those it loads dynamically. */
+/**
+ * Caches a page and its assets. The old copy is replaced only after all the assets are cached.
+ * @param scripts the scripts that the page loads on demand, and so does not list in its HTML
+ */
 export async function cacheOfflinePage(
   page: OfflinePage,
   reader: string,

@@ -23,12 +23,12 @@ const removeDraft = (key: string) => tryStorage((storage) => storage.removeItem(
 function enableDraftBackup(form: HTMLFormElement): void {
   // Also store the version being edited, so that a restored draft cannot overwrite a colleague's later change.
   const fields = [...form.querySelectorAll<HTMLInputElement>('.f, [name="opened-over"]')];
-  const keep = (isSent: boolean): void => {
+  const saveDraft = (isSent: boolean): void => {
     const kept: StoredDraft = { values: Object.fromEntries(fields.map(({ name, value }) => [name, value])), isSent };
     tryStorage((storage) => storage.setItem(KEY, JSON.stringify(kept)));
   };
-  form.addEventListener('input', () => keep(false));
-  form.addEventListener('submit', () => keep(true));
+  form.addEventListener('input', () => saveDraft(false));
+  form.addEventListener('submit', () => saveDraft(true));
 
   const { values = {} } = loadDraft(KEY) ?? {};
   const differs = fields.some(
@@ -36,7 +36,7 @@ function enableDraftBackup(form: HTMLFormElement): void {
   );
   const notice = form.querySelector<HTMLElement>('[data-restored]');
   // A rejected form already holds the typed text, so there is nothing to restore.
-  if (document.getElementById('mend')) keep(false);
+  if (document.getElementById('mend')) saveDraft(false);
   else if (differs && notice) {
     for (const field of fields) field.value = values[field.name] ?? field.value;
     if (values['claim.by'] || values['claim.text']) form.querySelector('details')?.setAttribute('open', '');
@@ -54,7 +54,7 @@ function enableDraftBackup(form: HTMLFormElement): void {
     button.addEventListener('click', () => {
       text.setRangeText(button.dataset['insert'] ?? '', text.selectionEnd, text.selectionEnd, 'end');
       text.focus();
-      keep(false);
+      saveDraft(false);
     });
   }
 }

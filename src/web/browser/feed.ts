@@ -1,17 +1,18 @@
 // Follows the event log's latest position through server-sent events.
 
-/** The reconnection delay in ms. It doubles after each failure, up to the maximum. */
+/** The first and the longest delay before reconnecting, in ms. The delay doubles after each failure. */
 const [FIRST_WAIT, LONGEST_WAIT] = [1_000, 15_000];
 
 /**
- * Each connection starts with the current position, so a reconnection misses nothing.
+ * Calls `onPosition` whenever the log advances. Each connection starts with the current position, so a reconnection
+ * misses nothing.
  * @returns a function that closes the feed
  */
 export function followLogPosition(onPosition: (head: number) => void): () => void {
   let wait = FIRST_WAIT;
   let feed: EventSource;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const open = (): void => {
+  const connect = (): void => {
     feed = new EventSource('/feed?positions=true');
     feed.onmessage = ({ lastEventId }) => {
       wait = FIRST_WAIT;
@@ -20,11 +21,11 @@ export function followLogPosition(onPosition: (head: number) => void): () => voi
     // Browsers reconnect by themselves, but give up when a proxy returns an error while the service restarts.
     feed.onerror = () => {
       if (feed.readyState !== EventSource.CLOSED) return;
-      timer = setTimeout(open, wait);
+      timer = setTimeout(connect, wait);
       wait = Math.min(2 * wait, LONGEST_WAIT);
     };
   };
-  open();
+  connect();
   return () => {
     clearTimeout(timer);
     feed.close();

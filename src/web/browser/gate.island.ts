@@ -5,29 +5,29 @@ const LABEL = /\/(?:lots|containers)\/([0-9a-f-]{36})/;
 
 function enableScanButton(button: HTMLButtonElement, note: HTMLElement, field: HTMLInputElement): void {
   const video = Object.assign(document.createElement('video'), { muted: true, playsInline: true, ariaHidden: 'true' });
-  const say = (what: string) => (note.textContent = note.dataset[what] ?? '');
-  function stop(): void {
+  const showNote = (what: string) => (note.textContent = note.dataset[what] ?? '');
+  function stopScanning(): void {
     video.remove();
     button.hidden = false;
   }
   function onCodeScanned(code: string): void {
     const id = LABEL.exec(code)?.[1];
-    if (id === undefined) return void say('foreign');
-    stop();
+    if (id === undefined) return void showNote('foreign');
+    stopScanning();
     field.value = id;
     field.form?.requestSubmit();
   }
-  async function scan(): Promise<void> {
+  async function startScanning(): Promise<void> {
     // Remove the previous label's result, so that nobody mistakes it for the new one.
     document.getElementById('answer')?.remove();
     button.hidden = true;
     note.before(video);
-    say('aim');
-    say((await scanQrCodes(video, onCodeScanned).catch(toCameraFailure)) ?? '');
-    stop();
+    showNote('aim');
+    showNote((await scanQrCodes(video, onCodeScanned).catch(toCameraFailure)) ?? '');
+    stopScanning();
   }
   button.hidden = false;
-  button.addEventListener('click', () => void scan());
+  button.addEventListener('click', () => void startScanning());
 }
 
 const button = document.querySelector<HTMLButtonElement>('button#scan');

@@ -19,7 +19,8 @@ let lastEtag: string | null = null;
 function showChanges({ edition, lines }: Report): void {
   const keys = lines.rows.map(({ key }) => key);
   const isListed = ({ id }: Element): boolean => keys.includes(id);
-  // Lines below the last one still listed may just have moved to the next page, so do not mark them as gone.
+  // Mark lines that the server no longer lists as gone. Skip those below the last line that is still listed: new lines
+  // may just have pushed them onto the next page.
   const compared = lines.next === undefined ? shown : shown.slice(0, shown.findLastIndex(isListed) + 1);
   for (const line of compared) line.classList.toggle('gone', !isListed(line));
   if (edition === page?.dataset['edition']) return button.remove();

@@ -1,4 +1,5 @@
-// Reloads a progress page until the work is done. The feed cannot signal this: views catch up without new events.
+// Reloads a progress page until the work is done. The live feed is no help here, because views catch up without
+// producing new events.
 const PAUSE_MS = 2_000;
 
 setTimeout(() => location.reload(), PAUSE_MS);

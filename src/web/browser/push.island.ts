@@ -1,7 +1,10 @@
 // Switches alerts on for this device: asks for permission, subscribes, and sends the subscription with the form.
 import { workerAddress } from './worker-address.ts';
 
-/** Assets are served under any version segment. A fixed one keeps the worker and its subscription across upgrades. */
+/**
+ * The push worker's scope. Asset URLs normally contain a version, but any value works there. Using a fixed one keeps
+ * the worker and its subscription across upgrades.
+ */
 const SCOPE = new URL('/assets/push/', location.href).href;
 
 type State = 'on' | 'off' | 'blocked' | 'failed' | 'unsupported';
@@ -39,7 +42,10 @@ async function switchAlertsOn(section: HTMLElement, form: HTMLFormElement): Prom
   form.submit();
 }
 
-/** Asks the browser too, because it may have ended a subscription that the server still considers active. */
+/**
+ * Works out whether alerts are on for this device. It checks with the browser too, because the browser may have ended a
+ * subscription that the server still considers active.
+ */
 async function detectPushState(section: HTMLElement): Promise<State> {
   if (!('serviceWorker' in navigator && 'PushManager' in window && 'Notification' in window)) return 'unsupported';
   if (Notification.permission === 'denied') return 'blocked';

@@ -1,4 +1,5 @@
-// Shows push messages, and opens their page on a tap. It controls no page, so the offline pages keep their own workers.
+// Service worker that shows push messages, and opens a message's page when it is tapped. It controls no pages, so it
+// does not replace the workers of the offline pages.
 interface Alert {
   readonly title: string;
   readonly body: string;

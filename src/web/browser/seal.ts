@@ -19,7 +19,7 @@ const FORMAT_LABEL = 'biolithic sealed ballot 1';
 const KEY_BYTES = 32;
 const suite = new CipherSuite({ kem: new DhkemX25519HkdfSha256(), kdf: new HkdfSha256(), aead: new Aes256Gcm() });
 
-const utf8 = (text: string): Bytes => new TextEncoder().encode(text) as Bytes;
+const encodeUtf8 = (text: string): Bytes => new TextEncoder().encode(text) as Bytes;
 export const fromBase64Url = (text: string): Bytes =>
   Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (sign) => sign.charCodeAt(0));
 export const toBase64Url = (bytes: Bytes): string =>
@@ -42,7 +42,7 @@ async function deriveBytes(contentKey: Bytes, purpose: string, bytes: number): P
   const key = await crypto.subtle.importKey('raw', contentKey, 'HKDF', false, ['deriveBits']);
   return new Uint8Array(
     await crypto.subtle.deriveBits(
-      { name: 'HKDF', hash: 'SHA-256', salt: new Uint8Array(), info: utf8(`${FORMAT_LABEL} ${purpose}`) },
+      { name: 'HKDF', hash: 'SHA-256', salt: new Uint8Array(), info: encodeUtf8(`${FORMAT_LABEL} ${purpose}`) },
       key,
       bytes * 8,
     ),
@@ -75,8 +75,11 @@ async function splitKey(contentKey: Bytes, { threshold, trustees }: Sealing): Pr
   });
 }
 
-/** Deterministic: all the randomness in a sealed ballot is derived from its content key. */
-export async function sealWith(
+/**
+ * Seals a ballot with the given content key. The result is deterministic, because all its randomness is derived from
+ * that key.
+ */
+export async function sealWithContentKey(
   contentKey: Bytes,
   sealing: Sealing,
   { vote, voter }: BallotContext,
@@ -84,9 +87,9 @@ export async function sealWith(
 ): Promise<string> {
   const key = await crypto.subtle.importKey('raw', contentKey, 'AES-GCM', false, ['encrypt']);
   const ciphertext = await crypto.subtle.encrypt(
-    { name: 'AES-GCM', iv: new Uint8Array(12), additionalData: utf8(`${vote} ${voter}`) },
+    { name: 'AES-GCM', iv: new Uint8Array(12), additionalData: encodeUtf8(`${vote} ${voter}`) },
     key,
-    utf8(choice.padEnd(sealing.length)),
+    encodeUtf8(choice.padEnd(sealing.length)),
   );
   const shares = await splitKey(contentKey, sealing);
   const parts = await Promise.all(
@@ -94,26 +97,28 @@ export async function sealWith(
       const recipientPublicKey = await suite.kem.deserializePublicKey(fromBase64Url(trustee.key));
       const ekm = await deriveBytes(contentKey, `ephemeral ${place}`, KEY_BYTES);
       const { enc, ct } = await suite.seal(
-        { recipientPublicKey, info: utf8(`${FORMAT_LABEL} ${vote} ${voter} ${place}`), ekm },
+        { recipientPublicKey, info: encodeUtf8(`${FORMAT_LABEL} ${vote} ${voter} ${place}`), ekm },
         shares[place] as Bytes,
       );
       return concatBytes(new Uint8Array(enc), new Uint8Array(ct));
     }),
   );
-  const commitment = new Uint8Array(await crypto.subtle.digest('SHA-256', concatBytes(utf8(FORMAT_LABEL), contentKey)));
+  const commitment = new Uint8Array(
+    await crypto.subtle.digest('SHA-256', concatBytes(encodeUtf8(FORMAT_LABEL), contentKey)),
+  );
   return `sealed.${toBase64Url(concatBytes(commitment, new Uint8Array(ciphertext), ...parts))}`;
 }
 
 const ATTEMPTS = 8;
 
 /**
- * Retries because WebKit's crypto fails now and then. Each attempt uses a new content key, in case a derived key caused
- * the failure.
+ * Seals a ballot with a random content key. WebKit's crypto fails now and then, so this retries, with a new key each
+ * time in case the key caused the failure.
  */
 export async function seal(sealing: Sealing, whose: BallotContext, choice: string): Promise<string> {
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await sealWith(crypto.getRandomValues(new Uint8Array(KEY_BYTES)), sealing, whose, choice);
+      return await sealWithContentKey(crypto.getRandomValues(new Uint8Array(KEY_BYTES)), sealing, whose, choice);
     } catch (error) {
       if (attempt === ATTEMPTS) throw error;
     }

@@ -52,7 +52,7 @@ interface FormSpec<C, P extends string, S, H> {
   /** The route. Its parameters become properties of the command. */
   readonly path: P;
   readonly section: NonNullable<Shown['section']>;
-  /** Throws a rejection if the reader may not see the subject. */
+  /** Loads the thing that the form acts on, such as a proposal. Throws a rejection if the reader may not see it. */
   readonly subject: (visit: Visit) => S | Promise<S>;
   /** Properties that the page supplies, such as the `textRevision` that the reader saw. */
   readonly hidden?: (subject: S, visit: Visit) => H;
@@ -68,8 +68,8 @@ interface FormSpec<C, P extends string, S, H> {
   /** Use instead of `initial` if the form edits existing values. The form then detects concurrent changes. */
   readonly saved?: (subject: S) => Partial<C>;
   /**
-   * Valid values for a dry run. If the decider refuses even these, the page says why instead of showing the form.
-   * A form without fields needs none.
+   * Valid sample values, used for a dry run before the form is shown. If the decider refuses even these, the page
+   * explains why instead of showing the form. A form without fields needs no sample.
    */
   readonly sample?: (subject: S, visit: Visit) => Omit<C, PathParams<P> | keyof H>;
   /**
@@ -93,8 +93,8 @@ async function loadPickerOptions<S>(
 }
 
 /**
- * Creates a controller for a feature's `routes`. It bypasses the API controller, so use it only if the API route is
- * `@ForLinkedPersons()` and does nothing but run the command.
+ * Creates a controller that shows a command's form and runs the command. The form bypasses the API controller, so use
+ * this only if the API route is `@ForLinkedPersons()` and does nothing but run the command.
  */
 export function commandForm<
   C extends object,
@@ -129,7 +129,7 @@ export function commandForm<
       const sample = fields.length === 0 ? {} : spec.sample?.(subject, visit);
       // Skip the dry run for a rejected form. It must be shown again, so that the user's input is not lost.
       const tried = sample && !visit.refused && Object.assign(new command(), sample, hidden, visit.params);
-      const obstacle = tried ? await this.commands.refusalOf(sends(tried, subject), person) : undefined;
+      const obstacle = tried ? await this.commands.previewRejection(sends(tried, subject), person) : undefined;
       const text = spec.text(visit.words) as FormText;
       const saved = spec.saved?.(subject);
       const initial = saved ?? spec.initial?.(subject, visit) ?? {};
@@ -158,10 +158,10 @@ export function commandForm<
       if (typed.has(SEARCH_BUTTON)) throw edgeRejections.MalformedRequest({ problems: [] });
       const body = { ...hidden, ...readFields(fields, typed, visit), ...visit.params };
       const filled = (await validation.transform(body, { type: 'custom' })) as C;
-      const next = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;
+      const redirectTargetFor = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;
       return spec.saved
-        ? this.forms.edit(sends(filled, subject), acting, next, { visit, saved: spec.saved(subject) })
-        : this.forms.carryOut(sends(filled, subject), acting, next);
+        ? this.forms.edit(sends(filled, subject), acting, redirectTargetFor, { visit, saved: spec.saved(subject) })
+        : this.forms.carryOut(sends(filled, subject), acting, redirectTargetFor);
     }
   }
   return Object.defineProperty(FormController, 'name', { value: `${command.name}Form` });

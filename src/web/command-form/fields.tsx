@@ -47,7 +47,7 @@ const MOST_RADIOS = 8;
 const NOT_BLANK = String.raw`\S`;
 
 /** Wraps a parser so that a blank field is read as undefined. */
-const textReader =
+const createTextReader =
   (parse: (text: string, visit: Visit) => unknown): FieldKind['read'] =>
   (typed, name, visit) => {
     const text = typed.get(name);
@@ -63,12 +63,12 @@ const textKind: FieldKind = {
       {...(Number(schema['maxLength']) > LONGEST_LINE ? { rows: 5 } : {})}
     />
   ),
-  read: textReader((typed) => typed.replaceAll('\r\n', '\n')),
+  read: createTextReader((typed) => typed.replaceAll('\r\n', '\n')),
 };
 
 const integerKind: FieldKind = {
   Input: ({ field, initial }) => <Field {...field} value={initial?.toString()} inputMode="numeric" />,
-  read: textReader((typed, { say }) => Number(parseAmount(typed, say.language))),
+  read: createTextReader((typed, { say }) => Number(parseAmount(typed, say.language))),
 };
 
 const booleanKind: FieldKind = {
@@ -80,14 +80,14 @@ const localTimeKind: FieldKind = {
   Input: ({ field, initial }) => (
     <Field {...field} type="datetime-local" value={typeof initial === 'string' ? field.visit.say.local(initial) : ''} />
   ),
-  read: textReader((typed, { say }) => {
+  read: createTextReader((typed, { say }) => {
     const ms = parseLocalTime(typed, say.timeZone);
     return ms === undefined ? undefined : instantOf(ms);
   }),
   inWords: (value, { say }) => say.moment(value as string),
 };
 
-const readAmount = textReader((typed, { say }) => parseAmount(typed, say.language));
+const readAmount = createTextReader((typed, { say }) => parseAmount(typed, say.language));
 
 const quantityKind: FieldKind = {
   Input({ field, initial }) {
@@ -132,7 +132,7 @@ function withSelectedOptions({ field, options }: InputProps, chosen: readonly st
   return [...missing.map((id) => ({ id, name: field.visit.name(id) })), ...options];
 }
 
-function Search({ field: { visit, name }, options }: InputProps) {
+function OptionSearch({ field: { visit, name }, options }: InputProps) {
   if (!isPartialList(visit, name, options)) return null;
   const { search, find } = visit.words.form;
   return (
@@ -167,7 +167,7 @@ const singleChoiceKind: FieldKind = {
         ) : (
           <Select {...field} value={initial?.toString()} options={[['', field.required ? choose : none], ...options]} />
         )}
-        <Search {...props} />
+        <OptionSearch {...props} />
       </>
     );
   },
@@ -184,7 +184,7 @@ const multipleChoiceKind: FieldKind = {
     const chosen = visit.refused ? readTickedIds(visit.refused.typed, field.name) : ((initial ?? []) as string[]);
     return (
       <FieldGroup {...field}>
-        <Search {...props} />
+        <OptionSearch {...props} />
         {withSelectedOptions(props, chosen).map(({ id, name }) => (
           <Checkbox visit={visit} name={`${field.name}.${id}`} label={name} checked={chosen.includes(id)} />
         ))}
@@ -194,14 +194,15 @@ const multipleChoiceKind: FieldKind = {
   read: readTickedIds,
 };
 
-function kindOf(schema: JsonSchema, hasPicker: boolean): FieldKind | undefined {
+function fieldKindForSchema(schema: JsonSchema, hasPicker: boolean): FieldKind | undefined {
   if (schema.type === 'array') return hasPicker || schema.items?.enum ? multipleChoiceKind : undefined;
   if (hasPicker || (schema.type === 'string' && schema.enum)) return singleChoiceKind;
   if (schema.$ref?.endsWith('/StatedQuantity')) return quantityKind;
   if (schema['format'] === 'date-time') return localTimeKind;
   if (schema.type === 'boolean') return booleanKind;
   if (schema.type === 'integer') return integerKind;
-  // Nobody is ever asked to type an id, a code or a hash.
+  // A string with a uuid format or a pattern is an id, a code or a hash. People are never asked to type those, so it
+  // gets no text field.
   const isFreeText = schema['format'] !== 'uuid' && (schema['pattern'] ?? NOT_BLANK) === NOT_BLANK;
   return schema.type === 'string' && isFreeText ? textKind : undefined;
 }
@@ -213,10 +214,10 @@ export function deriveFormFields(
   picked: readonly string[],
   own: Readonly<Record<string, FieldKind | undefined>> = {},
 ): FormField[] {
-  const { properties = {}, required = [] } = new ApiSchemas().ofClass(command);
+  const { properties = {}, required = [] } = new ApiSchemas().schemaFromClass(command);
   return names.map((name) => {
     const schema = properties[name] ?? {};
-    const kind = own[name] ?? kindOf(schema, picked.includes(name));
+    const kind = own[name] ?? fieldKindForSchema(schema, picked.includes(name));
     if (!kind)
       throw new Error(`No form field fits ${command.name}.${name}: give it a picker, or write the form by hand`);
     return { ...kind, name, schema, required: required.includes(name) };

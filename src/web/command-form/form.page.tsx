@@ -43,12 +43,13 @@ interface Props {
 /** Hidden fields are posted under this name. */
 export const HIDDEN = 'hidden';
 
-function Fields({ visit, text, fields, initial, hidden, picked }: Props) {
+function CommandFields({ visit, text, fields, initial, hidden, picked }: Props) {
   return (
     <>
       {Object.entries(hidden).map(([property, value]) => {
         const name = `${HIDDEN}.${property}:${typeof value}`;
-        // A rejected form keeps its old revision, so that resubmitting cannot approve a text the user has not read.
+        // When a rejected form is shown again, keep the hidden values that it was submitted with, such as the text's
+        // revision. Otherwise resubmitting could approve a newer text that the user has not read.
         return <input type="hidden" name={name} value={visit.refused?.typed.get(name) ?? String(value ?? '')} />;
       })}
       {fields.map(({ Input, name, schema, required }) => {
@@ -72,7 +73,7 @@ function Fields({ visit, text, fields, initial, hidden, picked }: Props) {
 
 function SavedValues({ visit, text, fields, picked, saved }: Props) {
   if (!saved) return null;
-  function wordsFor({ name, inWords }: FormField, value: unknown): string | undefined {
+  function formatSavedValue({ name, inWords }: FormField, value: unknown): string | undefined {
     if (inWords && value !== undefined) return inWords(value, visit);
     if (Array.isArray(value)) return visit.say.list(value.map((id: string) => visit.name(id)));
     return picked[name]?.find(({ id }) => id === value)?.name ?? (value as string | undefined);
@@ -80,7 +81,10 @@ function SavedValues({ visit, text, fields, picked, saved }: Props) {
   return (
     <EditGuard visit={visit} saved={saved}>
       {fields.map((field) => (
-        <SavedValue label={(text.fields[field.name] as FieldText).label} text={wordsFor(field, saved[field.name])} />
+        <SavedValue
+          label={(text.fields[field.name] as FieldText).label}
+          text={formatSavedValue(field, saved[field.name])}
+        />
       ))}
     </EditGuard>
   );
@@ -112,7 +116,7 @@ export function FormPage(props: Props) {
           {!isSearching(visit) && <ErrorSummary visit={visit} labels={Object.fromEntries(labels)} />}
           {subject.details}
           <SavedValues {...props} />
-          <Fields {...props} />
+          <CommandFields {...props} />
           <p class="consequence">{text.consequence}</p>
           <div class="acts">
             <button class="btn">{text.submit}</button>

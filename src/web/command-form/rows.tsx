@@ -27,7 +27,10 @@ function filledRowIndexes(typed: TypedValues, name: string, columns: readonly Fo
   return [...new Set(indexes)].filter((index) => !typed.has(`${name}.${index}.drop`));
 }
 
-/** Drops empty rows from a rejected form, as the command did, so that each error appears at the right field. */
+/**
+ * Removes empty rows from a rejected form's input and renumbers the rest. The command was built without those rows, so
+ * this keeps each error next to the right field.
+ */
 function withoutEmptyRows(visit: Visit, name: string, filled: readonly string[]): Visit {
   if (!visit.refused) return visit;
   const typed = [...visit.refused.typed].flatMap(([key, text]): [string, string][] => {
@@ -55,8 +58,9 @@ interface RowProps {
   readonly values: Row | undefined;
 }
 
-function Cells({ visit, prefix, fields, texts, values }: RowProps) {
-  // The stylesheet detects an empty row by this field's placeholder.
+function RowInputs({ visit, prefix, fields, texts, values }: RowProps) {
+  // The first text field gets a blank placeholder, so that the stylesheet can use `:placeholder-shown` to detect an
+  // empty row.
   const lead = fields.find((one) => !isChoice(one));
   return fields.map((column) => {
     const { Input, name, schema, required } = column;
@@ -101,7 +105,7 @@ export function objectListKind<R extends object>(
           return (
             <div class={index < used ? 'list-row' : 'list-row spare'}>
               {id !== undefined && <input type="hidden" name={`${prefix}.${key}`} value={String(id)} />}
-              <Cells visit={visit} prefix={prefix} fields={fields} texts={columns} values={saved[index]} />
+              <RowInputs visit={visit} prefix={prefix} fields={fields} texts={columns} values={saved[index]} />
               {index < used && (
                 <Checkbox visit={visit} name={`${prefix}.drop`} label={visit.words.form.dropRow} checked={false} />
               )}
@@ -119,11 +123,11 @@ export function objectListKind<R extends object>(
     return rows.length > 0 ? rows : undefined;
   };
 
-  const line = (values: Row, visit: Visit): string =>
+  const formatRow = (values: Row, visit: Visit): string =>
     fields
       .filter((one) => !isChoice(one) && values[one.name] !== undefined)
       .map(({ name, inWords }) => inWords?.(values[name], visit) ?? String(values[name]))
       .join(' · ');
 
-  return { Input, read, inWords: (rows, visit) => (rows as Row[]).map((one) => line(one, visit)).join('\n') };
+  return { Input, read, inWords: (rows, visit) => (rows as Row[]).map((one) => formatRow(one, visit)).join('\n') };
 }

@@ -5,7 +5,7 @@ import type { Visit } from '../visit.ts';
 /** The choice for browsing without signing in. */
 export const VISITOR = 'visitor';
 
-export function CastBar({ visit, cast }: { readonly visit: Visit; readonly cast: readonly ExamplePart[] }) {
+export function ExampleSignInBar({ visit, cast }: { readonly visit: Visit; readonly cast: readonly ExamplePart[] }) {
   const {
     words: { example },
     viewer,

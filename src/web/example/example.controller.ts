@@ -28,16 +28,17 @@ export class ExamplePages {
   @Public()
   async be(@Req() request: FastifyRequest): Promise<SeeOther> {
     const { as } = request.body as { readonly as?: string };
-    if (as === VISITOR && this.example) return new SeeOther('/', this.browsers.ending(request));
+    if (as === VISITOR && this.example) return new SeeOther('/', this.browsers.signOutCookieHeader(request));
     const { person } = this.example?.cast.find(({ key }) => key === as) ?? notFound('part', as ?? '');
     const command = Object.assign(new SignIn(), { person });
     const commandId = commandIdOfRequest(OPERATOR, randomUUID());
     const ack = await this.commands.run(command, { actor: OPERATOR, commandId });
-    return new SeeOther('/', this.browsers.cookie(request, ack.dataOf<SignedIn>('SignedIn')));
+    return new SeeOther('/', this.browsers.signInCookieHeader(request, ack.dataOf<SignedIn>('SignedIn')));
   }
 
   /**
-   * Advances the clock to the next deadline, preferring that of the proposal being viewed. Redirects to the outcome.
+   * Advances the clock to the next deadline of the proposal being viewed, or otherwise to the next deadline of any
+   * kind. Then redirects to the page that shows the outcome.
    */
   @Form('skip', 'skip')
   @Public()

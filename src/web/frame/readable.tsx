@@ -38,8 +38,9 @@ const hasQuantity = ({ words }: Visit, fields: Fields): fields is Fields & Quant
 /** Joins an amount and its unit code, in the row itself or in its `quantity`: `12 kg`. */
 function withUnits(visit: Visit, fields: Fields): Fields {
   const { quantity } = fields;
-  if (isFields(quantity) && hasQuantity(visit, quantity)) return { ...fields, quantity: visit.amount(quantity) };
-  return hasQuantity(visit, fields) ? { ...fields, amount: visit.amount(fields), unit: undefined } : fields;
+  if (isFields(quantity) && hasQuantity(visit, quantity))
+    return { ...fields, quantity: visit.formatQuantity(quantity) };
+  return hasQuantity(visit, fields) ? { ...fields, amount: visit.formatQuantity(fields), unit: undefined } : fields;
 }
 
 const isNamelessId = (visit: Visit, value: unknown): boolean =>

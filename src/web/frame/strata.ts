@@ -1,7 +1,7 @@
 // The log as layers of sediment: how much was recorded in each span of time, and of what. Sampled, so that it costs the same however long the log is;
 // spans that have passed are looked at once.
 import { Injectable } from '@nestjs/common';
-import { LogReader, timeOfPosition } from '#http';
+import { LogReader, createPositionTimeLookup } from '#http';
 
 export const KINDS = ['community', 'governance', 'custody', 'defence'] as const;
 export type Kind = (typeof KINDS)[number];
@@ -65,7 +65,7 @@ export class Core {
     const head = this.log.head().position;
     if (this.last?.head === head) return this.last;
     if (head < FOUNDING) return { by: 'day', spans: [], head };
-    const timeOf = timeOfPosition(this.log);
+    const timeOf = createPositionTimeLookup(this.log);
     const [first, last] = [timeOf(FOUNDING), timeOf(head)];
     const by = byOf(last - first);
     const spans: Span[] = [];

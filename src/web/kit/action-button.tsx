@@ -7,7 +7,7 @@ interface Props extends ButtonStyle {
   /** Sent as hidden fields. */
   readonly values?: Readonly<Record<string, string | number>>;
   readonly onBehalfOf?: string | undefined;
-  /** Goes on the form around the button. */
+  /** A CSS class for the form around the button. */
   readonly class?: string;
   readonly 'aria-label'?: string | undefined;
   readonly 'aria-describedby'?: string | undefined;

@@ -26,7 +26,7 @@ export function parseTypedQuantity(visit: Visit, property: string, typed: string
   });
 }
 
-/** `value` is an unformatted decimal string. */
+/** A field for an amount, with the unit in its label. `value` is an unformatted decimal string, such as `1200.5`. */
 export function AmountField({ unit, label, value, ...field }: Parameters<typeof Field>[0] & { readonly unit: Unit }) {
   const shown = value === undefined ? undefined : formatExactNumber(field.visit, value);
   return (

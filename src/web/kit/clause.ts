@@ -1,6 +1,6 @@
 // Describes clauses and measures in the reader's language, with parties and materials by name.
 import { freesProducts, coversMaterial, type Clause, type Untouchable } from '#community';
-import { generatedTitle, type SingleMeasure } from '#governance';
+import { generateTitle, type SingleMeasure } from '#governance';
 import { isUuid, type Duration, type Quantity } from '#kernel';
 import type { Visit } from '../visit.ts';
 
@@ -29,7 +29,7 @@ export function formatDuration({ words }: Visit, duration: Duration): string {
 }
 
 /** A percentage where that is exact, and otherwise the fraction: `12.5%`, `1/3`. */
-export const shareInWords = ({ say }: Visit, { n, d }: { readonly n: number; readonly d: number }): string =>
+export const formatPercentOrFraction = ({ say }: Visit, { n, d }: { readonly n: number; readonly d: number }): string =>
   (10_000 * n) % d === 0
     ? (n / d).toLocaleString(say.language, { style: 'percent', maximumFractionDigits: 2 })
     : `${n}/${d}`;
@@ -42,32 +42,32 @@ function describeMaterials(
   if (materials === 'all') return visit.words.clauses.anyMaterial;
   const known = before?.materials;
   const isNew = (code: string): boolean => known !== undefined && known !== 'all' && !known.includes(code);
-  const named = (code: string): string => materialInWords(visit, code);
+  const materialName = (code: string): string => materialInWords(visit, code);
   return visit.say.list(
-    materials.map((code) => (isNew(code) ? markAsNew(named(code)) : named(code))),
+    materials.map((code) => (isNew(code) ? markAsNew(materialName(code)) : materialName(code))),
     'disjunction',
   );
 }
 
-const namesOf = (visit: Visit, parties: readonly string[]): string =>
+const formatPartyNames = (visit: Visit, parties: readonly string[]): string =>
   visit.say.list(parties.map((party) => visit.name(party)));
 
 const describeExemptions = (visit: Visit, parties: readonly string[] = []): string[] =>
-  parties.length === 0 ? [] : [visit.words.clauses.exempt({ parties: namesOf(visit, parties) })];
+  parties.length === 0 ? [] : [visit.words.clauses.exempt({ parties: formatPartyNames(visit, parties) })];
 
 function describeUntouchableClause(visit: Visit, clause: Untouchable, materials: string): string {
   const { clauses } = visit.words;
   const { parties, exceptions, carriers = [], quotas = [], mandates = [] } = clause;
   return [
     parties === 'all-external'
-      ? clauses.untouchable({ materials, except: namesOf(visit, exceptions) })
-      : clauses.untouchableFor({ parties: namesOf(visit, parties), materials }),
+      ? clauses.untouchable({ materials, except: formatPartyNames(visit, exceptions) })
+      : clauses.untouchableFor({ parties: formatPartyNames(visit, parties), materials }),
     ...(parties === 'all-external' ? [] : describeExemptions(visit, exceptions)),
-    ...(carriers.length > 0 ? [clauses.carriers({ parties: namesOf(visit, carriers) })] : []),
+    ...(carriers.length > 0 ? [clauses.carriers({ parties: formatPartyNames(visit, carriers) })] : []),
     ...quotas.map(({ party, quantity, window }) =>
       clauses.quota({
         party: visit.name(party),
-        amount: visit.amount(quantity as Quantity),
+        amount: visit.formatQuantity(quantity as Quantity),
         time: formatDuration(visit, window),
       }),
     ),
@@ -77,15 +77,18 @@ function describeUntouchableClause(visit: Visit, clause: Untouchable, materials:
   ].join(' ');
 }
 
-/** @param before the version of the clause now in force; additions to it are marked as new */
+/**
+ * Describes a clause in the reader's language.
+ * @param before the version of the clause now in force; additions to it are marked as new
+ */
 export function clauseInWords(visit: Visit, clause: Clause, before?: Clause): string {
   const rule = ruleInWords(visit, clause, before);
   return freesProducts(clause) ? `${rule} ${visit.words.clauses.freesProducts}` : rule;
 }
 
 /**
- * Describes a clause as it applies to one lot. If the lot inherits the clause from its inputs, names those inputs and
- * omits the quotas, which do not apply.
+ * Describes a clause as it applies to one lot. The clause may cover the lot only because of the materials that it was
+ * made from. The text then names those materials, and leaves out the quotas, which do not apply.
  */
 export function describeClauseForLot(
   visit: Visit,
@@ -108,7 +111,7 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
     say,
   } = visit;
   const materials = describeMaterials(visit, clause, before);
-  const rolesIn = (roles: readonly (keyof typeof clauses.roles)[]): string =>
+  const formatRoles = (roles: readonly (keyof typeof clauses.roles)[]): string =>
     say.list(
       roles.map((role) => clauses.roles[role]),
       'disjunction',
@@ -118,7 +121,7 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
       return describeUntouchableClause(visit, clause, materials);
     case 'certified-keeper':
       return [
-        clauses.keepers({ roles: rolesIn(clause.roles), materials }),
+        clauses.keepers({ roles: formatRoles(clause.roles), materials }),
         ...describeExemptions(visit, clause.exceptions),
       ].join(' ');
     case 'two-person':
@@ -130,7 +133,10 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
       ].join(' ');
     case 'allocation': {
       const shares = clause.shares.map(({ to, share }) =>
-        clauses.share({ recipient: isUuid(to) ? visit.name(to) : humaniseCode(to), share: shareInWords(visit, share) }),
+        clauses.share({
+          recipient: isUuid(to) ? visit.name(to) : humaniseCode(to),
+          share: formatPercentOrFraction(visit, share),
+        }),
       );
       return clauses.allocation({
         materials,
@@ -151,7 +157,7 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
               }),
             ]
           : []),
-        ...(hands ? [clauses.hands({ materials, roles: rolesIn(hands) })] : []),
+        ...(hands ? [clauses.hands({ materials, roles: formatRoles(hands) })] : []),
       ].join(' ');
     }
     case 'reporting':
@@ -197,12 +203,12 @@ export function measureInWords(
     case 'recall-role': {
       const until = 'until' in measure ? measure.until : undefined;
       return [
-        `${generatedTitle(measure, say.language, visit.nameOf(measure.person))}.`,
+        `${generateTitle(measure, say.language, visit.nameOf(measure.person))}.`,
         ...(until === undefined ? [] : [words.term({ day: say.end.day(until) })]),
       ];
     }
     case 'expel-member':
-      return [words.expelMember({ person: visit.nameFirst(measure.person) })];
+      return [words.expelMember({ person: visit.capitalisedName(measure.person) })];
     case 'register-party':
       return [words.register[measure.partyKind]({ party: measure.name })];
     case 'ally-party':
@@ -211,7 +217,7 @@ export function measureInWords(
       return [words.expelParty({ party: visit.name(measure.party) })];
     case 'raise-barrier': {
       const { scope, until, transit } = measure;
-      const parties = scope.parties === 'all-external' ? undefined : namesOf(visit, scope.parties);
+      const parties = scope.parties === 'all-external' ? undefined : formatPartyNames(visit, scope.parties);
       return [
         words.barrier({ until: say.end.dayAndTime(until), materials: describeMaterials(visit, scope), parties }),
         ...describeExemptions(visit, scope.exceptions),

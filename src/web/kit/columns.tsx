@@ -24,7 +24,7 @@ interface ColumnPageProps {
 }
 
 interface StepProps extends ColumnPageProps {
-  /** The URL that the form posts to. `carried` holds the hidden fields that resend the file. */
+  /** The URL that the form posts to. */
   readonly action: string;
   readonly carried: ComponentChildren;
   /** The page for choosing another file. */
@@ -42,7 +42,7 @@ export function CarriedColumns({ column = [], lines = [] }: ColumnAnswers) {
   );
 }
 
-const nameOf = (words: ColumnWords, { column, heading }: ReadColumn): string =>
+const columnDisplayName = (words: ColumnWords, { column, heading }: ReadColumn): string =>
   heading === '' ? words.unnamed({ column }) : (new Map(Object.entries(words.added)).get(heading) ?? heading);
 
 function describeMissing(words: ColumnWords, [first = '', ...others]: readonly string[]): string {
@@ -53,7 +53,7 @@ function describeMissing(words: ColumnWords, [first = '', ...others]: readonly s
   return words.missing({ meanings });
 }
 
-function valueName(words: ColumnWords, { value }: ReadValue): string {
+function valueDisplayName(words: ColumnWords, { value }: ReadValue): string {
   const groups = new Map([
     ['', words.empty],
     [OTHER_VALUES, words.otherValues],
@@ -65,10 +65,10 @@ function valueName(words: ColumnWords, { value }: ReadValue): string {
 
 const formatSamples = (words: ColumnWords, { samples }: ReadColumn): string => samples.join(' · ') || words.empty;
 
-const meaningName = (words: ColumnWords, meaning: string): string =>
+const meaningDisplayName = (words: ColumnWords, meaning: string): string =>
   meaning === FILTER ? words.filter : meaning === UNUSED ? words.unused : (words.meanings[meaning] ?? meaning);
 
-function Step({
+function ImportStepLayout({
   title,
   children,
   ...step
@@ -89,10 +89,10 @@ function Step({
   );
 }
 
-export function SheetPage({ sheets, ...step }: StepProps & { readonly sheets: readonly string[] }) {
+export function SheetChoicePage({ sheets, ...step }: StepProps & { readonly sheets: readonly string[] }) {
   const { visit, words } = step;
   return (
-    <Step {...step} title={words.sheets}>
+    <ImportStepLayout {...step} title={words.sheets}>
       <div class="yours">
         <Radios
           visit={visit}
@@ -103,13 +103,14 @@ export function SheetPage({ sheets, ...step }: StepProps & { readonly sheets: re
         />
         <button class="btn wide">{words.goOn}</button>
       </div>
-    </Step>
+    </ImportStepLayout>
   );
 }
 
 /**
- * These selects are not `required`: CSS hides them if the column's meaning changes, and the server asks again if an
- * answer is missing.
+ * For each value in a filter column, asks whether to import or skip the rows that have it.
+ * The selects are not `required`, because CSS hides them if the column is given another meaning. If an answer is
+ * missing, the server asks again.
  */
 function ValueChoices({ visit, words, column }: ColumnPageProps & { readonly column: ReadColumn }) {
   return (
@@ -118,7 +119,7 @@ function ValueChoices({ visit, words, column }: ColumnPageProps & { readonly col
       {column.values?.map((one) => (
         <label>
           <span>
-            {valueName(words, one)}{' '}
+            {valueDisplayName(words, one)}{' '}
             <span class="hint">{words.lines({ formatted: visit.say.number(one.lines), count: one.lines })}</span>
           </span>
           <select class="f" name="lines[]">
@@ -141,7 +142,7 @@ function ColumnChoice({ column, ...seen }: ColumnPageProps & { readonly column: 
   return (
     <li>
       <div>
-        <label for={id}>{nameOf(words, column)}</label>
+        <label for={id}>{columnDisplayName(words, column)}</label>
         <span class="hint" id={`${id}-hint`}>
           {formatSamples(words, column)} {column.question === 'twice' && <b>{words.twice}</b>}
         </span>
@@ -150,7 +151,7 @@ function ColumnChoice({ column, ...seen }: ColumnPageProps & { readonly column: 
         {column.meaning === null && <option value="">{words.choose}</option>}
         {[...Object.keys(words.meanings), FILTER, UNUSED].map((meaning) => (
           <option value={`${column.column}=${meaning}`} selected={meaning === column.meaning}>
-            {meaningName(words, meaning)}
+            {meaningDisplayName(words, meaning)}
           </option>
         ))}
       </select>
@@ -159,7 +160,10 @@ function ColumnChoice({ column, ...seen }: ColumnPageProps & { readonly column: 
   );
 }
 
-/** Columns that need the user's attention come first, so that nobody has to find them among forty others. */
+/**
+ * The page that asks what each column means. Columns that need the user's attention come first, so that nobody has to
+ * look for them among forty others.
+ */
 export function ColumnsPage({ report: { columns, missing }, ...step }: StepProps & { readonly report: ColumnReport }) {
   const { visit, words } = step;
   const {
@@ -167,16 +171,16 @@ export function ColumnsPage({ report: { columns, missing }, ...step }: StepProps
     read = [],
     unused = [],
   } = Object.groupBy(columns, ({ question, meaning }) => (question ? 'open' : meaning === UNUSED ? 'unused' : 'read'));
-  const list = (some: readonly ReadColumn[]) => (
+  const renderColumnList = (some: readonly ReadColumn[]) => (
     <ul class="columns">
       {some.map((column) => (
         <ColumnChoice visit={visit} words={words} column={column} />
       ))}
     </ul>
   );
-  const lacking = missing.map((meaning) => meaningName(words, meaning));
+  const lacking = missing.map((meaning) => meaningDisplayName(words, meaning));
   return (
-    <Step {...step} title={words.title}>
+    <ImportStepLayout {...step} title={words.title}>
       <p class="big">{words.how}</p>
       {open.length + lacking.length > 0 && (
         <div class="yours">
@@ -186,19 +190,24 @@ export function ColumnsPage({ report: { columns, missing }, ...step }: StepProps
               {describeMissing(words, lacking)} {words.addColumn}
             </p>
           )}
-          {open.length > 0 && list(open)}
+          {open.length > 0 && renderColumnList(open)}
         </div>
       )}
       {Object.entries({ read, leftOut: unused }).map(
         ([group, some]) =>
-          some.length > 0 && <Section title={group === 'read' ? words.read : words.leftOut}>{list(some)}</Section>,
+          some.length > 0 && (
+            <Section title={group === 'read' ? words.read : words.leftOut}>{renderColumnList(some)}</Section>
+          ),
       )}
       <button class="btn wide">{words.goOn}</button>
-    </Step>
+    </ImportStepLayout>
   );
 }
 
-/** Place this inside a form that carries the file. Its button submits that form to `action` with `show=columns`. */
+/**
+ * Shows how each column was read, with a button for changing that. Place it inside a form that carries the file,
+ * because the button submits that form to `action` with `show=columns`.
+ */
 export function ColumnMappingSummary({
   visit,
   words,
@@ -208,10 +217,11 @@ export function ColumnMappingSummary({
   const { read = [], unused = [] } = Object.groupBy(report.columns, ({ meaning }) =>
     meaning === UNUSED ? 'unused' : 'read',
   );
-  const verdicts = ({ values = [] }: ReadColumn): string =>
+  const formatValueChoices = ({ values = [] }: ReadColumn): string =>
     values
       .map(
-        (one) => `${valueName(words, one)} (${visit.say.number(one.lines)}): ${one.counts ? words.take : words.skip}`,
+        (one) =>
+          `${valueDisplayName(words, one)} (${visit.say.number(one.lines)}): ${one.counts ? words.take : words.skip}`,
       )
       .join(' · ');
   return (
@@ -220,11 +230,11 @@ export function ColumnMappingSummary({
       <dl>
         {[...read, ...unused].map((column) => (
           <div>
-            <dt>{nameOf(words, column)}</dt>
+            <dt>{columnDisplayName(words, column)}</dt>
             <dd class={column.meaning === UNUSED ? 'soft' : undefined}>
-              {meaningName(words, column.meaning ?? UNUSED)}
+              {meaningDisplayName(words, column.meaning ?? UNUSED)}
             </dd>
-            <dd class="hint">{verdicts(column) || formatSamples(words, column)}</dd>
+            <dd class="hint">{formatValueChoices(column) || formatSamples(words, column)}</dd>
           </div>
         ))}
       </dl>

@@ -10,7 +10,7 @@ const fingerprintOf = (saved: unknown): string => hash('sha256', JSON.stringify(
 
 /** Whether the saved values have changed since the submitted form was opened. */
 export function isOutdated(visit: Visit, saved: unknown): boolean {
-  const opened = visit.sent(OPENED_OVER);
+  const opened = visit.submittedField(OPENED_OVER);
   return opened !== undefined && opened !== fingerprintOf(saved);
 }
 
@@ -28,11 +28,16 @@ interface Props {
 export function EditGuard({ visit, saved, cameBack = true, children }: Props) {
   const { meanwhile } = visit.words.form;
   const hasChanged = cameBack && isOutdated(visit, saved);
-  // Let the user overwrite a change only after the form has been rejected because of that change.
+  // Update the fingerprint, which lets the user overwrite somebody else's change, only after the form has been rejected
+  // once because of that change.
   const isCurrent = !hasChanged || visit.refused?.rejection.name === 'StreamChanged';
   return (
     <>
-      <input type="hidden" name={OPENED_OVER} value={isCurrent ? fingerprintOf(saved) : visit.sent(OPENED_OVER)} />
+      <input
+        type="hidden"
+        name={OPENED_OVER}
+        value={isCurrent ? fingerprintOf(saved) : visit.submittedField(OPENED_OVER)}
+      />
       {hasChanged && (
         <Section class="meanwhile" title={meanwhile.title}>
           {children}

@@ -5,7 +5,9 @@ import type { Visit } from '../visit.ts';
 
 interface Props {
   readonly visit: Visit;
-  /** Overrides the file's URL, for files that outsiders may also see through a separate route. */
+  /**
+   * Overrides the file's URL. Used where non-members may see the file, which they must fetch through a different route.
+   */
   readonly pathOf?: (file: EvidenceRow) => string;
 }
 
@@ -35,7 +37,7 @@ interface ListProps extends Props {
 export function EvidenceList({ visit, files, isCredited, pathOf = defaultEvidencePath }: ListProps) {
   const { words, say } = visit;
   const { defence } = words;
-  const kilobytes = ({ size }: EvidenceRow): string => say.number(Math.max(1, Math.round(size / 1000)));
+  const formatKilobytes = ({ size }: EvidenceRow): string => say.number(Math.max(1, Math.round(size / 1000)));
   return (
     <ul class="evidence">
       {files.map((file, n) => (
@@ -49,7 +51,7 @@ export function EvidenceList({ visit, files, isCredited, pathOf = defaultEvidenc
             visit={visit}
             file={file}
             pathOf={pathOf}
-            text={defence.file({ kind: file.mediaType.replace(/\/.*/, ''), kilobytes: kilobytes(file) })}
+            text={defence.file({ kind: file.mediaType.replace(/\/.*/, ''), kilobytes: formatKilobytes(file) })}
           />
           {!isCredited && (
             <span class="soft">

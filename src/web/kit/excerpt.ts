@@ -2,7 +2,7 @@
 const LONGEST = 200;
 const SHORTEST = 60;
 
-export function excerpt(text: string, longest = LONGEST): string {
+export function shortenToExcerpt(text: string, longest = LONGEST): string {
   const [line = ''] = text.split('\n', 1);
   if (line.length <= longest) return line;
   const cut = line.slice(0, longest);

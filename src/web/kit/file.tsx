@@ -7,16 +7,16 @@ import { Field } from './form.tsx';
 
 const KIB = 1024;
 
-/** Rounds down, so that a file of the stated size always fits. */
-export function sizeInWords({ say }: Visit, bytes: number): string {
+/** Formats a size limit in kB or MB. It rounds down, so that a file of the displayed size always fits. */
+export function formatFileSize({ say }: Visit, bytes: number): string {
   const [unit, name] = bytes < KIB * KIB ? [KIB, 'kB'] : [KIB * KIB, 'MB'];
   return `${say.number(Math.floor(bytes / unit))} ${name}`;
 }
 
-/** A file that is sent with its form. `limit` is in bytes. */
+/** A file input whose file is submitted together with the form. `limit` is in bytes. */
 export function FileField({ limit, hint, ...field }: ComponentProps<typeof Field> & { readonly limit: number }) {
   const { largest, tooLarge } = field.visit.words.form.file;
-  const size = sizeInWords(field.visit, limit);
+  const size = formatFileSize(field.visit, limit);
   return (
     <>
       <Field
@@ -39,24 +39,25 @@ interface AttachmentProps {
   readonly required?: boolean;
   /** The upload URL. */
   readonly to?: string;
-  /** The field that carries the hash. */
+  /** The name of the hidden form field that receives the uploaded file's hash. */
   readonly name?: string;
   readonly hint?: string;
   readonly accept?: string;
-  /** In bytes. */
+  /** The largest file allowed, in bytes. */
   readonly limit?: number;
   /** The messages to show if the upload is rejected, by rejection name. */
   readonly refusals?: Readonly<Record<string, string>>;
 }
 
 /**
- * An evidence field. A script uploads the file in advance, and the form carries only its hash, as `evidence[]`. The
- * file therefore survives a rejected form, and on a bad connection the form can be sent without it.
+ * A field for attaching evidence. A script uploads the file as soon as it is chosen, and the form submits only its
+ * hash, as `evidence[]`. So the file is not lost if the form is rejected. On a bad connection, the user can also send
+ * the form without it.
  */
-export function Attachment({ visit, label, camera, required, to = '/evidence', ...rest }: AttachmentProps) {
+export function EvidenceUploadField({ visit, label, camera, required, to = '/evidence', ...rest }: AttachmentProps) {
   const { name = 'evidence[]', hint, accept = camera && 'image/*', limit = visit.evidenceLimit, refusals } = rest;
   const words = visit.words.form.file;
-  const size = sizeInWords(visit, limit);
+  const size = formatFileSize(visit, limit);
   const kept = visit.refused?.typed.get(name);
   const { sending, waiting, added, failed, without } = words;
   const settings = {

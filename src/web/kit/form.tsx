@@ -5,12 +5,12 @@ import { CONSTRAINT, type PropertyProblem } from '#http';
 import { refusalText } from '../frame/refused.tsx';
 import type { Visit } from '../visit.ts';
 
-const problemsOf = ({ refused }: Visit): readonly PropertyProblem[] =>
+const validationProblemsOf = ({ refused }: Visit): readonly PropertyProblem[] =>
   (refused?.rejection.details['problems'] as readonly PropertyProblem[] | undefined) ?? [];
 
 /** Turns a field name into an element id: `quantity.amount` → `quantity-amount`. */
 const elementIdOf = (name: string): string => name.replace(/[^A-Za-z0-9]+/g, '-').replace(/-$/, '');
-const propertyOf = (name: string): string => (name.split(':', 1)[0] as string).replace(/\[\]$/, '');
+const propertyOfFieldName = (name: string): string => (name.split(':', 1)[0] as string).replace(/\[\]$/, '');
 
 /** The error message for overlong text. It states the limit and how many characters to remove. */
 function describeTooLong({ words: { form }, say, refused }: Visit, property: string, limit: number): string {
@@ -34,7 +34,7 @@ function describeProblem(
 
 /** The validation message for a property, if any. For inputs that do not use the kit's field components. */
 export function fieldErrorOf(visit: Visit, property: string): string | undefined {
-  const problem = problemsOf(visit).find((one) => one.property === property);
+  const problem = validationProblemsOf(visit).find((one) => one.property === property);
   return problem && describeProblem(visit, problem);
 }
 
@@ -69,7 +69,7 @@ export function ErrorSummary({
   readonly text?: string;
 }) {
   if (!visit.refused) return null;
-  const problems = problemsOf(visit);
+  const problems = validationProblemsOf(visit);
   return (
     <div class="wrong" role="alert" tabindex={-1} id="mend" autofocus>
       {problems.length === 0 ? (
@@ -102,10 +102,10 @@ interface FieldProps {
   readonly value?: string | undefined;
 }
 
-/** A field's hint and error, and the ids that tie them to it. */
+/** Renders a field's hint and error message, and builds the `aria-describedby` value that links the input to them. */
 function buildFieldNotes(visit: Visit, name: string, hint: string | undefined) {
-  const id = elementIdOf(propertyOf(name));
-  const fault = fieldErrorOf(visit, propertyOf(name));
+  const id = elementIdOf(propertyOfFieldName(name));
+  const fault = fieldErrorOf(visit, propertyOfFieldName(name));
   const notes = (
     <>
       {hint && (
@@ -179,7 +179,8 @@ export function Select({ visit, name, label, hint, value, options, required }: C
 export const NEW_OPTION = ':new';
 
 /**
- * A select whose last option reveals a field for a new name, using only CSS. With no options, only the field is shown.
+ * A select whose last option means "add a new one". Choosing it reveals a text field for the new name, using only CSS.
+ * If there are no options yet, only the text field is shown.
  */
 export function SelectOrNew({
   other,

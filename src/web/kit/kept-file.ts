@@ -1,5 +1,5 @@
-// Carries an uploaded file to the next step inside the page, so that the user picks it once and the server stores
-// nothing.
+// Passes an uploaded file on to the next step in a hidden form field, so that the user picks it only once and the
+// server stores nothing.
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
 import { readUploadBytes, type UploadLimit } from '#community';

@@ -1,8 +1,6 @@
 // The language and time zone options for forms.
 
-/**
- * Languages that a charter is likely to be written in. Emails and pages use the reader's language if it is supported.
- */
+/** The languages offered for a charter's text. The pages and emails are not translated into all of them. */
 const LANGUAGES = [
   'bg',
   'bs',
@@ -56,7 +54,10 @@ export const languageOptions = (): Choice[] =>
 /** The city of a time zone: `America/Port_of_Spain` → `Port of Spain`. */
 export const cityOfTimeZone = (timeZone: string): string => (timeZone.split('/').at(-1) as string).replaceAll('_', ' ');
 
-/** Lists all time zones. `here` is the server's zone, added because it may use an older name that the list lacks. */
+/**
+ * Lists all time zones. `here` is the server's own zone. It is added explicitly, because it may have an old name that
+ * is missing from the standard list.
+ */
 export function timeZoneOptions(here: string): Choice[] {
   const zones = new Set([here, 'UTC', ...Intl.supportedValuesOf('timeZone')]);
   return [...zones].toSorted().map((zone) => [zone, zone.replaceAll('_', ' ')]);

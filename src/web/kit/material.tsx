@@ -1,5 +1,5 @@
-// Gives each material a fixed pattern, so that people recognise it at a glance without relying on colour.
-// The example community's materials have hand-picked patterns. All others are derived from the material's code.
+// Gives each material a fixed fill pattern, so that people recognise it at a glance without relying on colour. The
+// example community's materials have hand-picked patterns. Any other material's pattern is derived from its code.
 
 interface PatternStyle {
   readonly motif: Motif;
@@ -73,7 +73,7 @@ const ROTATIONS = [30, 45, 60, 90, 120, 135] as const;
 const SCALES = [0.8, 1, 1.25] as const;
 
 /** FNV-1a, so that a code always hashes to the same number. */
-function hashOf(text: string): number {
+function fnv1aHash(text: string): number {
   let hash = 0x811c9dc5;
   for (const letter of text) hash = Math.imul(hash ^ (letter.codePointAt(0) as number), 0x01000193) >>> 0;
   return hash;
@@ -83,14 +83,20 @@ function hashOf(text: string): number {
 export function patternStyleOf(code: string): PatternStyle {
   const known = KNOWN[code];
   if (known) return known;
-  let left = hashOf(code);
-  const pick = <T,>(from: readonly T[]): T => {
+  let left = fnv1aHash(code);
+  const pickByHash = <T,>(from: readonly T[]): T => {
     const one = from[left % from.length] as T;
     left = Math.floor(left / from.length);
     return one;
   };
-  const [ground, ink] = pick(PAIRS);
-  return { motif: pick(Object.keys(MOTIFS) as Motif[]), ground, ink, turned: pick(ROTATIONS), scale: pick(SCALES) };
+  const [ground, ink] = pickByHash(PAIRS);
+  return {
+    motif: pickByHash(Object.keys(MOTIFS) as Motif[]),
+    ground,
+    ink,
+    turned: pickByHash(ROTATIONS),
+    scale: pickByHash(SCALES),
+  };
 }
 
 const patternIdOf = (code: string): string => `m-${code}`;
@@ -129,7 +135,7 @@ export function MaterialPatterns({ codes }: { readonly codes: Iterable<string> }
 }
 
 /** A small sample of a material's pattern, shown beside its name. */
-export const Swatch = ({ code }: { readonly code: string }) => (
+export const MaterialSwatch = ({ code }: { readonly code: string }) => (
   <svg class="swatch" width="44" height="44" aria-hidden="true">
     <rect width="100%" height="100%" fill={patternFillOf(code)} />
   </svg>

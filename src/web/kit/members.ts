@@ -16,18 +16,21 @@ export const MOST_LISTED = 300;
 
 type MemberRow = NonNullable<ReturnType<CommunityTables['member']['get']>>;
 
-/** Searches everyone who ever applied or was on a register, sorted by name. `keep` filters the results. */
+/**
+ * Searches everyone who ever applied or was imported from a register, and returns them sorted by name. `keep` filters
+ * the results.
+ */
 export async function findPeople(
   visit: Visit,
   search: string | undefined,
   keep: (row: MemberRow) => boolean = () => true,
   limit = MOST_LISTED,
 ): Promise<Named[]> {
-  const isKept = (person: string): boolean => {
+  const passesFilter = (person: string): boolean => {
     const row = visit.people.member.get(person);
     return row !== undefined && keep(row);
   };
-  const found = await visit.peopleNamed({ search, limit, keep: isKept });
+  const found = await visit.listNamedPeople({ search, limit, keep: passesFilter });
   return found.flatMap(({ person: id, name }) => (name === undefined ? [] : [{ id, name }]));
 }
 
@@ -40,8 +43,8 @@ export function filterByName<T extends Named>(some: readonly T[], search: string
 }
 
 /** Returns one page of people. Pass the result's `next` as `after` to get the following page. */
-export async function pageOfPeople(visit: Visit, asked: PeopleQuery): Promise<Page<string>> {
-  const found = await visit.peopleNamed({ ...asked, limit: asked.limit + 1 });
+export async function findPageOfPeople(visit: Visit, asked: PeopleQuery): Promise<Page<string>> {
+  const found = await visit.listNamedPeople({ ...asked, limit: asked.limit + 1 });
   const rows = found.slice(0, asked.limit).map(({ person }) => person);
   return found.length > asked.limit ? { rows, next: rows.at(-1) as string } : { rows };
 }
@@ -49,7 +52,10 @@ export async function pageOfPeople(visit: Visit, asked: PeopleQuery): Promise<Pa
 /** The number of rows to read between yields: about a millisecond of work. */
 const ROWS_PER_YIELD = 250;
 
-/** Collects the people in `rows`. For a few people in a large city, this is faster than looking everybody up. */
+/**
+ * Collects the person ids in `rows` into a set. When only a few people in a large community match, filtering by this
+ * set is faster than looking each person up.
+ */
 export function* collectPeople<R>(
   rows: Iterable<R>,
   personOf: (row: R) => string,

@@ -3,7 +3,7 @@ import { buttonClass } from './button-link.tsx';
 
 interface Props {
   readonly visit: Visit;
-  /** Where the next page starts. The last page has no cursor, and shows no link. */
+  /** The cursor for the next page. Null or undefined on the last page, where no link is shown. */
   readonly next: string | number | null | undefined;
   /** The list's path, if it may differ from the current one. */
   readonly path?: string;
@@ -19,15 +19,15 @@ interface Props {
   readonly button?: boolean;
   /** Leaves out the paragraph around the link. */
   readonly inline?: boolean;
-  /** Goes on that paragraph. */
+  /** The CSS class of the paragraph around the link. */
   readonly class?: string;
 }
 
-function nextAddress({ visit, next, path = visit.path, query, param = 'cursor', anchor }: Props): string {
+function nextPageUrl({ visit, next, path = visit.path, query, param = 'cursor', anchor }: Props): string {
   const search = new URLSearchParams();
   for (const [name, value] of Object.entries({ ...query, [param]: next }))
     if (value !== undefined) search.set(name, String(value));
-  // `visit.to` adds the moment being read.
+  // Remove `asOf`, because `visit.to` adds it again if the reader is viewing a past time.
   search.delete('asOf');
   const address = visit.to(`${path}?${search.toString()}`);
   return anchor === undefined ? address : `${address}#${anchor}`;
@@ -38,7 +38,7 @@ export function Pager(props: Props) {
   const { visit, next, label = visit.words.readable.next, rel, button, inline } = props;
   if (next === undefined || next === null) return null;
   const link = (
-    <a class={button ? buttonClass({ variant: 'secondary' }) : undefined} rel={rel} href={nextAddress(props)}>
+    <a class={button ? buttonClass({ variant: 'secondary' }) : undefined} rel={rel} href={nextPageUrl(props)}>
       {label}
     </a>
   );

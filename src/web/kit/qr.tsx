@@ -29,7 +29,7 @@ const pathCache = new Remembered<ReturnType<typeof buildQrPath>>(500);
  * @param label describes the link's target for screen readers
  * @param isLasting caches the code; use it only for text that recurs and is not secret
  */
-export function Qr({
+export function QrCode({
   text,
   label,
   isLasting = false,

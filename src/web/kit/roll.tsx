@@ -1,5 +1,5 @@
-// Shows a vote's tally as a bar across the whole roll, with a quorum marker. Each choice has a pattern as well as a
-// colour.
+// Shows a vote's tally as a bar whose full width is the number of eligible voters, with a marker for the quorum. Each
+// choice has a pattern as well as a colour.
 import type { Visit } from '../visit.ts';
 
 export interface RollTally {
@@ -14,10 +14,13 @@ export interface RollTally {
   readonly quorum?: number | undefined;
 }
 
-const percent = (part: number, whole: number): string =>
+const formatPercent = (part: number, whole: number): string =>
   `${whole === 0 ? 0 : Math.round((part / whole) * 10_000) / 100}%`;
 
-/** Beyond this share of the bar, the quorum label goes left of the marker, because it would not fit on the right. */
+/**
+ * If the quorum marker is further along the bar than this fraction, its label goes on the left, because it would not
+ * fit on the right.
+ */
 const LABEL_FLIP_SHARE = 0.7;
 
 function QuorumMark({
@@ -29,7 +32,7 @@ function QuorumMark({
   readonly quorum: number;
   readonly roll: number;
 }) {
-  const x = percent(quorum, roll);
+  const x = formatPercent(quorum, roll);
   const side = quorum / roll > LABEL_FLIP_SHARE ? { dx: -7, 'text-anchor': 'end' as const } : { dx: 7 };
   return (
     <>
@@ -55,7 +58,9 @@ function BarSegments({
       {parts.map(([votes, look]) => {
         const x = before;
         before += votes;
-        return votes === 0 ? null : <rect x={percent(x, roll)} width={percent(votes, roll)} height="100%" {...look} />;
+        return votes === 0 ? null : (
+          <rect x={formatPercent(x, roll)} width={formatPercent(votes, roll)} height="100%" {...look} />
+        );
       })}
     </>
   );
@@ -90,7 +95,7 @@ export function RollBar({ visit, vote }: { readonly visit: Visit; readonly vote:
 }
 
 /** The bar with its numbers below it. */
-export function Roll({ visit, vote }: { readonly visit: Visit; readonly vote: RollTally }) {
+export function RollBarWithCounts({ visit, vote }: { readonly visit: Visit; readonly vote: RollTally }) {
   const { words, say } = visit;
   const { roll, yes, no, abstain, carried = 0 } = vote;
   return (
@@ -122,7 +127,7 @@ export function Roll({ visit, vote }: { readonly visit: Visit; readonly vote: Ro
 }
 
 /** Shows only how many have voted. Used while ballots are still sealed, and for votes between several options. */
-export function Turnout({
+export function TurnoutBar({
   visit,
   roll,
   cast,

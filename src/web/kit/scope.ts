@@ -1,9 +1,9 @@
 // Describes a delegation's scope: one proposal, a topic or everything.
-import { proposalIn, topicIn } from '#governance';
+import { proposalOfScope, topicOfScope } from '#governance';
 import type { Visit } from '../visit.ts';
 import { humaniseCode } from './clause.ts';
 
-export function scopeInWords(
+export function describeDelegationScope(
   {
     words: {
       decisions: { delegating: words },
@@ -12,7 +12,7 @@ export function scopeInWords(
   scope: string,
   titleOf: (proposal: string) => string | undefined,
 ): string {
-  const [topic, proposal] = [topicIn(scope), proposalIn(scope)];
+  const [topic, proposal] = [topicOfScope(scope), proposalOfScope(scope)];
   if (proposal !== undefined) return words.onProposal({ title: titleOf(proposal) ?? '' });
   return topic === undefined ? words.onAll : words.onTopic({ topic: humaniseCode(topic) });
 }

@@ -10,7 +10,7 @@ export interface Step {
   readonly isEnd?: boolean;
 }
 
-export const Steps = ({ visit, steps }: { readonly visit: Visit; readonly steps: readonly Step[] }) => (
+export const DatedStepList = ({ visit, steps }: { readonly visit: Visit; readonly steps: readonly Step[] }) => (
   <ol class="steps">
     {steps.map(({ at, text, isAhead, isEnd }) => (
       <li class={isAhead ? 'next' : undefined}>

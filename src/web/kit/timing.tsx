@@ -1,8 +1,14 @@
-// Labels a late entry or a correction with when it happened and when it was recorded.
+// Shows two dates for a late entry or a correction: when the event happened, and when it was recorded.
 import type { Timing } from '#custody';
 import type { Visit } from '../visit.ts';
 
-export function BothDates({ visit, timing }: { readonly visit: Visit; readonly timing: Timing | undefined }) {
+export function HappenedAndRecordedDates({
+  visit,
+  timing,
+}: {
+  readonly visit: Visit;
+  readonly timing: Timing | undefined;
+}) {
   if (!timing) return null;
   const { words, say } = visit;
   const { kind, happenedAt, recordedAt } = timing;

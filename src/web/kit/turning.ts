@@ -4,17 +4,19 @@ import type { VoteOutlook } from '#governance';
 import type { Visit } from '../visit.ts';
 
 /**
- * The fewest further no votes that would defeat a passing proposal. Undefined if all outstanding votes are not enough.
+ * The smallest number of further no votes that would defeat a proposal that is currently passing. Undefined if it would
+ * still pass even if all remaining voters said no.
  */
-export function noVotesToDefeat({ rule, roll, yes, no, abstain, outstanding }: VoteOutlook): number | undefined {
-  const passesWith = (more: number): boolean =>
+export function countNoVotesToDefeat({ rule, roll, yes, no, abstain, outstanding }: VoteOutlook): number | undefined {
+  const passesWithMoreNoVotes = (more: number): boolean =>
     decideVoteOutcome(rule, { yes, no: no + more, abstain, roll }) === 'passed';
-  if (passesWith(outstanding)) return undefined;
-  // Binary search is safe: extra no votes can complete a quorum, but never turn a defeat into a pass.
+  if (passesWithMoreNoVotes(outstanding)) return undefined;
+  // Binary search works because the proposal is passing now. Once extra no votes defeat it, more of them cannot make it
+  // pass again.
   let [low, high] = [0, outstanding];
   while (high - low > 1) {
     const middle = Math.floor((low + high) / 2);
-    if (passesWith(middle)) low = middle;
+    if (passesWithMoreNoVotes(middle)) low = middle;
     else high = middle;
   }
   return high;
@@ -26,7 +28,7 @@ export function describeTurningPoint(
 ): string {
   const { outcome, yesNeeded } = outlook;
   if (outcome === 'passed') {
-    const no = noVotesToDefeat(outlook);
+    const no = countNoVotesToDefeat(outlook);
     return no === undefined ? turning.settled : turning.passes({ count: no, formatted: say.number(no) });
   }
   if (yesNeeded === null) return turning.lost;

@@ -1,8 +1,8 @@
 // Parses amounts as people type them: with a decimal point or comma, and with or without thousands separators.
 
 /**
- * Returns an unformatted decimal string, or undefined if the text is not a number. `1,250` and `1.250` are ambiguous,
- * so the reader's language decides, matching how the page formats numbers.
+ * Returns the amount as a plain decimal string, or undefined if the text is not a number. `1,250` and `1.250` are
+ * ambiguous, so they are read in the way that the reader's language formats numbers.
  */
 export function parseAmount(typed: string, language: string): string | undefined {
   const text = typed.trim().replace(/(?<=\d)[\s'’](?=\d{3}(?!\d))/g, '');

@@ -10,11 +10,12 @@ const addresses = new LinkifyIt({ fuzzyLink: true, fuzzyEmail: false })
 /** Quotation marks end an address, whichever language they come from. */
 const QUOTATION_MARK = /([“”„«»])/;
 
-function withLinks(text: string): ComponentChildren[] {
+function linkifyText(text: string): ComponentChildren[] {
   const parts: ComponentChildren[] = [];
   let done = 0;
   for (const { index, lastIndex, raw, schema } of addresses.match(text) ?? []) {
-    // A bare domain without `www.` could just as well be a file name, or two sentences with a missing space.
+    // Do not link a bare domain without `www.`. It could just as well be a file name, or two sentences with a missing
+    // space.
     if (schema === '' && !/^www\./i.test(raw)) continue;
     parts.push(
       text.slice(done, index),
@@ -37,7 +38,7 @@ export function UserText({ as: Tag = 'p', class: style, children }: Props) {
   return (
     <Tag class={style ? `${style} written` : 'written'}>
       {toChildArray(children).map((child) =>
-        typeof child === 'string' ? child.split(QUOTATION_MARK).map(withLinks) : child,
+        typeof child === 'string' ? child.split(QUOTATION_MARK).map(linkifyText) : child,
       )}
     </Tag>
   );

@@ -1,4 +1,5 @@
-// Hand-written meanings for events whose text in the record is missing, or too vague for a programmer.
+// Hand-written descriptions of event types for programmers. They are used where an event has no text on the public
+// record page, or that text is too vague.
 
 export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   // The charter and its people

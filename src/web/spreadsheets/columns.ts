@@ -39,13 +39,17 @@ export function isQuantity(value: unknown): value is Quantity {
   return typeof amount === 'string' && UNITS.some((known) => known === unit);
 }
 
-const textOf = (value: unknown): string => (typeof value === 'string' || typeof value === 'number' ? `${value}` : '');
+const toCellText = (value: unknown): string =>
+  typeof value === 'string' || typeof value === 'number' ? `${value}` : '';
 
-/** Each method takes a heading key and, by default, reads the row property with the same name. */
+/**
+ * Builds the columns of a spreadsheet. Most methods take a heading key and, by default, read the row property with the
+ * same name.
+ */
 export class Columns {
   readonly visit: Visit;
   readonly lookups: Lookups;
-  /** The list's rows. An empty list has one blank row, so that its properties are known. */
+  /** The list's rows. An empty list is represented by one blank row, so that its columns can still be worked out. */
   readonly rows: readonly Row[];
   private readonly words: Words;
 
@@ -61,21 +65,21 @@ export class Columns {
   number = (heading: Heading, value?: Value): Column => this.column('number', heading, value);
   date = (heading: Heading, value?: Value): Column => this.column('date', heading, value);
 
-  /** If a property has no translated heading, its API name is used. */
+  /** Builds a column. If the property has no translated heading, the heading is made from its name in the API. */
   column(kind: Column['kind'], name: string, value: Value = (row) => row[name]): Column {
     const { headings } = this.words.spreadsheets;
     const heading = Object.hasOwn(headings, name) ? headings[name as Heading] : propertyToHeading(name);
-    return { heading, kind, of: (row) => textOf(value(row)) };
+    return { heading, kind, of: (row) => toCellText(value(row)) };
   }
 
   /** The name of a person or party, if the viewer may see it. */
   name(heading: Heading, property: string = heading): Column {
-    return this.text(heading, ({ [property]: id }) => isUuid(id) && this.visit.nameFirst(id));
+    return this.text(heading, ({ [property]: id }) => isUuid(id) && this.visit.capitalisedName(id));
   }
 
   /** An enum value, translated into the viewer's language. */
   choice(heading: Heading, labels: Readonly<Record<string, string>>, property: string = heading): Column {
-    return this.text(heading, (row) => labels[textOf(row[property])] ?? row[property]);
+    return this.text(heading, (row) => labels[toCellText(row[property])] ?? row[property]);
   }
 
   /** The number on a lot's label. */
@@ -83,13 +87,16 @@ export class Columns {
     return this.text(heading, ({ [property]: lot }) => isUuid(lot) && formatLotNumber(lotNumberOf(lot)));
   }
 
-  materialName = (code: unknown): string => this.visit.materialName(textOf(code)) ?? textOf(code);
+  materialName = (code: unknown): string => this.visit.materialName(toCellText(code)) ?? toCellText(code);
   material = (): Column => this.text('material', (row) => this.materialName(row['material']));
   materialCode = (): Column => this.text('materialCode', (row) => row['material']);
   wasteCode = (): Column =>
-    this.text('wasteCode', (row) => this.lookups.custody.material.get(textOf(row['material']))?.wasteCode);
+    this.text('wasteCode', (row) => this.lookups.custody.material.get(toCellText(row['material']))?.wasteCode);
 
-  /** The row's own amount. Masses go in a `Kilograms` column, whichever unit they were entered in. */
+  /**
+   * Columns for the row's own `amount` and `unit`. Masses go in a `Kilograms` column, whichever unit they were entered
+   * in.
+   */
   amount(): Column[] {
     const { units } = this.words.spreadsheets;
     return this.columnsByUnit(
@@ -99,8 +106,8 @@ export class Columns {
   }
 
   /**
-   * Columns for another quantity, such as `Accepted (kg)`. The property is either a quantity or an amount in the row's
-   * unit.
+   * Columns for a further quantity in the row, such as `Accepted (kg)`. The property holds either a quantity with its
+   * own unit, or a bare amount in the row's unit.
    */
   quantity(name: string, value: Value = (row) => row[name]): Column[] {
     const { heading } = this.column('number', name);
@@ -114,15 +121,20 @@ export class Columns {
     );
   }
 
-  /** Litres and pieces get their own columns if any row uses them, so that every column can be summed. */
+  /**
+   * Builds one column per unit, so that each column can be summed. Kilograms always get one. Litres and pieces get one
+   * only if a row uses them.
+   */
   private columnsByUnit(value: Value, heading: (unit: (typeof BASE_UNITS)[number]) => string): Column[] {
-    const amountIn = (unit: string) => (row: Row) => {
+    const amountReaderForUnit = (unit: string) => (row: Row) => {
       const found = value(row);
       const base = isQuantity(found) && found.amount !== '' ? inBaseUnit(found) : undefined;
       return base?.unit === unit ? base.amount : '';
     };
-    return BASE_UNITS.map((unit): Column => ({ heading: heading(unit), kind: 'number', of: amountIn(unit) })).filter(
-      ({ of }, index) => BASE_UNITS[index] === 'KGM' || this.rows.some((row) => of(row) !== ''),
-    );
+    return BASE_UNITS.map((unit): Column => ({
+      heading: heading(unit),
+      kind: 'number',
+      of: amountReaderForUnit(unit),
+    })).filter(({ of }, index) => BASE_UNITS[index] === 'KGM' || this.rows.some((row) => of(row) !== ''));
   }
 }

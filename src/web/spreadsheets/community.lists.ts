@@ -8,8 +8,8 @@ import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 
 /**
- * Uses the certified count, or the running count if the viewer may see it. A vote between options has no yes or no
- * counts.
+ * The yes, no and abstain columns. They show the certified count, or else the running count if the viewer may see it.
+ * They are empty for a vote between several options.
  */
 const voteColumns = ({ number }: Columns): Column[] =>
   (['yes', 'no', 'abstain'] as const).map((choice) =>
@@ -31,7 +31,7 @@ const proposalColumns = (make: Columns): Column[] => [
 
 function sessionColumns(make: Columns): Column[] {
   const { visit, lookups } = make;
-  const titleOf = (item: AgendaItem): string | undefined =>
+  const agendaItemTitleOf = (item: AgendaItem): string | undefined =>
     'words' in item ? item.words : findVisibleProposal(lookups.governance, visit.viewer, item.proposal)?.title;
   return [
     make.date('beginsAt'),
@@ -43,19 +43,19 @@ function sessionColumns(make: Columns): Column[] {
     make.number('present'),
     make.name('convenedBy'),
     make.text('agenda', ({ agenda }) =>
-      (agenda as readonly AgendaItem[]).flatMap((item) => titleOf(item) ?? []).join('; '),
+      (agenda as readonly AgendaItem[]).flatMap((item) => agendaItemTitleOf(item) ?? []).join('; '),
     ),
   ];
 }
 
 function memberColumns(make: Columns): Column[] {
   const { spreadsheets, decisions } = make.visit.words;
-  const offices = (roles: readonly Role[]) => roles.filter((role) => role !== 'member');
+  const withoutMemberRole = (roles: readonly Role[]) => roles.filter((role) => role !== 'member');
   return [
     make.text('name'),
     make.choice('state', spreadsheets.members, 'status'),
     make.text('roles', ({ roles }) =>
-      offices(roles as readonly Role[])
+      withoutMemberRole(roles as readonly Role[])
         .map((role) => decisions.proposing.roles[role][0])
         .join(', '),
     ),
@@ -75,13 +75,13 @@ const partyColumns = (make: Columns): Column[] => [
 ];
 
 /** Every protocol and barrier that caused the refusal. */
-const rulesOf = ({ clauses, barriers }: Row) => [
+const refusingRulesOf = ({ clauses, barriers }: Row) => [
   ...(clauses as readonly DecidingClause[]).map(({ protocol, words }) => ({ code: protocol, words })),
   ...(barriers as readonly DecidingBarrier[]).map(({ barrier, words }) => ({ code: barrier, words })),
 ];
 
-const joinRules = (describe: (rule: ReturnType<typeof rulesOf>[number]) => string) => (row: Row) =>
-  [...new Set(rulesOf(row).map(describe))].join('; ');
+const joinRules = (describe: (rule: ReturnType<typeof refusingRulesOf>[number]) => string) => (row: Row) =>
+  [...new Set(refusingRulesOf(row).map(describe))].join('; ');
 
 const ruleTitleColumn = ({ text, visit }: Columns): Column =>
   text(

@@ -6,8 +6,8 @@ import type { Visit } from '../visit.ts';
 import { propertyToHeading, type Column, type Row } from './columns.ts';
 
 /**
- * Spreadsheets run a cell that starts with one of these characters as a formula. Text after any separator is escaped
- * too, since the separator varies by country.
+ * Matches the places where a spreadsheet would start a formula: a cell that begins with `=`, `+`, `-`, `@`, a tab or a
+ * carriage return. It also matches after any possible separator, because the separator varies by country.
  */
 const FORMULA = /(^|[,;\t\r\n])(?=[=+\-@\t\r])/g;
 /** A plain decimal, as used in quantities. */
@@ -42,7 +42,7 @@ const quoteCell = (text: string, separator: string): string =>
   text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 
 /** The rows' property names in order of first appearance, leaving out nested and always-empty ones. */
-function plainProperties(rows: readonly Row[]): string[] {
+function listScalarProperties(rows: readonly Row[]): string[] {
   const plain = rows.flatMap((row) =>
     Object.entries(row)
       .filter(([, value]) => typeof value !== 'object' || value === null)
@@ -52,26 +52,27 @@ function plainProperties(rows: readonly Row[]): string[] {
 }
 
 /**
- * An id that has a name gets two columns, the name and the id. A blank row has no ids, so its `names` lists those
- * properties.
+ * Builds a column for each top-level property. A property that holds the id of a person or party gets two: the name and
+ * the id. The blank row of an empty list has no ids, so its `names` object says which properties would hold them.
  */
-function plainColumns(visit: Visit, shown: readonly Row[]): Omit<Column, 'kind'>[] {
-  return plainProperties(shown).flatMap((name) => {
+function buildScalarColumns(visit: Visit, shown: readonly Row[]): Omit<Column, 'kind'>[] {
+  return listScalarProperties(shown).flatMap((name) => {
     const heading = propertyToHeading(name);
-    const of = (row: Row) => formatCsvValue(visit, name, row[name]);
-    const isNamed = ({ [name]: value, names }: Row): boolean =>
+    const formatCell = (row: Row) => formatCsvValue(visit, name, row[name]);
+    const holdsNamedId = ({ [name]: value, names }: Row): boolean =>
       isUuid(value) ? visit.nameOf(value) !== undefined : value === '' && name in Object(names);
-    if (!shown.some(isNamed)) return { heading, of };
+    if (!shown.some(holdsNamedId)) return { heading, of: formatCell };
     return [
       { heading, of: (row: Row) => formatCsvValue(visit, name, visit.nameOf(String(row[name]))) },
-      { heading: `${heading} (id)`, of },
+      { heading: `${heading} (id)`, of: formatCell },
     ];
   });
 }
 
 export interface CsvParts {
   /**
-   * The rows to read the plain columns from, one per list row. An empty list has one blank row, to supply the headings.
+   * The rows from which the columns for top-level properties are read, one per list row. For an empty list, pass one
+   * blank row to supply the headings.
    */
   readonly plain?: readonly Row[];
   readonly columns?: readonly Column[];
@@ -80,7 +81,7 @@ export interface CsvParts {
 export function toCsv(visit: Visit, rows: readonly Row[], { plain = rows, columns = [] }: CsvParts = {}): string {
   // In languages with a decimal comma, spreadsheets expect semicolons between columns.
   const separator = hasDecimalComma(visit) ? ';' : ',';
-  const first = plainColumns(visit, plain);
+  const first = buildScalarColumns(visit, plain);
   const lines = [
     [...first, ...columns].map(({ heading }) => heading),
     ...rows.map((row, index) => [

@@ -6,7 +6,10 @@ import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 
-/** A heap has no single source or ticket. */
+/**
+ * The columns for a lot's source and weighing ticket. A heap mixes many deliveries, so it has no single source or
+ * ticket.
+ */
 function lotSourceColumns({ text, visit, lookups: { heaps } }: Columns): Column[] {
   const isHeap = ({ key }: Row): boolean => isMixed(heaps, String(key));
   return [
@@ -47,28 +50,31 @@ interface RunLine {
   readonly mass: Quantity;
   readonly material?: string;
   readonly quantity?: Quantity;
-  /** The name of a loss. */
+  /** Set only for a loss, which has a name instead of a material. */
   readonly name?: string;
 }
 
-/** For a run's inputs, outputs and losses: the total mass, and a text listing the lines. */
+/** Two columns each for a production run's inputs, outputs and losses: their total mass, and a text that lists them. */
 function runBalanceColumns(make: Columns): Column[] {
-  const inWords = ({ mass, material, quantity = mass, name }: RunLine): string =>
+  const describeRunLine = ({ mass, material, quantity = mass, name }: RunLine): string =>
     `${name ?? make.materialName(material)}: ${formatExactQuantity(make.visit, quantity)}`;
   const NOTHING: Quantity = { amount: '0', unit: 'KGM' };
   return (['inputs', 'outputs', 'losses'] as const).flatMap((side) => {
     const linesOf = (row: Row) => row[side] as readonly RunLine[];
     return [
       ...make.quantity(side, (row) => linesOf(row).reduce((sum, { mass }) => add(sum, mass), NOTHING)),
-      make.text(side, (row) => linesOf(row).map(inWords).join('; ')),
+      make.text(side, (row) => linesOf(row).map(describeRunLine).join('; ')),
     ];
   });
 }
 
 type Sums = readonly (Pick<Balance, 'material' | 'quantity'> & Row)[];
 
-/** Amounts by source and by holder go in separate columns, because each set adds up to the whole stock. */
-function flowRows(body: unknown): Row[] {
+/**
+ * Builds the rows of the flows spreadsheet. Amounts by source and amounts by holder go in separate columns. Each set
+ * adds up to the whole stock, so one column would count it twice.
+ */
+function toFlowRows(body: unknown): Row[] {
   const { sources, holders, unweighed } = body as Readonly<Record<'sources' | 'holders' | 'unweighed', Sums>>;
   return [
     ...sources.map(({ quantity, ...sum }) => ({ ...sum, fromSource: quantity })),
@@ -185,7 +191,7 @@ export const CUSTODY_LISTS: ListSheets = {
     },
     columns: (make) => [make.material(), make.wasteCode(), ...make.amount(), make.number('lots'), make.materialCode()],
   },
-  '/flows': { title: 'flows', rowsIn: flowRows, columns: flowColumns },
+  '/flows': { title: 'flows', rowsIn: toFlowRows, columns: flowColumns },
   '/shares': { nested: (make) => [shareColumn(make)] },
   '/yields': {
     nested: (make) => [

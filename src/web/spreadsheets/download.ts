@@ -9,12 +9,18 @@ import { Columns, type Row } from './columns.ts';
 import { COMMUNITY_LISTS } from './community.lists.ts';
 import { toCsv } from './csv.ts';
 import { CUSTODY_LISTS } from './custody.lists.ts';
-import { blankValueFor, columnsForPeople, nestedColumns, type ListSheet, type ListSheets } from './list.ts';
+import {
+  blankValueFor,
+  chooseWorkbookColumns,
+  quantityAndNestedColumns,
+  type ListSheet,
+  type ListSheets,
+} from './list.ts';
 import { buildWorkbook } from './workbook.ts';
 
 const LISTS: ListSheets = { ...CUSTODY_LISTS, ...COMMUNITY_LISTS };
 
-export const sheetFor = (route: string): ListSheet => LISTS[route] ?? {};
+export const findSheetSettings = (route: string): ListSheet => LISTS[route] ?? {};
 
 async function createColumnBuilder(visit: Visit, { rows, schema }: WholeList, headings: Words): Promise<Columns> {
   const [custody, heaps, governance] = await Promise.all([
@@ -26,20 +32,20 @@ async function createColumnBuilder(visit: Visit, { rows, schema }: WholeList, he
   return new Columns(visit, { custody, heaps, governance }, shapes, headings);
 }
 
-export async function asWorkbook(visit: Visit, list: WholeList): Promise<SheetFile> {
-  const sheet = sheetFor(list.route);
+export async function exportAsWorkbook(visit: Visit, list: WholeList): Promise<SheetFile> {
+  const sheet = findSheetSettings(list.route);
   const title = visit.words.spreadsheets.titles[sheet.title ?? 'list'];
-  const columns = columnsForPeople(await createColumnBuilder(visit, list, visit.words), sheet);
+  const columns = chooseWorkbookColumns(await createColumnBuilder(visit, list, visit.words), sheet);
   const day = visit.say.local(visit.now).slice(0, 10);
   return { name: `${title} ${day}`, content: await buildWorkbook(visit, title, columns, list.rows) };
 }
 
-/** CSV headings are always in English. */
-export async function asCsv(visit: Visit, list: WholeList): Promise<SheetFile> {
-  const sheet = sheetFor(list.route);
+/** Exports the list as CSV. The headings are always in English. */
+export async function exportAsCsv(visit: Visit, list: WholeList): Promise<SheetFile> {
+  const sheet = findSheetSettings(list.route);
   const make = await createColumnBuilder(visit, list, wordsIn('en'));
   const parts = sheet.rowsIn
-    ? { plain: [], columns: columnsForPeople(make, sheet) }
-    : { plain: withMaterialsNamed(visit, make.lookups, make.rows), columns: nestedColumns(make, sheet) };
+    ? { plain: [], columns: chooseWorkbookColumns(make, sheet) }
+    : { plain: withMaterialsNamed(visit, make.lookups, make.rows), columns: quantityAndNestedColumns(make, sheet) };
   return { content: toCsv(visit, list.rows, parts) };
 }

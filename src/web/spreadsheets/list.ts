@@ -8,16 +8,19 @@ export interface ListSheet {
   readonly title?: keyof Words['spreadsheets']['titles'];
   /** The columns of the workbook, which is meant for people. */
   readonly columns?: (make: Columns) => readonly Column[];
-  /** Columns for the rows' nested values. In CSV they come last. */
+  /** Extra columns for values that are nested inside the rows. In a CSV file they come last. */
   readonly nested?: (make: Columns) => readonly Column[];
   /** Extracts rows from a response that is not a page of rows. The CSV then has the same columns as the workbook. */
   readonly rowsIn?: (body: unknown) => readonly Row[];
 }
 
-/** Keyed by the route's API path. */
+/** Each list's spreadsheet settings, keyed by the route's API path. */
 export type ListSheets = Readonly<Record<string, ListSheet>>;
 
-/** Builds an empty value with the schema's shape. A blank row supplies the headings for an empty list. */
+/**
+ * Builds an empty value with the schema's shape. If a list has no rows, such a blank row still lets us work out its
+ * column headings.
+ */
 export function blankValueFor({ type, properties, anyOf, oneOf, $ref }: JsonSchema, name = ''): unknown {
   const [choice] = anyOf ?? oneOf ?? [];
   if (choice) return blankValueFor(choice, name);
@@ -28,11 +31,11 @@ export function blankValueFor({ type, properties, anyOf, oneOf, $ref }: JsonSche
   return name === 'unit' ? 'KGM' : '';
 }
 
-const propertiesOf = (rows: readonly Row[]): string[] => [...new Set(rows.flatMap((row) => Object.keys(row)))];
+const listPropertyNames = (rows: readonly Row[]): string[] => [...new Set(rows.flatMap((row) => Object.keys(row)))];
 
 /** Columns for every quantity in the rows, in base units, followed by the list's own nested columns. */
-export function nestedColumns(make: Columns, { nested }: ListSheet): Column[] {
-  const properties = propertiesOf(make.rows);
+export function quantityAndNestedColumns(make: Columns, { nested }: ListSheet): Column[] {
+  const properties = listPropertyNames(make.rows);
   return [
     ...(properties.includes('amount') && properties.includes('unit') ? make.amount() : []),
     ...properties
@@ -45,24 +48,26 @@ export function nestedColumns(make: Columns, { nested }: ListSheet): Column[] {
 /** Properties left out of workbooks, because they are only useful to programs or are shown in kilograms instead. */
 const NOT_FOR_PEOPLE = /^(key|since|position|amount|unit)$|(Hash|Root|Revision)$/;
 
-function plainColumn(make: Columns, name: string): Column | undefined {
+function inferColumnForProperty(make: Columns, name: string): Column | undefined {
   const { visit, rows } = make;
   const values = rows.map((row) => row[name]).filter((value) => value !== null && value !== undefined);
-  const all = (test: (value: unknown) => boolean): boolean => values.length > 0 && values.every(test);
+  const everyValuePasses = (test: (value: unknown) => boolean): boolean => values.length > 0 && values.every(test);
   const hasName = (value: unknown): boolean => !isUuid(value) || visit.nameOf(value) !== undefined;
   if (name === 'lot') return make.lot();
   if (name === 'material') return make.material();
-  if (all((value) => typeof value === 'number')) return make.column('number', name);
-  if (all((value) => typeof value === 'string' && INSTANT.test(value))) return make.column('date', name);
-  if (all((value) => typeof value === 'boolean'))
+  if (everyValuePasses((value) => typeof value === 'number')) return make.column('number', name);
+  if (everyValuePasses((value) => typeof value === 'string' && INSTANT.test(value))) return make.column('date', name);
+  if (everyValuePasses((value) => typeof value === 'boolean'))
     return make.column('text', name, ({ [name]: is }) => is !== null && visit.words.readable[is ? 'yes' : 'no']);
-  if (!all((value) => typeof value === 'string') || !values.some(hasName)) return undefined;
+  if (!everyValuePasses((value) => typeof value === 'string') || !values.some(hasName)) return undefined;
   return make.column('text', name, ({ [name]: value }) => (isUuid(value) ? visit.nameOf(value) : value));
 }
 
 /** The list's own columns or, by default, every property that is useful to people. */
-export const columnsForPeople = (make: Columns, list: ListSheet): readonly Column[] =>
+export const chooseWorkbookColumns = (make: Columns, list: ListSheet): readonly Column[] =>
   list.columns?.(make) ?? [
-    ...propertiesOf(make.rows).flatMap((name) => (NOT_FOR_PEOPLE.test(name) ? [] : (plainColumn(make, name) ?? []))),
-    ...nestedColumns(make, list),
+    ...listPropertyNames(make.rows).flatMap((name) =>
+      NOT_FOR_PEOPLE.test(name) ? [] : (inferColumnForProperty(make, name) ?? []),
+    ),
+    ...quantityAndNestedColumns(make, list),
   ];

@@ -6,7 +6,10 @@ import { writeWorkbook, type Worksheet } from '#runtime';
 import type { Visit } from '../visit.ts';
 import type { Column, Row } from './columns.ts';
 
-/** Excel treats a file as damaged if a cell has more than 32,767 UTF-16 units, and one character can take two. */
+/**
+ * Splits a text into pieces that each fit into a cell. Excel treats a file as damaged if a cell has more than 32,767
+ * UTF-16 units, and one character can take two.
+ */
 const CELL_OF_TEXT = /.{1,16000}/gsu;
 const ROWS_IN_A_TURN = 200;
 /** Column widths, in characters. */
@@ -15,24 +18,25 @@ const WIDTH = { least: 8, date: 16, most: 50, margin: 2 };
 /** A proposal's text can be too long for one cell, so it continues in further columns. */
 function splitLongTextColumn({ words }: Visit, column: Column, rows: readonly Row[]): Column[] {
   if (column.heading !== words.spreadsheets.headings.prose) return [column];
-  const partsOf = (row: Row): readonly string[] => column.of(row).match(CELL_OF_TEXT) ?? [];
-  const length = rows.reduce((most, row) => Math.max(most, partsOf(row).length), 1);
+  const splitIntoCells = (row: Row): readonly string[] => column.of(row).match(CELL_OF_TEXT) ?? [];
+  const length = rows.reduce((most, row) => Math.max(most, splitIntoCells(row).length), 1);
   return Array.from({ length }, (_, part) => ({
     heading: part === 0 ? column.heading : `${column.heading} (${words.spreadsheets.continued})`,
     kind: 'text',
-    of: (row) => partsOf(row)[part] ?? '',
+    of: (row) => splitIntoCells(row)[part] ?? '',
   }));
 }
 
 /**
- * Spreadsheets have no time zones, so use the community's local time. They store times as fractions of a day, so add a
- * millisecond to stop programs that round down from showing 12:00 as 11:59.
+ * Converts a timestamp to the community's local time, because spreadsheets have no time zones.
+ * It adds a millisecond. Spreadsheets store times as fractions of a day, and programs that round down would otherwise
+ * show 12:00 as 11:59.
  */
-const localDate = (say: Visit['say'], at: Instant): Date => new Date(`${say.local(at)}:00.001Z`);
+const toSpreadsheetDate = (say: Visit['say'], at: Instant): Date => new Date(`${say.local(at)}:00.001Z`);
 
 function toCellValue({ say }: Visit, kind: Column['kind'], value: string): string | number | Date | null {
   if (value === '') return null;
-  if (kind === 'date') return localDate(say, value as Instant);
+  if (kind === 'date') return toSpreadsheetDate(say, value as Instant);
   return kind === 'text' ? value : Number(value);
 }
 

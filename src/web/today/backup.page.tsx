@@ -15,7 +15,7 @@ export function LastBackup({ visit, last }: BackupShown & { readonly visit: Visi
   if (last !== undefined && days <= RECENT_DAYS)
     return (
       <section>
-        <p class="soft">{backup.recent({ when: visit.when(last) })}</p>
+        <p class="soft">{backup.recent({ when: visit.formatDayAndTime(last) })}</p>
       </section>
     );
   return (

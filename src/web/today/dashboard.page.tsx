@@ -113,7 +113,7 @@ export function News({
     words: { today },
     say,
   } = visit;
-  const isLongAgo = since !== undefined && visit.until(since) < -8 * DAY;
+  const isLongAgo = since !== undefined && visit.msUntil(since) < -8 * DAY;
   return (
     <section class="lately">
       <h2>{since === undefined ? today.lately : today.news({ since: isLongAgo ? say.day(since) : undefined })}</h2>

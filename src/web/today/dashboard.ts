@@ -1,6 +1,11 @@
 // Members' first page as plain data: everything as of one moment.
 import { listActsOfPerson, SELF, type CommunityTables } from '#community';
-import { attemptCountsFor, attemptCountsSince, type AttemptCounts, type DefenceTables } from '#defence/defence-log';
+import {
+  listVisibleAttemptCounts,
+  subtractAttemptCounts,
+  type AttemptCounts,
+  type DefenceTables,
+} from '#defence/defence-log';
 import { upcomingExpiries, proposalsUnderWay, type Clock, type mandatesView } from '#governance';
 import { after, type Instant } from '#kernel';
 import {
@@ -13,7 +18,7 @@ import {
 } from '#personal/my-page';
 import type { ReaderOf } from '#runtime';
 import type { ProtocolRow } from '#governance/proposals/pages/protocol-status.page.tsx';
-import { recentRefusals, type RecentRefusals } from '#governance/proposals/pages/recent-refusals.ts';
+import { loadRecentRefusals, type RecentRefusals } from '#governance/proposals/pages/recent-refusals.ts';
 import type { ReadTasks } from '../tasks.ts';
 import type { Visit } from '../visit.ts';
 import { gateOf, type Gate } from './gate.ts';
@@ -122,9 +127,9 @@ export async function dashboard(
   const materials = (code: string): string => custody.material.get(code)?.name ?? code;
   const rows = proposalsUnderWay(governance, viewer);
   const ends = upcomingExpiries(governance, mandates, now);
-  const refused = attemptCountsFor(defence, viewer);
+  const refused = listVisibleAttemptCounts(defence, viewer);
   const refusedSince = async (position: number): Promise<number> =>
-    sumOf(attemptCountsSince(refused, await lookups.refusedBefore(position, viewer)));
+    sumOf(subtractAttemptCounts(refused, await lookups.refusedBefore(position, viewer)));
   const [counted, days, emergencies] = await Promise.all([
     lookups.countsOf(rows, governance, delegations, people),
     lookups.lastDays(visit, DAYS),
@@ -163,7 +168,7 @@ export async function dashboard(
     guide: waiting ? nextSteps(visit, governance, custody) : [],
     protocols: {
       rows: governance.protocol.list({ order: 'newest', limit: MOST_PROTOCOLS }).rows,
-      refusals: await recentRefusals(visit, (refusals) => lookups.latestRefusals(refusals)),
+      refusals: await loadRecentRefusals(visit, (refusals) => lookups.latestRefusals(refusals)),
     },
     stock: isWall ? undefined : lookups.stock(custody, people, viewer, visit.community?.community ?? ''),
     news,

@@ -1,4 +1,4 @@
-import { summaryPath } from '#defence/siphoning/pages/summary-names.ts';
+import { partySummaryPath } from '#defence/siphoning/pages/summary-names.ts';
 import type { Visit } from '../visit.ts';
 import type { Gate } from './gate.ts';
 
@@ -78,7 +78,7 @@ export function GateSection({
           {gate.parties.slice(0, isWall ? 4 : 12).map(({ party, days, all }) => (
             <tr>
               <th scope="row">
-                {isWall ? visit.name(party) : <a href={visit.to(summaryPath(party))}>{visit.name(party)}</a>}
+                {isWall ? visit.name(party) : <a href={visit.to(partySummaryPath(party))}>{visit.name(party)}</a>}
               </th>
               {days.map((n) => (
                 <td>

@@ -1,5 +1,5 @@
 // Refused at the gate: whose requests protocols refused on each of the last days.
-import { attemptCountsSince, type AttemptCounts } from '#defence/defence-log';
+import { subtractAttemptCounts, type AttemptCounts } from '#defence/defence-log';
 
 export interface RefusedParty {
   readonly party: string;
@@ -26,9 +26,9 @@ export function gateOf(days: readonly CountedBy[], now: readonly AttemptCounts[]
   const ends = [...days.slice(1).map(({ before }) => before), now];
   const byDay = days.map(
     ({ before }, i) =>
-      new Map(attemptCountsSince(ends[i] as readonly AttemptCounts[], before).map(({ party, all }) => [party, all])),
+      new Map(subtractAttemptCounts(ends[i] as readonly AttemptCounts[], before).map(({ party, all }) => [party, all])),
   );
-  const total = attemptCountsSince(now, days[0]?.before ?? []);
+  const total = subtractAttemptCounts(now, days[0]?.before ?? []);
   return {
     days: days.map(({ begins }) => begins),
     parties: total

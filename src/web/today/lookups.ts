@@ -4,11 +4,11 @@ import { Injectable } from '@nestjs/common';
 import { communityView, type CommunityTables } from '#community';
 import { maySee } from '#kernel';
 import { stockFlows, lastStockChange, type CustodyTables } from '#custody';
-import { attemptCountsFor, defenceLogView, type AttemptCounts, type DefenceTables } from '#defence/defence-log';
+import { listVisibleAttemptCounts, defenceLogView, type AttemptCounts, type DefenceTables } from '#defence/defence-log';
 import {
   snapshotDelegations,
   currentVoteKey,
-  interimTallyOf,
+  computeInterimTally,
   type DelegationTables,
   type GovernanceTables,
   type ProposalRow,
@@ -63,7 +63,10 @@ export class Lookups {
   async refusedBefore(position: number, viewer: Visit['viewer']): Promise<readonly AttemptCounts[]> {
     if (position < 1) return [];
     const find = async (): Promise<readonly AttemptCounts[]> =>
-      attemptCountsFor((await this.views.read(defenceLogView, { asOf: position, waitFor: position })).tables, viewer);
+      listVisibleAttemptCounts(
+        (await this.views.read(defenceLogView, { asOf: position, waitFor: position })).tables,
+        viewer,
+      );
     // Members all see the same; others see only their own.
     return maySee(viewer, ['community']) ? this.counts.get(String(position), find) : find();
   }
@@ -114,7 +117,7 @@ export class Lookups {
         return [
           row.key,
           await this.votes.get(name, async () =>
-            interimTallyOf(governance, row, all, {
+            computeInterimTally(governance, row, all, {
               frozen: (await this.views.read(communityView, at)).tables,
               present,
             }),

@@ -5,7 +5,7 @@ import type { Quantity } from '#kernel';
 import type { Visit } from '../visit.ts';
 import { SIZE, TOGETHER, type Knot, type Stream } from './stream.ts';
 
-const mass = (visit: Visit, kg: number): string => visit.amount({ amount: String(kg), unit: 'KGM' });
+const mass = (visit: Visit, kg: number): string => visit.formatQuantity({ amount: String(kg), unit: 'KGM' });
 /** `4.3 t`: where room is short. */
 const brief = ({ say }: Visit, kg: number): string =>
   kg >= 1000 ? `${say.decimal(kg / 1000)} t` : `${say.decimal(kg)} kg`;
@@ -130,7 +130,7 @@ function Sums({
               <th scope="row">{ends(end)}</th>
               {columns.map((material) => {
                 const quantity = at(end, material);
-                return <td class="n">{quantity ? visit.amount(quantity) : ''}</td>;
+                return <td class="n">{quantity ? visit.formatQuantity(quantity) : ''}</td>;
               })}
             </tr>
           ))}
@@ -215,7 +215,8 @@ function Stock({ visit, stock, materials }: Shown) {
           {today.unweighed({
             amounts: say.list(
               flows.unweighed.map(
-                ({ material, quantity }) => `${materials.get(material) ?? material} (${visit.amount(quantity)})`,
+                ({ material, quantity }) =>
+                  `${materials.get(material) ?? material} (${visit.formatQuantity(quantity)})`,
               ),
             ),
           })}

@@ -19,8 +19,8 @@ export function greeting({ words: { today } }: Visit, name: string, tasks: reado
 
 function until(visit: Visit, { kind, deadline: at = '' }: Task): string {
   const { today } = visit.words;
-  if (kind !== 'sessions') return today.closes({ when: visit.deadline(at) });
-  return at <= visit.now ? today.begun : today.begins({ when: visit.when(at) });
+  if (kind !== 'sessions') return today.closes({ when: visit.formatDeadline(at) });
+  return at <= visit.now ? today.begun : today.begins({ when: visit.formatDayAndTime(at) });
 }
 
 /** The most pressing task, with its button. */

@@ -20,12 +20,12 @@ import { Backups, ExampleCast, Post, type Html } from '#http';
 import { listAwaitingAttention } from '#personal/my-page';
 import { readOwnContact, noticesView, shouldWarnOfNoMail } from '#personal/notices';
 import { FeatureTasks } from '../feature-tasks.ts';
-import { gatheringsOnToday } from '#defence/gatherings/pages/list.page.tsx';
+import { renderUpcomingGatheringsSection } from '#defence/gatherings/pages/list.page.tsx';
 import { findRuleLink } from '../kit/rules.ts';
-import { runningLivePagesSection } from '#chronicle/live/pages/section.tsx';
+import { renderRunningLivePages } from '#chronicle/live/pages/section.tsx';
 import { Pages } from '../pages.ts';
 import { Page, Visiting } from '../routing.ts';
-import { storiesOnToday } from '#chronicle/stories/pages/list.page.tsx';
+import { renderLatestStoriesSection } from '#chronicle/stories/pages/list.page.tsx';
 import type { Visit } from '../visit.ts';
 import { dashboard, type DashboardTables } from './dashboard.ts';
 import { Dashboard } from './dashboard.page.tsx';
@@ -56,7 +56,11 @@ export class TodayPages {
     const isOutside = visit.viewer.parties.length > 0 && !isWall;
     const gatherings = isWall
       ? null
-      : [await runningLivePagesSection(visit), await gatheringsOnToday(visit), await storiesOnToday(visit)];
+      : [
+          await renderRunningLivePages(visit),
+          await renderUpcomingGatheringsSection(visit),
+          await renderLatestStoriesSection(visit),
+        ];
     const main = isOutside
       ? [await this.outside(visit, shown), gatherings]
       : Visitors({ visit, shown, isWall, gatherings });
@@ -79,9 +83,9 @@ export class TodayPages {
     const seesBackup = !visit.isPast && !isWall && visit.viewer.roles.includes('steward');
     const backup = seesBackup && this.backups ? { last: await this.backups.last() } : undefined;
     const gatherings = [
-      await runningLivePagesSection(visit),
-      await gatheringsOnToday(visit),
-      !isWall && (await storiesOnToday(visit)),
+      await renderRunningLivePages(visit),
+      await renderUpcomingGatheringsSection(visit),
+      !isWall && (await renderLatestStoriesSection(visit)),
     ];
     const main = Dashboard({ visit, shown, isWall, noLetters, unconfirmed, backup, gatherings });
     return this.pages.show(visit, {

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Task } from '#personal/my-page';
-import { excerpt } from '../kit/excerpt.ts';
+import { shortenToExcerpt } from '../kit/excerpt.ts';
 import { Phrase } from '../kit/phrase.tsx';
 import { RollBar } from '../kit/roll.tsx';
 import { UserText } from '../kit/written.tsx';
@@ -37,7 +37,7 @@ function InForce({
         {inForce.slice(0, isWall ? MOST_ON_WALL : undefined).map(({ protocol, title, prose, enactedAt }) => (
           <li>
             {isWall ? <b>{title}</b> : <a href={visit.to(`/protocols/${protocol}`)}>{title}</a>}
-            <span>{visit.words.people.said({ text: excerpt(prose) })}</span>
+            <span>{visit.words.people.said({ text: shortenToExcerpt(prose) })}</span>
             <span class="small">{today.since({ day: say.day(enactedAt) })}</span>
           </li>
         ))}
@@ -98,7 +98,7 @@ function OpenVotes({
         {votes.map(({ proposal, title, closesAt }) => (
           <li>
             {isWall ? <b>{title}</b> : <a href={visit.to(`/proposals/${proposal}`)}>{title}</a>}
-            <span>{today.closes({ when: visit.deadline(closesAt) })}</span>
+            <span>{today.closes({ when: visit.formatDeadline(closesAt) })}</span>
           </li>
         ))}
       </ul>
@@ -159,7 +159,7 @@ export function Visitors({
         <Phrase of={today.whatItIs({ name: community?.name ?? '' })} />
       </h1>
       <UserText class="big quote">
-        {visit.words.people.said({ text: excerpt(community?.charterText ?? '', 320) })}
+        {visit.words.people.said({ text: shortenToExcerpt(community?.charterText ?? '', 320) })}
       </UserText>
       <div class="two">
         <div>
@@ -245,7 +245,7 @@ export function Outside({
               {own.refused.map(({ attempt, material, quantity, at, because }) => (
                 <li>
                   <a href={visit.to(`/refused-requests/${attempt}`)}>
-                    {material}, {visit.amount(quantity)}
+                    {material}, {visit.formatQuantity(quantity)}
                   </a>
                   <span>{because && today.refusedBy({ rule: because })}</span>
                   <span class="small">{say.day(at)}</span>

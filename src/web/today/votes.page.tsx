@@ -1,7 +1,7 @@
 // On Today: every open vote, once, with how it stands and whether it waits for the reader.
 import type { Task } from '#personal/my-page';
-import { excerpt } from '../kit/excerpt.ts';
-import { Roll, RollBar, Turnout } from '../kit/roll.tsx';
+import { shortenToExcerpt } from '../kit/excerpt.ts';
+import { RollBarWithCounts, RollBar, TurnoutBar } from '../kit/roll.tsx';
 import { describeTurningPoint } from '../kit/turning.ts';
 import type { Visit } from '../visit.ts';
 import { TaskCard } from './tasks.page.tsx';
@@ -23,13 +23,13 @@ function Standing({ visit, vote }: { readonly visit: Visit; readonly vote: VoteS
   if (vote.bar)
     return (
       <>
-        <Roll visit={visit} vote={vote.bar} />
+        <RollBarWithCounts visit={visit} vote={vote.bar} />
         {vote.outlook && <p class="soft">{describeTurningPoint(visit, vote.outlook)}</p>}
       </>
     );
   return vote.turnout ? (
     <>
-      <Turnout visit={visit} {...vote.turnout} />
+      <TurnoutBar visit={visit} {...vote.turnout} />
       <p class="soft">{visit.words.roll.secret}</p>
     </>
   ) : null;
@@ -66,12 +66,12 @@ export function Votes({ visit, votes, task, isWall }: Props) {
       ) : (
         <>
           <h2>{titleOf(first)}</h2>
-          <p class="soft">{today.closes({ when: visit.deadline(first.closesAt) })}</p>
+          <p class="soft">{today.closes({ when: visit.formatDeadline(first.closesAt) })}</p>
         </>
       )}
       {!isWall && (
         <p class="soft">
-          {people.said({ text: excerpt(first.prose) })} {visit.name(first.proposer)}
+          {people.said({ text: shortenToExcerpt(first.prose) })} {visit.name(first.proposer)}
         </p>
       )}
       <Standing visit={visit} vote={first} />
@@ -83,7 +83,7 @@ export function Votes({ visit, votes, task, isWall }: Props) {
                 {titleOf(vote)}
                 {vote.isMine && <span class="unseen"> {today.notVoted}</span>}
               </span>
-              <span class="soft">{today.closes({ when: visit.deadline(vote.closesAt) })}</span>
+              <span class="soft">{today.closes({ when: visit.formatDeadline(vote.closesAt) })}</span>
               {vote.bar && <RollBar visit={visit} vote={{ ...vote.bar, quorum: undefined }} />}
             </li>
           ))}

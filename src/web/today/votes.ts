@@ -1,5 +1,5 @@
 // Open votes as the first page tells them: how they stand, and which of them matters most.
-import { quorumOf } from '#community';
+import { ballotsNeededForQuorum } from '#community';
 import {
   isElectionVote,
   isVotingOpen,
@@ -52,7 +52,7 @@ function standing(
   return {
     prospect: outlook.outcome as OpenVote['prospect'],
     outlook,
-    bar: { ...counts, roll, quorum: quorumOf(outlook.rule, roll) },
+    bar: { ...counts, roll, quorum: ballotsNeededForQuorum(outlook.rule, roll) },
   };
 }
 

@@ -1,11 +1,11 @@
 // Carrying another community's clauses over to our materials and parties.
 import { randomUUID } from 'node:crypto';
 import { expect, test } from '@jest/globals';
-import { applyMatches, modelProtocols, type Match, type ProtocolFile } from '#chronicle/adoption';
+import { applyMatches, listModelProtocols, type Match, type ProtocolFile } from '#chronicle/adoption';
 import type { Clause, Untouchable } from '#community';
 
 const [smelter, barge, depot, ourSmelter] = [randomUUID(), randomUUID(), randomUUID(), randomUUID()];
-const [model] = modelProtocols('en') as [ProtocolFile];
+const [model] = listModelProtocols('en') as [ProtocolFile];
 
 const keeping: Untouchable = {
   kind: 'untouchable',

@@ -25,7 +25,7 @@ class Response extends EventEmitter {
 function admitting() {
   const downloads = new Downloads();
   return (address: string, response = new Response(), prepare = () => Promise.resolve('files')) =>
-    downloads.admit(address, response as unknown as ServerResponse, prepare);
+    downloads.prepareInSlot(address, response as unknown as ServerResponse, prepare);
 }
 
 const BUSY = { name: 'TooManyDownloads' };

@@ -1,7 +1,13 @@
 // Who may add a medium, who may see it, and that a withdrawal is for good.
 import { describe, test } from '@jest/globals';
 import { NOTHING_PUBLIC } from '#community';
-import { mediaPlaced, mediaView, mediumDecider, withdrawMediumDecider, type MediumEvent } from '#chronicle/media';
+import {
+  buildMediaPlacedEvent,
+  mediaView,
+  mediumDecider,
+  withdrawMediumDecider,
+  type MediumEvent,
+} from '#chronicle/media';
 import { given, NOON } from '../../support/given.ts';
 import { EVERYTHING_PUBLIC } from './pictures.ts';
 
@@ -38,10 +44,15 @@ test('withdrawing needs the link and nothing else', () => {
 
 describe('the view', () => {
   const row = { file, description: 'Kaito sings.', consent: 'agreed', isWithdrawn: false };
-  const placed = [added, described, mediaPlaced('/a', [medium], NOON), mediaPlaced('/b', [medium], NOON)];
+  const placed = [
+    added,
+    described,
+    buildMediaPlacedEvent('/a', [medium], NOON),
+    buildMediaPlacedEvent('/b', [medium], NOON),
+  ];
 
   test('keeps a medium on one page when another page drops it, or it is uploaded again', () => {
-    given(mediaView, placed, mediaPlaced('/a', [], NOON), added).then('medium', {
+    given(mediaView, placed, buildMediaPlacedEvent('/a', [], NOON), added).then('medium', {
       [medium]: { ...row, places: { '/b': NOON } },
     });
   });

@@ -3,11 +3,11 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { formatPublicKey, logOriginOf, signCheckpoint, createSigner } from '#history/proofs';
+import { formatPublicKey, logOriginName, signCheckpoint, createSigner } from '#history/proofs';
 
 export type Manner = (response: ServerResponse) => void;
 
-export const newSigner = () => createSigner(logOriginOf(randomUUID()), randomBytes(32));
+export const newSigner = () => createSigner(logOriginName(randomUUID()), randomBytes(32));
 
 export type OtherTown = Awaited<ReturnType<typeof openOtherTown>>;
 

@@ -74,7 +74,7 @@ describe('a site', () => {
 
   function asked(manner: Manner, outbound = new Outbound({ permitted: ['127.0.0.1'] })) {
     other.manners.set('/odd', manner);
-    return refusalOf(outbound.json(`${other.url}/odd`));
+    return refusalOf(outbound.getJson(`${other.url}/odd`));
   }
 
   test.each<[string, Manner, string]>([

@@ -1,7 +1,7 @@
 // Who may write a story, what may go into it, and how it is published and corrected.
 import { describe, test } from '@jest/globals';
 import { derivedId } from '#kernel';
-import { mediaPlaced } from '#chronicle/media';
+import { buildMediaPlacedEvent } from '#chronicle/media';
 import type { StoryEvent } from '#chronicle/stories';
 import { storyMediumDecider, quoteDecider, storyDecider } from '#chronicle/stories/story.ts';
 import { COMMAND, given, NOON } from '../../support/given.ts';
@@ -102,7 +102,7 @@ describe('a correction', () => {
     const added: StoryEvent = { type: 'StoryMediumAdded', data: { story, number: 1, medium: 'a' } };
     corrects(drafted, added, published, removed).then(
       { type: 'StoryCorrected', data: { ...content, note } },
-      mediaPlaced(`/stories/${story}`, [], NOON),
+      buildMediaPlacedEvent(`/stories/${story}`, [], NOON),
     );
   });
 });

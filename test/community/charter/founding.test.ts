@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
   charter,
-  codeHash,
+  hashSecretCode,
   founderInvitationIds,
   foundingDecider,
   FOUNDING_RULES,
@@ -20,7 +20,7 @@ const [ZARA, ILMARI, NOOR, STRANGER] = [1, 2, 3, 4].map((n) => `0000000${n}-0000
   string,
   string,
 ];
-const codeHashOf = (invitation: string): string => codeHash(`code of ${invitation}`);
+const codeHashOf = (invitation: string): string => hashSecretCode(`code of ${invitation}`);
 const nobody = { codeHashOf, person: person.initial };
 
 const founding3 = {

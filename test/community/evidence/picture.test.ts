@@ -2,7 +2,7 @@
 import { crc32 } from 'node:zlib';
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { withoutMetadata } from '#community/evidence/picture.ts';
+import { stripPictureMetadata } from '#community/evidence/picture.ts';
 import { EXIF, jpegSegment, POSITION, withPosition } from '../../support/photo.ts';
 
 const hex = (digits: string): Buffer => Buffer.from(digits, 'hex');
@@ -38,21 +38,21 @@ const WEBP = riff(
 
 test('a JPEG keeps its scans, colours and orientation, and loses everything else', () => {
   const bytes = joined(hex('ffd8'), jpegSegment(0xe1, 'Exif\0\0', TURNED), COLOURS, SCAN, SCAN, hex('ffd9'));
-  expect(withoutMetadata(JPEG)).toEqual({ type: 'image/jpeg', bytes });
+  expect(stripPictureMetadata(JPEG)).toEqual({ type: 'image/jpeg', bytes });
 });
 
 test('a PNG and a WebP are cleaned in the same way', () => {
-  expect(withoutMetadata(PNG)?.bytes).toEqual(
+  expect(stripPictureMetadata(PNG)?.bytes).toEqual(
     png(['IHDR', 'size'], ['eXIf', TURNED], ['IDAT', 'pixels'], ['IEND', '']),
   );
-  expect(withoutMetadata(WEBP)?.bytes).toEqual(
+  expect(stripPictureMetadata(WEBP)?.bytes).toEqual(
     riff('RIFF', 'WEBP', riff('VP8X', hex('0800')), riff('VP8 ', 'odd'), riff('EXIF', TURNED)),
   );
 });
 
 test('no cleaned copy is made of another format, or of a truncated photo', () => {
   for (const file of [joined('\0\0\0\x18ftypheic'), JPEG.subarray(0, 60), PNG.subarray(0, 60), WEBP.subarray(0, 60)])
-    expect(withoutMetadata(file)).toBeUndefined();
+    expect(stripPictureMetadata(file)).toBeUndefined();
 });
 
 test('a damaged byte never makes cleaning fail with an error', () => {
@@ -60,7 +60,7 @@ test('a damaged byte never makes cleaning fail with an error', () => {
     fc.property(fc.constantFrom(JPEG, PNG, WEBP), fc.nat(), fc.nat(255), (file, at, byte) => {
       const damaged = Buffer.from(file);
       damaged[at % file.length] = byte;
-      expect(() => withoutMetadata(damaged)).not.toThrow();
+      expect(() => stripPictureMetadata(damaged)).not.toThrow();
     }),
     { numRuns: 2_000 },
   );

@@ -15,7 +15,7 @@ import {
   person,
   PUBLIC,
   representationDecider,
-  viewerOf,
+  loadViewer,
   type CharterEvent,
   type InvitationEvent,
   type LoadNow,
@@ -297,25 +297,25 @@ describe('the viewer', () => {
       (recorded(streams[stream] ?? []) as Recorded<never>[]).reduce(fold.evolve, fold.initial);
 
   test('an unlinked person is treated as the public, but keeps their id', () => {
-    expect(viewerOf(ILMARI, world({}), NOON)).toEqual({ ...PUBLIC, person: ILMARI });
-    expect(viewerOf(undefined, world({}), NOON)).toEqual(PUBLIC);
+    expect(loadViewer(ILMARI, world({}), NOON)).toEqual({ ...PUBLIC, person: ILMARI });
+    expect(loadViewer(undefined, world({}), NOON)).toEqual(PUBLIC);
   });
 
   test('a representative acts for their party while the term lasts', () => {
     const load = world({ [`person-${ILMARI}`]: [linked], 'party-p': [registered, appointed] });
-    expect(viewerOf(ILMARI, load, NOON)).toMatchObject({
+    expect(loadViewer(ILMARI, load, NOON)).toMatchObject({
       linked: true,
       member: false,
       roles: [],
       parties: ['p'],
       until: after(NOON, { days: 30 }),
     });
-    expect(viewerOf(ILMARI, load, after(NOON, { days: 31 }))).toMatchObject({ linked: true, parties: [] });
+    expect(loadViewer(ILMARI, load, after(NOON, { days: 31 }))).toMatchObject({ linked: true, parties: [] });
   });
 
   test('a keeper acts for the community itself', () => {
     const load = world({ [`member-${ILMARI}`]: [admitted(ILMARI, ['member', 'keeper'])], 'charter-self': [founded] });
-    expect(viewerOf(ILMARI, load, NOON)).toMatchObject({
+    expect(loadViewer(ILMARI, load, NOON)).toMatchObject({
       member: true,
       roles: ['member', 'keeper'],
       parties: ['mossgate'],

@@ -3,13 +3,13 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
   admissionDecider,
-  admissionsAfter,
+  applyEventToAdmissions,
   admissionsOf,
   communityView,
   isOnRoll,
   judgeDrawingProcess,
   leavingDecider,
-  drawOf,
+  drawCandidates,
   membership,
   strikingOffProcess,
   officeholdingDecider,
@@ -23,7 +23,7 @@ import {
   readMemberSuspension,
   suspensionDeadlinesProcess,
   termEndingProcess,
-  viewerOf,
+  loadViewer,
   type Admission,
   type MembershipEvent,
   type ReinstatementReason,
@@ -406,7 +406,7 @@ describe('a suspension', () => {
       return lots.data;
     };
     const { seed, judges } = lot(['d', 'c', 'b', 'a']);
-    expect(judges).toEqual(drawOf(seed, ['a', 'b', 'c', 'd'], 3));
+    expect(judges).toEqual(drawCandidates(seed, ['a', 'b', 'c', 'd'], 3));
     expect(lot(['a', 'b']).judges).toHaveLength(1);
     expect(drawing().state).toMatchObject({ status: 'member' });
   });
@@ -511,7 +511,7 @@ describe('visibility', () => {
 
   test('a suspended or former member sees what strangers see', () => {
     const viewing = (...events: readonly MembershipEvent[]) =>
-      viewerOf(
+      loadViewer(
         MARA,
         (fold, stream) =>
           (recorded(stream === 'member-mara' ? events : []) as Recorded<never>[]).reduce(fold.evolve, fold.initial),
@@ -605,7 +605,7 @@ describe('the roll', () => {
           expected,
         );
         // Later on, a vote by that roll is lost by leaving alone.
-        const now = events.reduce<readonly Admission[]>(admissionsAfter, []);
+        const now = events.reduce<readonly Admission[]>(applyEventToAdmissions, []);
         const hasLeft = events.slice(cut).some(({ type }) => type === 'MemberLeft');
         expect(now.some((one) => qualifiesForRoll(one, freeze, rule))).toBe(expected.length > 0 && !hasLeft);
         expect(admissionsOf(tablesAfter(communityView, events), MARA)).toEqual(now);

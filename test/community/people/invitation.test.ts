@@ -3,10 +3,10 @@ import { describe, expect, test } from '@jest/globals';
 import {
   invitationAcceptanceDecider,
   charter,
-  codeHash,
+  hashSecretCode,
   FOUNDING_RULES,
   invitation,
-  invitationCode,
+  deriveInvitationCode,
   invitationDecider,
   personLinkingDecider,
   membership,
@@ -30,7 +30,7 @@ const [ZARA, ILMARI, NOOR] = [1, 2, 3].map((n) => `0000000${n}-0000-5000-8000-00
 ];
 const INVITATION = '00000000-0000-5000-8000-00000000000a';
 const CODE = 'a code that only its holder knows';
-const codeHashOf = (id: string): string => codeHash(`code of ${id}`);
+const codeHashOf = (id: string): string => hashSecretCode(`code of ${id}`);
 const LATER = after(NOON, { days: 14 });
 const NEXT_YEAR = after(NOON, { days: 365 });
 
@@ -44,7 +44,7 @@ const founded: CharterEvent = {
     charterText: '',
     firstFounder: ZARA,
     firstFounderName: 'sealed.zara',
-    founderInvitations: [{ invitation: INVITATION, codeHash: codeHash(CODE), expiresAt: LATER }],
+    founderInvitations: [{ invitation: INVITATION, codeHash: hashSecretCode(CODE), expiresAt: LATER }],
     rules: FOUNDING_RULES,
   },
 };
@@ -68,11 +68,11 @@ const REPRESENTATIVE: InvitationTerms = {
 };
 const issued = (terms: InvitationTerms): InvitationEvent => ({
   type: 'InvitationIssued',
-  data: { invitation: INVITATION, codeHash: codeHash(CODE), expiresAt: LATER, ...terms },
+  data: { invitation: INVITATION, codeHash: hashSecretCode(CODE), expiresAt: LATER, ...terms },
 });
 const issuedForPoster = (): InvitationEvent => ({
   type: 'InvitationIssued',
-  data: { invitation: INVITATION, codeHash: codeHash(CODE), expiresAt: LATER, purpose: 'member', several: true },
+  data: { invitation: INVITATION, codeHash: hashSecretCode(CODE), expiresAt: LATER, purpose: 'member', several: true },
 });
 const acceptedBy = (by: string, terms: InvitationTerms): InvitationEvent => ({
   type: 'InvitationAccepted',
@@ -160,9 +160,9 @@ describe('inviting', () => {
 
   test('the code can be recovered, but only with the key', () => {
     const key = Buffer.alloc(32, 1);
-    expect(invitationCode(key, INVITATION)).toBe(invitationCode(key, INVITATION));
-    expect(invitationCode(key, INVITATION)).toMatch(/^[\w-]{43}$/);
-    expect(invitationCode(Buffer.alloc(32, 2), INVITATION)).not.toBe(invitationCode(key, INVITATION));
+    expect(deriveInvitationCode(key, INVITATION)).toBe(deriveInvitationCode(key, INVITATION));
+    expect(deriveInvitationCode(key, INVITATION)).toMatch(/^[\w-]{43}$/);
+    expect(deriveInvitationCode(Buffer.alloc(32, 2), INVITATION)).not.toBe(deriveInvitationCode(key, INVITATION));
   });
 });
 

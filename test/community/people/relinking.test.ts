@@ -4,8 +4,8 @@ import * as fc from 'fast-check';
 import {
   invitationAcceptanceDecider,
   admissionDecider,
-  admissionsAfter,
-  codeHash,
+  applyEventToAdmissions,
+  hashSecretCode,
   identityReplacementProcess,
   invitation,
   isLinked,
@@ -42,7 +42,7 @@ const linked: PersonEvent = {
 };
 const moved: PersonEvent = {
   type: 'RelinkingMoved',
-  data: { person: MARA, relinking: R, by: ZARA, codeHash: codeHash(CODE), expiresAt: WEEK },
+  data: { person: MARA, relinking: R, by: ZARA, codeHash: hashSecretCode(CODE), expiresAt: WEEK },
 };
 const claimed = (identity = NEW, relinkingId = R): PersonEvent => ({
   type: 'PersonClaimed',
@@ -66,8 +66,8 @@ const context: RelinkingContext = {
   other: person.initial,
   claimed: undefined,
   entered: undefined,
-  codeHashOf: () => codeHash(CODE),
-  letterHashOf: () => codeHash('K7QF2MXR9TPAH3WD'),
+  codeHashOf: () => hashSecretCode(CODE),
+  letterHashOf: () => hashSecretCode('K7QF2MXR9TPAH3WD'),
 };
 const withOther = (...past: readonly PersonEvent[]): RelinkingContext => ({
   ...context,
@@ -116,7 +116,7 @@ describe('a relinking', () => {
     const [nils, another] = [OTHER, 'another relinking'];
     const nilsMoved: PersonEvent = {
       type: 'RelinkingMoved',
-      data: { person: nils, relinking: another, by: ZARA, codeHash: codeHash(CODE), expiresAt: WEEK },
+      data: { person: nils, relinking: another, by: ZARA, codeHash: hashSecretCode(CODE), expiresAt: WEEK },
     };
     const claimsNils = (...ofMara: readonly PersonEvent[]) =>
       given(relinkingDecider, claimed(), {
@@ -211,14 +211,17 @@ describe('a person on a register who has no identity', () => {
     const own = folded(membership, at(admitted, { position: 99 }));
     expect(own.admissions).toEqual([{ ...entered, as: 'admitted', onScreenSince: 99 }]);
     expect(
-      admissionsAfter(own.admissions ?? [], { ...recorded([admitted])[0], position: 99 } as Recorded<MembershipEvent>),
+      applyEventToAdmissions(own.admissions ?? [], {
+        ...recorded([admitted])[0],
+        position: 99,
+      } as Recorded<MembershipEvent>),
     ).toEqual(own.admissions);
   });
 });
 
 describe('an identity', () => {
   test('that claims to be one person cannot become another, and that person is told about its token', () => {
-    const invited = { terms: { purpose: 'member' }, codeHash: codeHash(CODE), expiresAt: WEEK } as const;
+    const invited = { terms: { purpose: 'member' }, codeHash: hashSecretCode(CODE), expiresAt: WEEK } as const;
     const accepts = given(
       invitationAcceptanceDecider,
       {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import {
   charter,
-  foundingLink,
+  createFoundingLink,
   FOUNDING_RULES,
   person,
   readSignInPath,
@@ -122,7 +122,7 @@ describe('a link', () => {
   });
 
   test('for founding stops working once there is a community, even if unused', () => {
-    const link = foundingLink(ZARA, LINK.until);
+    const link = createFoundingLink(ZARA, LINK.until);
     const command = { ...link, code: signInLinkCode(KEY, link) };
     expect(given(signInDecider, [], context).when('SignInByLink', command).decision.accepted).toBe(true);
     given(signInDecider, [], { ...context, ...inTown })

@@ -6,7 +6,7 @@ import {
   charter,
   communityView,
   memberImportProcess,
-  isBeingEntered,
+  isImportTakingEffect,
   membership,
   personIdForNumber,
   registerFold,
@@ -201,7 +201,7 @@ test('a partly entered import stops rolls from being fixed, whatever is decided 
         const parts = past
           .slice(past.findLastIndex(({ type }) => type === 'ImportProposed'))
           .filter(({ type }) => type === 'MembersEntered').length;
-        if (parts > 0 && parts < 3) expect(isBeingEntered(folded(registerFold, ...past), NOON)).toBe(true);
+        if (parts > 0 && parts < 3) expect(isImportTakingEffect(folded(registerFold, ...past), NOON)).toBe(true);
       }
     }),
   );

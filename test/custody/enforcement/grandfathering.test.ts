@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from '@jest/globals';
 import { CHARTER_STREAM, type CharterEvent, type Clause } from '#community';
 import {
   grandfatheredView,
-  grandfatheredHoldings,
+  listGrandfatheredHoldings,
   lapseForbiddenProcess,
   materialCustodyView,
   enactmentReviewProcess,
@@ -78,7 +78,7 @@ describe('an enactment', () => {
       },
     ]);
     const rows = (name: string, filter = {}) =>
-      grandfatheredHoldings(town.tables(grandfatheredView), town.viewer(name), filter).rows.map(({ lot }) => lot);
+      listGrandfatheredHoldings(town.tables(grandfatheredView), town.viewer(name), filter).rows.map(({ lot }) => lot);
     expect(rows('zara')).toEqual([theirs, lent, owned, carried]);
     expect(rows('museum-agent', { protocol: 'silk-stays' })).toEqual([theirs, lent, owned, carried]);
     expect(rows('carts-agent')).toEqual([]);

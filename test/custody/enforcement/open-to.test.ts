@@ -1,7 +1,7 @@
 // What a party from outside could ask for, by what is in force.
 import { expect, test } from '@jest/globals';
 import { CHARTER_STREAM, type CharterEvent } from '#community';
-import { requestableMaterials } from '#custody';
+import { listRequestableMaterials } from '#custody';
 import { mandatesView, protocolStatusView } from '#governance';
 import { after } from '#kernel';
 import { InMemoryTown, idOf, MIDSUMMER, silkStays } from '../in-memory-town.ts';
@@ -10,7 +10,7 @@ test('a party can get the materials that no protocol or barrier keeps from it', 
   const town = await InMemoryTown.found();
   for (const name of ['meridian', 'aurelia']) await town.party(name, 'external');
   const open = (party: string, days = 0) =>
-    requestableMaterials(
+    listRequestableMaterials(
       idOf(party),
       ['biosilk', 'pet-flakes'],
       town.tables(protocolStatusView),

@@ -2,7 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { checkCustody, ledgerView } from '#custody/ledger';
-import { ledgerAccounts } from '#custody/ledger/ledger.queries.ts';
+import { listLedgerAccounts } from '#custody/ledger/ledger.queries.ts';
 import { traceLot, type TraceSide } from '#custody/ledger/trace.ts';
 import type { Viewer, Event } from '#kernel';
 import { buildOutline, sumParts } from '#custody/ledger/pages/outline.ts';
@@ -167,6 +167,6 @@ describe('the check', () => {
 
   test('matches the accounts that people read', () => {
     const tables = tablesAfter(ledgerView, altered(4, { left: kg(47) }));
-    expect(ledgerAccounts(tables, member, {}).rows).toMatchObject([{ intake: '100', held: '97', difference: '3' }]);
+    expect(listLedgerAccounts(tables, member, {}).rows).toMatchObject([{ intake: '100', held: '97', difference: '3' }]);
   });
 });

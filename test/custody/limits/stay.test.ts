@@ -5,7 +5,7 @@ import {
   stayDeadlineProcess,
   materialCustodyView,
   overdueNotingProcess,
-  overdueLots,
+  listOverdueLots,
   previewInquiry,
   enactmentReviewProcess,
 } from '#custody';
@@ -51,7 +51,7 @@ const hands = async (lot: string, to: string, by: string, from = 'kaito'): Promi
   }));
 const judged = () => town.events('StayJudged').map(({ data }) => data);
 const overdue = (name = 'kaito') =>
-  overdueLots(town.tables(materialCustodyView), town.viewer(name), 10).map(({ key }) => key);
+  listOverdueLots(town.tables(materialCustodyView), town.viewer(name), 10).map(({ key }) => key);
 
 describe('a lot held until a clause’s time limit', () => {
   test('becomes overdue at that instant, is recorded with the clause, and is listed as overdue', async () => {
@@ -142,7 +142,7 @@ describe('a lot held until a clause’s time limit', () => {
     await hands(lot, carts, 'carts-agent');
     await passes({ days: 10 });
     const found = (name: string, ...custodians: readonly string[][]) =>
-      overdueLots(town.tables(materialCustodyView), town.viewer(name), 1, ...custodians).map(({ key }) => key);
+      listOverdueLots(town.tables(materialCustodyView), town.viewer(name), 1, ...custodians).map(({ key }) => key);
     expect([found('carts-agent'), found('kaito', [carts])]).toEqual([[lot], [lot]]);
   });
 

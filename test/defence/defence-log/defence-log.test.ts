@@ -4,8 +4,8 @@ import type { Viewer } from '#kernel';
 import { OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import {
-  attemptCountsFor,
-  attemptCountsSince,
+  listVisibleAttemptCounts,
+  subtractAttemptCounts,
   defenceLogView,
   listDeniedOffers,
   findEvidence,
@@ -183,7 +183,8 @@ describe('refused requests', () => {
   });
 
   test('are counted between any two moments, by party and by what denied them', () => {
-    const counted = (at: number) => attemptCountsFor(view.tables((attempts[at] as { head: number }).head), member);
+    const counted = (at: number) =>
+      listVisibleAttemptCounts(view.tables((attempts[at] as { head: number }).head), member);
     for (const [from, to] of [
       [0, 71],
       [10, 11],
@@ -195,14 +196,14 @@ describe('refused requests', () => {
         party: idOf(name),
         all: between.filter(({ party }) => party === idOf(name)).length,
       })).filter(({ all }) => all > 0);
-      expect(attemptCountsSince(counted(to), counted(from))).toEqual(
+      expect(subtractAttemptCounts(counted(to), counted(from))).toEqual(
         expected.map(({ party, all }) => ({ party, all, under: { 'silk-stays': all } })),
       );
     }
-    expect(attemptCountsFor(tables, town.viewer('meridian-agent')).map(({ party, all }) => [party, all])).toEqual([
-      [idOf('meridian'), 36],
-    ]);
-    expect(attemptCountsFor(tables, town.viewer('nobody'))).toEqual([]);
+    expect(
+      listVisibleAttemptCounts(tables, town.viewer('meridian-agent')).map(({ party, all }) => [party, all]),
+    ).toEqual([[idOf('meridian'), 36]]);
+    expect(listVisibleAttemptCounts(tables, town.viewer('nobody'))).toEqual([]);
   });
 
   test('a cursor works only for the list that issued it', () => {

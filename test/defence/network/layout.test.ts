@@ -1,7 +1,7 @@
 // Where places go on the map.
 import { expect, test } from '@jest/globals';
 import type { NetworkPlace } from '#defence/network';
-import { framesFor, layOut } from '#defence/network/pages/layout.ts';
+import { buildMapFrames, layOutPlaces } from '#defence/network/pages/layout.ts';
 
 /** The first place exchanges loads with all others, and the last two are gates. */
 const town = (size: number): NetworkPlace[] =>
@@ -17,8 +17,8 @@ const town = (size: number): NetworkPlace[] =>
   }));
 
 test.each([1, 2, 6, 14, 24])('the names of %i places stay on the map and clear of each other', (size) => {
-  for (const frame of framesFor(size)) {
-    const labels = layOut(town(size), frame).map(({ label }) => label);
+  for (const frame of buildMapFrames(size)) {
+    const labels = layOutPlaces(town(size), frame).map(({ label }) => label);
     const [width, height] = [frame.room.x * 0.8, frame.room.y * 0.65];
     const off = labels.filter(
       ({ x, y }) => !(Math.abs(x) + width / 2 < frame.size.x / 2 && Math.abs(y) < frame.wall.y),

@@ -90,7 +90,7 @@ describe('a cluster that drops, hangs and stalls', () => {
     place = await Place.make({ faults: { delay: 500 } });
     const log = await place.openAtOnce('ada');
     expect(await log.append(request())).toMatchObject({ firstPosition: 2 });
-    expect(log['clusterClock'].seen).toBe(true);
+    expect(log['clusterClock'].hasCompared).toBe(true);
   });
 
   it('a reply lost after the commit: the append is acknowledged once, with its own position', async () => {

@@ -32,7 +32,7 @@ export class Place {
     const isNew = !existsSync(this.copyOf(replica));
     const log = await this.openAtOnce(replica, options);
     // Otherwise the test's next fault could hit the clock check. An existing copy may open while the cluster is down, so don't wait for those.
-    if (isNew) await until(() => log['clusterClock'].seen, 'the first look at the cluster’s clock');
+    if (isNew) await until(() => log['clusterClock'].hasCompared, 'the first look at the cluster’s clock');
     return log;
   }
 

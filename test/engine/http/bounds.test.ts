@@ -16,7 +16,7 @@ describe('a rate limit', () => {
     const taken = (now: number): number =>
       Array.from({ length: 100 }, () => limit.take('ada', now)).filter(Boolean).length;
     expect(taken(0)).toBe(20);
-    expect(limit.has('ada', 0)).toBe(false);
+    expect(limit.hasRequestLeft('ada', 0)).toBe(false);
     expect(taken(1_000)).toBe(2);
     expect(taken(1_400)).toBe(0);
     expect(taken(1_500)).toBe(1);
@@ -101,7 +101,7 @@ describe('a reader that does not read', () => {
 describe('readers of the feed', () => {
   const open = (readers: FeedReaders, person: string | undefined, address: string): (() => void) => {
     let end = (): void => undefined;
-    readers.assertRoom(person, address);
+    readers.assertBelowConnectionLimits(person, address);
     readers.add(person, address, (onEnd) => {
       end = onEnd;
       return { heartbeat: () => undefined, end: onEnd } as object as FeedReader;

@@ -120,7 +120,7 @@ test('only a few megabytes of events are kept in memory, and a reader who falls 
   for (const after of [1, 20, 35]) {
     const seen: number[] = [];
     for (let cursor = after; ;) {
-      const { entries, upTo } = feed.after(cursor);
+      const { entries, upTo } = feed.readBatchAfter(cursor);
       if (upTo === cursor) break;
       seen.push(...entries.map(({ position }) => position));
       cursor = upTo;

@@ -330,7 +330,7 @@ export async function openToyService({
       evidenceLimit: 1024,
       trustProxy: undefined,
       logger,
-      onProblem: (name) => metrics.refused(name),
+      onProblem: (name) => metrics.countRejection(name),
       timeline: { positionAt: (time) => log.positionAt(time), now: () => clock.now(), timeZone: () => 'UTC' },
     },
   );

@@ -107,13 +107,15 @@ test('the service’s own inquiries use nobody’s allowance, skip the queue, an
     inquiries.answer(waiting, { ms: 60, n }, here()).then(tells('people’s')),
   );
   const own = Array.from({ length: 3 }, (_, n) =>
-    inquiries.own(waiting, { ms: 1, n: 100 + n }, asOf).then(tells('own')),
+    inquiries.answerForService(waiting, { ms: 1, n: 100 + n }, asOf).then(tells('own')),
   );
   await Promise.all([...people, ...own]);
   // Two were at work by then, and a place that comes free goes to whoever is next.
   expect(order.slice(0, order.lastIndexOf('own')).filter((what) => what === 'people’s').length).toBeLessThanOrEqual(3);
-  expect(inquiries.own(waiting, { ms: 1, n: 100 }, asOf)).toEqual(inquiries.own(waiting, { ms: 1, n: 100 }, asOf));
-  await expect(inquiries.own(refusing, {}, asOf)).rejects.toMatchObject({ name: 'NothingToTell' });
+  expect(inquiries.answerForService(waiting, { ms: 1, n: 100 }, asOf)).toEqual(
+    inquiries.answerForService(waiting, { ms: 1, n: 100 }, asOf),
+  );
+  await expect(inquiries.answerForService(refusing, {}, asOf)).rejects.toMatchObject({ name: 'NothingToTell' });
 });
 
 test('an inquiry as of a position ignores later events', async () => {

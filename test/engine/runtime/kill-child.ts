@@ -59,7 +59,7 @@ async function live(directory: string): Promise<void> {
     log,
     catalogue,
     processes,
-    owed: (atLeast) => views.owed(atLeast),
+    owed: (atLeast) => views.readOpenObligations(atLeast),
     executor,
     clock,
     clockWatch,

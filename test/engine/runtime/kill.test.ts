@@ -88,7 +88,7 @@ async function examine(told: readonly Told[]): Promise<void> {
     log,
     catalogue,
     processes,
-    owed: (atLeast) => views.owed(atLeast),
+    owed: (atLeast) => views.readOpenObligations(atLeast),
     executor,
     clock: systemClock,
     clockWatch,
@@ -102,7 +102,7 @@ async function examine(told: readonly Told[]): Promise<void> {
     expect(await runner.settled(log.head().position)).toEqual([]);
     expectInEffectOnce(log, told);
     expectNothingHalfDone(log, secrets);
-    await views.owed(log.head().position);
+    await views.readOpenObligations(log.head().position);
   } finally {
     await runner.stop();
     await views.close();

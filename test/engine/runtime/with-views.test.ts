@@ -58,7 +58,7 @@ async function start(parts: Partial<ViewsParts> = {}): Promise<Village> {
     log,
     catalogue,
     processes,
-    owed: (atLeast) => live.owed(atLeast),
+    owed: (atLeast) => live.readOpenObligations(atLeast),
     executor,
     clock,
     clockWatch,
@@ -135,6 +135,6 @@ test('a restart resumes from the view’s state, and does nothing twice', async 
   expect(await second.runner.settled(second.log.head().position)).toEqual([]);
   const closed = closedIn(second.log);
   expect(closed.toSorted()).toEqual(Array.from({ length: 30 }, (_, n) => `${n}`).toSorted());
-  const { owed } = await second.live.owed(second.log.head().position);
+  const { owed } = await second.live.readOpenObligations(second.log.head().position);
   expect([...owed]).toEqual([]);
 });

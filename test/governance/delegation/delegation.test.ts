@@ -29,7 +29,7 @@ import {
   publicKeyOf,
   recountInquiry,
   sealBallot,
-  interimTallyOf,
+  computeInterimTally,
   unsealInquiry,
   votingDecider,
   type DelegatedVotes,
@@ -312,7 +312,7 @@ describe('the count', () => {
     const all = snapshotDelegations(tablesAfter(delegationsView, past));
     if (!row || !all) return undefined;
     const members = new RememberedView(communityView, past);
-    return interimTallyOf(status, row, all, {
+    return computeInterimTally(status, row, all, {
       frozen: members.at(row.frozenAt ?? 0),
       present: members.at(past.length),
     });

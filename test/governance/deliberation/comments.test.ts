@@ -2,7 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { membership, PUBLIC } from '#community';
 import {
-  appealsAwaiting,
+  listAppealsForSteward,
   comment,
   commentDecider,
   findCommentWithHistory,
@@ -269,9 +269,14 @@ describe('reading a comment', () => {
 
 test('an appeal is a task for stewards who are not involved', () => {
   const tables = tablesAfter(commentsView, recorded([made, hidden, appealed]));
-  const waits = (steward: string) => appealsAwaiting(tables, steward, () => steward === ILMARI, 10).length;
+  const waits = (steward: string) => listAppealsForSteward(tables, steward, () => steward === ILMARI, 10).length;
   expect([PETRA, ZARA, NOOR, ILMARI].map(waits)).toEqual([1, 0, 0, 0]);
   expect(
-    appealsAwaiting(tablesAfter(commentsView, recorded([made, hidden, appealed, upheld])), PETRA, () => false, 10),
+    listAppealsForSteward(
+      tablesAfter(commentsView, recorded([made, hidden, appealed, upheld])),
+      PETRA,
+      () => false,
+      10,
+    ),
   ).toEqual([]);
 });

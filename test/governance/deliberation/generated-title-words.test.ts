@@ -1,7 +1,7 @@
 // Titles in the log are recognised by their words, so no translator may change these.
 import { expect, test } from '@jest/globals';
 import type { OrderOnPerson } from '#community';
-import { generatedTitle } from '#governance';
+import { generateTitle } from '#governance';
 
 const OFFICES = ['steward', 'keeper', 'guardian', 'chronicler', 'auditor', 'arbiter'];
 
@@ -31,7 +31,7 @@ test.each([
     'administrador,fiel de armazém,guardião,cronista,auditor,árbitro',
   ],
 ] as const)('generated titles keep their words in %s', (language, unnamed, grant, recall, expel, offices) => {
-  const title = (kind: string, role?: string) => generatedTitle({ kind, role } as OrderOnPerson, language);
+  const title = (kind: string, role?: string) => generateTitle({ kind, role } as OrderOnPerson, language);
   const expected = (words: string) => offices.split(',').map((office) => `${unnamed} ${words.replace('%', office)}`);
   expect(OFFICES.map((role) => title('grant-role', role))).toEqual(expected(grant));
   expect(OFFICES.map((role) => title('recall-role', role))).toEqual(expected(recall));

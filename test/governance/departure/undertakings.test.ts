@@ -6,7 +6,7 @@ import {
   withdrawAbandonedDecider,
   replaceArbitersProcess,
   endDelegationsProcess,
-  delegationsLeftBy,
+  nextDelegationsToEnd,
   delegationStream,
   delegationsView,
   departureProcesses,
@@ -14,8 +14,8 @@ import {
   endDelegationDecider,
   hearingsDecider,
   listHearingsProcess,
-  hearingsOf,
-  proposalsLeftBy,
+  listUnruledDisputesOf,
+  nextAbandonedProposals,
   protocolStatusView,
   undertakingsDecider,
   listUndertakingsProcess,
@@ -97,7 +97,7 @@ describe('when a membership ends', () => {
       delegationsView,
       recorded<DelegationEvent>([gives(ILMARI, ZARA), gives(NOOR, ILMARI), gives(ZARA, NOOR)]),
     );
-    const found = (left: boolean) => delegationsLeftBy(tables, { person: ILMARI, left }).delegations;
+    const found = (left: boolean) => nextDelegationsToEnd(tables, { person: ILMARI, left }).delegations;
     expect(found(true)).toEqual([
       { person: ILMARI, scope: 'all', to: ZARA, keeps: false },
       { person: NOOR, scope: 'all', to: ILMARI, keeps: true },
@@ -122,7 +122,8 @@ describe('when a membership ends', () => {
 
   test('proposals that are not public yet are withdrawn, and the others continue', () => {
     const leftWith = (...events: readonly ProposalEvent[]) =>
-      proposalsLeftBy(tablesAfter(protocolStatusView, recorded<ProposalEvent>(events)), { person: ILMARI }).proposals;
+      nextAbandonedProposals(tablesAfter(protocolStatusView, recorded<ProposalEvent>(events)), { person: ILMARI })
+        .proposals;
     expect([
       leftWith(drafted()),
       leftWith(drafted(), submitted),
@@ -209,7 +210,7 @@ describe('when an arbiter’s office ends', () => {
         lapsed,
       ]),
     );
-    expect(hearingsOf(tables, ILMARI)).toEqual(hearings);
+    expect(listUnruledDisputesOf(tables, ILMARI)).toEqual(hearings);
   });
 });
 

@@ -1,7 +1,14 @@
 // Disputes on a vote: standing, the lot, the ruling, and remedies that rest on counts.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { findRulesFault, FOUNDING_RULES, drawOf, membership, decideVoteOutcome, type DecisionRule } from '#community';
+import {
+  findRulesFault,
+  FOUNDING_RULES,
+  drawCandidates,
+  membership,
+  decideVoteOutcome,
+  type DecisionRule,
+} from '#community';
 import {
   preEnactmentDecider,
   annulmentProcess,
@@ -11,7 +18,7 @@ import {
   couldChangeOutcome,
   countElection,
   disputes,
-  disputesAwaiting,
+  listDisputesAwaitingOpinion,
   findDispute,
   disputesView,
   disputeDecider,
@@ -24,7 +31,7 @@ import {
   rulingDecider,
   rulingDeadlineProcess,
   drawSecretOf,
-  seedOf,
+  computeDrawSeed,
   votingDecider,
   type EnactmentDelays,
   type DisputeEvent,
@@ -328,8 +335,8 @@ describe('a dispute', () => {
       proposal: P,
       dispute: D,
     });
-    const seed = seedOf('root', 'mine', D);
-    const arbiters = drawOf(seed, ['w', 'x', 'y', 'z'], 3);
+    const seed = computeDrawSeed('root', 'mine', D);
+    const arbiters = drawCandidates(seed, ['w', 'x', 'y', 'z'], 3);
     expect(decision).toMatchObject({
       accepted: true,
       events: [{ type: 'ArbitersDrawn', data: { secret: 'mine', seed, candidates: ['w', 'x', 'y', 'z'], arbiters } }],
@@ -401,7 +408,7 @@ describe('the bench of a dispute', () => {
 
 describe('an arbiter whose office ends before the ruling', () => {
   const BENCH = ['a', 'b', 'c', 'd', 'e', 'f'];
-  const order = drawOf('s', BENCH, BENCH.length);
+  const order = drawCandidates('s', BENCH, BENCH.length);
   const [first, second, third, fourth, fifth] = order as [string, string, string, string, string];
   const lot: DisputeEvent = {
     type: 'ArbitersDrawn',
@@ -451,8 +458,8 @@ describe('the draw', () => {
         fc.nat(15),
         fc.nat(11),
         (seed, candidates, count, turn) => {
-          const lot = drawOf(seed, candidates, count);
-          expect(drawOf(seed, [...candidates.slice(turn), ...candidates.slice(0, turn)], count)).toEqual(lot);
+          const lot = drawCandidates(seed, candidates, count);
+          expect(drawCandidates(seed, [...candidates.slice(turn), ...candidates.slice(0, turn)], count)).toEqual(lot);
           expect(new Set(lot).size).toBe(Math.min(count, candidates.length));
           for (const one of lot) expect(candidates).toContain(one);
         },
@@ -473,7 +480,7 @@ describe('the draw', () => {
   test('picks everybody equally often over many disputes', () => {
     const drawnOften = new Map<string, number>();
     for (let n = 0; n < 2_000; n++)
-      for (const one of drawOf(seedOf('root', 'secret', `d${n}`), ['a', 'b', 'c', 'd'], 1))
+      for (const one of drawCandidates(computeDrawSeed('root', 'secret', `d${n}`), ['a', 'b', 'c', 'd'], 1))
         drawnOften.set(one, (drawnOften.get(one) ?? 0) + 1);
     for (const times of drawnOften.values()) expect(Math.abs(times - 500)).toBeLessThan(100);
     expect(drawnOften.size).toBe(4);
@@ -528,7 +535,7 @@ describe('the ruling', () => {
     opine([...before, said, joins(), said], 'a', 'rejected').thenRefused('OpinionGivenAlready');
     const awaited = (...past: readonly Past<DisputeEvent>[]) => {
       const later = past.map((event, n) => at(event, { position: 50 + n, time: msOf(NOON) + n }));
-      return disputesAwaiting(
+      return listDisputesAwaitingOpinion(
         tablesAfter(disputesView, recorded([...before, ...later])),
         tablesAfter(protocolStatusView, recorded(decided(5, 3))),
         'a',

@@ -39,7 +39,7 @@ import {
   type Option,
   type ProposalEvent,
 } from '#governance';
-import { canHold, holderOf } from '#custody/lots/holder.ts';
+import { canHold, classifyHolder } from '#custody/lots/holder.ts';
 import { after, derivedId } from '#kernel';
 import { at, folded, given, NOON, type Past } from '../../support/given.ts';
 import {
@@ -386,7 +386,7 @@ describe('a decision about a party', () => {
       true,
       true,
     ]);
-    const holder = holderOf(M, living, { party: state, membership: membership.initial });
+    const holder = classifyHolder(M, living, { party: state, membership: membership.initial });
     expect([holder.kind, canHold(holder)]).toEqual(['expelled', false]);
   });
 });

@@ -5,7 +5,7 @@ import { charter, membership, type Charter, type CharterEvent } from '#community
 import {
   barrierEndDecider,
   enactMeasureDecider,
-  isOvertaken,
+  isBasedOnOutdatedCharter,
   mandatesView,
   charterChangeSince,
   proposalFold,
@@ -147,9 +147,9 @@ test('no charter history stops a view, and views agree with the charter on which
           { kind: 'adopt-protocol', protocol, clauses: [] },
           { kind: 'repeal-protocol', protocol },
         ] satisfies Measure[]) {
-          expect(revisions.filter((writtenAgainst) => isOvertaken(tables, { measure: would, writtenAgainst }))).toEqual(
-            revisions.filter((revision) => charterChangeSince(state, would, revision)),
-          );
+          expect(
+            revisions.filter((writtenAgainst) => isBasedOnOutdatedCharter(tables, { measure: would, writtenAgainst })),
+          ).toEqual(revisions.filter((revision) => charterChangeSince(state, would, revision)));
         }
       }
     }),

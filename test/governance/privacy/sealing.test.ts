@@ -13,14 +13,14 @@ import {
   isWellFormedSealedBallot,
   isUsableKey,
   newPrivateKey,
-  openSealed,
+  openSealedBallot,
   proposalFold,
   proposalStream,
   publicKeyOf,
-  readSealed,
+  decryptSealedBallot,
   recountInquiry,
   sealBallot,
-  sealingFor,
+  buildSealingSettings,
   splitIntoShares,
   trusteeKeyDecider,
   unsealInquiry,
@@ -112,13 +112,13 @@ describe('a sealed ballot', () => {
                 .map((n) => [n, keyOf(n)]),
             );
           const [one, other] = [
-            await openSealed(sealing, HERS, text, some(threshold)),
-            await openSealed(sealing, HERS, text, some(threshold)),
+            await openSealedBallot(sealing, HERS, text, some(threshold)),
+            await openSealedBallot(sealing, HERS, text, some(threshold)),
           ];
           expect(one).toMatchObject({ choice });
           expect(other).toEqual(one);
-          expect(readSealed(sealing, HERS, text, one?.contentKey ?? '')).toBe(choice);
-          expect(await openSealed(sealing, HERS, text, some(threshold - 1))).toBeUndefined();
+          expect(decryptSealedBallot(sealing, HERS, text, one?.contentKey ?? '')).toBe(choice);
+          expect(await openSealedBallot(sealing, HERS, text, some(threshold - 1))).toBeUndefined();
         },
       ),
       { numRuns: 20 },
@@ -149,7 +149,7 @@ describe('a sealed ballot', () => {
           if (byte === null) another.copy(lie, at, at, at + size);
           else lie[at + byte] = (lie[at + byte] ?? 0) ^ 1;
           const found = await Promise.all(
-            pairs.map((keys) => openSealed(sealing, HERS, `sealed.${lie.toString('base64url')}`, keys)),
+            pairs.map((keys) => openSealedBallot(sealing, HERS, `sealed.${lie.toString('base64url')}`, keys)),
           );
           expect(found).toEqual([undefined, undefined, undefined]);
         },
@@ -184,7 +184,7 @@ describe('a sealed ballot', () => {
       { ...HERS, voter: NOOR },
       { ...HERS, vote: 'another' },
     ])
-      expect(await openSealed(sealing, whose, text, new Map([[0, keyOf(0)]]))).toBeUndefined();
+      expect(await openSealedBallot(sealing, whose, text, new Map([[0, keyOf(0)]]))).toBeUndefined();
   });
 
   test('opens as the documented test vector says', async () => {
@@ -214,7 +214,9 @@ describe('a sealed ballot', () => {
       [2, 0],
       [1, 2],
     ])
-      expect(await openSealed(sealing, { vote, voter }, text, new Map(pair.map((n) => [n, secret[n] ?? ''])))).toEqual({
+      expect(
+        await openSealedBallot(sealing, { vote, voter }, text, new Map(pair.map((n) => [n, secret[n] ?? '']))),
+      ).toEqual({
         contentKey,
         choice,
       });
@@ -305,30 +307,30 @@ describe('a trustee’s key', () => {
     >;
     const rules = (trustees: number) => ({ ...FOUNDING_RULES, privacy: { ...USUAL_PRIVACY, trustees } });
     const three = [one, other, third];
-    expect(sealingFor(state, { trusteeKeys: three }, rules(2), sealers)).toMatchObject({
+    expect(buildSealingSettings(state, { trusteeKeys: three }, rules(2), sealers)).toMatchObject({
       threshold: 2,
       length: 7,
       trustees: [{ trustee: ILMARI }, { trustee: NOOR }, { trustee: ZARA }],
     });
-    expect(sealingFor(state, { trusteeKeys: [] }, rules(0), sealers)).toMatchObject({
+    expect(buildSealingSettings(state, { trusteeKeys: [] }, rules(0), sealers)).toMatchObject({
       threshold: 1,
       trustees: [{ trustee: 'service', key: 'its own' }],
     });
     const faults = [
       // Nobody gives the ballots to the service by forgetting who has brought keys.
-      sealingFor(state, {}, rules(0), sealers),
-      sealingFor(state, { trusteeKeys: [one] }, rules(0), sealers),
-      sealingFor(state, { trusteeKeys: [] }, rules(2), sealers),
-      sealingFor(state, {}, rules(2), sealers),
-      sealingFor(state, { threshold: 2 }, rules(0), sealers),
-      sealingFor(state, { trusteeKeys: [], threshold: 2 }, rules(0), sealers),
-      sealingFor(state, { trusteeKeys: [one, other, again] }, rules(0), sealers),
-      sealingFor(state, { trusteeKeys: [one, other, keyOf(4)] }, rules(0), sealers),
-      sealingFor({ ...state, round: 1 }, { trusteeKeys: three }, rules(0), sealers),
+      buildSealingSettings(state, {}, rules(0), sealers),
+      buildSealingSettings(state, { trusteeKeys: [one] }, rules(0), sealers),
+      buildSealingSettings(state, { trusteeKeys: [] }, rules(2), sealers),
+      buildSealingSettings(state, {}, rules(2), sealers),
+      buildSealingSettings(state, { threshold: 2 }, rules(0), sealers),
+      buildSealingSettings(state, { trusteeKeys: [], threshold: 2 }, rules(0), sealers),
+      buildSealingSettings(state, { trusteeKeys: [one, other, again] }, rules(0), sealers),
+      buildSealingSettings(state, { trusteeKeys: [one, other, keyOf(4)] }, rules(0), sealers),
+      buildSealingSettings({ ...state, round: 1 }, { trusteeKeys: three }, rules(0), sealers),
       // No trustee alone makes a vote come to nothing by keeping the own key.
-      sealingFor(state, { trusteeKeys: [one, other] }, rules(2), sealers),
-      sealingFor(state, { trusteeKeys: three, threshold: 3 }, rules(0), sealers),
-      sealingFor(state, { trusteeKeys: three }, rules(3), sealers),
+      buildSealingSettings(state, { trusteeKeys: [one, other] }, rules(2), sealers),
+      buildSealingSettings(state, { trusteeKeys: three, threshold: 3 }, rules(0), sealers),
+      buildSealingSettings(state, { trusteeKeys: three }, rules(3), sealers),
     ];
     expect(faults).toEqual(faults.map(() => expect.objectContaining({ name: 'InvalidTrustees' })));
   });
@@ -369,7 +371,7 @@ describe('a trustee’s key', () => {
     expect(findRulesFault(rules)).toBeUndefined();
     const sealers = { brought: {}, serviceKey: () => 'its own' };
     const frozenFor = (measure: Measure) =>
-      sealingFor({ proposal: P, round: 0, text: { ...text, measure } }, { trusteeKeys: [] }, rules, sealers);
+      buildSealingSettings({ proposal: P, round: 0, text: { ...text, measure } }, { trusteeKeys: [] }, rules, sealers);
     expect(frozenFor({ kind: 'resolution' })).toMatchObject({ name: 'InvalidTrustees' });
     expect(frozenFor({ kind: 'change-rules', rules: { privacy: { ...rules.privacy, trustees: 2 } } })).toMatchObject({
       threshold: 1,
@@ -384,7 +386,7 @@ describe('a trustee’s key', () => {
       trusteeKeys.map((key) => [key, { status: 'brought', proposal: P, round: 1, trustee: `of ${key}`, key } as const]),
     );
     expect(
-      sealingFor(
+      buildSealingSettings(
         { proposal: P, round: 0, text: { ...text, measure: { kind: 'resolution' } } },
         { trusteeKeys },
         rules,

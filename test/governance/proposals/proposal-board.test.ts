@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { PUBLIC, type CharterEvent } from '#community';
 import {
   proposalsAwaitingRebase,
-  deadlinesFor,
+  listVisibleDeadlines,
   ownProposalsAwaitingFreeze,
   listProposals,
   protocolStatusView,
@@ -84,7 +84,7 @@ test('a calendar includes ongoing votes, however many drafts came after them', (
     recorded<ProposalEvent>([...(inVoting as readonly ProposalEvent[]), ...later]),
   );
   for (const viewer of [member, PUBLIC])
-    expect(deadlinesFor(tables, viewer)).toEqual(
+    expect(listVisibleDeadlines(tables, viewer)).toEqual(
       expect.arrayContaining([expect.objectContaining({ what: 'closes', at: CLOSES })]),
     );
 });

@@ -3,12 +3,12 @@ import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, PUBLIC, type CharterEvent } from '#community';
 import {
   deliberationDecider,
-  protocolDiff,
-  protocolHistory,
+  diffProtocolVersions,
+  listProtocolVersions,
   revisionDecider,
-  revisionDiff,
-  revisionFor,
-  revisionsFor,
+  diffRevisions,
+  findVisibleRevision,
+  listVisibleRevisions,
   diffNumberedTexts,
   textsView,
   type Measure,
@@ -169,7 +169,7 @@ describe('a revision', () => {
       events: [{ data: { textHash: contentHash(about), delegation: { topic: 'trade' } } }],
     });
     const tables = tablesAfter(textsView, recorded<ProposalEvent>([...inDeliberation, written]));
-    expect(revisionFor(tables, insider, P, 2)).toMatchObject({ textHash: contentHash(about) });
+    expect(findVisibleRevision(tables, insider, P, 2)).toMatchObject({ textHash: contentHash(about) });
   });
 
   test('is what the freeze fixes, by number and by hash', () => {
@@ -200,34 +200,39 @@ describe('the texts of a proposal', () => {
   const tables = tablesAfter(textsView, recorded(past));
 
   test('are all readable by members, and by everybody from the admitted text on', () => {
-    const numbers = (viewer: Viewer) => revisionsFor(tables, viewer, P, {}).rows.map((row) => row.revision);
+    const numbers = (viewer: Viewer) => listVisibleRevisions(tables, viewer, P, {}).rows.map((row) => row.revision);
     expect(numbers(insider)).toEqual([1, 2, 3, 4]);
     expect(numbers(anybody)).toEqual([3, 4]);
-    expect(revisionFor(tables, anybody, P, 2)).toBeUndefined();
-    expect(revisionFor(tables, insider, P, 2)).toMatchObject({
+    expect(findVisibleRevision(tables, anybody, P, 2)).toBeUndefined();
+    expect(findVisibleRevision(tables, insider, P, 2)).toMatchObject({
       title: anew.title,
       textHash: contentHash(anew),
       frozenAt: null,
     });
-    expect(revisionFor(tables, insider, P, 5)).toBeUndefined();
+    expect(findVisibleRevision(tables, insider, P, 5)).toBeUndefined();
   });
 
   test('say which of them a freeze fixed', () => {
-    expect(revisionsFor(tables, insider, P, {}).rows.map(({ frozenAt }) => frozenAt)).toEqual([null, null, null, NOON]);
+    expect(listVisibleRevisions(tables, insider, P, {}).rows.map(({ frozenAt }) => frozenAt)).toEqual([
+      null,
+      null,
+      null,
+      NOON,
+    ]);
   });
 
   test('continue with the next number after a rebase', () => {
     const after = tablesAfter(textsView, recorded([...passed, needsRebase(2), rebased(2, anew)]));
-    expect(revisionsFor(after, anybody, P, {}).rows).toMatchObject([
+    expect(listVisibleRevisions(after, anybody, P, {}).rows).toMatchObject([
       { revision: 1, frozenAt: NOON },
       { revision: 2, frozenAt: null, writtenAgainst: 2 },
     ]);
   });
 
   test('are compared line by line', () => {
-    const [from, to] = [3, 4].map((number) => revisionFor(tables, anybody, P, number));
+    const [from, to] = [3, 4].map((number) => findVisibleRevision(tables, anybody, P, number));
     if (!from || !to) throw new Error('a text is missing');
-    const diff = revisionDiff(from, to);
+    const diff = diffRevisions(from, to);
     expect(diff).toMatchObject({ from: 3, to: 4, added: 1, removed: 1 });
     expect(diff.diff.split('\n')).toEqual(expect.arrayContaining(['-Moss stays', '+Moss and ferns stay']));
   });
@@ -295,7 +300,7 @@ describe('the history of a protocol', () => {
   const tables = tablesAfter(textsView, recorded(past));
 
   test('has every text that was ever in force: since when, until when, and by which votes', () => {
-    const { rows } = protocolHistory(tables, measure.protocol, {});
+    const { rows } = listProtocolVersions(tables, measure.protocol, {});
     expect(
       rows.map(({ revision, proposal, from, endedFrom, ending, endedBy }) => [
         revision,
@@ -314,10 +319,10 @@ describe('the history of a protocol', () => {
   });
 
   test('compares two texts: their wording, what they enforce, and their end dates', () => {
-    const diff = protocolDiff(tables, measure.protocol, 1, 2)?.diff ?? '';
+    const diff = diffProtocolVersions(tables, measure.protocol, 1, 2)?.diff ?? '';
     for (const line of ['-Moss stays', '+Moss stays here', '+  "clauses": [],', `+  "until": "${until}"`])
       expect(diff.split('\n')).toContain(line);
-    expect(protocolDiff(tables, measure.protocol, 1, 3)).toMatchObject({ added: 0, removed: 0, diff: '' });
-    expect(protocolDiff(tables, measure.protocol, 1, 9)).toBeUndefined();
+    expect(diffProtocolVersions(tables, measure.protocol, 1, 3)).toMatchObject({ added: 0, removed: 0, diff: '' });
+    expect(diffProtocolVersions(tables, measure.protocol, 1, 9)).toBeUndefined();
   });
 });

@@ -1,6 +1,6 @@
 // Barriers: raised and lifted by vote, for a time, and over to the instant.
 import { describe, expect, test } from '@jest/globals';
-import { barriersRaised, charter, membership, type CharterEvent, type CharterInForce } from '#community';
+import { activeBarriersOf, charter, membership, type CharterEvent, type CharterInForce } from '#community';
 import {
   barrierEndDecider,
   barrierOrderDecider,
@@ -61,7 +61,7 @@ const lift = { kind: 'lift-barrier', barrier: P } as const satisfies Measure;
 const lifted: CharterEvent = { type: 'BarrierLifted', data: { proposal: OTHER, barrier: P, charterRevision: 3 } };
 const ended: CharterEvent = { type: 'BarrierEnded', data: { barrier: P, charterRevision: 3 } };
 const standing = (events: readonly Past<CharterEvent>[], now: string) =>
-  barriersRaised(folded(charter, ...inForce, ...events), now).map(({ barrier }) => barrier);
+  activeBarriersOf(folded(charter, ...inForce, ...events), now).map(({ barrier }) => barrier);
 
 describe('a barrier', () => {
   const draft = (measure: Measure, more: object = {}) =>

@@ -2,16 +2,16 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
-  barriersRaised,
-  bindingsOf,
+  activeBarriersOf,
+  protocolBindingsAt,
   charter,
   evaluateClauses,
   findRulesFault,
   FOUNDING_RULES,
   findProtocolInForce,
-  isSameMatter,
-  matterOfClause,
-  matterOfScope,
+  effectsOverlap,
+  effectOfClause,
+  effectOfBarrierScope,
   barrierBlocks,
   type Barrier,
   type BarrierScope,
@@ -191,7 +191,8 @@ describe('the same matter', () => {
     scopes.map((one) => ({ scope: one })),
     clauses.map((one) => ({ clause: one })),
   );
-  const matterOf = (one: Decided) => ('scope' in one ? matterOfScope('closes', one.scope) : matterOfClause(one.clause));
+  const matterOf = (one: Decided) =>
+    'scope' in one ? effectOfBarrierScope('closes', one.scope) : effectOfClause(one.clause);
 
   /** Whether it keeps a material from a party outside. */
   const keepsFrom = (one: Decided, material: string, party: string): boolean => {
@@ -217,8 +218,8 @@ describe('the same matter', () => {
         const both = MATERIALS.some((material) =>
           [...PARTIES, 'another'].some((party) => keepsFrom(one, material, party) && keepsFrom(other, material, party)),
         );
-        expect(isSameMatter(matterOf(one), matterOf(other))).toBe(both);
-        expect(isSameMatter(matterOf(other), matterOf(one))).toBe(both);
+        expect(effectsOverlap(matterOf(one), matterOf(other))).toBe(both);
+        expect(effectsOverlap(matterOf(other), matterOf(one))).toBe(both);
       }),
       { numRuns: 2_000 },
     );
@@ -352,7 +353,7 @@ describe('an emergency decision', () => {
         const { emergencies } = state as CharterInForce;
         for (const [n, one] of emergencies.entries()) {
           for (const other of emergencies.slice(n + 1))
-            expect(one.matters.some((matter) => other.matters.some((another) => isSameMatter(matter, another)))).toBe(
+            expect(one.matters.some((matter) => other.matters.some((another) => effectsOverlap(matter, another)))).toBe(
               false,
             );
         }
@@ -417,7 +418,7 @@ describe('an emergency decision', () => {
       type: 'BarrierLifted',
       data: { proposal: P, barrier: OTHER, charterRevision: 4 },
     });
-    const standsAt = (now: string) => barriersRaised(living(raised(), lifted({ until: EFFECT_ENDS })), now).length;
+    const standsAt = (now: string) => activeBarriersOf(living(raised(), lifted({ until: EFFECT_ENDS })), now).length;
     expect([standsAt(NOON), standsAt(EFFECT_ENDS), standsAt(LATER)]).toEqual([0, 1, 0]);
     const update = (now: string) =>
       given(barrierEndDecider, [...inForce, raised(), lifted({ until: EFFECT_ENDS })]).when(
@@ -442,7 +443,7 @@ describe('an emergency decision', () => {
     };
     const there = living(raised(inEmergency), lifted);
     expect([
-      barriersRaised(there, NOON),
+      activeBarriersOf(there, NOON),
       there.emergencies.map((one) => one.proposal),
       charterChangeSince(there, lift, 2),
     ]).toEqual([[], [OTHER], undefined]);
@@ -453,7 +454,7 @@ describe('an emergency decision', () => {
       type: 'EmergencyRatified',
       data: { proposal: P, decision: OTHER, stands: { kind: 'barrier', barrier: OTHER, until: LATER } },
     });
-    expect([NOON, EFFECT_ENDS].map((now) => barriersRaised(ratified, now).length)).toEqual([0, 1]);
+    expect([NOON, EFFECT_ENDS].map((now) => activeBarriersOf(ratified, now).length)).toEqual([0, 1]);
   });
 
   test('lasts until its stated end once an ordinary vote ratifies it, but is not revived if it has expired', () => {
@@ -467,8 +468,8 @@ describe('an emergency decision', () => {
     enact(ratify, [raised(inEmergency)], false, EFFECT_ENDS).then(ratified());
     enact(ratify, [raised()], false).then({ type: 'MeasureRefused', data: { proposal: P, cause: 'NothingToRatify' } });
     const after14 = living(raised(inEmergency), ratified({ stands }));
-    expect([barriersRaised(after14, EFFECT_ENDS).length, after14.emergencies]).toEqual([1, []]);
-    expect(barriersRaised(living(raised(inEmergency)), EFFECT_ENDS)).toEqual([]);
+    expect([activeBarriersOf(after14, EFFECT_ENDS).length, after14.emergencies]).toEqual([1, []]);
+    expect(activeBarriersOf(living(raised(inEmergency)), EFFECT_ENDS)).toEqual([]);
     given(barrierEndProcess, [raised(inEmergency), ratified({ stands })]).thenRuns(
       OTHER,
       { command: 'UpdateBarrier', body: { barrier: OTHER } },
@@ -560,7 +561,7 @@ describe('an emergency whose vote is annulled', () => {
     undo(past, until).then({ type: 'SuspensionEnded', data: of }, annulled());
     undo([enacted(P, 2), suspended, ratified(P)]).then(annulled());
     const state = living(...past, shortened);
-    expect([NOON, until].map((now) => bindingsOf(state, now)[0]?.suspended)).toEqual([['c1'], undefined]);
+    expect([NOON, until].map((now) => protocolBindingsAt(state, now)[0]?.suspended)).toEqual([['c1'], undefined]);
     // Another session can let it stand with right.
     expect(
       checkEmergencyMeasure({ kind: 'ratify-suspension', protocol: 'moss-stays', clause: 'c1', until: LATER }, state),

@@ -5,7 +5,7 @@ import { charter, membership, type CharterEvent, type EmergencyRule } from '#com
 import {
   renderAgenda,
   checkInDecider,
-  calendarEntries,
+  toCalendarEntries,
   sessionDecider,
   emergencyVoteDecider,
   minutesInquiry,
@@ -643,7 +643,7 @@ test('deadlines are in the community’s language, if calendars are translated i
       { id: 'p.closes', at: NOON, what: 'closes', title: 'Suppe', fact: 'passed', path: '/proposals/p', since: 7 },
       { id: 's.begins', at: NOON, what: 'session', title: 'Frühling', fact: 'Saal', path: '/sessions/s', since: 8 },
     ] as const;
-    return calendarEntries(due, { community: 'mossgate', language }, 'https://mossgate.example').map(
+    return toCalendarEntries(due, { community: 'mossgate', language }, 'https://mossgate.example').map(
       ({ uid, summary, description }) => [uid, summary, description],
     );
   };

@@ -1,7 +1,7 @@
 // A guardian suspends a faulty clause: for a time, once, and never so that what is untouchable gets out.
 import { describe, expect, test } from '@jest/globals';
 import {
-  bindingsOf,
+  protocolBindingsAt,
   charter,
   evaluateClauses,
   membership,
@@ -201,7 +201,7 @@ describe('while a clause is suspended', () => {
     at: NOON,
   };
   const denied = (at: string, more: Partial<Movement> = {}) => {
-    const verdict = evaluateClauses(bindingsOf(state, at), { ...movement, ...more, at });
+    const verdict = evaluateClauses(protocolBindingsAt(state, at), { ...movement, ...more, at });
     return verdict.allowed ? [] : verdict.denied.map(({ clause }) => clause);
   };
 
@@ -244,14 +244,14 @@ describe('while a clause is suspended', () => {
       type: 'SuspensionEnded',
       data: { protocol: 'moss-stays', clause: 'two', charterRevision: 2 },
     });
-    expect(bindingsOf(over, NOON)).toMatchObject([{ protocol: 'moss-stays' }]);
-    expect(bindingsOf(over, NOON)[0]).not.toHaveProperty('suspended');
+    expect(protocolBindingsAt(over, NOON)).toMatchObject([{ protocol: 'moss-stays' }]);
+    expect(protocolBindingsAt(over, NOON)[0]).not.toHaveProperty('suspended');
   });
 
   test('a new text is not suspended, and the end of the old one’s suspension leaves it alone', () => {
     const anew = folded(charter, ...there, suspended(), enacted('q', 3), suspended(inThreeDays, 3), ended(2));
-    expect(bindingsOf(anew, NOON)[0]?.suspended).toEqual(['c1']);
-    expect(bindingsOf(folded(charter, ...there, suspended(), enacted('q', 3)), NOON)[0]).not.toHaveProperty(
+    expect(protocolBindingsAt(anew, NOON)[0]?.suspended).toEqual(['c1']);
+    expect(protocolBindingsAt(folded(charter, ...there, suspended(), enacted('q', 3)), NOON)[0]).not.toHaveProperty(
       'suspended',
     );
   });

@@ -15,7 +15,7 @@ import {
   proposalStream,
   protocolStatusView,
   recountInquiry,
-  tallyOverTime,
+  sampleTallyOverTime,
   votingDecider,
   type BallotEvent,
   type Certificate,
@@ -400,7 +400,7 @@ describe('protocol status', () => {
       tablesAt: () => Promise.resolve(open()[0]),
       growth: (positions: readonly number[]) => Promise.resolve(positions.map(() => tally)),
     };
-    const grown = await tallyOverTime(...open(), 10, 200, moments);
+    const grown = await sampleTallyOverTime(...open(), 10, 200, moments);
     expect(grown?.points).toHaveLength(20);
     expect(grown?.points[0]).toMatchObject({
       counts: { marked: 3, abstain: 1 },

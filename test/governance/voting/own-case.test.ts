@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { FEATURE_MODULES } from '#app/app.module.ts';
 import { CHARTER_STREAM, memberStream, partyStream, personStream, type Clause } from '#community';
 import {
-  claimsAwaiting,
+  listClaimsToRuleOn,
   claimsStream,
   commentStream,
   disputesStream,
@@ -316,6 +316,7 @@ test('none of these tasks appear on the page of the party’s representative', (
   const votes = tablesAfter(protocolStatusView, recorded(upToCanvass));
   const polling = tablesAfter(pollingView, recorded([...upToCanvass, claimed as Event]));
   const waits = (...parties: readonly string[]) =>
-    claimsAwaiting(polling, votes, { person: NOOR, linked: true, member: true, roles: ['steward'], parties }, 9).length;
+    listClaimsToRuleOn(polling, votes, { person: NOOR, linked: true, member: true, roles: ['steward'], parties }, 9)
+      .length;
   expect([waits(), waits(CARTS), waits(FERRY)]).toEqual([1, 1, 0]);
 });

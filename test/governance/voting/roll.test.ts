@@ -10,7 +10,7 @@ import {
   RollEntries,
   rollSealInquiry,
   rootFromRollEntry,
-  saltOf,
+  deriveRollSalt,
   computeRollSeal,
   buildRollTree,
   type ProposalEvent,
@@ -92,7 +92,7 @@ describe('a sealed roll', () => {
 
   test('can be recomputed from a voter’s own salt, which nobody without the key can guess', () => {
     const salt = createHmac('sha256', key).update('p\na').digest();
-    expect(saltOf(key, 'p', 'a')).toEqual(salt);
+    expect(deriveRollSalt(key, 'p', 'a')).toEqual(salt);
     expect(computeRollSeal(key, 'p', ['a']).root).toBe(sha(Buffer.of(0), salt, Buffer.from('a')).toString('hex'));
   });
 });

@@ -1,6 +1,6 @@
 // What a verifier makes of stored files, and of files that somebody has tampered with.
 import { describe, expect, test } from '@jest/globals';
-import { readSignedBlock, checkFile, LARGEST_FILE, signCaseFile, type Block } from '#history/case-files';
+import { readSignedBlock, verifyCaseFile, LARGEST_FILE, signCaseFile, type Block } from '#history/case-files';
 import { leafHash, Rejection } from '#kernel';
 import { buildCaseFileReport } from '#history/case-files/pages';
 import {
@@ -13,13 +13,13 @@ import {
   createSigner,
   type Entry,
 } from '#history/proofs';
-import { hiddenSpans, PartialTree } from '#history/proofs/tree.ts';
+import { undisclosedSpans, PartialTree } from '#history/proofs/tree.ts';
 import { catalogue } from '#registry.ts';
 import { sample, SAMPLE_KEY } from './samples.ts';
 
 function verdictOn(file: Buffer | string, key = SAMPLE_KEY): string {
   try {
-    checkFile(Buffer.from(file), key, catalogue);
+    verifyCaseFile(Buffer.from(file), key, catalogue);
     return 'genuine';
   } catch (error) {
     if (error instanceof Rejection) return error.name;
@@ -27,7 +27,7 @@ function verdictOn(file: Buffer | string, key = SAMPLE_KEY): string {
   }
 }
 
-const reportOn = (file: Buffer) => buildCaseFileReport(checkFile(file, SAMPLE_KEY, catalogue).summary, 'en');
+const reportOn = (file: Buffer) => buildCaseFileReport(verifyCaseFile(file, SAMPLE_KEY, catalogue).summary, 'en');
 
 describe('a file from an earlier version still verifies', () => {
   test.each([
@@ -101,17 +101,17 @@ describe('a file that a dishonest service has signed', () => {
     { without, changes }: { without?: string; changes?: (block: Block) => object },
   ): string {
     const block = readSignedBlock(file, parsePublicKey(SAMPLE_KEY));
-    const { size, root } = checkFile(file, SAMPLE_KEY, catalogue).excerpt;
+    const { size, root } = verifyCaseFile(file, SAMPLE_KEY, catalogue).excerpt;
     const tree = new PartialTree();
     const indexes = indexesOf(block.entries);
     indexes.forEach((index, at) => tree.set([index, index + 1], leafHash(leafOfEntry(block.entries[at] as Entry))));
-    [...hiddenSpans(indexes, size)].forEach((span, at) =>
+    [...undisclosedSpans(indexes, size)].forEach((span, at) =>
       tree.set(span, Buffer.from(block.hashes[at] ?? '', 'base64')),
     );
 
     const dropped = block.entries.findLast((entry) => parseEntryEvent(entry).type === without);
     const entries = block.entries.filter((entry) => entry !== dropped);
-    const hashes = [...hiddenSpans(indexesOf(entries), size)].map(
+    const hashes = [...undisclosedSpans(indexesOf(entries), size)].map(
       (span) => tree.rootOf(span)?.toString('base64') ?? '',
     );
     const forged = { ...block, entries, hashes, checkpoint: signCheckpoint({ size, root }, signer) };

@@ -4,9 +4,9 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { caseFileEntries, checkFile, type FileKind } from '#history/case-files';
+import { caseFileEntries, verifyCaseFile, type FileKind } from '#history/case-files';
 import { readExample } from '#cli/story/example.ts';
-import { viewerOf } from '#community';
+import { loadViewer } from '#community';
 import { logFileIn, openLogReader, type LogReader } from '#event-log';
 import { instantOf, maySee, StoryClock, type Recorded, type Viewer } from '#kernel';
 import { catalogue } from '#registry.ts';
@@ -58,14 +58,14 @@ const subjects = (): Record<FileKind, string[]> => ({
   case: idsIn('case', 'CaseOpened'),
 });
 const viewerFor = (person: string | undefined): Viewer =>
-  viewerOf(person, (fold, stream) => log.fold(fold, stream), instantOf(reader.head().time));
+  loadViewer(person, (fold, stream) => log.fold(fold, stream), instantOf(reader.head().time));
 
 const outsiders = () => idsIn('person', 'RepresentativeAppointed').filter((person) => !viewerFor(person).member);
 
 async function taken(browser: Browser, kind: FileKind, id: string) {
   const { status, html, text } = await browser.open(`/case-files/${kind}/${id}`);
   expect([kind, id, status]).toEqual([kind, id, 200]);
-  return { html, text, ...checkFile(Buffer.from(html), key, catalogue) };
+  return { html, text, ...verifyCaseFile(Buffer.from(html), key, catalogue) };
 }
 
 async function findingsOfEvery(kind: FileKind, ids = subjects()[kind]) {
@@ -167,7 +167,7 @@ test('no file holds an entry that its reader may not see, or that members may no
       const { status, html } = await browser.open(`/case-files/${path}`);
       statuses.add(`${viewer.member ? 'member' : 'outsider'} ${status}`);
       if (status !== 200) continue;
-      const { events } = checkFile(Buffer.from(html), key, catalogue).excerpt;
+      const { events } = verifyCaseFile(Buffer.from(html), key, catalogue).excerpt;
       const stored = events.flatMap(({ position }) => reader.readAll(position - 1, 1));
       const leaked = stored.filter((row) => {
         const event = toRecordedEvent(catalogue, row) as Recorded;
@@ -204,7 +204,7 @@ test('a file is a download, and a file as of a past moment shows nothing later',
     headers: { accept: 'text/html', cookie: member.cookie },
   });
   expect(response.headers.get('content-disposition')).toMatch(/^attachment; filename="case-file-handover-\w{8}.html"$/);
-  const { summary } = checkFile(Buffer.from(await response.arrayBuffer()), key, catalogue);
+  const { summary } = verifyCaseFile(Buffer.from(await response.arrayBuffer()), key, catalogue);
   expect(summary).toMatchObject({ position, findings: { handover: { state: 'offered' } } });
   for (const path of ['lot/not-an-id', `planet/${data['lot']}`, `case/${data['lot']}`])
     expect((await member.open(`/case-files/${path}`)).status).toBe(404);

@@ -1,6 +1,6 @@
 // Replicas of one cluster sign the same checkpoints, and one that is behind does not alarm a witness.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { parsePublicKey, verifyCheckpoint, remoteLog, witnessLog } from '#history/proofs';
+import { parsePublicKey, verifyCheckpoint, connectToRemoteLog, witnessLog } from '#history/proofs';
 import { Replicas } from '../../support/replicas.ts';
 import type { ServiceHere } from '../../support/service.ts';
 import { done } from '../../support/requests.ts';
@@ -17,7 +17,7 @@ test('a replica that is behind catches up to prove that it has the same history'
   const town = await TestTown.found(first);
   await replicas.settle();
   const key = parsePublicKey((await done(second.url, 'GET', '/record/key')).body['key'] as string);
-  const [ahead, behind] = [remoteLog(first.url), remoteLog(second.url)];
+  const [ahead, behind] = [connectToRemoteLog(first.url), connectToRemoteLog(second.url)];
   const path = `/record/checkpoint?asOf=${replicas.head}`;
   expect((await done(second.url, 'GET', path)).body).toEqual((await done(first.url, 'GET', path)).body);
 

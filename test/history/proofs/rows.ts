@@ -2,14 +2,21 @@
 import type { StoredRow } from '#event-log';
 import { computeChainHash, genesisHashOf } from '#engine/event-log/sqlite/chain.ts';
 import { leafHash, merkleRoot } from '#kernel';
-import { base64 } from '#history/proofs/encoding.ts';
-import { entryOf, leafOfRow, logOriginOf, signCheckpoint, createSigner, type Excerpt } from '#history/proofs';
+import { encodeBase64 } from '#history/proofs/encoding.ts';
+import {
+  toDisclosedEntry,
+  leafOfRow,
+  logOriginName,
+  signCheckpoint,
+  createSigner,
+  type Excerpt,
+} from '#history/proofs';
 import type { Rows } from '#history/proofs/log-tree.ts';
-import { hiddenSpans, type Span } from '#history/proofs/tree.ts';
+import { undisclosedSpans, type Span } from '#history/proofs/tree.ts';
 
 export const COMMUNITY = '6f9ad4f8-6e5b-5f5e-9d5c-6b1f1f0f7a11';
-export const signer = createSigner(logOriginOf(COMMUNITY), new Uint8Array(32).fill(7));
-export const stranger = createSigner(logOriginOf(COMMUNITY), new Uint8Array(32).fill(8));
+export const signer = createSigner(logOriginName(COMMUNITY), new Uint8Array(32).fill(7));
+export const stranger = createSigner(logOriginName(COMMUNITY), new Uint8Array(32).fill(8));
 
 /** Every third row touches a lot for a party, and every seventh is void. */
 function rowAt(position: number, amount: number): Omit<StoredRow, 'chain'> {
@@ -64,8 +71,8 @@ export class SmallLog implements Rows {
     const indexes = positions.map((position) => position - 1);
     return {
       checkpoint: this.checkpoint(size),
-      entries: indexes.map((index) => entryOf(this.rows[index] as StoredRow)),
-      hashes: [...hiddenSpans(indexes, size)].map((span) => base64(this.rootOf(span))),
+      entries: indexes.map((index) => toDisclosedEntry(this.rows[index] as StoredRow)),
+      hashes: [...undisclosedSpans(indexes, size)].map((span) => encodeBase64(this.rootOf(span))),
     };
   }
 

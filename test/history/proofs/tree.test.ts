@@ -7,7 +7,7 @@ import type { StoredRow } from '#event-log';
 import { leafHash, merkleRoot, rootOfPath } from '#kernel';
 import { ROWS_PER_BLOCK, LogTree } from '#history/proofs/log-tree.ts';
 import { readCache, writeCache } from '#history/proofs/tree-cache.ts';
-import { consistencySpans, hiddenSpans, inclusionSpans, isConsistent, type Span } from '#history/proofs/tree.ts';
+import { consistencySpans, undisclosedSpans, inclusionSpans, isConsistent, type Span } from '#history/proofs/tree.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import { SmallLog } from './rows.ts';
 
@@ -91,7 +91,7 @@ describe('the tree of blocks', () => {
 
   function cached(of: SmallLog): LogTree {
     const tree = new LogTree();
-    tree.grow(of, of.rows.length);
+    tree.hashBlocksUpTo(of, of.rows.length);
     writeCache(file, tree.blockRoots(of));
     return new LogTree(readCache(file));
   }
@@ -101,8 +101,12 @@ describe('the tree of blocks', () => {
       fc.property(fc.array(within, { maxLength: 4 }), (questions) => {
         const tree = new LogTree();
         for (const { size, position } of questions) {
-          tree.grow(log, size);
-          const spans = [...hiddenSpans([position - 1], size), ...consistencySpans(position, size), [0, size] as const];
+          tree.hashBlocksUpTo(log, size);
+          const spans = [
+            ...undisclosedSpans([position - 1], size),
+            ...consistencySpans(position, size),
+            [0, size] as const,
+          ];
           expect(
             Buffer.concat(spans.map((span) => tree.rootOf(log, span))).equals(Buffer.concat(spans.map(log.rootOf))),
           ).toBe(true);
@@ -123,7 +127,7 @@ describe('the tree of blocks', () => {
   test('detects that its cache does not match a rewritten or restored log', () => {
     const tree = cached(log);
     expect(
-      [log, new SmallLog(log.rows.length, 3), new SmallLog(ROWS_PER_BLOCK)].map((one) => tree.matches(one)),
+      [log, new SmallLog(log.rows.length, 3), new SmallLog(ROWS_PER_BLOCK)].map((one) => tree.wasBuiltFrom(one)),
     ).toEqual([true, false, false]);
   });
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { remoteLog, witnessLog, type WitnessedLog } from '#history/proofs';
+import { connectToRemoteLog, witnessLog, type WitnessedLog } from '#history/proofs';
 import { consistencySpans } from '#history/proofs/tree.ts';
 import { signer, SmallLog, stranger } from './rows.ts';
 
@@ -37,7 +37,7 @@ describe('over HTTP, a witness gives up without an alarm on a server that', () =
   beforeAll(() => once(server.listen(0, '127.0.0.1'), 'listening'));
   afterAll(() => server.close().closeAllConnections());
   const remote = (patience?: number) =>
-    remoteLog(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`, patience);
+    connectToRemoteLog(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`, patience);
 
   test.each<[string, RequestListener, string]>([
     ['redirects', (_, response) => response.writeHead(302, { location: '/elsewhere' }).end(), 'redirects'],

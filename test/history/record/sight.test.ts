@@ -4,7 +4,12 @@ import { afterAll, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { PUBLIC } from '#community';
 import { derivedId, EventCatalogue, maySee, type Audience, type Viewer } from '#kernel';
-import { ballotRuns, positionAfter, findPositions, type RecordQuery } from '#history/record/record.queries.ts';
+import {
+  findBallotRuns,
+  findNextEntryPosition,
+  findPositions,
+  type RecordQuery,
+} from '#history/record/record.queries.ts';
 import { recordView } from '#history/record/record.view.ts';
 import { catalogue as real } from '#registry.ts';
 import { layoutOf } from '#engine/runtime/views/layout.ts';
@@ -82,7 +87,7 @@ async function pagesOf({ at }: Index, viewer: Viewer, first: RecordQuery) {
   const pages = [];
   for (let asked = first; ;) {
     const found = findPositions(at(asked.upTo), viewer, asked);
-    pages.push({ ...found, runs: await ballotRuns(async (position) => at(position), viewer, asked, found) });
+    pages.push({ ...found, runs: await findBallotRuns(async (position) => at(position), viewer, asked, found) });
     if (!found.hasOlder) return pages;
     asked = { ...asked, upTo: (found.positions.at(-1) as number) - 1 };
   }
@@ -115,7 +120,7 @@ async function checkPages(index: Index, viewer: Viewer, asked: RecordQuery): Pro
   const next = visible.find(
     ({ type, position, data }) => type === 'Happened' && position > after && data.proposal === about,
   );
-  expect(positionAfter(index.at(asked.upTo), viewer, about, after)).toBe(next?.position);
+  expect(findNextEntryPosition(index.at(asked.upTo), viewer, about, after)).toBe(next?.position);
 }
 
 test('entries, counts, cursors and steps depend only on what the reader may see', async () => {

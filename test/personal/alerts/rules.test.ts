@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import type { LookupFunction } from 'node:net';
 import { describe, expect, test } from '@jest/globals';
-import { post } from '#personal/alerts/dispatch/http-post.ts';
+import { sendHttpPost } from '#personal/alerts/dispatch/http-post.ts';
 import { encryptPushPayload, createPushKeyPair, WebPush } from '#personal/alerts/dispatch/web-push.ts';
 import { alertingProcess, alertsView } from '#personal/alerts';
 import { isPushKey } from '#personal/alerts/push-key.ts';
@@ -10,7 +10,7 @@ import { subscriptionDecider, type SubscriptionEvent } from '#personal/alerts/su
 import { PUBLIC, signInDecider, type SignInEvent } from '#community';
 import { readConfig } from '#app/config.ts';
 import { maySee, type Event, type Viewer } from '#kernel';
-import { isPublicHttps, publicAgent } from '#outbound';
+import { isPublicHttps, createPublicOnlyAgent } from '#outbound';
 import { catalogue } from '#registry.ts';
 import { CLOSES, opened, P, pollsClosed } from '../../governance/village.ts';
 import { folded, given, recorded } from '../../support/given.ts';
@@ -82,7 +82,7 @@ describe('an endpoint', () => {
       });
       return undefined;
     });
-    const push = new WebPush(randomBytes(32), { url: 'https://commons.example' }, publicAgent(lookup));
+    const push = new WebPush(randomBytes(32), { url: 'https://commons.example' }, createPublicOnlyAgent(lookup));
     const message = { payload: {}, isUrgent: false, seconds: 1 };
     const { cause } = await push.send({ ...RFC, endpoint: 'https://push.quay.example/a' }, message).finally(restore);
     return { cause, allowed };
@@ -108,7 +108,7 @@ test('a request to a receiver that never answers times out', async () => {
   const receivers = await openReceivers();
   receivers.manners.set('mute', new Promise(() => {}));
   const posting = { url: `http://127.0.0.1:${receivers.port}/mute`, headers: {}, body: Buffer.from('{}') };
-  expect(await post(posting, 50)).toMatchObject({ name: 'AbortError' });
+  expect(await sendHttpPost(posting, 50)).toMatchObject({ name: 'AbortError' });
   await receivers.close();
 });
 

@@ -5,7 +5,7 @@ import { describe, expect, test } from '@jest/globals';
 import { checkReceiptAgainstLog, buildReceiptStatement } from '#personal/my-page';
 import {
   hasValidSignature,
-  logOriginOf,
+  logOriginName,
   parseReceipt,
   signReceipt,
   createSigner,
@@ -15,7 +15,7 @@ import {
 
 const SEED = new Uint8Array(32).fill(3);
 const signed = (stated: Statement, seed: Uint8Array) =>
-  signReceipt(stated, createSigner(logOriginOf(stated.community), seed));
+  signReceipt(stated, createSigner(logOriginName(stated.community), seed));
 const entry = { position: 7, time: 0, void: false, data: { choice: 'yes' }, metadata: { actor: 'zara' } };
 const log = {
   readAll: (after: number) => (after === 6 ? [entry] : []),
@@ -69,7 +69,7 @@ describe('checking a receipt shows', () => {
     checkReceiptAgainstLog(
       shown,
       { chainAt: (position) => (position === 7 ? chain : undefined) },
-      createSigner(logOriginOf(here), seed),
+      createSigner(logOriginName(here), seed),
     );
 
   test('that it is ours, and that the log is unchanged', () => {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import {
   communityView,
-  contactCode,
+  deriveContactCode,
   contactDecider,
   BINDING_NOTICES,
   pickNoticeLanguage,
@@ -60,7 +60,7 @@ import { tablesAfter } from '../../support/memory-tables.ts';
 
 const CONTACT = derivedId(COMMAND);
 const KEY = new Uint8Array(32).fill(3);
-const context = { codeOf: (id: string) => contactCode(KEY, id) };
+const context = { codeOf: (id: string) => deriveContactCode(KEY, id) };
 const entered = (contact = CONTACT): ContactEvent => ({
   type: 'ContactEntered',
   data: { person: NOOR, contact, address: 'sealed', until: after(NOON, { days: 7 }) },
@@ -75,11 +75,11 @@ describe('an address', () => {
 
   test('is confirmed with its own code, in time, in upper or lower case', () => {
     enter([]).then(entered());
-    confirm([entered()], contactCode(KEY, CONTACT).toUpperCase()).then(confirmed);
-    confirm([entered()], contactCode(KEY, P)).thenRefused('WrongCode');
-    confirm([entered()], contactCode(KEY, CONTACT), after(NOON, { days: 7 })).thenRefused('NothingToConfirm');
-    confirm([entered(), entered(P)], contactCode(KEY, CONTACT)).thenRefused('WrongCode');
-    confirm([entered(), confirmed], contactCode(KEY, CONTACT)).thenRefused('NothingToConfirm');
+    confirm([entered()], deriveContactCode(KEY, CONTACT).toUpperCase()).then(confirmed);
+    confirm([entered()], deriveContactCode(KEY, P)).thenRefused('WrongCode');
+    confirm([entered()], deriveContactCode(KEY, CONTACT), after(NOON, { days: 7 })).thenRefused('NothingToConfirm');
+    confirm([entered(), entered(P)], deriveContactCode(KEY, CONTACT)).thenRefused('WrongCode');
+    confirm([entered(), confirmed], deriveContactCode(KEY, CONTACT)).thenRefused('NothingToConfirm');
   });
 
   test('can be entered at most five times a day', () => {

@@ -1,6 +1,6 @@
 // Times that readers mistake, as letters, calendars and pages give them.
 import { describe, expect, test } from '@jest/globals';
-import { calendarEntries, type Deadline } from '#governance';
+import { toCalendarEntries, type Deadline } from '#governance';
 import { renderCalendar } from '#http';
 import type { Instant } from '#kernel';
 import { composeNoticeEmail } from '#personal/notices/letters.ts';
@@ -20,7 +20,7 @@ const letter = (kind: NoticeKind, at: Instant) =>
   composeNoticeEmail(kind, { title: 'Moss', at, path: '/' }, 'de', town).text;
 
 function calendar(what: Deadline['what'], at: Instant): string {
-  const entries = calendarEntries([{ id: 'moss', at, what, title: 'Moss', path: '/', since: 1 }], town, town.url);
+  const entries = toCalendarEntries([{ id: 'moss', at, what, title: 'Moss', path: '/', since: 1 }], town, town.url);
   return renderCalendar({ ...town, entries, timeOf: () => 0 }).replaceAll(/\r\n |\\/g, '');
 }
 
@@ -58,7 +58,7 @@ describe('at midnight', () => {
       'until Friday, March 6, 2026 at 24:00 (',
     );
     expect(say().end.moment(at)).toBe('Friday 6 March, 24:00');
-    expect(reader({ now: '2026-03-06T12:00:00.000Z' }).deadline('2026-03-07T00:00:00.000Z')).toBe('today, 24:00');
+    expect(reader({ now: '2026-03-06T12:00:00.000Z' }).formatDeadline('2026-03-07T00:00:00.000Z')).toBe('today, 24:00');
     expect(say().end.moment('2026-03-06T23:01:00.000Z')).toBe('Saturday 7 March, 00:01');
   });
 

@@ -1,6 +1,6 @@
 // A tour of mail addresses, and of the notices that are sent to them.
 import { expect } from '@jest/globals';
-import { contactCode, CONTACT_KEY } from '#community';
+import { deriveContactCode, CONTACT_KEY } from '#community';
 import { letterIdOf, unsubscribeTokenOf } from '#personal/notices';
 import { dataOf } from '../../support/requests.ts';
 import { CAST_RULES, LASTING_EMERGENCY } from '../../support/town-with-cast.ts';
@@ -43,7 +43,7 @@ export const notices: CastTour = {
     await drawsArno();
     const address = town.personal('arnoldus.peat@fen.example');
     const { contact } = dataOf(await does(arno, 'PUT /my-page/contact', { address })) as { contact: string };
-    const [confirm, code] = ['POST /my-page/contact/confirmation', contactCode(key, contact)];
+    const [confirm, code] = ['POST /my-page/contact/confirmation', deriveContactCode(key, contact)];
     await refuses('WrongCode', arno, confirm, { code: '000000000000' });
     await does(arno, confirm, { code });
     await refuses('NothingToConfirm', arno, confirm, { code });

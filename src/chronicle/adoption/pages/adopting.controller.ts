@@ -2,7 +2,7 @@
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { MatchProtocol } from '../adoption.commands.ts';
-import { applyMatches, modelProtocols, type ProtocolFile } from '../index.ts';
+import { applyMatches, listModelProtocols, type ProtocolFile } from '../index.ts';
 import { DraftProposal } from '#governance/proposals/proposal.commands.ts';
 import { proposalRejections, type Measure } from '#governance';
 import {
@@ -29,7 +29,12 @@ import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { DraftPage, MatchingPage, mayAdopt, ModelPage, StartPage } from './adopting.page.tsx';
 import { readMatchAnswers, buildMatchQuestions } from './questions.ts';
-import { fetchProtocolFile, toHiddenField, fromHiddenField, readUploadedProtocol } from './read-protocol-file.ts';
+import {
+  fetchProtocolFile,
+  encodeHiddenProtocolFile,
+  parseHiddenProtocolFile,
+  readUploadedProtocol,
+} from './read-protocol-file.ts';
 
 const FETCHES_AN_HOUR = 60;
 
@@ -45,7 +50,7 @@ async function prepareDraft(visit: Visit, file: ProtocolFile) {
   const { protocol: _theirs, ...measure } = draft.measure;
   const form = proposalTextForm('settled', { ...draft, measure: measure as Measure });
   const fields = [...questions.materials, ...questions.parties].map(({ field }) => field);
-  const carried = fields.map((field): Entry => [field, visit.sent(field) ?? '']);
+  const carried = fields.map((field): Entry => [field, visit.submittedField(field) ?? '']);
   return { form, leftOut, additions, carried };
 }
 
@@ -70,8 +75,11 @@ export class AdoptingPages {
   async model(@Visiting() visit: Visit): Promise<Html> {
     const { model = '' } = visit.params;
     const file =
-      modelProtocols(visit.say.language).find(({ source }) => source.protocol === model) ?? notFound('protocol', model);
-    return mayAdopt(visit) ? this.drafting(await openSheet(visit), file) : this.show(visit, ModelPage({ visit, file }));
+      listModelProtocols(visit.say.language).find(({ source }) => source.protocol === model) ??
+      notFound('protocol', model);
+    return mayAdopt(visit)
+      ? this.showDraftPage(await openSheet(visit), file)
+      : this.show(visit, ModelPage({ visit, file }));
   }
 
   @FileForm('', 'start')
@@ -82,54 +90,55 @@ export class AdoptingPages {
     @Req() request: FastifyRequest,
   ): Promise<Html> {
     if (!visit.viewer.member) throw proposalRejections.MembersOnly();
-    const address = visit.sent('address');
-    if (address === undefined) return this.asking(visit, await readUploadedProtocol(sent));
+    const address = visit.submittedField('address');
+    if (address === undefined) return this.showMatchingPage(visit, await readUploadedProtocol(sent));
     this.limits.take('protocol-fetch', request, FETCHES_AN_HOUR);
-    return this.asking(visit, await fetchProtocolFile(this.outbound, address));
+    return this.showMatchingPage(visit, await fetchProtocolFile(this.outbound, address));
   }
 
   @Form('matching', 'askingAgain')
   @ForLinkedPersons()
   async match(@Visiting() visit: Visit, @Acting() acting: Acting, @Req() request: FastifyRequest): Promise<Html> {
-    const file = await fromHiddenField(visit.sent('kept'));
+    const file = await parseHiddenProtocolFile(visit.submittedField('kept'));
     for (const command of (await prepareDraft(visit, file)).additions) {
       const commandId = derivedId(acting.commandId, command.material);
       await this.visits.waitForViews(await this.commands.run(command, { ...acting, commandId }));
     }
-    return this.drafting(await openSheet(await this.visits.begin(request)), file);
+    return this.showDraftPage(await openSheet(await this.visits.begin(request)), file);
   }
 
   @Form('draft', 'draftingAgain')
   @ForLinkedPersons()
   async draft(@Req() request: FastifyRequest, @Acting() acting: Acting): Promise<Html | SeeOther> {
     const sheet = await this.sheets.readSubmitted(request, acting);
-    const file = await fromHiddenField(sheet.get('kept'));
-    if (sheet.isEdit) return this.drafting(sheet, file);
+    const file = await parseHiddenProtocolFile(sheet.get('kept'));
+    if (sheet.isEdit) return this.showDraftPage(sheet, file);
     const { form } = await prepareDraft(sheet.visit, file);
     const command = await toValidatedCommand(DraftProposal, form.read(sheet));
     return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${id as string}/preview`);
   }
 
   async askingAgain(visit: Visit): Promise<Html> {
-    return this.asking(visit, await fromHiddenField(visit.sent('kept')));
+    return this.showMatchingPage(visit, await parseHiddenProtocolFile(visit.submittedField('kept')));
   }
 
   async draftingAgain(visit: Visit): Promise<Html> {
-    return this.drafting(await openSheet(visit), await fromHiddenField(visit.sent('kept')));
+    return this.showDraftPage(await openSheet(visit), await parseHiddenProtocolFile(visit.submittedField('kept')));
   }
 
   /** Shows the matching page, or skips to the draft if the protocol names no material or party. */
-  private async asking(visit: Visit, file: ProtocolFile): Promise<Html> {
+  private async showMatchingPage(visit: Visit, file: ProtocolFile): Promise<Html> {
     const questions = await buildMatchQuestions(visit, file);
-    if (questions.materials.length + questions.parties.length === 0) return this.drafting(await openSheet(visit), file);
-    return this.show(visit, MatchingPage({ visit, file, questions, kept: await toHiddenField(file) }));
+    if (questions.materials.length + questions.parties.length === 0)
+      return this.showDraftPage(await openSheet(visit), file);
+    return this.show(visit, MatchingPage({ visit, file, questions, kept: await encodeHiddenProtocolFile(file) }));
   }
 
-  private async drafting(typed: Sheet, file: ProtocolFile): Promise<Html> {
+  private async showDraftPage(typed: Sheet, file: ProtocolFile): Promise<Html> {
     const { visit } = typed;
     const { form, leftOut, carried } = await prepareDraft(visit, file);
     const sheet = typed.isBlank('kind') ? form.filled(typed) : typed;
-    const kept: Entry = ['kept', await toHiddenField(file)];
+    const kept: Entry = ['kept', await encodeHiddenProtocolFile(file)];
     return this.show(visit, DraftPage({ sheet, form, file, leftOut, carried: [kept, ...carried] }));
   }
 

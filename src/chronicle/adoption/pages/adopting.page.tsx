@@ -8,17 +8,21 @@ import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Entry, Sheet } from '#governance/proposals/pages/proposing/fields/sheet.ts';
 import type { TextForm } from '#governance/proposals/pages/proposing/text.fields.tsx';
-import { MembersOnly, ProposalErrorSummary, ProposalForm } from '#governance/proposals/pages/proposing/text.page.tsx';
+import {
+  CannotProposeNotice,
+  ProposalErrorSummary,
+  ProposalForm,
+} from '#governance/proposals/pages/proposing/text.page.tsx';
 import type { Visit } from '#web/visit.ts';
 import { withFileNames } from './file-names.ts';
-import { Models } from './offer.tsx';
-import { Origin } from './origin.tsx';
+import { ModelProtocolList } from './offer.tsx';
+import { AdoptedFromNote } from './origin.tsx';
 import { mayAddMaterials, type Question, type Questions } from './questions.ts';
 import { UPLOAD } from './read-protocol-file.ts';
 
 export const mayAdopt = ({ viewer, isPast }: Visit): boolean => viewer.member && !isPast;
 
-function FromAnotherTown({ visit }: { readonly visit: Visit }) {
+function ProtocolImportForms({ visit }: { readonly visit: Visit }) {
   const words = visit.words.adoption.start;
   return (
     <>
@@ -66,10 +70,10 @@ export function StartPage({ visit }: { readonly visit: Visit }) {
       <ErrorSummary visit={visit} />
       <div class="two">
         <Section title={adoption.start.another}>
-          {mayAdopt(visit) ? <FromAnotherTown visit={visit} /> : <MembersOnly visit={visit} />}
+          {mayAdopt(visit) ? <ProtocolImportForms visit={visit} /> : <CannotProposeNotice visit={visit} />}
         </Section>
         <Section title={adoption.models.title}>
-          <Models visit={visit} />
+          <ModelProtocolList visit={visit} />
         </Section>
       </div>
     </>
@@ -81,7 +85,7 @@ interface AdoptionProps {
   readonly file: ProtocolFile;
 }
 
-const Heading = ({ visit, file }: AdoptionProps) => (
+const AdoptionHeading = ({ visit, file }: AdoptionProps) => (
   <>
     <p class="when">
       <a href={visit.to('/adoption')}>{visit.words.adoption.title}</a>
@@ -89,11 +93,11 @@ const Heading = ({ visit, file }: AdoptionProps) => (
     <h1>
       <b>{file.title}</b>
     </h1>
-    <Origin visit={visit} origin={file.source} />
+    <AdoptedFromNote visit={visit} origin={file.source} />
   </>
 );
 
-function TheirText({ visit, file }: AdoptionProps) {
+function ImportedProtocolText({ visit, file }: AdoptionProps) {
   const theirs = withFileNames(visit, file);
   return (
     <Section title={visit.words.decisions.protocols.says}>
@@ -108,9 +112,9 @@ function TheirText({ visit, file }: AdoptionProps) {
 /** Shows a model protocol to a reader who may not propose it. */
 export const ModelPage = (props: AdoptionProps) => (
   <>
-    <Heading {...props} />
-    <TheirText {...props} />
-    <MembersOnly visit={props.visit} />
+    <AdoptionHeading {...props} />
+    <ImportedProtocolText {...props} />
+    <CannotProposeNotice visit={props.visit} />
   </>
 );
 
@@ -119,7 +123,7 @@ export function MatchingPage({ kept, questions, ...props }: AdoptionProps & { ke
   const { materials, parties } = questions;
   const words = visit.words.adoption.matching;
   const { choose, adding } = visit.words.decisions.proposing;
-  const asked = ({ field, label, hint, options, suggested }: Question) => (
+  const renderQuestion = ({ field, label, hint, options, suggested }: Question) => (
     <Select
       visit={visit}
       name={field}
@@ -133,22 +137,22 @@ export function MatchingPage({ kept, questions, ...props }: AdoptionProps & { ke
   const labels = Object.fromEntries([...materials, ...parties].map(({ field, label }) => [field, label]));
   return (
     <>
-      <Heading {...props} />
+      <AdoptionHeading {...props} />
       <ErrorSummary visit={visit} labels={labels} />
       <div class="two">
-        <TheirText {...props} />
+        <ImportedProtocolText {...props} />
         <PostForm action="/adoption/matching">
           <input type="hidden" name="kept" value={kept} />
           {materials.length > 0 && (
             <Section title={words.materials}>
               {!mayAddMaterials(visit) && <p class="soft">{adding.material.whoCan}</p>}
-              {materials.map(asked)}
+              {materials.map(renderQuestion)}
             </Section>
           )}
           {parties.length > 0 && (
             <Section title={words.parties}>
               <p class="soft">{words.partiesHint}</p>
-              {parties.map(asked)}
+              {parties.map(renderQuestion)}
             </Section>
           )}
           <div class="acts">
@@ -161,11 +165,11 @@ export function MatchingPage({ kept, questions, ...props }: AdoptionProps & { ke
   );
 }
 
-function NotCarriedOver({ visit, file, leftOut }: AdoptionProps & { readonly leftOut: readonly LeftOut[] }) {
+function DroppedClausesSection({ visit, file, leftOut }: AdoptionProps & { readonly leftOut: readonly LeftOut[] }) {
   if (leftOut.length === 0 && !hasExpiryDate(file)) return null;
   const words = visit.words.adoption.leftOut;
   const theirs = withFileNames(visit, file);
-  const lost = ({ whole, materials, parties, protocols }: LeftOut): string => {
+  const describeDroppedParts = ({ whole, materials, parties, protocols }: LeftOut): string => {
     const names = [
       ...materials.map((code) => materialInWords(theirs, code)),
       ...parties.map((id) => theirs.name(id)),
@@ -178,7 +182,7 @@ function NotCarriedOver({ visit, file, leftOut }: AdoptionProps & { readonly lef
       <ul class="news">
         {leftOut.map((one) => (
           <li>
-            <b>{lost(one)}</b>
+            <b>{describeDroppedParts(one)}</b>
             <span>
               {words.there({
                 clause: clauseInWords(theirs, file.clauses.find(({ id }) => id === one.clause) as Clause),
@@ -200,7 +204,10 @@ interface DraftProps extends Pick<MatchResult, 'leftOut'> {
   readonly sheet: Sheet;
   readonly form: TextForm;
   readonly file: ProtocolFile;
-  /** Hidden fields with the file and its matches. The submitted form is compared with them. */
+  /**
+   * Hidden fields that hold the protocol file and the user's matches. The next request rebuilds the original draft from
+   * them, to compare with the submitted form.
+   */
   readonly carried: readonly Entry[];
 }
 
@@ -208,10 +215,10 @@ export function DraftPage({ sheet, form, file, leftOut, carried }: DraftProps) {
   const { visit, words } = sheet;
   return (
     <>
-      <Heading visit={visit} file={file} />
+      <AdoptionHeading visit={visit} file={file} />
       <p class="big">{visit.words.adoption.adapt[isModel(file.source) ? 'model' : 'protocol']}</p>
       <ProposalErrorSummary visit={visit} />
-      <NotCarriedOver visit={visit} file={file} leftOut={leftOut} />
+      <DroppedClausesSection visit={visit} file={file} leftOut={leftOut} />
       <ProposalForm sheet={sheet} form={form} action="/adoption/draft">
         {carried.map(([name, value]) => (
           <input type="hidden" name={name} value={value} />

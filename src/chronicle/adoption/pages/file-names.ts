@@ -1,4 +1,5 @@
-// Describes a protocol file using the file's own names. Our names would be wrong, or could reveal a location.
+// Names materials and parties as an imported protocol file does. Looking them up in our own records would give wrong
+// names, or could reveal a facility's location.
 import type { FileParty, ProtocolFile } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -12,7 +13,7 @@ export function partyName({ words }: Visit, { parties }: ProtocolFile, party: Fi
 export function withFileNames(visit: Visit, file: ProtocolFile): Visit {
   const parties = new Map(file.parties.map((one) => [one.party, partyName(visit, file, one)]));
   const materials = new Map(file.materials.map(({ material, name }) => [material, name]));
-  return visit.naming(
+  return visit.withNames(
     (id) => parties.get(id) ?? '',
     (code) => materials.get(code),
   );

@@ -1,12 +1,12 @@
 // Links to adopting a protocol, shown on pages where somebody is about to propose one.
-import { modelProtocols } from '../index.ts';
+import { listModelProtocols } from '../index.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
-export function Models({ visit }: { readonly visit: Visit }) {
+export function ModelProtocolList({ visit }: { readonly visit: Visit }) {
   return (
     <ul class="news">
-      {modelProtocols(visit.say.language).map(({ source, title, prose }) => (
+      {listModelProtocols(visit.say.language).map(({ source, title, prose }) => (
         <li>
           <a href={visit.to(`/adoption/models/${source.protocol}`)}>{title}</a>
           <span>{prose}</span>
@@ -16,12 +16,15 @@ export function Models({ visit }: { readonly visit: Visit }) {
   );
 }
 
-/** If the community has no protocol yet, the models are listed directly. */
+/**
+ * Invites the reader to adopt an existing protocol. If the community has no protocol yet, it also lists the model
+ * protocols.
+ */
 export function AdoptionOffer({ visit, isFirst }: { readonly visit: Visit; readonly isFirst: boolean }) {
   const words = visit.words.adoption;
   return (
     <Section class="adoption-offer" title={isFirst ? words.models.title : words.offer.title}>
-      {isFirst ? <Models visit={visit} /> : <p class="soft">{words.offer.hint}</p>}
+      {isFirst ? <ModelProtocolList visit={visit} /> : <p class="soft">{words.offer.hint}</p>}
       <p class="foot">
         <a href="/adoption">{isFirst ? words.offer.another : words.title}</a>
       </p>
@@ -35,7 +38,7 @@ export function ModelLinks({ visit }: { readonly visit: Visit }) {
   return (
     <p class="model-links">
       <span>{words.offer.instead}</span>
-      {modelProtocols(visit.say.language).map(({ source, title }) => (
+      {listModelProtocols(visit.say.language).map(({ source, title }) => (
         <a href={`/adoption/models/${source.protocol}`}>{title}</a>
       ))}
     </p>

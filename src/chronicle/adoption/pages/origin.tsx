@@ -3,7 +3,7 @@ import { isModel } from '../index.ts';
 import type { ProtocolOrigin } from '#community';
 import type { Visit } from '#web/visit.ts';
 
-export function Origin({ visit, origin }: { visit: Visit; origin: ProtocolOrigin | null | undefined }) {
+export function AdoptedFromNote({ visit, origin }: { visit: Visit; origin: ProtocolOrigin | null | undefined }) {
   if (!origin) return null;
   const words = visit.words.adoption.origin;
   const address = URL.parse(origin.address ?? '');

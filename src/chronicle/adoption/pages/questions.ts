@@ -31,7 +31,7 @@ export interface Questions {
 export const mayAddMaterials = ({ viewer: { roles } }: Visit): boolean =>
   roles.includes('steward') || roles.includes('keeper');
 
-const optionsOf = (ours: readonly Named[]) => ours.map(({ id, name }) => [id, name] as const);
+const toSelectOptions = (ours: readonly Named[]) => ours.map(({ id, name }) => [id, name] as const);
 
 /** Normalises a name, because names that look the same can encode accents and spaces differently. */
 const normaliseName = (name: string): string => name.normalize('NFKC').trim().toLowerCase();
@@ -50,7 +50,7 @@ function suggestMaterial(catalogue: Catalogue, { name, wasteCode }: FileMaterial
   return findByName(catalogue, name) ?? (alike.length === 1 ? alike[0] : undefined);
 }
 
-function materialQuestion(visit: Visit, catalogue: Catalogue, theirs: FileMaterial, index: number): Question {
+function buildMaterialQuestion(visit: Visit, catalogue: Catalogue, theirs: FileMaterial, index: number): Question {
   const words = visit.words.adoption.matching;
   const mayAdd = mayAddMaterials(visit) && !findByName(catalogue, theirs.name);
   return {
@@ -59,7 +59,7 @@ function materialQuestion(visit: Visit, catalogue: Catalogue, theirs: FileMateri
     label: theirs.name,
     hint: theirs.wasteCode && words.wasteCode({ code: theirs.wasteCode }),
     options: [
-      ...optionsOf(catalogue),
+      ...toSelectOptions(catalogue),
       ...(mayAdd ? [[ADD, words.add({ material: theirs.name })] as const] : []),
       [NONE, words.leaveOut],
     ],
@@ -83,13 +83,13 @@ export async function buildMatchQuestions(visit: Visit, file: ProtocolFile): Pro
         theirs: theirs.party,
         label: partyName(visit, file, theirs),
         hint: ours.length === 0 ? words.noneYet[theirs.kind === 'facility' ? 'facility' : 'outsider'] : undefined,
-        options: [...optionsOf(ours), [NONE, words.leaveOut]],
+        options: [...toSelectOptions(ours), [NONE, words.leaveOut]],
         suggested: ours.length === 0 ? NONE : (findByName(ours, theirs.name)?.id ?? ''),
       };
     });
   const materials = file.materials
     .filter((one) => named.materials.includes(one.material))
-    .map((theirs, index) => materialQuestion(visit, catalogue, theirs, index));
+    .map((theirs, index) => buildMaterialQuestion(visit, catalogue, theirs, index));
   return { materials, parties, catalogue };
 }
 
@@ -105,15 +105,15 @@ export interface Answers {
  * @throws Rejection
  */
 export function readMatchAnswers(visit: Visit, file: ProtocolFile, questions: Questions): Answers {
-  const answer = ({ field }: Question): string => visit.sent(field) ?? '';
+  const readAnswer = ({ field }: Question): string => visit.submittedField(field) ?? '';
   const problems = [...questions.materials, ...questions.parties]
-    .filter((one) => answer(one) === '')
+    .filter((one) => readAnswer(one) === '')
     .map(({ field }) => ({ property: field, problem: `${field} is missing`, code: 'missing' }));
   if (problems.length > 0) throw edgeRejections.MalformedRequest({ problems });
 
   const known = [...questions.catalogue];
   const additions: RegisterMaterial[] = [];
-  const added = (theirs: string): string => {
+  const addToCatalogue = (theirs: string): string => {
     const command = toRegisterMaterialCommand(
       file.materials.find(({ material }) => material === theirs) as FileMaterial,
       known,
@@ -124,9 +124,12 @@ export function readMatchAnswers(visit: Visit, file: ProtocolFile, questions: Qu
     }
     return command.material;
   };
-  const match = (one: Question): Match => ({ theirs: one.theirs, ...(answer(one) !== NONE && { ours: answer(one) }) });
+  const toMatch = (one: Question): Match => ({
+    theirs: one.theirs,
+    ...(readAnswer(one) !== NONE && { ours: readAnswer(one) }),
+  });
   const materials = questions.materials.map((one) =>
-    answer(one) === ADD ? { theirs: one.theirs, ours: added(one.theirs) } : match(one),
+    readAnswer(one) === ADD ? { theirs: one.theirs, ours: addToCatalogue(one.theirs) } : toMatch(one),
   );
-  return { materials, parties: questions.parties.map(match), additions };
+  return { materials, parties: questions.parties.map(toMatch), additions };
 }

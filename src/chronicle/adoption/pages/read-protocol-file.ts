@@ -1,8 +1,8 @@
 // Parses a protocol file that was uploaded, fetched or passed on by the previous page. All three sources are untrusted.
 import { StatedProtocolFile } from '../adoption.commands.ts';
 import { adoptionRejections, sharePath, type ProtocolFile } from '../index.ts';
-import { encodingOf, materialsNamedIn, partiesNamedIn, type UploadLimit } from '#community';
-import { parseBody, rejectionOf, type FileContent } from '#http';
+import { detectEncoding, materialsNamedIn, partiesNamedIn, type UploadLimit } from '#community';
+import { parseJsonBody, rejectionOf, type FileContent } from '#http';
 import { outboundRejections, parseWebAddress, type Outbound } from '#outbound';
 import { encodeCarriedFile, readSubmittedFile } from '#web/kit/kept-file.ts';
 import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
@@ -12,7 +12,7 @@ const { NotAProtocolAddress, NotAProtocolFile, ProtocolNotUnderstood } = adoptio
 export const UPLOAD: UploadLimit = { bytes: 512 * 1024, tooLarge: NotAProtocolFile, incomplete: NotAProtocolFile };
 
 /** Whether the file describes every material and party in its clauses. */
-const isComplete = ({ clauses, materials, parties }: ProtocolFile): boolean =>
+const describesAllReferences = ({ clauses, materials, parties }: ProtocolFile): boolean =>
   clauses.flatMap(materialsNamedIn).every((code) => materials.some(({ material }) => material === code)) &&
   clauses.flatMap(partiesNamedIn).every((id) => parties.some(({ party }) => party === id));
 
@@ -25,10 +25,10 @@ const hasProtocolFormatTag = (json: unknown): boolean => {
 async function parseProtocolFile(bytes: Buffer, refusal: () => Error = NotAProtocolFile): Promise<ProtocolFile> {
   let json: unknown;
   try {
-    json = parseBody(Buffer.from(new TextDecoder(encodingOf(bytes)).decode(bytes)));
+    json = parseJsonBody(Buffer.from(new TextDecoder(detectEncoding(bytes)).decode(bytes)));
     const file = await toValidatedCommand(StatedProtocolFile, json ?? {});
     // Convert to plain data, because the class instance has undefined properties for omitted fields.
-    if (isComplete(file)) return JSON.parse(JSON.stringify(file)) as ProtocolFile;
+    if (describesAllReferences(file)) return JSON.parse(JSON.stringify(file)) as ProtocolFile;
   } catch (error) {
     if (!rejectionOf(error)) throw error;
   }
@@ -40,11 +40,11 @@ export const readUploadedProtocol = async (sent: FileContent | undefined): Promi
   parseProtocolFile(await readSubmittedFile(sent, undefined, UPLOAD));
 
 /** The value of the hidden field that carries the file from step to step. */
-export const toHiddenField = (file: ProtocolFile): Promise<string> =>
+export const encodeHiddenProtocolFile = (file: ProtocolFile): Promise<string> =>
   encodeCarriedFile(Buffer.from(JSON.stringify(file)));
 
 /** @throws Rejection NotAProtocolFile, ProtocolNotUnderstood */
-export const fromHiddenField = async (kept: string | undefined): Promise<ProtocolFile> =>
+export const parseHiddenProtocolFile = async (kept: string | undefined): Promise<ProtocolFile> =>
   parseProtocolFile(await readSubmittedFile(undefined, kept, UPLOAD));
 
 /**

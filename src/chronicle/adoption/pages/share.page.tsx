@@ -5,29 +5,29 @@ import type { VoteStanding } from '#governance/proposals/pages/proposal.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { Field } from '#web/kit/form.tsx';
-import { Roll } from '#web/kit/roll.tsx';
+import { RollBarWithCounts } from '#web/kit/roll.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { withFileNames } from './file-names.ts';
-import { Origin } from './origin.tsx';
+import { AdoptedFromNote } from './origin.tsx';
 
 interface Props {
   readonly visit: Visit;
   readonly file: SharedProtocol;
-  /** The proposal that enacted the text, and how its vote came out. */
+  /** The id of the proposal that enacted the text. */
   readonly proposal: string;
   readonly standing: VoteStanding | undefined;
 }
 
-function statusOf({ words, say }: Visit, { enactedAt, until, endedAt }: ProtocolRecord): string {
+function describeTimeInForce({ words, say }: Visit, { enactedAt, until, endedAt }: ProtocolRecord): string {
   const { protocols } = words.decisions;
   if (endedAt !== null) return words.adoption.share.wasInForce({ start: say.day(enactedAt), end: say.day(endedAt) });
   const since = protocols.since({ day: say.day(enactedAt) });
   return until === null ? since : `${since}, ${protocols.until({ day: say.end.day(until) })}`;
 }
 
-function Effect({ visit, file: { record, clauses } }: Props) {
+function ProtocolEffectSection({ visit, file: { record, clauses } }: Props) {
   if (clauses.length === 0) return null;
   const { say, viewer } = visit;
   const words = visit.words.adoption.share;
@@ -79,13 +79,13 @@ export function SharePage(props: Props) {
   return (
     <>
       <p class="when">
-        {words.of({ community: file.source.community })} · {statusOf(visit, file.record)}
+        {words.of({ community: file.source.community })} · {describeTimeInForce(visit, file.record)}
       </p>
       <h1>
         <b>{file.title}</b>
       </h1>
       <UserText class="quote">“{file.prose}”</UserText>
-      <Origin visit={visit} origin={file.record.origin} />
+      <AdoptedFromNote visit={visit} origin={file.record.origin} />
       <div class="two">
         <div>
           <Section title={protocols.says}>
@@ -96,7 +96,7 @@ export function SharePage(props: Props) {
             {file.parties.some(({ name }) => name === undefined) && <p class="soft">{words.numbered}</p>}
           </Section>
           <Section title={protocols.vote}>
-            {standing?.count && <Roll visit={visit} vote={standing.count} />}
+            {standing?.count && <RollBarWithCounts visit={visit} vote={standing.count} />}
             {standing?.sentences.map((text) => (
               <p>{text}</p>
             ))}
@@ -104,7 +104,7 @@ export function SharePage(props: Props) {
               <a href={visit.to(`/proposals/${proposal}`)}>{words.seeVote}</a>
             </p>
           </Section>
-          <Effect {...props} />
+          <ProtocolEffectSection {...props} />
         </div>
         <div>
           <HowToAdopt {...props} />

@@ -25,7 +25,10 @@ export interface CheckedBundle {
 
 /** The size limit, in bytes, for the three proof files, which are read into memory. */
 const LARGEST_PROOF = 64 * 1024 * 1024;
-/** Allows exactly one signature line, because anybody could append a second. */
+/**
+ * The shape of the signature file: two lines of signed text, a blank line and one signature. A second signature is
+ * refused, because anybody could append one.
+ */
 const NOTE = /^[^\n]+\n[^\n]+\n\n[^\n]+\n$/;
 const SUM = /^([0-9a-f]{64}) {2}(.+)$/gm;
 const SYSTEM_FILES = ['.DS_Store', '._.DS_Store', 'Thumbs.db', 'desktop.ini'];
@@ -99,7 +102,7 @@ export async function checkBundle(
   let recorded: Buffer | undefined;
   for (const [path, sum] of sums) {
     const [file] = byPath.get(path) ?? [];
-    // Read the record only once, so that the bytes we parse are the bytes we hashed.
+    // Keep the bytes of record.json instead of reading the file twice, so that we parse exactly what we hashed.
     const whole = file && path === RECORD ? (recorded = await readProofFile(file)) : undefined;
     if (!file) alterations.push({ path, how: 'missing' });
     else if ((await sha256Of(whole ? { content: () => [whole] } : file)) !== sum)

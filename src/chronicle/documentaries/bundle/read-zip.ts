@@ -32,7 +32,7 @@ function assertWellFormed(holds: boolean): void {
   if (!holds) throw new NotProven('malformed', 'the zip is incomplete, damaged or was tampered with');
 }
 
-async function bytesAt(file: FileHandle, position: number, length: number): Promise<Buffer> {
+async function readBytesAt(file: FileHandle, position: number, length: number): Promise<Buffer> {
   assertWellFormed(position >= 0);
   const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, position);
   assertWellFormed(bytesRead === length);
@@ -65,11 +65,13 @@ function* readDirectoryEntries(directory: Buffer): Generator<Entry> {
 
 /** Checks that the entry's local header matches the central directory, and returns the offset of its data. */
 async function findDataOffset(file: FileHandle, { path, method, offset, packedSize }: Entry): Promise<number> {
-  const header = await bytesAt(file, offset, LOCAL.length);
+  const header = await readBytesAt(file, offset, LOCAL.length);
   assertWellFormed(header.readUInt32LE(0) === LOCAL.mark && header.readUInt16LE(8) === method);
   assertWellFormed([STORED, DEFLATED].includes(method) && [0, packedSize].includes(header.readUInt32LE(18)));
   const [name, extra] = [header.readUInt16LE(26), header.readUInt16LE(28)];
-  assertWellFormed(readEntryName(await bytesAt(file, offset + LOCAL.length, name + extra), 0, name, extra) === path);
+  assertWellFormed(
+    readEntryName(await readBytesAt(file, offset + LOCAL.length, name + extra), 0, name, extra) === path,
+  );
   return offset + LOCAL.length + name + extra;
 }
 
@@ -102,10 +104,10 @@ export async function filesInZip(zip: string): Promise<BundledFile[]> {
   const file = await open(zip);
   try {
     const last = (await file.stat()).size - END.length;
-    const end = await bytesAt(file, last, END.length);
+    const end = await readBytesAt(file, last, END.length);
     const [length, directory] = [end.readUInt32LE(12), end.readUInt32LE(16)];
     assertWellFormed(end.readUInt32LE(0) === END.mark && length <= LONGEST_DIRECTORY && directory + length === last);
-    const entries = [...readDirectoryEntries(await bytesAt(file, directory, length))].toSorted(
+    const entries = [...readDirectoryEntries(await readBytesAt(file, directory, length))].toSorted(
       (a, b) => a.offset - b.offset,
     );
     assertWellFormed(entries.length === end.readUInt16LE(10) && (entries[0]?.offset ?? directory) === 0);

@@ -22,10 +22,10 @@ export async function* streamSignedZip(
     packed.push(bytes);
   });
 
-  async function* add({ path, content }: BundledFile): AsyncGenerator<Uint8Array> {
+  async function* addFileToZip({ path, content }: BundledFile): AsyncGenerator<Uint8Array> {
     const entry: ZipInputFile = { filename: path, compression: DEFLATED, mtime: UNDATED, size: 0, crc: 0 };
     const sum = createHash('sha256');
-    async function* measured(): AsyncGenerator<Uint8Array> {
+    async function* readAndHashContent(): AsyncGenerator<Uint8Array> {
       for await (const bytes of content()) {
         sum.update(bytes);
         entry.size += bytes.length;
@@ -34,11 +34,12 @@ export async function* streamSignedZip(
       }
     }
     zip.add(entry);
-    // Node's zlib compresses off the main thread, unlike fflate's. Media uses level 0 (no compression) rather than a
-    // stored entry, because some programs cannot read stored entries of unknown length. The loop rethrows the
-    // pipeline's errors.
+    // Use Node's zlib because, unlike fflate, it compresses off the main thread.
+    // Media files are deflated at level 0 (no compression). The zip format's "stored" method is avoided, because some
+    // programs cannot read a stored entry of unknown length.
+    // The pipeline's callback is empty because the loop rethrows its errors.
     const deflater = createDeflateRaw({ level: TEXT.test(path) ? 6 : 0, chunkSize: PIECE });
-    for await (const bytes of pipeline(measured, deflater, () => {})) {
+    for await (const bytes of pipeline(readAndHashContent, deflater, () => {})) {
       entry.ondata?.(null, bytes as Buffer<ArrayBuffer>, false);
       yield* packed.splice(0);
     }
@@ -46,10 +47,10 @@ export async function* streamSignedZip(
     sums.set(path, sum.digest('hex'));
   }
 
-  for (const file of files) yield* add(file);
+  for (const file of files) yield* addFileToZip(file);
   const listed = formatChecksums(sums);
-  yield* add(textFile(SUMS, listed));
-  yield* add(textFile(SIGNATURE, signedNote(signedTextFor(listed))));
+  yield* addFileToZip(textFile(SUMS, listed));
+  yield* addFileToZip(textFile(SIGNATURE, signedNote(signedTextFor(listed))));
   zip.end();
   yield* packed;
 }

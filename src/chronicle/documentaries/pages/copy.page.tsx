@@ -6,13 +6,13 @@ import type { PublishedStory } from '../../stories/index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Contents, HowToCheck, Introduction } from './documentary.page.tsx';
-import { provenLists } from './proven.ts';
+import { TableOfContents, VerificationInstructions, DocumentaryIntroduction } from './documentary.page.tsx';
+import { listProofClaims } from './proven.ts';
 
 export const FIRST_PAGE = 'index.html';
 export const REPORT_PAGE = 'report.html';
 export const CHECK_PAGE = 'check.html';
-export const chapterPage = (index: number): string => `chapter-${index + 1}.html`;
+export const chapterFileName = (index: number): string => `chapter-${index + 1}.html`;
 
 /** Allows `file:` because some browsers do not treat local files next to the page as `'self'`. */
 const POLICY = `default-src 'none'; ${['style', 'font', 'img', 'media'].map((kind) => `${kind}-src 'self' file:`).join('; ')}`;
@@ -31,18 +31,18 @@ export interface CopyPage {
   readonly main: ComponentChildren;
 }
 
-export function FirstPage(copy: OfflineCopy) {
+export function OfflineFirstPage(copy: OfflineCopy) {
   return (
     <>
-      <Introduction {...copy} />
+      <DocumentaryIntroduction {...copy} />
       <div class="lead">
-        <Contents {...copy} links={{ chapter: (_, index) => chapterPage(index), report: REPORT_PAGE }} />
+        <TableOfContents {...copy} links={{ chapter: (_, index) => chapterFileName(index), report: REPORT_PAGE }} />
       </div>
     </>
   );
 }
 
-export function CheckPage({ visit }: OfflineCopy) {
+export function VerificationHelpPage({ visit }: OfflineCopy) {
   const { copy } = visit.words.documentaries;
   const { headings } = visit.words.caseFiles;
   return (
@@ -51,9 +51,9 @@ export function CheckPage({ visit }: OfflineCopy) {
         <b>{copy.check}</b>
       </h1>
       <section class="lead">
-        <HowToCheck visit={visit} />
+        <VerificationInstructions visit={visit} />
       </section>
-      {provenLists(visit.words, headings.checkable).map(([heading, lines]) => (
+      {listProofClaims(visit.words, headings.checkable).map(([heading, lines]) => (
         <Section title={heading}>
           <ul>
             {lines.map((line) => (

@@ -1,4 +1,3 @@
-// The pages of documentaries.
 import { Controller } from '@nestjs/common';
 import { listDocumentaries, documentariesView } from '../index.ts';
 import { SeeOther, type Html } from '#http';
@@ -6,7 +5,7 @@ import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import { Visit } from '#web/visit.ts';
 import { Documentaries } from './documentaries.service.ts';
-import { DocumentaryPage, ListPage } from './documentary.page.tsx';
+import { DocumentaryPage, DocumentaryListPage } from './documentary.page.tsx';
 import { OnlineReportPage } from './report.page.tsx';
 
 @Controller('documentaries')
@@ -19,7 +18,10 @@ export class DocumentaryPages {
   @Page('')
   async list(@Visiting() visit: Visit): Promise<Html> {
     const [tables, present] = [await visit.read(documentariesView), await this.documentaries.currentTables()];
-    const main = ListPage({ visit, page: listDocumentaries(tables, present, { after: visit.query['cursor'] }) });
+    const main = DocumentaryListPage({
+      visit,
+      page: listDocumentaries(tables, present, { after: visit.query['cursor'] }),
+    });
     return this.pages.show(visit, { title: visit.words.documentaries.title, section: 'stories', main });
   }
 
@@ -36,7 +38,7 @@ export class DocumentaryPages {
     const main = OnlineReportPage({
       visit,
       documentary,
-      report: await this.documentaries.report(visit, documentary.period),
+      report: await this.documentaries.buildReport(visit, documentary.period),
     });
     return this.pages.show(visit, { title: visit.words.documentaries.report.title, section: 'stories', main });
   }

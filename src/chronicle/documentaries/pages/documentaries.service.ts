@@ -3,21 +3,21 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { RECORD, textFile, type BundledFile } from '../bundle/index.ts';
 import { documentariesView, documentaryById, documentaryRejections, MOST_MEDIA, type Period } from '../index.ts';
-import { assetBytes, LogReader, PublicUrl, Views } from '#http';
+import { readAssetBytes, LogReader, PublicUrl, Views } from '#http';
 import { mediaExtensionOf, type AvailableMedium } from '../../media/index.ts';
 import { MediaLibrary } from '../../media/library.service.ts';
 import { Proofs } from '#history/proofs/proofs.service.ts';
-import { publishedStory, storiesView, type PublishedStory } from '../../stories/index.ts';
+import { findPublishedStory, storiesView, type PublishedStory } from '../../stories/index.ts';
 import { StoryResolver, type Resolved } from '../../stories/story-resolver.service.ts';
-import { storyBody } from '../../stories/pages/story.tsx';
+import { renderStoryBody } from '../../stories/pages/story.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
-  chapterPage,
+  chapterFileName,
   CHECK_PAGE,
-  CheckPage,
+  VerificationHelpPage,
   renderOfflinePage,
   FIRST_PAGE,
-  FirstPage,
+  OfflineFirstPage,
   REPORT_PAGE,
   type OfflineCopy,
   type CopyPage,
@@ -34,10 +34,10 @@ const mediumFilePath = ({ medium, mediaType }: AvailableMedium): string =>
 const availableMediaOf = ({ media }: Resolved<PublishedStory>): AvailableMedium[] =>
   media.filter((one) => one.state === 'available');
 
-const styleFile = (name: string): BundledFile => ({
+const bundleStyleAsset = (name: string): BundledFile => ({
   path: `style/${name}`,
   async *content() {
-    yield await assetBytes(name);
+    yield await readAssetBytes(name);
   },
 });
 
@@ -52,7 +52,10 @@ export class Documentaries {
     private readonly site: PublicUrl,
   ) {}
 
-  /** The view's current tables, which show what has been withdrawn. */
+  /**
+   * Reads the view as it is now. Pages that show a past moment need this to hide documentaries that were withdrawn
+   * later.
+   */
   async currentTables() {
     return (await this.views.read(documentariesView, { waitFor: this.log.head().position })).tables;
   }
@@ -64,13 +67,13 @@ export class Documentaries {
   async loadFromPath(visit: Visit): Promise<OfflineCopy> {
     const [tables, stories] = [await visit.read(documentariesView), await visit.read(storiesView)];
     const documentary = documentaryById(tables, await this.currentTables(), visit.params['documentary'] ?? '');
-    const chapters = documentary.stories.flatMap((id) => publishedStory(stories, id) ?? []);
+    const chapters = documentary.stories.flatMap((id) => findPublishedStory(stories, id) ?? []);
     return { visit, documentary, chapters, site: this.site.url };
   }
 
   /** @throws Rejection PeriodTooLong */
-  async report(visit: Visit, period: Period): Promise<Report> {
-    const { totals } = await this.teller.publicity();
+  async buildReport(visit: Visit, period: Period): Promise<Report> {
+    const { totals } = await this.teller.readPublicityRules();
     return buildPeriodReport(visit, period, {
       positionAt: (time) => this.log.positionAt(time),
       areTotalsPublic: totals,
@@ -81,38 +84,51 @@ export class Documentaries {
    * Lists the download's files. Media files are opened only when the zip reaches them.
    * @throws Rejection PeriodTooLong, DocumentaryTooLarge
    */
-  async files(copy: OfflineCopy): Promise<BundledFile[]> {
+  async listDownloadFiles(copy: OfflineCopy): Promise<BundledFile[]> {
     const { visit, documentary, site } = copy;
     const words = visit.words.documentaries;
-    const link = (path: string): string => site + path;
+    const toAbsoluteUrl = (path: string): string => site + path;
     const chapters: Resolved<PublishedStory>[] = [];
-    const pages: CopyPage[] = [{ path: FIRST_PAGE, title: documentary.title, main: FirstPage(copy) }];
+    const pages: CopyPage[] = [{ path: FIRST_PAGE, title: documentary.title, main: OfflineFirstPage(copy) }];
     for (const [index, story] of copy.chapters.entries()) {
       const told = await this.teller.resolve(story, visit.position, visit.say.language);
       const paths = new Map(availableMediaOf(told).map((one) => [one.medium, mediumFilePath(one)]));
-      const main = await storyBody(visit, told, { link, file: (medium) => paths.get(medium) ?? '' });
+      const main = await renderStoryBody(visit, told, {
+        link: toAbsoluteUrl,
+        file: (medium) => paths.get(medium) ?? '',
+      });
       chapters.push(told);
-      pages.push({ path: chapterPage(index), title: story.title, main });
+      pages.push({ path: chapterFileName(index), title: story.title, main });
       await turn();
     }
-    const report = documentary.period ? await this.report(visit, documentary.period) : undefined;
-    if (report) pages.push({ path: REPORT_PAGE, title: words.report.title, main: ReportPage({ visit, report, link }) });
-    pages.push({ path: CHECK_PAGE, title: words.copy.check, main: CheckPage(copy) });
+    const report = documentary.period ? await this.buildReport(visit, documentary.period) : undefined;
+    if (report)
+      pages.push({
+        path: REPORT_PAGE,
+        title: words.report.title,
+        main: ReportPage({ visit, report, link: toAbsoluteUrl }),
+      });
+    pages.push({ path: CHECK_PAGE, title: words.copy.check, main: VerificationHelpPage(copy) });
 
     const files: BundledFile[] = [];
     for (const [index, page] of pages.entries()) {
       files.push(textFile(page.path, renderOfflinePage(copy, page, pages[index + 1])));
       await turn();
     }
-    const media = this.mediaFiles(chapters);
+    const media = this.listMediaFiles(chapters);
     const record = await buildBundleRecord(copy, chapters, report, (shown) =>
-      this.proofs.excerpt(shown, visit.position),
+      this.proofs.createExcerpt(shown, visit.position),
     );
-    return [...files, ...STYLE.map(styleFile), ...media, textFile(RECORD, `${JSON.stringify(record, null, 1)}\n`)];
+    return [
+      ...files,
+      ...STYLE.map(bundleStyleAsset),
+      ...media,
+      textFile(RECORD, `${JSON.stringify(record, null, 1)}\n`),
+    ];
   }
 
   /** If a medium is withdrawn before the zip reaches it, its file is gone and the download is aborted. */
-  private mediaFiles(chapters: readonly Resolved<PublishedStory>[]): BundledFile[] {
+  private listMediaFiles(chapters: readonly Resolved<PublishedStory>[]): BundledFile[] {
     const byPath = new Map(chapters.flatMap(availableMediaOf).map((one) => [mediumFilePath(one), one]));
     const bytes = [...byPath.values()].reduce((sum, { size }) => sum + size, 0);
     if (bytes > MOST_MEDIA) throw documentaryRejections.DocumentaryTooLarge();
@@ -120,7 +136,7 @@ export class Documentaries {
     return [...byPath].map(([path, { medium }]) => ({
       path,
       async *content() {
-        yield* await library.content(medium);
+        yield* await library.openFile(medium);
       },
     }));
   }

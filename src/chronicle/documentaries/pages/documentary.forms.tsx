@@ -2,7 +2,7 @@
 import { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from '../documentary.commands.ts';
 import { documentariesView, documentaryById } from '../index.ts';
 import { defined } from '#kernel';
-import { publishedStories, publishedStory, storiesView } from '../../stories/index.ts';
+import { listPublishedStories, findPublishedStory, storiesView } from '../../stories/index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { FieldKind } from '#web/command-form/fields.tsx';
 import { Checkbox, Field, FieldGroup } from '#web/kit/form.tsx';
@@ -45,16 +45,16 @@ const orderedStoriesField: FieldKind = {
       .filter((key) => key.startsWith(`${name}.`))
       .map((key) => key.slice(name.length + 1));
     // Without a number, a story goes last.
-    const placeOf = (id: string): number => Number(typed.get(`${PLACE}.${id}`) || Number.MAX_SAFE_INTEGER);
-    return ticked.toSorted((a, b) => placeOf(a) - placeOf(b));
+    const readChapterNumber = (id: string): number => Number(typed.get(`${PLACE}.${id}`) || Number.MAX_SAFE_INTEGER);
+    return ticked.toSorted((a, b) => readChapterNumber(a) - readChapterNumber(b));
   },
 };
 
 /** The stories to offer: the chosen ones in chapter order, then the others, oldest first. */
-async function storyOptions(visit: Visit, chosen: readonly string[] = []): Promise<Named[]> {
+async function listStoryOptions(visit: Visit, chosen: readonly string[] = []): Promise<Named[]> {
   const tables = await visit.read(storiesView);
-  const others = publishedStories(tables, { limit: MOST_OFFERED }).rows.filter(({ key }) => !chosen.includes(key));
-  const stories = [...chosen.flatMap((id) => publishedStory(tables, id) ?? []), ...others.toReversed()];
+  const others = listPublishedStories(tables, { limit: MOST_OFFERED }).rows.filter(({ key }) => !chosen.includes(key));
+  const stories = [...chosen.flatMap((id) => findPublishedStory(tables, id) ?? []), ...others.toReversed()];
   return stories.map(({ key, title }) => ({ id: key, name: title }));
 }
 
@@ -75,7 +75,7 @@ const publishingForm = commandForm(PublishDocumentary, {
   path: 'documentaries/new',
   subject: ({ words }) => ({ title: words.documentaries.title, href: '/documentaries' }),
   text: ({ documentaries: { publish, fields } }) => ({ ...publish, fields }),
-  pickers: { stories: (visit) => storyOptions(visit) },
+  pickers: { stories: (visit) => listStoryOptions(visit) },
   next: (_, { id }) => `/documentaries/${id as string}`,
 });
 
@@ -84,7 +84,7 @@ const changingForm = commandForm(ChangeDocumentary, {
   path: 'documentaries/:documentary/change',
   subject: requireDocumentary,
   text: ({ documentaries: { change, fields } }) => ({ ...change, fields }),
-  pickers: { stories: (visit, _, { stories }) => storyOptions(visit, stories) },
+  pickers: { stories: (visit, _, { stories }) => listStoryOptions(visit, stories) },
   saved: ({ title, introduction, stories, period }) => ({
     title,
     stories,

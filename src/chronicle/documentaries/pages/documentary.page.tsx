@@ -7,10 +7,10 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
-import { WhoWrites } from '../../media/pages/who-writes.tsx';
-import { Verbatim } from '#history/proofs/pages/key-and-checkpoint.tsx';
+import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
+import { CopyableText } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import type { Visit } from '#web/visit.ts';
-import { dayAndYear, periodText } from './report.ts';
+import { formatDateWithYear, formatReportPeriod } from './report.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -23,7 +23,12 @@ interface Links {
   readonly report: string;
 }
 
-export function Contents({ visit, documentary: { period }, chapters, links }: Props & { readonly links: Links }) {
+export function TableOfContents({
+  visit,
+  documentary: { period },
+  chapters,
+  links,
+}: Props & { readonly links: Links }) {
   const { copy, report } = visit.words.documentaries;
   return (
     <Section title={copy.contents}>
@@ -32,14 +37,14 @@ export function Contents({ visit, documentary: { period }, chapters, links }: Pr
           <li>
             <i aria-hidden="true">{index + 1}</i>
             <a href={links.chapter(story, index)}>{story.title}</a>
-            <span>{dayAndYear(visit.say, story.publishedAt)}</span>
+            <span>{formatDateWithYear(visit.say, story.publishedAt)}</span>
           </li>
         ))}
         {period && (
           <li>
             <i aria-hidden="true">Σ</i>
             <a href={links.report}>{report.title}</a>
-            <span>{periodText(visit, period)}</span>
+            <span>{formatReportPeriod(visit, period)}</span>
           </li>
         )}
       </ol>
@@ -47,7 +52,7 @@ export function Contents({ visit, documentary: { period }, chapters, links }: Pr
   );
 }
 
-export function Introduction({ visit, documentary }: Omit<Props, 'chapters'>) {
+export function DocumentaryIntroduction({ visit, documentary }: Omit<Props, 'chapters'>) {
   const { title, introduction, publishedAt, changedAt } = documentary;
   const { published, changed } = visit.words.documentaries;
   return (
@@ -57,19 +62,19 @@ export function Introduction({ visit, documentary }: Omit<Props, 'chapters'>) {
       </h1>
       {introduction !== null && <UserText class="big introduction">{introduction}</UserText>}
       <p class="soft">
-        {published({ day: dayAndYear(visit.say, publishedAt) })}{' '}
-        {changedAt && changed({ day: dayAndYear(visit.say, changedAt) })}
+        {published({ day: formatDateWithYear(visit.say, publishedAt) })}{' '}
+        {changedAt && changed({ day: formatDateWithYear(visit.say, changedAt) })}
       </p>
     </>
   );
 }
 
-export function HowToCheck({ visit: { words, community } }: Pick<Props, 'visit'>) {
+export function VerificationInstructions({ visit: { words, community } }: Pick<Props, 'visit'>) {
   return (
     <>
       <p>{words.caseFiles.file.getKey({ community: community?.name ?? '' })}</p>
       <p>{words.documentaries.copy.run}</p>
-      <Verbatim>biolithic verify documentary PATH --key KEY</Verbatim>
+      <CopyableText>biolithic verify documentary PATH --key KEY</CopyableText>
     </>
   );
 }
@@ -84,9 +89,9 @@ export function DocumentaryPage(props: Props) {
       <p class="when">
         <a href={visit.to('/documentaries')}>{title}</a>
       </p>
-      <Introduction {...props} />
+      <DocumentaryIntroduction {...props} />
       <div class="two">
-        <Contents {...props} links={links} />
+        <TableOfContents {...props} links={links} />
         <div>
           <Section title={download.title}>
             <p>{download.how}</p>
@@ -98,7 +103,7 @@ export function DocumentaryPage(props: Props) {
           </Section>
           <Section title={download.check}>
             <p>{download.signed}</p>
-            <HowToCheck visit={visit} />
+            <VerificationInstructions visit={visit} />
             <p>
               <a href="/verify">{download.key}</a>
             </p>
@@ -120,10 +125,10 @@ export function DocumentaryPage(props: Props) {
   );
 }
 
-export function ListPage({ visit, page }: { readonly visit: Visit; readonly page: Page<DocumentaryRow> }) {
+export function DocumentaryListPage({ visit, page }: { readonly visit: Visit; readonly page: Page<DocumentaryRow> }) {
   const words = visit.words.documentaries;
-  const summaryOf = ({ stories, period }: DocumentaryRow): string =>
-    [stories.length > 0 && words.chapterCount({ count: stories.length }), period && periodText(visit, period)]
+  const summariseContents = ({ stories, period }: DocumentaryRow): string =>
+    [stories.length > 0 && words.chapterCount({ count: stories.length }), period && formatReportPeriod(visit, period)]
       .filter(Boolean)
       .join(' · ');
   return (
@@ -137,7 +142,7 @@ export function ListPage({ visit, page }: { readonly visit: Visit; readonly page
           <ButtonLink href="/documentaries/new">{words.publish.title}</ButtonLink>
         </div>
       ) : (
-        <WhoWrites visit={visit} />
+        <WhoMayPublishNote visit={visit} />
       )}
       <section class="lead">
         {page.rows.length === 0 && <p class="soft">{words.none}</p>}
@@ -145,7 +150,7 @@ export function ListPage({ visit, page }: { readonly visit: Visit; readonly page
           {page.rows.map((row) => (
             <li>
               <a href={visit.to(`/documentaries/${row.key}`)}>{row.title}</a>
-              <span>{summaryOf(row)}</span>
+              <span>{summariseContents(row)}</span>
             </li>
           ))}
         </ul>

@@ -13,7 +13,7 @@ import { Downloads } from './downloads.ts';
 const DOWNLOADS_AN_HOUR = 120;
 const LONGEST_NAME = 60;
 
-function fileNameOf(title: string): string {
+function toZipFileName(title: string): string {
   const words = title
     .normalize('NFKD')
     .replaceAll(/\p{M}/gu, '')
@@ -50,17 +50,17 @@ export class DocumentaryDownloadController {
   ): Promise<StreamableFile> {
     const visit = (await this.visits.begin(request)).asVisitor();
     const copy = await this.documentaries.loadFromPath(visit);
-    const files = await this.downloads.admit(request.ip, reply.raw, () => {
+    const files = await this.downloads.prepareInSlot(request.ip, reply.raw, () => {
       this.limits.take('documentary', request, DOWNLOADS_AN_HOUR);
-      return this.documentaries.files(copy);
+      return this.documentaries.listDownloadFiles(copy);
     });
     // Skip the zip for HEAD requests. Fastify would still read all of it, long after the download's slot was released.
     const isWanted = files && !reply.raw.destroyed && request.method !== 'HEAD';
-    const pieces = isWanted ? streamSignedZip(files, (text) => this.proofs.note(text)) : [];
+    const pieces = isWanted ? streamSignedZip(files, (text) => this.proofs.signText(text)) : [];
     void reply.headers({ 'cache-control': 'no-store', 'biolithic-position': String(visit.position) });
     return new StreamableFile(Readable.from(pieces, { objectMode: false }), {
       type: 'application/zip',
-      disposition: `attachment; filename="${fileNameOf(copy.documentary.title)}"`,
+      disposition: `attachment; filename="${toZipFileName(copy.documentary.title)}"`,
     });
   }
 }

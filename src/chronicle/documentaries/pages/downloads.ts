@@ -2,7 +2,7 @@
 import type { ServerResponse } from 'node:http';
 import { documentaryRejections } from '../index.ts';
 
-/** Each download holds its pages in memory until it ends. */
+/** The number of simultaneous downloads is capped because each one keeps its pages in memory until it ends. */
 const MOST_CONCURRENT = 16;
 const MOST_PER_ADDRESS = 4;
 /** A download that transfers nothing for this long is aborted, which frees its slot. */
@@ -17,7 +17,7 @@ export class Downloads {
    * @returns undefined if the client disconnected while waiting
    * @throws Rejection TooManyDownloads
    */
-  async admit<R>(address: string, response: ServerResponse, prepare: () => Promise<R>): Promise<R | undefined> {
+  async prepareInSlot<R>(address: string, response: ServerResponse, prepare: () => Promise<R>): Promise<R | undefined> {
     const { addresses } = this;
     if (addresses.length >= MOST_CONCURRENT || addresses.filter((one) => one === address).length >= MOST_PER_ADDRESS)
       throw documentaryRejections.TooManyDownloads({ retryAfter: 60 });
@@ -25,8 +25,8 @@ export class Downloads {
     addresses.push(address);
     const ended = new Promise((resolve) => response.once('close', resolve));
     const prepared = this.last.then(() => (response.destroyed ? undefined : prepare()));
-    // The queue discards results and errors, so that a failure affects only its own download and no pages stay in
-    // memory.
+    // The next download waits on this promise, which drops the result and any error. So a failure affects only its own
+    // download, and the queue keeps no pages in memory.
     const settled = prepared.then(
       () => {},
       () => {},

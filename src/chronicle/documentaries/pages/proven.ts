@@ -3,7 +3,7 @@
 import type { CheckedBundle } from '../bundle/index.ts';
 import { Formats } from '#web/formats.ts';
 import { wordsIn, type Words } from '#web/words';
-import { dayAndYear, resultText } from './report.ts';
+import { formatDateWithYear, describeVoteResult } from './report.ts';
 
 type Lists = readonly (readonly [heading: string, lines: readonly string[]])[];
 
@@ -14,10 +14,11 @@ const SUBJECTS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Lists what is proven, what is only asserted, and what is not shown. The first heading is a parameter, since a copy
- * cannot claim to have been checked.
+ * Lists what a download proves, what it only asserts, and what it does not show.
+ * @param checked the first list's heading: the verifier says "checked", but the download itself can only say "can be
+ * checked"
  */
-export function provenLists(
+export function listProofClaims(
   { caseFiles: { headings, notShown }, documentaries: { proven } }: Words,
   checked: string,
 ): Lists {
@@ -41,9 +42,9 @@ export function summariseBundle({ record, events }: CheckedBundle): {
     const { position, time } = event;
     const what =
       event.type === 'ProposalCertified'
-        ? `vote on “${record.titles[event.data.proposal] ?? event.data.proposal}”: ${resultText({ say, words }, event.data)}`
+        ? `vote on “${record.titles[event.data.proposal] ?? event.data.proposal}”: ${describeVoteResult({ say, words }, event.data)}`
         : `${SUBJECTS[event.type] ?? event.type} “${'title' in event.data ? event.data.title : ''}”`;
-    return `Entry ${say.number(position)}, ${dayAndYear(say, time)}, ${what}`;
+    return `Entry ${say.number(position)}, ${formatDateWithYear(say, time)}, ${what}`;
   });
   const figures = record.figures.map(({ position, text }) => `${text} (as of entry ${say.number(position)})`);
   return {
@@ -57,7 +58,7 @@ export function summariseBundle({ record, events }: CheckedBundle): {
     lists: [
       ['Proven entries', entries],
       ['Signed figures', figures],
-      ...provenLists(words, words.caseFiles.headings.checked),
+      ...listProofClaims(words, words.caseFiles.headings.checked),
     ],
   };
 }

@@ -4,20 +4,22 @@ import { protocolStatusView, type Milestone } from '#governance';
 import type { Excerpt } from '#history/proofs';
 import { TOTALS, type PublishedStory, type QuoteKind } from '../../stories/index.ts';
 import type { Resolved } from '../../stories/story-resolver.service.ts';
-import { exactFigure, describeQuote, quoteTitle, totalName } from '../../stories/pages/wording.ts';
+import { formatExactFigure, describeQuote, formatQuoteTitle, formatTotalLabel } from '../../stories/pages/wording.ts';
 import type { Visit } from '#web/visit.ts';
 import type { OfflineCopy } from './copy.page.tsx';
-import { periodText, type Report } from './report.ts';
+import { formatReportPeriod, type Report } from './report.ts';
 
 type Chapters = readonly Resolved<PublishedStory>[];
 
-/** The public milestone that proves each kind of quote. Totals and refusals have none. */
+/**
+ * For each kind of quote, the public log entry (milestone) that proves it. Quoted totals and refusals cannot be proven.
+ */
 const PROVEN_BY: Readonly<Partial<Record<QuoteKind, Milestone>>> = {
   vote: 'vote-decided',
   protocol: 'protocol-enacted',
 };
 
-async function publicEntries(visit: Visit, chapters: Chapters, report: Report | undefined) {
+async function findProvableEntries(visit: Visit, chapters: Chapters, report: Report | undefined) {
   const { milestone, proposal } = await visit.read(protocolStatusView);
   const quoted = chapters
     .flatMap(({ quotes }) => quotes)
@@ -41,18 +43,21 @@ async function publicEntries(visit: Visit, chapters: Chapters, report: Report | 
   };
 }
 
-function statedFigures(visit: Visit, chapters: Chapters, report: Report | undefined): StatedFigure[] {
+function listUnprovenFigures(visit: Visit, chapters: Chapters, report: Report | undefined): StatedFigure[] {
   const quoted = chapters
     .flatMap(({ quotes }) => quotes)
     .flatMap((quote) => {
       if (!quote.original || PROVEN_BY[quote.kind]) return [];
-      return { position: quote.position, text: `${quoteTitle(visit, quote)}: ${describeQuote(visit, quote.original)}` };
+      return {
+        position: quote.position,
+        text: `${formatQuoteTitle(visit, quote)}: ${describeQuote(visit, quote.original)}`,
+      };
     });
   if (!report?.totals) return quoted;
   const { totals, end: position, period } = report;
   const reported = TOTALS.map((total) => ({
     position,
-    text: `${periodText(visit, period)}. ${totalName(visit, total, null)}: ${exactFigure(visit, totals[total])}`,
+    text: `${formatReportPeriod(visit, period)}. ${formatTotalLabel(visit, total, null)}: ${formatExactFigure(visit, totals[total])}`,
   }));
   return [...reported, ...quoted];
 }
@@ -63,7 +68,7 @@ export async function buildBundleRecord(
   report: Report | undefined,
   prove: (positions: readonly number[]) => Promise<Excerpt>,
 ): Promise<BundleRecord> {
-  const { positions, titles } = await publicEntries(visit, chapters, report);
+  const { positions, titles } = await findProvableEntries(visit, chapters, report);
   return {
     documentary: key,
     title,
@@ -73,7 +78,7 @@ export async function buildBundleRecord(
     timeZone: visit.say.timeZone,
     period,
     titles,
-    figures: statedFigures(visit, chapters, report),
+    figures: listUnprovenFigures(visit, chapters, report),
     ...(await prove(positions)),
   };
 }

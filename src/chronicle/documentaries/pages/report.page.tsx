@@ -2,10 +2,10 @@
 import type { DocumentaryRow } from '../index.ts';
 import { MASSES, TOTALS, type Totals } from '../../stories/index.ts';
 import { sortByName } from '#web/kit/order.ts';
-import { exactFigure, totalName } from '../../stories/pages/wording.ts';
+import { formatExactFigure, formatTotalLabel } from '../../stories/pages/wording.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { dayAndYear, periodText, type Report } from './report.ts';
+import { formatDateWithYear, formatReportPeriod, type Report } from './report.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -14,7 +14,7 @@ interface Props {
   readonly link: (path: string) => string;
 }
 
-function Materials({ visit, totals }: { readonly visit: Visit; readonly totals: Totals }) {
+function MaterialTotalsTable({ visit, totals }: { readonly visit: Visit; readonly totals: Totals }) {
   const rows = [...sortByName(totals.materials), { ...totals, name: visit.words.stories.totals.all }];
   return (
     <table class="report-table">
@@ -23,7 +23,7 @@ function Materials({ visit, totals }: { readonly visit: Visit; readonly totals: 
           <th scope="col">{visit.words.documentaries.report.material}</th>
           {MASSES.map((mass) => (
             <th scope="col" class="n">
-              {totalName(visit, mass, null)}
+              {formatTotalLabel(visit, mass, null)}
             </th>
           ))}
         </tr>
@@ -33,8 +33,8 @@ function Materials({ visit, totals }: { readonly visit: Visit; readonly totals: 
           <tr>
             <th scope="row">{row.name}</th>
             {MASSES.map((mass) => (
-              <td class="n" data-label={totalName(visit, mass, null)}>
-                {exactFigure(visit, row[mass])}
+              <td class="n" data-label={formatTotalLabel(visit, mass, null)}>
+                {formatExactFigure(visit, row[mass])}
               </td>
             ))}
           </tr>
@@ -44,7 +44,7 @@ function Materials({ visit, totals }: { readonly visit: Visit; readonly totals: 
   );
 }
 
-function Tonnage({ visit, totals }: { readonly visit: Visit; readonly totals: Totals }) {
+function TonnageSummary({ visit, totals }: { readonly visit: Visit; readonly totals: Totals }) {
   const { noTonnage, byWeight } = visit.words.documentaries.report;
   const hasMaterials = totals.materials.length > 0;
   return (
@@ -52,12 +52,12 @@ function Tonnage({ visit, totals }: { readonly visit: Visit; readonly totals: To
       <dl class="totals">
         {TOTALS.map((total) => (
           <div>
-            <dt>{totalName(visit, total, null)}</dt>
-            <dd class="figure">{exactFigure(visit, totals[total])}</dd>
+            <dt>{formatTotalLabel(visit, total, null)}</dt>
+            <dd class="figure">{formatExactFigure(visit, totals[total])}</dd>
           </div>
         ))}
       </dl>
-      {hasMaterials && <Materials visit={visit} totals={totals} />}
+      {hasMaterials && <MaterialTotalsTable visit={visit} totals={totals} />}
       <p class="quote small">{hasMaterials ? byWeight : noTonnage}</p>
     </>
   );
@@ -70,11 +70,11 @@ export function ReportPage({ visit, report, link }: Props) {
       <h1>
         <b>{words.title}</b>
       </h1>
-      <p class="big">{periodText(visit, report.period)}</p>
-      {!report.isOver && <p class="soft">{words.soFar({ day: dayAndYear(visit.say, visit.now) })}</p>}
+      <p class="big">{formatReportPeriod(visit, report.period)}</p>
+      {!report.isOver && <p class="soft">{words.soFar({ day: formatDateWithYear(visit.say, visit.now) })}</p>}
       <Section class="lead" title={words.tonnage}>
         {report.totals ? (
-          <Tonnage visit={visit} totals={report.totals} />
+          <TonnageSummary visit={visit} totals={report.totals} />
         ) : (
           <p>
             {words.withheld}{' '}
@@ -87,7 +87,7 @@ export function ReportPage({ visit, report, link }: Props) {
         <ul class="news">
           {report.votes.map(({ proposal, at, title, result, fate }) => (
             <li>
-              <span class="small">{dayAndYear(visit.say, at)}</span>
+              <span class="small">{formatDateWithYear(visit.say, at)}</span>
               <a href={link(`/proposals/${proposal}`)}>{title}</a>
               <p>
                 {result} {fate}

@@ -38,34 +38,41 @@ export interface Report extends Span {
 const MILESTONES_PER_TURN = 200;
 
 /** For example `31 December 2147`. The year is always included, because a download may be read years later. */
-export const dayAndYear = (say: Formats, at: Instant | number): string => say.full(at).replace(/^\S+ /, '');
+export const formatDateWithYear = (say: Formats, at: Instant | number): string => say.full(at).replace(/^\S+ /, '');
 
-export function periodText({ say, words }: Visit, { from, to }: Period): string {
-  const named = (day: string): string => dayAndYear(say, boundsOfDay(day, say.timeZone).start);
-  return words.documentaries.period({ start: named(from), end: named(to) });
+export function formatReportPeriod({ say, words }: Visit, { from, to }: Period): string {
+  const formatDay = (day: string): string => formatDateWithYear(say, boundsOfDay(day, say.timeZone).start);
+  return words.documentaries.period({ start: formatDay(from), end: formatDay(to) });
 }
 
-/** @param winner the title of the winning option, if known */
-export function resultText({ say, words }: { say: Formats; words: Words }, of: Certificate, winner?: string): string {
+/**
+ * Describes a vote's counts and outcome.
+ * @param winner the title of the winning option, if known
+ */
+export function describeVoteResult(
+  { say, words }: { say: Formats; words: Words },
+  of: Certificate,
+  winner?: string,
+): string {
   const { outcome } = words.caseFiles;
-  const n = (count: number): string => say.number(count);
+  const formatCount = (count: number): string => say.number(count);
   const counts =
     'unopened' in of
-      ? outcome.unopened({ ballots: n(of.unopened) })
+      ? outcome.unopened({ ballots: formatCount(of.unopened) })
       : 'election' in of
-        ? outcome.options({ ballots: n(of.ballots), abstain: n(of.abstain) })
-        : outcome.yesAndNo({ yes: n(of.yes), no: n(of.no), abstain: n(of.abstain) });
+        ? outcome.options({ ballots: formatCount(of.ballots), abstain: formatCount(of.abstain) })
+        : outcome.yesAndNo({ yes: formatCount(of.yes), no: formatCount(of.no), abstain: formatCount(of.abstain) });
   const verdict = winner === undefined ? words.decisions.outcome[of.outcome] : outcome.elected({ option: winner });
-  return `${words.documentaries.report.counts({ counts, roll: n(of.roll) })} ${verdict}`;
+  return `${words.documentaries.report.counts({ counts, roll: formatCount(of.roll) })} ${verdict}`;
 }
 
-const winnerOf = ({ title, prose, measure, elected }: ProposalRow): string | undefined =>
+const findWinningTitle = ({ title, prose, measure, elected }: ProposalRow): string | undefined =>
   elected === null ? undefined : decidedTextOf({ title, prose, measure: measure as Measure }, elected).title;
 
 async function findDecidedVotes(visit: Visit, { start, end }: Span): Promise<DecidedVote[]> {
   const { report: words } = visit.words.documentaries;
   const tables = await visit.read(protocolStatusView);
-  function* search() {
+  function* scanDecidedVotes() {
     const found = [];
     let seen = 0;
     for (const milestone of tables.milestone.scan({ what: 'vote-decided' })) {
@@ -76,15 +83,15 @@ async function findDecidedVotes(visit: Visit, { start, end }: Span): Promise<Dec
     return found;
   }
   const votes: DecidedVote[] = [];
-  for (const { about: proposal, since: position, at } of await runInSteps(search())) {
+  for (const { about: proposal, since: position, at } of await runInSteps(scanDecidedVotes())) {
     // A proposal's row keeps only its latest certificate, so read the row as of this vote's position.
-    const then = (await visit.at(position).read(protocolStatusView)).proposal.get(proposal) as ProposalRow;
+    const then = (await visit.atPosition(position).read(protocolStatusView)).proposal.get(proposal) as ProposalRow;
     const now = tables.proposal.get(proposal) as ProposalRow;
     const certificate = then.certificate as Certificate;
     const isLatest = (now.certificate as Certificate | null)?.pollsClosedAt === certificate.pollsClosedAt;
     const status =
       now.state === 'failed' ? undefined : words.status({ status: describeProposalState(visit, now, tables) });
-    const result = resultText(visit, certificate, winnerOf(then));
+    const result = describeVoteResult(visit, certificate, findWinningTitle(then));
     votes.push({
       proposal,
       position,
@@ -98,12 +105,12 @@ async function findDecidedVotes(visit: Visit, { start, end }: Span): Promise<Dec
   return votes;
 }
 
-const totalsAt = (visit: Visit, position: number): Promise<Totals> =>
-  computeTotals((view) => visit.at(position).read(view));
+const computeTotalsAt = (visit: Visit, position: number): Promise<Totals> =>
+  computeTotals((view) => visit.atPosition(position).read(view));
 
 interface Sources {
   readonly positionAt: (time: number) => number;
-  /** Follows the current charter, even when reading a past position. */
+  /** Whether today's charter makes totals public. Today's rule applies even when the reader views a past moment. */
   readonly areTotalsPublic: boolean;
 }
 
@@ -112,8 +119,8 @@ export async function buildPeriodReport(reader: Visit, period: Period, sources: 
   const visit = reader.asVisitor();
   const { timeZone, now } = visit.say;
   const [from, until] = [boundsOfDay(period.from, timeZone).start, boundsOfDay(period.to, timeZone).end];
-  const lastBefore = (time: number): number => Math.min(sources.positionAt(time - 1), visit.position);
-  const [start, end] = [lastBefore(from), lastBefore(until)];
+  const lastPositionBefore = (time: number): number => Math.min(sources.positionAt(time - 1), visit.position);
+  const [start, end] = [lastPositionBefore(from), lastPositionBefore(until)];
   return {
     period,
     isOver: until <= now,
@@ -121,7 +128,7 @@ export async function buildPeriodReport(reader: Visit, period: Period, sources: 
     end,
     votes: await findDecidedVotes(visit, { start, end }),
     totals: sources.areTotalsPublic
-      ? totalsBetween(await totalsAt(visit, start), await totalsAt(visit, end))
+      ? totalsBetween(await computeTotalsAt(visit, start), await computeTotalsAt(visit, end))
       : undefined,
   };
 }

@@ -6,13 +6,13 @@ import type { Page } from '#runtime';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
-import { MediumFields, mediumLabels } from '../../media/pages/fields.tsx';
+import { MediumFields, mediumFieldLabels } from '../../media/pages/fields.tsx';
 import { ShareableLink } from '#community/people/pages/link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { UndelayedPage } from './live.forms.ts';
-import { Lines } from './live.page.tsx';
+import { LiveLinesByDay } from './live.page.tsx';
 import { livePath, newLivePagePath } from './paths.ts';
 
 interface Props {
@@ -79,7 +79,7 @@ function PageControls({ visit, page: { key, occasion, isOn, sentence } }: Props)
   );
 }
 
-export function DeskPage({ visit, page, lines }: Props & { readonly lines: Page<LiveLine> }) {
+export function LiveWriterPage({ visit, page, lines }: Props & { readonly lines: Page<LiveLine> }) {
   const words = visit.words.live;
   const isWritable = page.isOn && !visit.isPast;
   return (
@@ -95,14 +95,14 @@ export function DeskPage({ visit, page, lines }: Props & { readonly lines: Page<
           <a href={`${livePath(page.key)}/change`}>{words.change.title}</a>
         </p>
       )}
-      <ErrorSummary visit={visit} labels={{ text: words.desk.text, ...mediumLabels(visit) }} />
+      <ErrorSummary visit={visit} labels={{ text: words.desk.text, ...mediumFieldLabels(visit) }} />
       <div class="two">
         <div>
           {/* If a post was rejected because the page had ended, keep showing the form so that the text is not lost. */}
           {(isWritable || visit.refused?.typed.has('text')) && <PostLineForm visit={visit} page={page} />}
           <Section id="lines" title={words.lines}>
             {lines.rows.length === 0 && <p class="soft">{words.noLines}</p>}
-            <Lines
+            <LiveLinesByDay
               visit={visit}
               lines={lines.rows}
               below={(line) => <LineActions visit={visit} page={page} line={line} />}

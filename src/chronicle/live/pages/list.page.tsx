@@ -2,14 +2,14 @@
 import type { LiveHeading } from '../live.service.ts';
 import { mayWrite } from '../../media/index.ts';
 import type { Page } from '#runtime';
-import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { livePath } from './paths.ts';
 
-function LiveItems({ visit, pages }: { readonly visit: Visit; readonly pages: readonly LiveHeading[] }) {
+function LivePageLinks({ visit, pages }: { readonly visit: Visit; readonly pages: readonly LiveHeading[] }) {
   return (
     <ul class="news">
       {pages.map(({ key, title, sentence }) => (
@@ -22,7 +22,7 @@ function LiveItems({ visit, pages }: { readonly visit: Visit; readonly pages: re
   );
 }
 
-export function ListPage({ visit, pages }: { readonly visit: Visit; readonly pages: Page<LiveHeading> }) {
+export function LivePageListPage({ visit, pages }: { readonly visit: Visit; readonly pages: Page<LiveHeading> }) {
   const { live: words, gatherings, incidents } = visit.words;
   const { on = [], ended = [] } = Object.groupBy(pages.rows, ({ state }) => state);
   return (
@@ -31,11 +31,11 @@ export function ListPage({ visit, pages }: { readonly visit: Visit; readonly pag
         <b>{words.title}</b>
       </h1>
       <Section class="lead" title={words.states.on}>
-        {on.length === 0 ? <p class="soft">{words.list.none}</p> : <LiveItems visit={visit} pages={on} />}
+        {on.length === 0 ? <p class="soft">{words.list.none}</p> : <LivePageLinks visit={visit} pages={on} />}
       </Section>
       {ended.length > 0 && (
         <Section title={words.list.earlier}>
-          <LiveItems visit={visit} pages={ended} />
+          <LivePageLinks visit={visit} pages={ended} />
         </Section>
       )}
       <Pager visit={visit} next={pages.next} path="/live" class="acts" button />
@@ -52,7 +52,7 @@ export function ListPage({ visit, pages }: { readonly visit: Visit; readonly pag
               </ButtonLink>
             </p>
           ) : (
-            <WhoWrites visit={visit} />
+            <WhoMayPublishNote visit={visit} />
           )}
         </Section>
       )}

@@ -23,11 +23,11 @@ import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { DeskPage } from './desk.page.tsx';
-import { ListPage } from './list.page.tsx';
+import { LiveWriterPage } from './desk.page.tsx';
+import { LivePageListPage } from './list.page.tsx';
 import { requireUndelayedPage } from './live.forms.ts';
 import { LivePage } from './live.page.tsx';
-import { deskPath, livePath } from './paths.ts';
+import { liveWriterPath, livePath } from './paths.ts';
 
 const OUR_LANGUAGE = new RegExp(`(?:^|,)\\s*(${LANGUAGES.join('|')})\\b`, 'i');
 
@@ -35,7 +35,7 @@ const OUR_LANGUAGE = new RegExp(`(?:^|,)\\s*(${LANGUAGES.join('|')})\\b`, 'i');
 const requestedLanguage = ({ headers }: FastifyRequest): string =>
   OUR_LANGUAGE.exec(headers['accept-language'] ?? '')?.[1]?.toLowerCase() ?? '';
 
-const requestedPage = ({ query }: Visit) => ({ after: query['cursor'] || undefined });
+const readPageCursor = ({ query }: Visit) => ({ after: query['cursor'] || undefined });
 
 const lineValidation = createValidationPipe(PostLiveLine);
 
@@ -54,7 +54,7 @@ export class LivePages {
   @ForCrowds()
   @Shared(requestedLanguage)
   async all(@Visiting() visit: Visit): Promise<Html> {
-    const main = ListPage({ visit, pages: await this.reports.list(visit, requestedPage(visit)) });
+    const main = LivePageListPage({ visit, pages: await this.reports.list(visit, readPageCursor(visit)) });
     return this.pages.show(visit, { title: visit.words.live.title, section: 'stories', refreshesItself: true, main });
   }
 
@@ -62,7 +62,7 @@ export class LivePages {
   @ForCrowds()
   @Shared(requestedLanguage)
   async one(@Visiting() visit: Visit): Promise<Html> {
-    const report = await this.reports.report(visit.params['page'] ?? '', visit, requestedPage(visit));
+    const report = await this.reports.buildReport(visit.params['page'] ?? '', visit, readPageCursor(visit));
     return this.pages.show(visit, {
       title: report.sentence ?? visit.words.live.page,
       section: 'stories',
@@ -77,29 +77,29 @@ export class LivePages {
   async desk(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const page = await requireUndelayedPage(visit);
-    const lines = await this.reports.lines(page.key, visit.position, visit.viewer, requestedPage(visit));
+    const lines = await this.reports.listLines(page.key, visit.position, visit.viewer, readPageCursor(visit));
     return this.pages.show(visit, {
       title: visit.words.live.desk.title,
       section: 'stories',
       scripts: ['share'],
-      replay: await this.histories.replay(visit, page.key),
-      main: DeskPage({ visit, page, lines }),
+      replay: await this.histories.loadReplayControls(visit, page.key),
+      main: LiveWriterPage({ visit, page, lines }),
     });
   }
 
   @Form(':page/lines', 'desk')
   @ForLinkedPersons()
   async post(@Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
-    const text = visit.sent('text')?.replaceAll('\r\n', '\n').trim() || undefined;
+    const text = visit.submittedField('text')?.replaceAll('\r\n', '\n').trim() || undefined;
     const typed = { ...visit.params, ...defined({ text }) };
     const command = (await lineValidation.transform(typed, { type: 'custom' })) as PostLiveLine;
     const medium = await this.mediumForms.describeAttachment(visit, acting);
-    return this.forms.carryOut(Object.assign(command, defined({ medium })), acting, deskPath(command.page));
+    return this.forms.carryOut(Object.assign(command, defined({ medium })), acting, liveWriterPath(command.page));
   }
 
   @Form(':page/lines/:line/removal', 'desk')
   @ForLinkedPersons()
   takeDown(@Command(TakeDownLiveLine) command: TakeDownLiveLine, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, `${deskPath(command.page)}#lines`);
+    return this.forms.carryOut(command, acting, `${liveWriterPath(command.page)}#lines`);
   }
 }

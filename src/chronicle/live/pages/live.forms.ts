@@ -3,10 +3,10 @@ import { notFound } from '#http';
 import { ChangeLivePage, EndLivePage, OpenLivePage } from '../live.commands.ts';
 import { LIVE_OCCASIONS, liveRejections, liveView } from '../index.ts';
 import { mayWrite, mediaRejections } from '../../media/index.ts';
-import { describeCause } from '#defence/calls-for-help/pages/occasions.ts';
+import { loadOccasionDetails } from '#defence/calls-for-help/pages/occasions.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
-import { deskPath } from './paths.ts';
+import { liveWriterPath } from './paths.ts';
 
 /** The default delay in minutes. It gives people at an incident time to move before outsiders read where they are. */
 const INCIDENT_DELAY = 10;
@@ -14,21 +14,21 @@ const INCIDENT_DELAY = 10;
 async function requireOccasion(visit: Visit) {
   const { page: subject = '' } = visit.params;
   const occasion = LIVE_OCCASIONS.find((one) => one === visit.params['occasion']);
-  const cause = (occasion && (await describeCause(visit, { occasion, subject }))) ?? notFound('page', subject);
+  const cause = (occasion && (await loadOccasionDetails(visit, { occasion, subject }))) ?? notFound('page', subject);
   return { ...cause, earlier: mayWrite(visit) ? (await visit.read(liveView)).page.get(subject) : undefined };
 }
 
-/** Loads the page's latest state without its delay, so only writers may call this. */
+/** Loads the live page's latest state, ignoring its delay. Rejects anybody who may not write on the page. */
 export async function requireUndelayedPage(visit: Visit) {
   if (!mayWrite(visit)) throw mediaRejections.NotAChronicler();
   const row = (await visit.read(liveView)).page.get(visit.params['page'] ?? '');
   if (!row) throw liveRejections.NoSuchLivePage();
-  return { ...row, title: row.sentence, href: deskPath(row.key) };
+  return { ...row, title: row.sentence, href: liveWriterPath(row.key) };
 }
 
 export type UndelayedPage = Awaited<ReturnType<typeof requireUndelayedPage>>;
 
-const sample = () => ({ sentence: '?', delayMinutes: 0 });
+const sampleFormValues = () => ({ sentence: '?', delayMinutes: 0 });
 
 const openingForm = commandForm(OpenLivePage, {
   path: 'live/new/:occasion/:page',
@@ -39,8 +39,8 @@ const openingForm = commandForm(OpenLivePage, {
     earlier
       ? { sentence: earlier.sentence, delayMinutes: earlier.delayMinutes }
       : { delayMinutes: occasion === 'incident' ? INCIDENT_DELAY : 0 },
-  sample,
-  next: ({ page }) => deskPath(page),
+  sample: sampleFormValues,
+  next: ({ page }) => liveWriterPath(page),
 });
 
 const changingForm = commandForm(ChangeLivePage, {
@@ -49,7 +49,7 @@ const changingForm = commandForm(ChangeLivePage, {
   subject: requireUndelayedPage,
   text: ({ live: { change, fields } }) => ({ ...change, fields }),
   saved: ({ sentence, delayMinutes }) => ({ sentence, delayMinutes }),
-  sample,
+  sample: sampleFormValues,
 });
 
 const endingForm = commandForm(EndLivePage, {

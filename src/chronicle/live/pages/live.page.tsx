@@ -9,16 +9,16 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
-import { Medium } from '../../media/pages/medium.tsx';
+import { MediumFigure } from '../../media/pages/medium.tsx';
 import type { Visit } from '#web/visit.ts';
-import { deskPath, livePath } from './paths.ts';
+import { liveWriterPath, livePath } from './paths.ts';
 
 const STONES_IN_ROW = 22;
 const MOST_STONES = 10 * STONES_IN_ROW;
 const STONE = { width: 46, height: 28, joint: 4 };
 
 /** Draws a wall with one stone for each refusal, from the bottom up. */
-function Wall({ stones }: { readonly stones: number }) {
+function RefusalWallChart({ stones }: { readonly stones: number }) {
   const { width, height, joint } = STONE;
   const rows = Math.ceil(stones / STONES_IN_ROW);
   const path = Array.from({ length: stones }, (_, n) => {
@@ -34,7 +34,7 @@ function Wall({ stones }: { readonly stones: number }) {
 }
 
 /** Each figure is shown only once it is above zero. */
-function Figures({ visit, figures }: { readonly visit: Visit; readonly figures: LiveFigures }) {
+function LiveFiguresPanel({ visit, figures }: { readonly visit: Visit; readonly figures: LiveFigures }) {
   const { say } = visit;
   const words = visit.words.live.figures;
   const { from, refusals, deniedOffers, takenIn, helpers } = figures;
@@ -64,7 +64,7 @@ function Figures({ visit, figures }: { readonly visit: Visit; readonly figures: 
           </li>
         )}
       </ul>
-      {stones > 0 && <Wall stones={stones} />}
+      {stones > 0 && <RefusalWallChart stones={stones} />}
       <p class="soft small">{words.since({ when: say.dayAndTime(from) })}</p>
     </div>
   );
@@ -73,11 +73,11 @@ function Figures({ visit, figures }: { readonly visit: Visit; readonly figures: 
 interface LinesProps {
   readonly visit: Visit;
   readonly lines: readonly LiveLine[];
-  /** Renders a writer's controls below a line. */
+  /** Renders a writer's controls below a posted line. */
   readonly below?: (line: LiveLine) => ComponentChildren;
 }
 
-export function Lines({ visit, lines, below }: LinesProps) {
+export function LiveLinesByDay({ visit, lines, below }: LinesProps) {
   const { say } = visit;
   return [...Map.groupBy(lines, ({ at }) => say.date(at))].map(([day, ofDay]) => (
     <>
@@ -88,7 +88,7 @@ export function Lines({ visit, lines, below }: LinesProps) {
             <time datetime={line.at}>{say.time(line.at)}</time>
             <div>
               {line.text !== null && <UserText>{line.text}</UserText>}
-              {line.medium && <Medium visit={visit} shown={line.medium} plain={!below} />}
+              {line.medium && <MediumFigure visit={visit} shown={line.medium} plain={!below} />}
               {below?.(line)}
             </div>
           </li>
@@ -99,7 +99,8 @@ export function Lines({ visit, lines, below }: LinesProps) {
 }
 
 /**
- * Visitors share one cached copy of this page, so it must contain nothing request-specific, such as a form or `origin`.
+ * The public live page. Visitors share one cached copy, so it must contain nothing specific to a request, such as a
+ * form or `visit.origin`.
  */
 export function LivePage({ visit, report }: { readonly visit: Visit; readonly report: LiveReport }) {
   const words = visit.words.live;
@@ -121,15 +122,15 @@ export function LivePage({ visit, report }: { readonly visit: Visit; readonly re
       </p>
       {mayWrite(visit) && !visit.isPast && (
         <p class="acts no-print">
-          <ButtonLink href={deskPath(key)}>{words.desk.title}</ButtonLink>
+          <ButtonLink href={liveWriterPath(key)}>{words.desk.title}</ButtonLink>
         </p>
       )}
-      {figures && <Figures visit={visit} figures={figures} />}
+      {figures && <LiveFiguresPanel visit={visit} figures={figures} />}
       {state !== 'starting' && (
         <Section class="lead" id="lines" title={words.lines}>
           {!isLatest && <a href={visit.to(livePath(key))}>{words.latest}</a>}
           {lines.rows.length === 0 && <p class="soft">{words.noLines}</p>}
-          <Lines visit={visit} lines={lines.rows} />
+          <LiveLinesByDay visit={visit} lines={lines.rows} />
           <Pager visit={visit} next={lines.next} label={visit.words.live.older} class="acts" button />
         </Section>
       )}

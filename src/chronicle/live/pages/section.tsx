@@ -4,11 +4,11 @@ import { gatheringsView } from '#defence/gatherings';
 import { after } from '#kernel';
 import { liveView, type LiveOccasion } from '../index.ts';
 import { mayWrite } from '../../media/index.ts';
-import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { deskPath, livePath, newLivePagePath } from './paths.ts';
+import { liveWriterPath, livePath, newLivePagePath } from './paths.ts';
 
 interface Occasion {
   readonly occasion: LiveOccasion;
@@ -18,7 +18,10 @@ interface Occasion {
 }
 
 /** The live page section on a gathering's or incident's page. It reveals nothing that the delay is still hiding. */
-export async function livePageSection(visit: Visit, { occasion, page, isAhead }: Occasion): Promise<VNode | null> {
+export async function renderLivePageSection(
+  visit: Visit,
+  { occasion, page, isAhead }: Occasion,
+): Promise<VNode | null> {
   const words = visit.words.live;
   const row = (await visit.read(liveView)).page.get(page);
   const writes = mayWrite(visit) && !visit.isPast;
@@ -26,12 +29,12 @@ export async function livePageSection(visit: Visit, { occasion, page, isAhead }:
   return (
     <Section class="no-print" title={words.page}>
       {!row && <p>{words.about}</p>}
-      {!row && !writes && <WhoWrites visit={visit} />}
+      {!row && !writes && <WhoMayPublishNote visit={visit} />}
       <p class="acts">
         {writes && (
           <ButtonLink
             variant={row?.isOn ? 'primary' : 'secondary'}
-            href={row ? deskPath(page) : newLivePagePath(occasion, page)}
+            href={row ? liveWriterPath(page) : newLivePagePath(occasion, page)}
           >
             {row ? words.desk.title : words.open.title}
           </ButtonLink>
@@ -50,7 +53,7 @@ export async function livePageSection(visit: Visit, { occasion, page, isAhead }:
  * Lists the live pages that the public currently sees as running, for the Today and stories pages. Null if there are
  * none.
  */
-export async function runningLivePagesSection(visit: Visit): Promise<VNode | null> {
+export async function renderRunningLivePages(visit: Visit): Promise<VNode | null> {
   const words = visit.words.live;
   const running = (await visit.read(liveView)).page
     .list({ order: 'newest' })

@@ -4,7 +4,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Medium } from './medium.tsx';
+import { MediumFigure } from './medium.tsx';
 
 interface ConsentProps {
   readonly visit: Visit;
@@ -34,7 +34,7 @@ export function MediumPage({ visit, shown, link }: ConsentProps) {
           </section>
         </>
       )}
-      <Medium visit={visit} shown={shown} plain />
+      <MediumFigure visit={visit} shown={shown} plain />
       {shown.kind === 'picture' && <p class="soft">{shown.description}</p>}
       {link && (
         <p class="acts">
@@ -51,7 +51,7 @@ export function MediumPage({ visit, shown, link }: ConsentProps) {
 interface WithdrawalProps {
   readonly visit: Visit;
   readonly shown: ShownMedium;
-  /** Identifies the medium in words while it is not public. */
+  /** The medium's description, shown in place of a medium that is not yet public. */
   readonly description: string | null;
 }
 
@@ -76,7 +76,7 @@ export function WithdrawalPage({ visit, shown, description }: WithdrawalProps) {
       <ErrorSummary visit={visit} />
       <p class="big">{words.intro({ community })}</p>
       {shown.state === 'available' ? (
-        <Medium visit={visit} shown={shown} plain />
+        <MediumFigure visit={visit} shown={shown} plain />
       ) : (
         <p class="medium gone">{words.notPublic({ description: description ?? '' })}</p>
       )}

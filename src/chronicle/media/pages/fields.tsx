@@ -1,8 +1,8 @@
-// The part of a form that attaches a picture, a sound or a film. `MediumForms` reads it.
+// The form fields for attaching a picture, a sound or a film. The `MediumForms` service reads what they submit.
 import { publicityOf } from '#community';
 import { CONSENTS, mediumSizeLimit, mediaRejections } from '../index.ts';
 import { refusalText } from '#web/frame/refused.tsx';
-import { Attachment } from '#web/kit/file.tsx';
+import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field, Radios } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -10,7 +10,7 @@ import type { Visit } from '#web/visit.ts';
 const PICTURES = 'image/jpeg,image/png,image/webp';
 
 /** The field labels for `<ErrorSummary>`. */
-export function mediumLabels({ words: { media } }: Visit): Record<string, string> {
+export function mediumFieldLabels({ words: { media } }: Visit): Record<string, string> {
   const { description, consent } = media.describe.fields;
   return { 'medium.description': description.label, 'medium.consent': consent.label };
 }
@@ -34,7 +34,7 @@ export function MediumFields({ visit, camera = false, required = false }: Props)
   const refusals = Object.values(mediaRejections).map((reject) => reject());
   return (
     <div class="medium-fields">
-      <Attachment
+      <EvidenceUploadField
         visit={visit}
         name="medium.file"
         to="/media"

@@ -27,15 +27,15 @@ export class MediumForms {
    */
   async describeAttachment(visit: Visit, { actor, commandId }: Acting): Promise<string | undefined> {
     const [medium, description, consent] = ['file', 'description', 'consent'].map(
-      (name) => visit.sent(`medium.${name}`)?.replaceAll('\r\n', '\n') || undefined,
+      (name) => visit.submittedField(`medium.${name}`)?.replaceAll('\r\n', '\n') || undefined,
     );
     if (medium === undefined) return undefined;
     const body = { medium, description, consent };
     const command = (await validation
       .transform(body, { type: 'custom' })
       .catch(rethrowWithFieldNames)) as DescribeMedium;
-    // Derive the id from the content, so that this step never rejects a resubmitted form. The form's main command
-    // detects duplicates.
+    // The command id is derived from the field values, so resubmitting the form with changes is not rejected here as a
+    // reused id. Duplicates are caught by the form's main command.
     await this.commands.run(command, { actor, commandId: derivedId(commandId, JSON.stringify(body)) });
     return medium;
   }

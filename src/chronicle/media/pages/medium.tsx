@@ -4,7 +4,7 @@ import type { Visit } from '#web/visit.ts';
 
 interface Props {
   readonly visit: Visit;
-  /** From `MediaLibrary`. */
+  /** The medium, as returned by `MediaLibrary.find`. */
   readonly shown: ShownMedium | undefined;
   /** Overrides the file's URL. Downloads use this to point to their own copy. */
   readonly src?: string | undefined;
@@ -12,7 +12,7 @@ interface Props {
   readonly plain?: boolean;
 }
 
-function Player({ shown, src }: { readonly shown: AvailableMedium; readonly src: string }) {
+function MediumElement({ shown, src }: { readonly shown: AvailableMedium; readonly src: string }) {
   const { kind, description, width, height } = shown;
   if (kind === 'picture') return <img src={src} alt={description} width={width} height={height} loading="lazy" />;
   return kind === 'sound' ? (
@@ -22,7 +22,7 @@ function Player({ shown, src }: { readonly shown: AvailableMedium; readonly src:
   );
 }
 
-export function Medium({ visit, shown, src, plain = src !== undefined }: Props) {
+export function MediumFigure({ visit, shown, src, plain = src !== undefined }: Props) {
   const words = visit.words.media;
   if (shown?.state !== 'available') return <p class="medium gone">{words[shown?.state ?? 'withheld']}</p>;
   const file = src ?? mediumPath(shown.medium);
@@ -30,7 +30,7 @@ export function Medium({ visit, shown, src, plain = src !== undefined }: Props) 
   const isManaged = !plain && !visit.isPast && mayWrite(visit);
   return (
     <figure class="medium">
-      <Player shown={shown} src={file} />
+      <MediumElement shown={shown} src={file} />
       {(isRecording || isManaged) && (
         <figcaption>
           {isRecording && (

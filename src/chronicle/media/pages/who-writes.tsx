@@ -1,10 +1,10 @@
-// Tells a member without publishing rights who does have them.
+// Tells a member who may not publish which people to ask instead.
 import { mayWrite, listWriters } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
 const MOST_NAMED = 5;
 
-export function WhoWrites({ visit }: { readonly visit: Visit }) {
+export function WhoMayPublishNote({ visit }: { readonly visit: Visit }) {
   if (!visit.viewer.member || visit.isPast || mayWrite(visit)) return null;
   const writers = listWriters(visit.people).slice(0, MOST_NAMED);
   const names = writers.map((person) => visit.name(person));

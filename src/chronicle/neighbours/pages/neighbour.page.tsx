@@ -2,7 +2,7 @@
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { mayChooseNeighbours } from '../index.ts';
-import { Breach, hostOf, NeighbourStatus, NeighbourLink, type NeighbourProps } from './parts.tsx';
+import { HistoryChangedWarning, hostOf, NeighbourStatus, NeighbourLink, type NeighbourProps } from './parts.tsx';
 
 const SignedNote = ({ label, text }: { readonly label: string; readonly text: string }) => (
   <details>
@@ -29,10 +29,10 @@ export function NeighbourPage({ visit, neighbour }: NeighbourProps) {
       </p>
       <p class="big">{isListed ? <NeighbourStatus visit={visit} neighbour={neighbour} /> : witness.removed}</p>
       {conflicts.map((conflict) => (
-        <Breach visit={visit} neighbour={neighbour} conflict={conflict}>
+        <HistoryChangedWarning visit={visit} neighbour={neighbour} conflict={conflict}>
           <SignedNote label={witness.before} text={conflict.before.note} />
           <SignedNote label={witness.after} text={conflict.after.note} />
-        </Breach>
+        </HistoryChangedWarning>
       ))}
       <Section class="lead" title={witness.title}>
         <p>{witness.how}</p>

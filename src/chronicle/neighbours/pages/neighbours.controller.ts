@@ -40,7 +40,7 @@ export class NeighbourPages {
     return this.pages.show(visit, {
       title: neighbour.name,
       section: 'stories',
-      replay: await this.histories.replay(visit, neighbour.key),
+      replay: await this.histories.loadReplayControls(visit, neighbour.key),
       main: NeighbourPage({ visit, neighbour }),
     });
   }

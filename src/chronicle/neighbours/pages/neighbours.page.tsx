@@ -6,14 +6,14 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Breach, hostOf, recentConflict, NeighbourStatus, NeighbourLink } from './parts.tsx';
+import { HistoryChangedWarning, hostOf, findRecentHistoryConflict, NeighbourStatus, NeighbourLink } from './parts.tsx';
 
 interface Props {
   readonly visit: Visit;
   readonly neighbours: readonly NeighbourDetails[];
 }
 
-function Rallies({ visit, neighbours }: Props) {
+function NeighbourRalliesSection({ visit, neighbours }: Props) {
   const { rallies } = visit.words.guardians;
   const running = neighbours
     .flatMap((neighbour) => neighbour.rallies.map((rally) => ({ neighbour, ...rally })))
@@ -28,7 +28,7 @@ function Rallies({ visit, neighbours }: Props) {
               {title}
             </NeighbourLink>
             <span>
-              {neighbour.name} · {rallies.on({ place, until: visit.deadline(until) })}
+              {neighbour.name} · {rallies.on({ place, until: visit.formatDeadline(until) })}
             </span>
           </li>
         ))}
@@ -44,7 +44,7 @@ interface HeadlinesProps extends Props {
   readonly children?: ComponentChildren;
 }
 
-function Headlines({ visit, neighbours, kind, pathOf, action, children }: HeadlinesProps) {
+function NeighbourHeadlinesSection({ visit, neighbours, kind, pathOf, action, children }: HeadlinesProps) {
   const { title, none } = visit.words.neighbours[kind];
   const all = neighbours
     .flatMap((neighbour) => neighbour[kind].map((headline) => ({ neighbour, headline })))
@@ -71,10 +71,10 @@ function Headlines({ visit, neighbours, kind, pathOf, action, children }: Headli
   );
 }
 
-function Rules(props: Props) {
+function NeighbourProtocolsSection(props: Props) {
   const { viewer, isPast, words } = props.visit;
   const { adopt, whoCan } = words.neighbours.rules;
-  const button = ({ address }: NeighbourDetails, { id, title }: Headline) => (
+  const renderAdoptButton = ({ address }: NeighbourDetails, { id, title }: Headline) => (
     <ButtonLink
       variant="secondary"
       href={`/adoption?address=${encodeURIComponent(`${address}/protocols/${id}`)}`}
@@ -84,18 +84,18 @@ function Rules(props: Props) {
     </ButtonLink>
   );
   return (
-    <Headlines
+    <NeighbourHeadlinesSection
       {...props}
       kind="rules"
       pathOf={(id) => `/protocols/${id}/share`}
-      {...(viewer.member && !isPast && { action: button })}
+      {...(viewer.member && !isPast && { action: renderAdoptButton })}
     >
       {!viewer.member && <p class="soft">{whoCan}</p>}
-    </Headlines>
+    </NeighbourHeadlinesSection>
   );
 }
 
-function Communities({ visit, neighbours }: Props) {
+function NeighbourListSection({ visit, neighbours }: Props) {
   return (
     <Section title={visit.words.neighbours.communities}>
       <ul class="news">
@@ -153,25 +153,25 @@ export function NeighboursPage(props: Props) {
     <div class="neighbours">
       {head}
       {neighbours.map((neighbour) => {
-        const conflict = recentConflict(visit, neighbour);
+        const conflict = findRecentHistoryConflict(visit, neighbour);
         return (
           conflict && (
-            <Breach visit={visit} neighbour={neighbour} conflict={conflict}>
+            <HistoryChangedWarning visit={visit} neighbour={neighbour} conflict={conflict}>
               <p>
                 <a href={visit.to(`/neighbours/${neighbour.key}`)}>{look}</a>
               </p>
-            </Breach>
+            </HistoryChangedWarning>
           )
         );
       })}
       <div class="two">
         <div>
-          <Rallies {...props} />
-          <Rules {...props} />
-          <Headlines {...props} kind="stories" pathOf={(id) => `/stories/${id}`} />
+          <NeighbourRalliesSection {...props} />
+          <NeighbourProtocolsSection {...props} />
+          <NeighbourHeadlinesSection {...props} kind="stories" pathOf={(id) => `/stories/${id}`} />
         </div>
         <div>
-          <Communities {...props} />
+          <NeighbourListSection {...props} />
           <AddNeighbourForm visit={visit} />
         </div>
       </div>

@@ -29,7 +29,7 @@ interface BreachProps extends NeighbourProps {
   readonly children: ComponentChildren;
 }
 
-export function Breach({ visit: { words, say }, neighbour, conflict, children }: BreachProps) {
+export function HistoryChangedWarning({ visit: { words, say }, neighbour, conflict, children }: BreachProps) {
   const { title, text } = words.neighbours.breaches[conflict.breach];
   return (
     <div class="wrong breach">
@@ -46,8 +46,10 @@ export function Breach({ visit: { words, say }, neighbour, conflict, children }:
  */
 const CONFLICT_FLAGGED_FOR = { days: 14 };
 
-export const recentConflict = ({ now }: Visit, { conflicts: [latest] }: NeighbourDetails): ConflictFound | undefined =>
-  latest && now < after(latest.foundAt, CONFLICT_FLAGGED_FOR) ? latest : undefined;
+export const findRecentHistoryConflict = (
+  { now }: Visit,
+  { conflicts: [latest] }: NeighbourDetails,
+): ConflictFound | undefined => (latest && now < after(latest.foundAt, CONFLICT_FLAGGED_FOR) ? latest : undefined);
 
 /** Says whether the neighbour's history is intact and its site is reachable. */
 export function NeighbourStatus({ visit: { words, say }, neighbour }: NeighbourProps) {

@@ -4,10 +4,10 @@ import type { StoryDraft } from '../index.ts';
 import type { Resolved } from '../story-resolver.service.ts';
 import { EditGuard, SavedValue } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, NEW_OPTION, PostForm, SelectOrNew } from '#web/kit/form.tsx';
-import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import type { Visit } from '#web/visit.ts';
-import { markerOf } from './markdown.tsx';
-import { describeQuote, quoteTitle } from './wording.ts';
+import { formatCitationMarker } from './markdown.tsx';
+import { describeQuote, formatQuoteTitle } from './wording.ts';
 
 export const editableFieldsOf = ({ title, text, claim }: Pick<StoryDraft, 'title' | 'text' | 'claim'>) => ({
   title,
@@ -16,11 +16,14 @@ export const editableFieldsOf = ({ title, text, claim }: Pick<StoryDraft, 'title
 });
 
 /** A draft's quotes and media, with their marker numbers and labels for the editor. */
-export function draftItems(visit: Visit, { quotes, media }: Resolved<StoryDraft>): { number: number; label: string }[] {
+export function listDraftItems(
+  visit: Visit,
+  { quotes, media }: Resolved<StoryDraft>,
+): { number: number; label: string }[] {
   const labelled = [
     ...quotes.map((one) => ({
       number: one.number,
-      label: [quoteTitle(visit, one), one.kind === 'protocol' ? [] : describeQuote(visit, one.original)]
+      label: [formatQuoteTitle(visit, one), one.kind === 'protocol' ? [] : describeQuote(visit, one.original)]
         .flat()
         .join(': '),
     })),
@@ -32,7 +35,7 @@ export function draftItems(visit: Visit, { quotes, media }: Resolved<StoryDraft>
   return labelled.toSorted((a, b) => a.number - b.number);
 }
 
-function Heading({ visit, title }: { readonly visit: Visit; readonly title: string }) {
+function StoryFormHeading({ visit, title }: { readonly visit: Visit; readonly title: string }) {
   return (
     <>
       <p class="when">
@@ -45,10 +48,10 @@ function Heading({ visit, title }: { readonly visit: Visit; readonly title: stri
   );
 }
 
-export const NotAWriter = ({ visit, title }: { readonly visit: Visit; readonly title: string }) => (
+export const NotAWriterPage = ({ visit, title }: { readonly visit: Visit; readonly title: string }) => (
   <div class="slim">
-    <Heading visit={visit} title={title} />
-    <WhoWrites visit={visit} />
+    <StoryFormHeading visit={visit} title={title} />
+    <WhoMayPublishNote visit={visit} />
   </div>
 );
 
@@ -59,9 +62,9 @@ interface EditorProps {
   readonly namesParties: boolean;
 }
 
-function Markers({ visit, draft }: EditorProps) {
+function CitationMarkerList({ visit, draft }: EditorProps) {
   const { editing } = visit.words.stories;
-  const items = draft ? draftItems(visit, draft) : [];
+  const items = draft ? listDraftItems(visit, draft) : [];
   if (items.length === 0) return <p class="hint">{editing.quoteLater}</p>;
   return (
     <>
@@ -70,10 +73,10 @@ function Markers({ visit, draft }: EditorProps) {
         {items.map(({ number, label }) => (
           <li>
             <span>
-              <b>{markerOf(number)}</b> {label}
+              <b>{formatCitationMarker(number)}</b> {label}
             </span>
-            <button type="button" class="btn line" data-insert={markerOf(number)} hidden>
-              {editing.insert({ marker: markerOf(number) })}
+            <button type="button" class="btn line" data-insert={formatCitationMarker(number)} hidden>
+              {editing.insert({ marker: formatCitationMarker(number) })}
             </button>
           </li>
         ))}
@@ -88,10 +91,10 @@ export function EditorPage(props: EditorProps) {
   const { labels } = editing;
   const claim = draft?.claim;
   const hasClaim = Boolean(claim) || ['by', 'text', 'source'].some((one) => visit.refused?.typed.get(`claim.${one}`));
-  const field = (name: keyof typeof labels) => ({ visit, name, label: labels[name] });
+  const fieldProps = (name: keyof typeof labels) => ({ visit, name, label: labels[name] });
   return (
     <div class="slim">
-      <Heading visit={visit} title={title} />
+      <StoryFormHeading visit={visit} title={title} />
       <PostForm action={visit.path} class="story-editor" data-keep>
         <ErrorSummary visit={visit} labels={labels} />
         <div class="meanwhile" data-restored hidden role="status">
@@ -107,15 +110,15 @@ export function EditorPage(props: EditorProps) {
             {claim && <SavedValue label={editing.claim} text={[claim.by, claim.text, claim.source].join('\n')} />}
           </EditGuard>
         )}
-        <Field {...field('title')} value={draft?.title} required autocomplete="off" />
-        <Field {...field('text')} hint={editing.markdown} value={draft?.text} rows={12} />
-        <Markers {...props} />
+        <Field {...fieldProps('title')} value={draft?.title} required autocomplete="off" />
+        <Field {...fieldProps('text')} hint={editing.markdown} value={draft?.text} rows={12} />
+        <CitationMarkerList {...props} />
         <details open={hasClaim}>
           <summary>{editing.claim}</summary>
           <p class="hint">{editing.claimHint}</p>
-          <Field {...field('claim.by')} value={claim?.by} autocomplete="off" />
-          <Field {...field('claim.text')} value={claim?.text} rows={3} />
-          <Field {...field('claim.source')} hint={editing.sourceHint} value={claim?.source} autocomplete="off" />
+          <Field {...fieldProps('claim.by')} value={claim?.by} autocomplete="off" />
+          <Field {...fieldProps('claim.text')} value={claim?.text} rows={3} />
+          <Field {...fieldProps('claim.source')} hint={editing.sourceHint} value={claim?.source} autocomplete="off" />
         </details>
         <p class="consequence">
           {editing.consequence} {!namesParties && editing.noNames}
@@ -132,7 +135,7 @@ interface QuotingProps {
   readonly visit: Visit;
   readonly action: string;
   readonly card: VNode;
-  /** Drafts first, then published stories. */
+  /** The stories that the quote can be added to: drafts first, then published stories. */
   readonly stories: readonly (readonly [id: string, label: string])[];
   readonly latestDraft: string | undefined;
 }
@@ -141,7 +144,7 @@ export function QuotingPage({ visit, action, card, stories, latestDraft }: Quoti
   const { title, about, into, other, newTitle, submit } = visit.words.stories.quoting;
   return (
     <div class="slim">
-      <Heading visit={visit} title={title} />
+      <StoryFormHeading visit={visit} title={title} />
       <ErrorSummary visit={visit} labels={{ story: into, title: newTitle }} />
       <p class="quote">{about}</p>
       {card}
@@ -164,9 +167,9 @@ export function QuotingPage({ visit, action, card, stories, latestDraft }: Quoti
   );
 }
 
-export const NotQuotable = ({ visit, why, isByRule }: { visit: Visit; why: string; isByRule: boolean }) => (
+export const NotQuotablePage = ({ visit, why, isByRule }: { visit: Visit; why: string; isByRule: boolean }) => (
   <div class="slim">
-    <Heading visit={visit} title={visit.words.stories.quoting.title} />
+    <StoryFormHeading visit={visit} title={visit.words.stories.quoting.title} />
     <p class="big">{why}</p>
     {isByRule && <a href="/charter#publicity">{visit.words.media.seeRule}</a>}
   </div>

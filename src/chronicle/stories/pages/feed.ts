@@ -6,13 +6,13 @@ import { FEED_PATH, type StoryWithSummary } from './list.page.tsx';
 export const ATOM = 'application/atom+xml; charset=utf-8';
 
 /** Replaces characters that XML does not allow, even when escaped. */
-const forXml = (text: string): string => text.replaceAll(/[\p{Cc}\uFFFE\uFFFF]/gu, ' ');
+const replaceInvalidXmlCharacters = (text: string): string => text.replaceAll(/[\p{Cc}\uFFFE\uFFFF]/gu, ' ');
 
 /** The feed library marks titles and summaries as HTML, so they must be escaped. */
-const asHtml = (text: string): string =>
-  forXml(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+const escapeHtmlForFeed = (text: string): string =>
+  replaceInvalidXmlCharacters(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
-const changedAt = ({ corrections, publishedAt }: StoryWithSummary): string => corrections.at(-1)?.at ?? publishedAt;
+const lastChangedAt = ({ corrections, publishedAt }: StoryWithSummary): string => corrections.at(-1)?.at ?? publishedAt;
 
 export async function renderAtomFeed(
   visit: Visit,
@@ -21,7 +21,7 @@ export async function renderAtomFeed(
 ): Promise<string> {
   const { Feed } = await import('feed');
   const { community, words, say } = visit;
-  const name = forXml(community?.name ?? 'Biolithic');
+  const name = replaceInvalidXmlCharacters(community?.name ?? 'Biolithic');
   const feed = new Feed({
     id: `${site}/stories`,
     title: `${words.stories.title} – ${name}`,
@@ -29,7 +29,7 @@ export async function renderAtomFeed(
     feedLinks: { atom: site + FEED_PATH },
     author: { name },
     generator: false,
-    updated: new Date(stories.map(changedAt).toSorted().at(-1) ?? visit.now),
+    updated: new Date(stories.map(lastChangedAt).toSorted().at(-1) ?? visit.now),
   });
   for (const story of stories) {
     const corrections = story.corrections.map(
@@ -38,12 +38,12 @@ export async function renderAtomFeed(
     const author = story.byline === null ? undefined : visit.open(story.byline);
     feed.addItem({
       id: `urn:uuid:${story.key}`,
-      title: asHtml(story.title),
+      title: escapeHtmlForFeed(story.title),
       link: `${site}/stories/${story.key}`,
-      description: asHtml([story.summary, ...corrections].join(' ')),
+      description: escapeHtmlForFeed([story.summary, ...corrections].join(' ')),
       published: new Date(story.publishedAt),
-      date: new Date(changedAt(story)),
-      ...(author !== undefined && { author: [{ name: forXml(author) }] }),
+      date: new Date(lastChangedAt(story)),
+      ...(author !== undefined && { author: [{ name: replaceInvalidXmlCharacters(author) }] }),
     });
   }
   return feed.atom1();

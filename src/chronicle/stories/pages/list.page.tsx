@@ -1,20 +1,20 @@
 // The list of stories, with links to the community's other public pages.
 import type { ComponentChildren, VNode } from 'preact';
 import { mayWrite } from '../../media/index.ts';
-import { publishedStories, storiesView, type PublishedStory, type StoryDraft } from '../index.ts';
-import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import { listPublishedStories, storiesView, type PublishedStory, type StoryDraft } from '../index.ts';
+import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { bylineOf } from './story.tsx';
+import { formatByline } from './story.tsx';
 
 export const FEED_PATH = '/stories.atom';
 const MOST_ON_TODAY = 3;
 
 export type StoryWithSummary = PublishedStory & { readonly summary?: string };
 
-function Stories({ visit, stories }: { readonly visit: Visit; readonly stories: readonly StoryWithSummary[] }) {
+function StoryList({ visit, stories }: { readonly visit: Visit; readonly stories: readonly StoryWithSummary[] }) {
   return (
     <ul class="news stories">
       {stories.map((story) => (
@@ -22,7 +22,7 @@ function Stories({ visit, stories }: { readonly visit: Visit; readonly stories: 
           <a href={visit.to(`/stories/${story.key}`)}>{story.title}</a>
           {story.summary && <p>{story.summary}</p>}
           <span class="small">
-            {bylineOf(visit, story)}
+            {formatByline(visit, story)}
             {story.corrections.length > 0 && ` · ${visit.words.stories.list.corrected}`}
           </span>
         </li>
@@ -31,12 +31,12 @@ function Stories({ visit, stories }: { readonly visit: Visit; readonly stories: 
   );
 }
 
-export async function storiesOnToday(visit: Visit): Promise<VNode | null> {
-  const { rows } = publishedStories(await visit.read(storiesView), { limit: MOST_ON_TODAY });
+export async function renderLatestStoriesSection(visit: Visit): Promise<VNode | null> {
+  const { rows } = listPublishedStories(await visit.read(storiesView), { limit: MOST_ON_TODAY });
   const { title, list } = visit.words.stories;
   return rows.length === 0 ? null : (
     <Section title={title}>
-      <Stories visit={visit} stories={rows} />
+      <StoryList visit={visit} stories={rows} />
       <p class="foot">
         <a href={visit.to('/stories')}>{list.all}</a>
       </p>
@@ -53,7 +53,7 @@ interface Props {
   readonly live: ComponentChildren;
 }
 
-export function ListPage({ visit, stories, next, drafts, seesTotals, live }: Props) {
+export function StoryListPage({ visit, stories, next, drafts, seesTotals, live }: Props) {
   const { words } = visit;
   const { title, list, editing, totals } = words.stories;
   return (
@@ -68,7 +68,7 @@ export function ListPage({ visit, stories, next, drafts, seesTotals, live }: Pro
             <ButtonLink href="/stories/new">{editing.new}</ButtonLink>
           </p>
         ) : (
-          visit.viewer.member && <WhoWrites visit={visit} />
+          visit.viewer.member && <WhoMayPublishNote visit={visit} />
         ))}
       <p class="foot">
         <a href={visit.to('/live')}>{words.live.list.all}</a>
@@ -85,7 +85,7 @@ export function ListPage({ visit, stories, next, drafts, seesTotals, live }: Pro
               {drafts.map((draft) => (
                 <li>
                   <a href={visit.to(`/stories/${draft.key}/draft`)}>{draft.title}</a>
-                  <span>{list.saved({ when: visit.when(draft.savedAt) })}</span>
+                  <span>{list.saved({ when: visit.formatDayAndTime(draft.savedAt) })}</span>
                 </li>
               ))}
             </ul>
@@ -93,7 +93,7 @@ export function ListPage({ visit, stories, next, drafts, seesTotals, live }: Pro
         )}
         <Section title={list.published}>
           {stories.length === 0 && <p class="soft">{list.none}</p>}
-          <Stories visit={visit} stories={stories} />
+          <StoryList visit={visit} stories={stories} />
         </Section>
       </div>
       <Pager visit={visit} next={next} path="/stories" inline button />

@@ -8,18 +8,18 @@ parser.validateLink = (address) => /^(https?:\/\/|mailto:|\/(?![/\\]))/i.test(ad
 /** A marker such as `[1]` refers to the quote or medium with that number. */
 const MARKER = /\[([1-9]\d{0,3})\]/;
 
-export const markerOf = (number: number): string => `[${number}]`;
+export const formatCitationMarker = (number: number): string => `[${number}]`;
 
-/** A paragraph, heading, list or block quote at the top level. */
+/** One top-level block of a story's text: a paragraph, heading, list or block quote. */
 export interface Passage {
   readonly tokens: readonly Token[];
-  /** The numbers of the passage's markers, in order. */
+  /** The numbers of the markers, such as `[1]`, in this passage, in order. */
   readonly numbers: readonly number[];
 }
 
 const flattenTokens = (tokens: readonly Token[]): Token[] => tokens.flatMap((token) => token.children ?? token);
 
-const markerNumbers = (text: string): number[] =>
+const findMarkerNumbers = (text: string): number[] =>
   text
     .split(MARKER)
     .filter((_, index) => index % 2 === 1)
@@ -34,7 +34,7 @@ export function parsePassages(text: string): Passage[] {
     const tokens = flattenTokens(open);
     passages.push({
       tokens,
-      numbers: tokens.flatMap(({ type, content }) => (type === 'text' ? markerNumbers(content) : [])),
+      numbers: tokens.flatMap(({ type, content }) => (type === 'text' ? findMarkerNumbers(content) : [])),
     });
     open = [];
   }
@@ -43,10 +43,12 @@ export function parsePassages(text: string): Passage[] {
 
 /** Replaces each marker. If `replace` returns undefined, the marker stays as typed. */
 const replaceMarkers = <T,>(text: string, replace: (number: number) => T | undefined): (T | string)[] =>
-  text.split(MARKER).map((part, index) => (index % 2 === 0 ? part : (replace(Number(part)) ?? markerOf(Number(part)))));
+  text
+    .split(MARKER)
+    .map((part, index) => (index % 2 === 0 ? part : (replace(Number(part)) ?? formatCitationMarker(Number(part)))));
 
 /** The passage on one line, without its formatting. */
-export const plainText = ({ tokens }: Passage, replace: (number: number) => string | undefined): string =>
+export const passageToPlainText = ({ tokens }: Passage, replace: (number: number) => string | undefined): string =>
   tokens
     .map(({ type, content, block }) => {
       if (type === 'text') return replaceMarkers(content, replace).join('');
@@ -71,7 +73,7 @@ function renderElement(token: Token, children: ComponentChildren[], { link }: Re
     if (href === '') return children;
     return h('a', href.startsWith('/') ? { href: link(href) } : { href, rel: 'nofollow noreferrer ugc' }, children);
   }
-  // The story's title is the page's only first-level heading.
+  // Render the author's headings as h2 or h3, because the story's title must be the page's only h1.
   if (token.type === 'heading_open') return h(token.tag <= 'h2' ? 'h2' : 'h3', null, children);
   return h(token.tag, { start: token.attrGet('start') ?? undefined }, children);
 }
@@ -86,12 +88,12 @@ function renderLeaf({ type, content }: Token, { marker }: Rendering): ComponentC
 export function renderPassage({ tokens }: Passage, rendering: Rendering): ComponentChildren {
   const root: ComponentChildren[] = [];
   const open: { readonly token: Token; readonly children: ComponentChildren[] }[] = [];
-  const add = (child: ComponentChildren) => (open.at(-1)?.children ?? root).push(child);
+  const appendChild = (child: ComponentChildren) => (open.at(-1)?.children ?? root).push(child);
   for (const token of tokens) {
     const closed = token.nesting < 0 ? open.pop() : undefined;
-    if (closed) add(renderElement(closed.token, closed.children, rendering));
+    if (closed) appendChild(renderElement(closed.token, closed.children, rendering));
     else if (token.nesting > 0) open.push({ token, children: [] });
-    else add(renderLeaf(token, rendering));
+    else appendChild(renderLeaf(token, rendering));
   }
   return root;
 }

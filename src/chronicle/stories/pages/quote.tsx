@@ -2,9 +2,15 @@
 import { isOutsideParty, type Quoted, type QuotedRefusal, type QuotedVote } from '../index.ts';
 import type { ResolvedQuote } from '../story-resolver.service.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
-import { excerpt } from '#web/kit/excerpt.ts';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
-import { describeMaterialAmount, describeChange, exactFigure, quoteTitle, voteState } from './wording.ts';
+import {
+  describeMaterialAmount,
+  describeChange,
+  formatExactFigure,
+  formatQuoteTitle,
+  describeQuotedVoteState,
+} from './wording.ts';
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;
 
@@ -14,24 +20,24 @@ const CHOICES = ['yes', 'no', 'abstain'] as const;
  */
 export function withPublicNames(visit: Visit, namesParties: boolean): Visit {
   const { people, words } = visit;
-  return visit.naming((id) => {
+  return visit.withNames((id) => {
     if (!isOutsideParty(people, id)) return people.party.get(id) ? words.stories.quote.facility : words.people.member;
     return (namesParties && people.party.get(id)?.name) || words.stories.quote.outsider;
   });
 }
 
-function Vote({ visit, vote }: { readonly visit: Visit; readonly vote: QuotedVote }) {
+function QuotedVoteResult({ visit, vote }: { readonly visit: Visit; readonly vote: QuotedVote }) {
   const { words, say } = visit;
   const { counts, roll, ballots, elected } = vote;
-  const width = (votes: number): string => `${((100 * votes) / Math.max(roll, 1)).toFixed(2)}%`;
+  const barWidth = (votes: number): string => `${((100 * votes) / Math.max(roll, 1)).toFixed(2)}%`;
   return (
     <>
       {counts && (
         <>
           <svg aria-hidden="true">
-            <rect class="abstain" width={width(ballots)} height="100%" />
-            <rect class="no" width={width(counts.yes + counts.no)} height="100%" />
-            <rect class="yes" width={width(counts.yes)} height="100%" />
+            <rect class="abstain" width={barWidth(ballots)} height="100%" />
+            <rect class="no" width={barWidth(counts.yes + counts.no)} height="100%" />
+            <rect class="yes" width={barWidth(counts.yes)} height="100%" />
           </svg>
           <dl>
             {CHOICES.map((choice) => (
@@ -45,14 +51,14 @@ function Vote({ visit, vote }: { readonly visit: Visit; readonly vote: QuotedVot
       )}
       {elected !== null && <p class="figure">{words.stories.quote.chosen({ title: elected })}</p>}
       <p>
-        {words.stories.quote.turnout({ ballots: say.number(ballots), roll: say.number(roll) })} {voteState(visit, vote)}
-        .
+        {words.stories.quote.turnout({ ballots: say.number(ballots), roll: say.number(roll) })}{' '}
+        {describeQuotedVoteState(visit, vote)}.
       </p>
     </>
   );
 }
 
-function Refusal({ visit, refusal }: { readonly visit: Visit; readonly refusal: QuotedRefusal }) {
+function QuotedRefusalDetails({ visit, refusal }: { readonly visit: Visit; readonly refusal: QuotedRefusal }) {
   const { words, say } = visit;
   const { quote } = words.stories;
   const { isOffer, partyName, quantity, materialName, at, rules, finding } = refusal;
@@ -70,13 +76,13 @@ function Refusal({ visit, refusal }: { readonly visit: Visit; readonly refusal: 
 }
 
 function QuoteBody({ visit, quoted }: { readonly visit: Visit; readonly quoted: Quoted }) {
-  if (quoted.kind === 'vote') return <Vote visit={visit} vote={quoted} />;
-  if (quoted.kind === 'refusal') return <Refusal visit={visit} refusal={quoted} />;
-  if (quoted.kind === 'total') return <p class="figure">{exactFigure(visit, quoted.figure)}</p>;
+  if (quoted.kind === 'vote') return <QuotedVoteResult visit={visit} vote={quoted} />;
+  if (quoted.kind === 'refusal') return <QuotedRefusalDetails visit={visit} refusal={quoted} />;
+  if (quoted.kind === 'total') return <p class="figure">{formatExactFigure(visit, quoted.figure)}</p>;
   const { words, say } = visit;
   return (
     <>
-      {quoted.clauses.length === 0 && <p>{words.people.said({ text: excerpt(quoted.prose) })}</p>}
+      {quoted.clauses.length === 0 && <p>{words.people.said({ text: shortenToExcerpt(quoted.prose) })}</p>}
       {quoted.clauses.map((clause) => (
         <p>{clauseInWords(visit, clause)}</p>
       ))}
@@ -89,13 +95,16 @@ function QuoteBody({ visit, quoted }: { readonly visit: Visit; readonly quoted: 
 }
 
 /** The page to link to. A refusal links to the rule behind it, because the refusal's own page names people and lots. */
-function sourcePathOf({ subject }: ResolvedQuote, quoted: Quoted): string {
+function quoteSourcePath({ subject }: ResolvedQuote, quoted: Quoted): string {
   if (quoted.kind === 'refusal') return quoted.rules[0]?.path ?? '/totals';
   return { vote: `/proposals/${subject}`, protocol: `/protocols/${subject}`, total: '/totals' }[quoted.kind];
 }
 
 interface Props {
-  /** Must come from `withPublicNames` and have read `protocolStatusView`, which clauses need for their names. */
+  /**
+   * Build this with `withPublicNames`, and read `protocolStatusView` through it first. Clauses need that view to show
+   * the names in them.
+   */
   readonly visit: Visit;
   readonly quote: ResolvedQuote;
   readonly id?: string;
@@ -110,7 +119,7 @@ export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
   return (
     <figure class="quoted" id={id}>
       <figcaption>
-        <b>{quoteTitle(visit, quote)}</b>
+        <b>{formatQuoteTitle(visit, quote)}</b>
         <span>{text.asOf({ moment: `${say.full(at)}, ${say.time(at)}`, entry: say.number(position) })}</span>
       </figcaption>
       {original ? <QuoteBody visit={visit} quoted={original} /> : <p>{text.withheld}</p>}
@@ -123,10 +132,12 @@ export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
           ) : (
             <p>{since.nothing}</p>
           )}
-          <a href={link(`${sourcePathOf(quote, original)}?asOf=${position}`)}>
+          <a href={link(`${quoteSourcePath(quote, original)}?asOf=${position}`)}>
             {kind === 'refusal' ? text.openRule : text.open}
           </a>
-          {change && kind !== 'refusal' && <a href={link(visit.to(sourcePathOf(quote, original)))}>{text.openNow}</a>}
+          {change && kind !== 'refusal' && (
+            <a href={link(visit.to(quoteSourcePath(quote, original)))}>{text.openNow}</a>
+          )}
         </div>
       )}
     </figure>

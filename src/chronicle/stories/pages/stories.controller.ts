@@ -3,17 +3,23 @@ import { Controller, Get } from '@nestjs/common';
 import { answer, Answers, Describes, notFound, Public, PublicUrl, Reading, type Html } from '#http';
 import { maySee } from '#kernel';
 import { mediumPath } from '../../media/index.ts';
-import { publishedStories, publishedStory, storiesView, storyDrafts, type PublishedStory } from '../index.ts';
+import {
+  listPublishedStories,
+  findPublishedStory,
+  storiesView,
+  listStoryDrafts,
+  type PublishedStory,
+} from '../index.ts';
 import { StoryResolver } from '../story-resolver.service.ts';
-import { runningLivePagesSection } from '../../live/pages/section.tsx';
+import { renderRunningLivePages } from '../../live/pages/section.tsx';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { ATOM, renderAtomFeed } from './feed.ts';
-import { FEED_PATH, ListPage, type StoryWithSummary } from './list.page.tsx';
+import { FEED_PATH, StoryListPage, type StoryWithSummary } from './list.page.tsx';
 import { StoryPage } from './story.page.tsx';
-import { firstParagraphOf, storyBody, summaryOf } from './story.tsx';
+import { firstParagraphOf, renderStoryBody, summariseStory } from './story.tsx';
 import { TotalsPage } from './totals.page.tsx';
 
 const PAGE_SIZE = 20;
@@ -31,14 +37,14 @@ export class StoryPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query, words } = visit;
     const tables = await visit.read(storiesView);
-    const { rows, next } = publishedStories(tables, { limit: PAGE_SIZE, after: query['cursor'] || undefined });
-    const main = ListPage({
+    const { rows, next } = listPublishedStories(tables, { limit: PAGE_SIZE, after: query['cursor'] || undefined });
+    const main = StoryListPage({
       visit,
-      stories: await this.summarised(visit, rows),
+      stories: await this.addSummaries(visit, rows),
       next,
-      drafts: storyDrafts(tables, viewer),
-      seesTotals: maySee(viewer, ['community']) || (await this.teller.publicity()).totals,
-      live: await runningLivePagesSection(visit),
+      drafts: listStoryDrafts(tables, viewer),
+      seesTotals: maySee(viewer, ['community']) || (await this.teller.readPublicityRules()).totals,
+      live: await renderRunningLivePages(visit),
     });
     return this.pages.show(visit, { title: words.stories.title, section: 'stories', feed: FEED_PATH, main });
   }
@@ -46,7 +52,7 @@ export class StoryPages {
   @Page('stories/:story')
   async one(@Visiting() visit: Visit): Promise<Html> {
     const id = visit.params['story'] ?? '';
-    const published = publishedStory(await visit.read(storiesView), id) ?? notFound('story', id);
+    const published = findPublishedStory(await visit.read(storiesView), id) ?? notFound('story', id);
     const story = await this.teller.resolve(published, visit.position, visit.say.language);
     const url = `${this.site.url}/stories/${id}`;
     const [picture] = story.media.flatMap((one) => (one.state === 'available' && one.kind === 'picture' ? one : []));
@@ -57,11 +63,11 @@ export class StoryPages {
       feed: FEED_PATH,
       preview: {
         url,
-        description: summaryOf(visit, story),
+        description: summariseStory(visit, story),
         ...(picture && { picture: { url: this.site.url + mediumPath(picture.medium), alt: picture.description } }),
       },
-      replay: await this.histories.replay(visit, id),
-      main: StoryPage({ visit, id, url, body: await storyBody(visit, story) }),
+      replay: await this.histories.loadReplayControls(visit, id),
+      main: StoryPage({ visit, id, url, body: await renderStoryBody(visit, story) }),
     });
   }
 
@@ -70,25 +76,29 @@ export class StoryPages {
   @Describes('Published stories as a feed', `In Atom format: the latest ${PAGE_SIZE}, with their corrections.`)
   @Answers({ type: 'string' }, 'one', { mediaType: 'application/atom+xml' })
   async feed(@Reading() _: Reading, @Visiting() visit: Visit) {
-    const { rows } = publishedStories(await visit.read(storiesView), { limit: PAGE_SIZE });
-    return answer(visit.position, await renderAtomFeed(visit, this.site.url, await this.summarised(visit, rows)), ATOM);
+    const { rows } = listPublishedStories(await visit.read(storiesView), { limit: PAGE_SIZE });
+    return answer(
+      visit.position,
+      await renderAtomFeed(visit, this.site.url, await this.addSummaries(visit, rows)),
+      ATOM,
+    );
   }
 
   @Page('totals')
   async totals(@Visiting() visit: Visit): Promise<Html> {
-    const totals = await this.teller.totals(visit.viewer, visit.position);
-    const main = TotalsPage({ visit, totals, isPublic: (await this.teller.publicity()).totals });
+    const totals = await this.teller.readTotals(visit.viewer, visit.position);
+    const main = TotalsPage({ visit, totals, isPublic: (await this.teller.readPublicityRules()).totals });
     return this.pages.show(visit, { title: visit.words.stories.totals.title, section: 'stories', main });
   }
 
   /** Adds a summary to each story, resolving only the quotes in its first paragraph. */
-  private summarised(visit: Visit, stories: readonly PublishedStory[]): Promise<StoryWithSummary[]> {
-    const summarised = async (story: PublishedStory): Promise<StoryWithSummary> => {
+  private addSummaries(visit: Visit, stories: readonly PublishedStory[]): Promise<StoryWithSummary[]> {
+    const addSummary = async (story: PublishedStory): Promise<StoryWithSummary> => {
       const opening = firstParagraphOf(story);
       const quotes = story.quotes.filter(({ number }) => opening?.numbers.includes(number));
       const told = await this.teller.resolve({ ...story, quotes }, visit.position, visit.say.language);
-      return { ...story, summary: summaryOf(visit, told, opening) };
+      return { ...story, summary: summariseStory(visit, told, opening) };
     };
-    return Promise.all(stories.map(summarised));
+    return Promise.all(stories.map(addSummary));
   }
 }

@@ -2,20 +2,23 @@
 import { notFound } from '#http';
 import { defined } from '#kernel';
 import { CorrectStory, DiscardStoryDraft, PublishStory } from '../story.commands.ts';
-import { storiesView, storyDraft, type StoryDraft } from '../index.ts';
+import { storiesView, findStoryDraft, type StoryDraft } from '../index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
 
 export async function requireDraft(visit: Visit): Promise<StoryDraft & { readonly href: string }> {
   const id = visit.params['story'] ?? '';
-  const draft = storyDraft(await visit.read(storiesView), visit.viewer, id) ?? notFound('story', id);
+  const draft = findStoryDraft(await visit.read(storiesView), visit.viewer, id) ?? notFound('story', id);
   return { ...draft, href: `/stories/${id}/draft` };
 }
 
 const sharedFormOptions = {
   section: 'stories',
   subject: requireDraft,
-  /** `since` comes from the preview's link, and identifies the version of the draft that the writer read. */
+  /**
+   * A hidden field that says which version of the draft the writer previewed, so that a later edit is not published
+   * unread. The preview page passes it as `?since=`.
+   */
   hidden: (draft: StoryDraft, { query }: Visit) => ({ since: Number(query['since']) || draft.since }),
   next: ({ story }: { readonly story: string }) => `/stories/${story}`,
 } as const;

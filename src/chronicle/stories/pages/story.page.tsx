@@ -8,10 +8,10 @@ import { Section } from '#web/kit/section.tsx';
 import { mayWrite } from '../../media/index.ts';
 import type { StoryDraft } from '../index.ts';
 import type { Resolved } from '../story-resolver.service.ts';
-import { MediumFields, mediumLabels } from '../../media/pages/fields.tsx';
-import { WhoWrites } from '../../media/pages/who-writes.tsx';
-import { draftItems } from './editor.page.tsx';
-import { markerOf } from './markdown.tsx';
+import { MediumFields, mediumFieldLabels } from '../../media/pages/fields.tsx';
+import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
+import { listDraftItems } from './editor.page.tsx';
+import { formatCitationMarker } from './markdown.tsx';
 
 export function StoryPage({ visit, id, url, body }: { visit: Visit; id: string; url: string; body: VNode }) {
   const { list, share, copied, editing } = visit.words.stories;
@@ -43,20 +43,20 @@ interface Props {
   readonly draft: Resolved<StoryDraft>;
   readonly body: VNode;
   readonly isPublished: boolean;
-  /** False for a published story that nobody has changed. */
+  /** Whether there is anything to publish. False for a published story that nobody has edited. */
   readonly hasChanges: boolean;
   readonly allowsPictures: boolean;
 }
 
-function Items({ visit, draft }: Props) {
+function DraftItemsSection({ visit, draft }: Props) {
   const { draft: words, totals } = visit.words.stories;
   return (
     <Section title={words.items}>
       <ul class="story-items">
-        {draftItems(visit, draft).map(({ number, label }) => (
+        {listDraftItems(visit, draft).map(({ number, label }) => (
           <li>
             <span>
-              <b>{markerOf(number)}</b> {label}
+              <b>{formatCitationMarker(number)}</b> {label}
             </span>
             <ActionButton
               action={`/stories/${draft.key}/draft/items/${number}/removal`}
@@ -79,7 +79,7 @@ function Items({ visit, draft }: Props) {
   );
 }
 
-function AddMedium({ visit, draft, allowsPictures }: Props) {
+function AddMediumSection({ visit, draft, allowsPictures }: Props) {
   const words = visit.words.stories.draft;
   return (
     <Section id="media" title={words.addMedium}>
@@ -107,10 +107,11 @@ export function DraftPage(props: Props) {
   const [path, { title: publish }] = isPublished ? ['corrections', correcting] : ['publication', publishing];
   return (
     <>
-      <ErrorSummary visit={visit} labels={mediumLabels(visit)} />
+      <ErrorSummary visit={visit} labels={mediumFieldLabels(visit)} />
       <section class="draft-note">
         <p>
-          <b>{words.saved({ when: visit.when(draft.savedAt) })}</b> {isPublished ? words.ofCorrection : words.notPublic}
+          <b>{words.saved({ when: visit.formatDayAndTime(draft.savedAt) })}</b>{' '}
+          {isPublished ? words.ofCorrection : words.notPublic}
         </p>
         {writes ? (
           <p class="acts">
@@ -123,14 +124,14 @@ export function DraftPage(props: Props) {
             <a href="#media">{words.addMedium}</a>
           </p>
         ) : (
-          <WhoWrites visit={visit} />
+          <WhoMayPublishNote visit={visit} />
         )}
       </section>
       {body}
       {writes && (
         <div class="two">
-          <Items {...props} />
-          <AddMedium {...props} />
+          <DraftItemsSection {...props} />
+          <AddMediumSection {...props} />
         </div>
       )}
       {writes && hasChanges && <a href={`${at}/discarding`}>{discarding.title}</a>}

@@ -3,13 +3,13 @@ import type { ComponentChildren, VNode } from 'preact';
 import { protocolStatusView } from '#governance';
 import type { Claim, PublishedStory, StoryDraft } from '../index.ts';
 import type { Resolved } from '../story-resolver.service.ts';
-import { excerpt } from '#web/kit/excerpt.ts';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { UserText } from '#web/kit/written.tsx';
-import { Medium } from '../../media/pages/medium.tsx';
+import { MediumFigure } from '../../media/pages/medium.tsx';
 import type { Visit } from '#web/visit.ts';
-import { isParagraph, parsePassages, plainText, renderPassage, type Passage } from './markdown.tsx';
+import { isParagraph, parsePassages, passageToPlainText, renderPassage, type Passage } from './markdown.tsx';
 import { withPublicNames, QuoteCard } from './quote.tsx';
-import { isCount, describeQuote, quoteTitle } from './wording.ts';
+import { isCount, describeQuote, formatQuoteTitle } from './wording.ts';
 
 type ResolvedStory = Resolved<PublishedStory> | Resolved<StoryDraft>;
 
@@ -24,25 +24,31 @@ interface Addresses {
 const hasItem = (items: readonly { readonly number: number }[], number: number): boolean =>
   items.some((one) => one.number === number);
 
-/** False if the passage has only markers, in which case only their cards and pictures are shown. */
-const hasWords = (passage: Passage, { quotes, media }: Pick<StoryDraft, 'quotes' | 'media'> | ResolvedStory): boolean =>
+/**
+ * Whether a passage has any text besides markers such as `[1]`. If it has none, only the quote cards and pictures are
+ * shown.
+ */
+const hasTextBesidesMarkers = (
+  passage: Passage,
+  { quotes, media }: Pick<StoryDraft, 'quotes' | 'media'> | ResolvedStory,
+): boolean =>
   !isParagraph(passage) ||
-  plainText(passage, (number) => (hasItem([...quotes, ...media], number) ? '' : undefined)) !== '';
+  passageToPlainText(passage, (number) => (hasItem([...quotes, ...media], number) ? '' : undefined)) !== '';
 
 /** The first paragraph, which is used in lists, feeds and link previews. */
 export const firstParagraphOf = (story: PublishedStory | ResolvedStory): Passage | undefined =>
-  parsePassages(story.text).find((passage) => isParagraph(passage) && hasWords(passage, story));
+  parsePassages(story.text).find((passage) => isParagraph(passage) && hasTextBesidesMarkers(passage, story));
 
-export function summaryOf(visit: Visit, story: ResolvedStory, opening = firstParagraphOf(story)): string {
-  const inWords = (number: number): string | undefined => {
+export function summariseStory(visit: Visit, story: ResolvedStory, opening = firstParagraphOf(story)): string {
+  const markerToText = (number: number): string | undefined => {
     const quote = story.quotes.find((one) => one.number === number);
     if (quote) return describeQuote(visit, quote.original);
     return hasItem(story.media, number) ? '' : undefined;
   };
-  return opening ? excerpt(plainText(opening, inWords), 280) : '';
+  return opening ? shortenToExcerpt(passageToPlainText(opening, markerToText), 280) : '';
 }
 
-export function bylineOf(
+export function formatByline(
   visit: Visit,
   { byline, publishedAt }: Pick<PublishedStory, 'byline' | 'publishedAt'>,
 ): string {
@@ -50,7 +56,7 @@ export function bylineOf(
   return name === undefined ? day : visit.words.stories.by({ name, day });
 }
 
-function Corrections({
+function CorrectionNotices({
   visit,
   story,
   link,
@@ -72,7 +78,7 @@ function Corrections({
   );
 }
 
-function ClaimAndRecord({
+function ClaimComparison({
   visit,
   claim,
   children,
@@ -100,61 +106,69 @@ function ClaimAndRecord({
 }
 
 /**
- * A quote or medium appears after the first passage that has its marker. Those without a marker are placed as follows:
- * the first medium goes at the top, quotes go beside the claim if there is one, and the rest go after the text.
+ * Renders a story. Each quote or medium appears after the first passage that has its marker, such as `[1]`. Items
+ * without a marker are placed as follows:
+ * - the first medium goes at the top;
+ * - quotes go beside the outside claim that the story answers, if there is one;
+ * - everything else goes after the text.
  */
-export async function storyBody(reader: Visit, story: ResolvedStory, addresses: Addresses = {}): Promise<VNode> {
+export async function renderStoryBody(reader: Visit, story: ResolvedStory, addresses: Addresses = {}): Promise<VNode> {
   const { link = (path: string) => path, file } = addresses;
   const { key, quotes, media, claim } = story;
   const visit = withPublicNames(reader, story.namesParties);
   if (quotes.some(({ kind }) => kind === 'protocol')) await visit.read(protocolStatusView);
-  const anchor = (number: number): string => `quote-${key}-${number}`;
+  const quoteAnchorId = (number: number): string => `quote-${key}-${number}`;
   const items = new Map<number, VNode>([
-    ...quotes.map((one) => [one.number, QuoteCard({ visit, quote: one, id: anchor(one.number), link })] as const),
+    ...quotes.map(
+      (one) => [one.number, QuoteCard({ visit, quote: one, id: quoteAnchorId(one.number), link })] as const,
+    ),
     ...media.map(
-      (one) => [one.number, <Medium visit={reader} shown={one} {...(file && { src: file(one.medium) })} />] as const,
+      (one) =>
+        [one.number, <MediumFigure visit={reader} shown={one} {...(file && { src: file(one.medium) })} />] as const,
     ),
   ]);
-  const marker = (number: number): ComponentChildren | undefined => {
+  const renderMarker = (number: number): ComponentChildren | undefined => {
     const quote = quotes.find((one) => one.number === number);
     if (!quote) return items.has(number) ? '' : undefined;
     return (
-      <a class="cited" href={`#${anchor(number)}`}>
+      <a class="cited" href={`#${quoteAnchorId(number)}`}>
         {describeQuote(visit, quote.original)}
       </a>
     );
   };
   const passages = parsePassages(story.text);
-  const placeOf = (number: number) => passages.find(({ numbers }) => numbers.includes(number));
-  const unplaced = ({ number }: { readonly number: number }): boolean => !placeOf(number);
-  const [lead, ...moreMedia] = media.filter(unplaced).map(({ number }) => items.get(number));
-  const cards = quotes.filter(unplaced).map(({ number }) => items.get(number));
+  const findPassageWithMarker = (number: number) => passages.find(({ numbers }) => numbers.includes(number));
+  const hasNoMarker = ({ number }: { readonly number: number }): boolean => !findPassageWithMarker(number);
+  const [lead, ...moreMedia] = media.filter(hasNoMarker).map(({ number }) => items.get(number));
+  const cards = quotes.filter(hasNoMarker).map(({ number }) => items.get(number));
   return (
     <article class="story">
-      {'publishedAt' in story && <p class="byline">{bylineOf(visit, story)}</p>}
+      {'publishedAt' in story && <p class="byline">{formatByline(visit, story)}</p>}
       <h1>
         <b>{story.title}</b>
       </h1>
-      {'publishedAt' in story && <Corrections visit={visit} story={story} link={link} />}
+      {'publishedAt' in story && <CorrectionNotices visit={visit} story={story} link={link} />}
       {lead}
       {claim && (
-        <ClaimAndRecord visit={visit} claim={claim}>
+        <ClaimComparison visit={visit} claim={claim}>
           {quotes
-            .filter((quote) => !unplaced(quote))
+            .filter((quote) => !hasNoMarker(quote))
             .map((quote) => (
               <p>
-                {!isCount(quote.original) && `${quoteTitle(visit, quote)}: `}
-                {marker(quote.number)}
+                {!isCount(quote.original) && `${formatQuoteTitle(visit, quote)}: `}
+                {renderMarker(quote.number)}
               </p>
             ))}
           {cards}
-        </ClaimAndRecord>
+        </ClaimComparison>
       )}
       <div class="passages">
         <div class="prose">
           {passages.map((passage) => [
-            hasWords(passage, story) && renderPassage(passage, { marker, link }),
-            [...new Set(passage.numbers)].map((number) => placeOf(number) === passage && items.get(number)),
+            hasTextBesidesMarkers(passage, story) && renderPassage(passage, { marker: renderMarker, link }),
+            [...new Set(passage.numbers)].map(
+              (number) => findPassageWithMarker(number) === passage && items.get(number),
+            ),
           ])}
           {moreMedia}
         </div>

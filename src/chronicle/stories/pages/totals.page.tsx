@@ -4,8 +4,8 @@ import { MASSES, TOTALS, type MaterialTotals, type Total, type Totals } from '..
 import { sortByName } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { quotingPath } from './quote-this.tsx';
-import { exactFigure, totalName } from './wording.ts';
+import { quoteThisPath } from './quote-this.tsx';
+import { formatExactFigure, formatTotalLabel } from './wording.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -13,15 +13,15 @@ interface Props {
   readonly isPublic: boolean;
 }
 
-function Figures({ visit, totals, isPublic, of }: Props & { readonly of?: MaterialTotals }) {
+function TotalsList({ visit, totals, isPublic, of }: Props & { readonly of?: MaterialTotals }) {
   const { quoting } = visit.words.stories;
   const rows = of
     ? MASSES.filter((mass) => of[mass].amount !== '0' || mass === 'inStock').map((mass) => [mass, of[mass]] as const)
     : TOTALS.map((total) => [total, totals[total]] as const);
-  const quoteLink = (subject: Total) => (
+  const renderQuoteLink = (subject: Total) => (
     <a
-      href={quotingPath({ kind: 'total', subject, ...(of && { material: of.material }), position: visit.position })}
-      aria-label={`${quoting.title}: ${totalName(visit, subject, of?.name ?? null)}`}
+      href={quoteThisPath({ kind: 'total', subject, ...(of && { material: of.material }), position: visit.position })}
+      aria-label={`${quoting.title}: ${formatTotalLabel(visit, subject, of?.name ?? null)}`}
     >
       {quoting.title}
     </a>
@@ -31,9 +31,9 @@ function Figures({ visit, totals, isPublic, of }: Props & { readonly of?: Materi
     <dl class="totals">
       {rows.map(([total, figure]) => (
         <div>
-          <dt>{totalName(visit, total, null)}</dt>
-          <dd class="figure">{exactFigure(visit, figure)}</dd>
-          {canQuote && <dd class="no-print">{quoteLink(total)}</dd>}
+          <dt>{formatTotalLabel(visit, total, null)}</dt>
+          <dd class="figure">{formatExactFigure(visit, figure)}</dd>
+          {canQuote && <dd class="no-print">{renderQuoteLink(total)}</dd>}
         </div>
       ))}
     </dl>
@@ -59,11 +59,11 @@ export function TotalsPage(props: Props) {
       )}
       <div class="lead">
         <Section title={words.all}>
-          <Figures {...props} />
+          <TotalsList {...props} />
         </Section>
         {sortByName(totals.materials).map((material) => (
           <Section title={material.name}>
-            <Figures {...props} of={material} />
+            <TotalsList {...props} of={material} />
           </Section>
         ))}
       </div>

@@ -8,7 +8,7 @@ import { nameInSentence } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** Never rounds, so that the figure can be compared with the ledger. */
-export const exactFigure = (visit: Visit, figure: Quantity | number): string =>
+export const formatExactFigure = (visit: Visit, figure: Quantity | number): string =>
   typeof figure === 'number' ? visit.say.number(figure) : formatExactQuantity(visit, figure);
 
 export const describeMaterialAmount = (visit: Visit, quantity: Quantity, materialName: string): string =>
@@ -17,7 +17,7 @@ export const describeMaterialAmount = (visit: Visit, quantity: Quantity, materia
     material: nameInSentence(visit.words, materialName),
   });
 
-export function totalName({ words }: Visit, total: Total, materialName: string | null): string {
+export function formatTotalLabel({ words }: Visit, total: Total, materialName: string | null): string {
   const name = words.stories.totals.names[total];
   return materialName === null ? name : `${materialName}: ${name}`;
 }
@@ -61,21 +61,27 @@ export function describeQuote(visit: Visit, quoted: Quoted | null): string {
 }
 
 /** What a quote is about, as a heading. */
-export function quoteTitle(visit: Visit, { original, kind }: Pick<ResolvedQuote, 'original' | 'kind'>): string {
-  if (original?.kind === 'total') return totalName(visit, original.total, original.materialName);
+export function formatQuoteTitle(visit: Visit, { original, kind }: Pick<ResolvedQuote, 'original' | 'kind'>): string {
+  if (original?.kind === 'total') return formatTotalLabel(visit, original.total, original.materialName);
   return original && 'title' in original ? original.title : visit.words.stories.quote.kinds[kind];
 }
 
-export const voteState = ({ words }: Visit, { state }: QuotedVote): string =>
+export const describeQuotedVoteState = ({ words }: Visit, { state }: QuotedVote): string =>
   words.decisions.state[state as ProposalState];
 
-function voteChange(visit: Visit, original: QuotedVote, latest: Quoted | null): string | undefined {
+function describeVoteChange(visit: Visit, original: QuotedVote, latest: Quoted | null): string | undefined {
   if (latest?.kind !== 'vote') return visit.words.stories.since.votingAgain;
-  const [before, now] = [original, latest].map((vote) => `${voteState(visit, vote)} (${describeVote(visit, vote)}).`);
+  const [before, now] = [original, latest].map(
+    (vote) => `${describeQuotedVoteState(visit, vote)} (${describeVote(visit, vote)}).`,
+  );
   return before === now ? undefined : now;
 }
 
-function protocolChange({ words, say }: Visit, original: QuotedProtocol, latest: Quoted | null): string | undefined {
+function describeProtocolChange(
+  { words, say }: Visit,
+  original: QuotedProtocol,
+  latest: Quoted | null,
+): string | undefined {
   const { since } = words.stories;
   if (latest?.kind !== 'protocol') return since.gone;
   if (latest.proposal !== original.proposal) return since.replaced({ day: say.day(latest.enactedAt) });
@@ -87,8 +93,8 @@ function protocolChange({ words, say }: Visit, original: QuotedProtocol, latest:
 /** Describes how the quoted fact has changed. Returns undefined if it has not. */
 export function describeChange(visit: Visit, original: Quoted, latest: Quoted | null): string | undefined {
   const { since } = visit.words.stories;
-  if (original.kind === 'vote') return voteChange(visit, original, latest);
-  if (original.kind === 'protocol') return protocolChange(visit, original, latest);
+  if (original.kind === 'vote') return describeVoteChange(visit, original, latest);
+  if (original.kind === 'protocol') return describeProtocolChange(visit, original, latest);
   if (latest?.kind === 'refusal') {
     const isNew = latest.finding !== null && !('finding' in original && original.finding === latest.finding);
     return isNew ? visit.words.stories.quote.findings[latest.finding] : undefined;

@@ -14,10 +14,10 @@ import {
 } from '../story.commands.ts';
 import {
   whyCannotQuote,
-  publishedStories,
-  publishedStory,
+  listPublishedStories,
+  findPublishedStory,
   storiesView,
-  storyDrafts,
+  listStoryDrafts,
   type Reference,
 } from '../index.ts';
 import { StoryResolver, type ResolvedQuote } from '../story-resolver.service.ts';
@@ -28,12 +28,12 @@ import { MediumForms } from '../../media/pages/medium-forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { EditorPage, NotAWriter, NotQuotable, QuotingPage, editableFieldsOf } from './editor.page.tsx';
-import { quotingPath } from './quote-this.tsx';
+import { EditorPage, NotAWriterPage, NotQuotablePage, QuotingPage, editableFieldsOf } from './editor.page.tsx';
+import { quoteThisPath } from './quote-this.tsx';
 import { withPublicNames, QuoteCard } from './quote.tsx';
 import { requireDraft } from './story.forms.ts';
 import { DraftPage } from './story.page.tsx';
-import { storyBody } from './story.tsx';
+import { renderStoryBody } from './story.tsx';
 
 const validateAs = async <C extends object>(of: new () => C, body: object): Promise<C> =>
   (await createValidationPipe(of).transform(body, { type: 'custom' })) as C;
@@ -56,8 +56,11 @@ export class StoryWritingPages {
   @Page('new')
   async start(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const title = visit.words.stories.editing.new;
-    const { names } = await this.teller.publicity();
-    return this.turnAway(visit, title) ?? this.editor({ visit, title, draft: undefined, namesParties: names });
+    const { names } = await this.teller.readPublicityRules();
+    return (
+      this.redirectOrRefuseNonWriter(visit, title) ??
+      this.showEditorPage({ visit, title, draft: undefined, namesParties: names })
+    );
   }
 
   @Form('new', 'start')
@@ -69,7 +72,7 @@ export class StoryWritingPages {
   @Page(':story/edit')
   async edit(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { editing, draft: words } = visit.words.stories;
-    const away = this.turnAway(visit, words.edit);
+    const away = this.redirectOrRefuseNonWriter(visit, words.edit);
     if (away) return away;
     const draft = await this.teller.resolve(
       await requireDraft(visit),
@@ -77,8 +80,8 @@ export class StoryWritingPages {
       visit.say.language,
       visit.viewer,
     );
-    const title = publishedStory(await visit.read(storiesView), draft.key) ? editing.correct : words.edit;
-    return this.editor({ visit, title, draft, namesParties: draft.namesParties });
+    const title = findPublishedStory(await visit.read(storiesView), draft.key) ? editing.correct : words.edit;
+    return this.showEditorPage({ visit, title, draft, namesParties: draft.namesParties });
   }
 
   @Form(':story/edit', 'edit')
@@ -105,10 +108,10 @@ export class StoryWritingPages {
     const main = DraftPage({
       visit,
       draft,
-      body: await storyBody(visit, draft),
-      isPublished: publishedStory(tables, draft.key) !== undefined,
+      body: await renderStoryBody(visit, draft),
+      isPublished: findPublishedStory(tables, draft.key) !== undefined,
       hasChanges: tables.draft.get(draft.key) !== undefined,
-      allowsPictures: (await this.teller.publicity()).pictures,
+      allowsPictures: (await this.teller.readPublicityRules()).pictures,
     });
     return this.pages.show(visit, { title: draft.title, section: 'stories', scripts: ['draft'], main });
   }
@@ -130,15 +133,15 @@ export class StoryWritingPages {
   @Page('quote')
   async quoting(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { title, published } = visit.words.stories.quoting;
-    const away = this.turnAway(visit, title);
+    const away = this.redirectOrRefuseNonWriter(visit, title);
     if (away) return away;
     const reference = await referenceFromQuery(visit);
-    const publicity = await this.teller.publicity();
+    const publicity = await this.teller.readPublicityRules();
     const alone = { quotes: [{ ...reference, number: 1 }], media: [] };
     const quote = (await this.teller.resolve(alone, visit.position, visit.say.language)).quotes[0] as ResolvedQuote;
     const obstacle = whyCannotQuote(reference, { publicity, isOnRecord: quote.original !== null });
     if (obstacle) {
-      const main = NotQuotable({
+      const main = NotQuotablePage({
         visit,
         why: refusalText(visit, obstacle),
         isByRule: obstacle.name === 'TotalsNotPublic',
@@ -146,17 +149,17 @@ export class StoryWritingPages {
       return this.pages.show(visit, { title, section: 'stories', status: obstacle.status, main });
     }
     const tables = await visit.read(storiesView);
-    const drafts = storyDrafts(tables, visit.viewer);
+    const drafts = listStoryDrafts(tables, visit.viewer);
     const stories = new Map([
       ...drafts.map((draft) => [draft.key, draft.title] as const),
-      ...publishedStories(tables).rows.map((story) => [story.key, published({ title: story.title })] as const),
+      ...listPublishedStories(tables).rows.map((story) => [story.key, published({ title: story.title })] as const),
     ]);
     const seen = withPublicNames(visit, publicity.names);
     await seen.read(protocolStatusView);
     const card = QuoteCard({ visit: seen, quote });
     const main = QuotingPage({
       visit,
-      action: quotingPath(reference),
+      action: quoteThisPath(reference),
       card,
       stories: [...stories],
       latestDraft: drafts[0]?.key,
@@ -168,10 +171,10 @@ export class StoryWritingPages {
   @ForLinkedPersons()
   async quote(@Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
     const quote = await referenceFromQuery(visit);
-    const story = visit.sent('story');
+    const story = visit.submittedField('story');
     const command =
       story === NEW_OPTION
-        ? await validateAs(DraftStory, { title: visit.sent('title') || undefined, quote })
+        ? await validateAs(DraftStory, { title: visit.submittedField('title') || undefined, quote })
         : await validateAs(QuoteInStory, { ...quote, story });
     return this.forms.carryOut(command, acting, ({ id = story }) => `/stories/${id as string}/edit`);
   }
@@ -180,14 +183,14 @@ export class StoryWritingPages {
    * Redirects or refuses anybody who may not write now. A rejected form is still shown to non-writers, so that their
    * text is not lost.
    */
-  private turnAway(visit: Visit, title: string): Html | SeeOther | undefined {
+  private redirectOrRefuseNonWriter(visit: Visit, title: string): Html | SeeOther | undefined {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/stories'));
     if (mayWrite(visit) || visit.refused) return undefined;
-    return this.pages.show(visit, { title, section: 'stories', status: 403, main: NotAWriter({ visit, title }) });
+    return this.pages.show(visit, { title, section: 'stories', status: 403, main: NotAWriterPage({ visit, title }) });
   }
 
-  private editor(props: Parameters<typeof EditorPage>[0]): Html {
+  private showEditorPage(props: Parameters<typeof EditorPage>[0]): Html {
     const { visit, title } = props;
     return this.pages.show(visit, { title, section: 'stories', scripts: ['draft'], main: EditorPage(props) });
   }

@@ -4,7 +4,7 @@ import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeCharterRule } from './sentences.ts';
-import { labelsOf, SettingFields, type RulesForm } from './settings.tsx';
+import { rulesFormLabels, SettingFields, type RulesForm } from './settings.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -17,7 +17,10 @@ function ChangeForm({ visit, community, rule, form }: Props) {
   const { change, rules } = visit.words.charter;
   return (
     <PostForm action={visit.path}>
-      <ErrorSummary visit={visit} labels={{ ...labelsOf(visit, form), title: change.title, prose: change.why }} />
+      <ErrorSummary
+        visit={visit}
+        labels={{ ...rulesFormLabels(visit, form), title: change.title, prose: change.why }}
+      />
       <input type="hidden" name="writtenAgainst:number" value={community.charterRevision} />
       <Section title={change.instead}>
         <SettingFields visit={visit} form={form} />

@@ -1,4 +1,4 @@
-// What a proposal would change in the rules.
+// Describes how a proposal would change the charter's rules, with each rule before and after.
 import { applyRulesChange, FOUNDING_RULES } from '#community';
 import type { Measure } from '#governance';
 import type { Visit } from '#web/visit.ts';
@@ -6,7 +6,7 @@ import { isRule, describeCharterRule } from './sentences.ts';
 
 export interface RuleChange {
   readonly rule: string;
-  /** The rule as it is at the time being viewed. */
+  /** A description of the rule that is in force at the time that the page shows. */
   readonly was: string;
   readonly becomes: string;
 }

@@ -18,18 +18,18 @@ import type { Visit } from '#web/visit.ts';
 import { RuleChangePage } from './change.page.tsx';
 import { CharterPage } from './charter.page.tsx';
 import { isRule } from './sentences.ts';
-import { readSettings, settingsOf } from './settings.tsx';
-import { withSuggestions } from './suggested-rules.ts';
+import { readSettings, settingsOfRule } from './settings.tsx';
+import { withSuggestedRules } from './suggested-rules.ts';
 
 const validation = createValidationPipe(DraftProposal);
 
-const communityOf = ({ community }: Visit) => community ?? notFound('community', 'community');
+const requireCommunity = ({ community }: Visit) => community ?? notFound('community', 'community');
 
-function requestedRuleOf(visit: Visit) {
-  const community = communityOf(visit);
+function loadRequestedRule(visit: Visit) {
+  const community = requireCommunity(visit);
   const name = visit.params['rule'] ?? '';
   const rule = isRule(name) ? name : notFound('rule', name);
-  const form = { name: 'rules', settings: settingsOf(rule), rules: withSuggestions(community.rules) };
+  const form = { name: 'rules', settings: settingsOfRule(rule), rules: withSuggestedRules(community.rules) };
   return { community, rule, form };
 }
 
@@ -42,7 +42,7 @@ export class CharterPages {
 
   @Page('')
   charter(@Visiting() visit: Visit): Html {
-    const main = CharterPage({ visit, community: communityOf(visit) });
+    const main = CharterPage({ visit, community: requireCommunity(visit) });
     return this.pages.show(visit, { title: visit.words.charter.title, section: 'decisions', main });
   }
 
@@ -50,7 +50,7 @@ export class CharterPages {
   change(@Visiting() visit: Visit): Html | SeeOther {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/charter'));
-    const subject = requestedRuleOf(visit);
+    const subject = loadRequestedRule(visit);
     const title = visit.words.charter.rules[subject.rule];
     return this.pages.show(visit, { title, section: 'decisions', main: RuleChangePage({ visit, ...subject }) });
   }
@@ -63,7 +63,7 @@ export class CharterPages {
     @Body() { title, prose, writtenAgainst }: Partial<DraftProposal> = {},
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    const { community, form } = requestedRuleOf(visit);
+    const { community, form } = loadRequestedRule(visit);
     const rules = readSettings(form, new Map(submittedFieldsOf(request)), visit.say.language, community.rules);
     const draft = { title, prose, writtenAgainst, measure: { kind: 'change-rules', rules } };
     const command = (await validation.transform(draft, { type: 'custom' })) as DraftProposal;

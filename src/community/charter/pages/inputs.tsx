@@ -1,15 +1,18 @@
-// The kinds of value that a rule is made of: how each is shown in a form, and how it is read back.
+// Form inputs for each type of value in the charter's rules. An input renders its field and parses the submitted text.
 import type { VNode } from 'preact';
-import { inLowestTerms, MOST_IN_A_FRACTION, type Fraction, type Threshold } from '#community';
+import { inLowestTerms, MAX_DENOMINATOR, type Fraction, type Threshold } from '#community';
 import { msOfDuration, type Duration } from '#kernel';
-import { shareInWords } from '#web/kit/clause.ts';
+import { formatPercentOrFraction } from '#web/kit/clause.ts';
 import { slugify } from '#web/kit/slugify.ts';
 import { Checkbox, Field, FieldGroup, Select } from '#web/kit/form.tsx';
 import { parseAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
 
-/** An error in a typed value. `code` selects the error message, and `limit` is the bound for `min` and `max`. */
+/**
+ * An error in a value that the user entered. `code` selects the error message. `limit` is the bound for the codes `min`
+ * and `max`.
+ */
 export class InputError {
   constructor(
     readonly code: string,
@@ -26,7 +29,10 @@ interface Props<V> {
 
 export interface Input<V> {
   show(props: Props<V>): VNode;
-  /** `typed` gives the text of the field, or of one of its parts. */
+  /**
+   * Parses the submitted value. `typed()` returns the field's text, and `typed('unit')` returns the text of its `unit`
+   * sub-field.
+   */
   read(
     typed: (part?: string) => string | undefined,
     language: string,
@@ -34,8 +40,11 @@ export interface Input<V> {
   ): V | undefined | InputError;
 }
 
-/** Joins a part's name with a hyphen, because a dot would nest it inside the field. */
-export const partName = (name: string, part?: string): string => (part === undefined ? name : `${name}-${part}`);
+/**
+ * Builds the name of a sub-field, such as `voting-unit`. It uses a hyphen, because the form parser treats a dot as
+ * nesting.
+ */
+export const subfieldName = (name: string, part?: string): string => (part === undefined ? name : `${name}-${part}`);
 
 function parseWholeNumber(
   text: string | undefined,
@@ -49,13 +58,13 @@ function parseWholeNumber(
   return number > most ? new InputError('max', most) : number;
 }
 
-export const count = (least: number, most: number): Input<number> => ({
+export const wholeNumberInput = (least: number, most: number): Input<number> => ({
   show: ({ value = least, ...field }) => <Field {...field} value={String(value)} inputMode="numeric" />,
   read: (typed, language) => parseWholeNumber(typed(), language, least, most),
 });
 
-/** Empty means no limit. */
-export const limit = (most: number): Input<number> => ({
+/** An input for an optional upper limit. An empty field means no limit. */
+export const optionalLimitInput = (most: number): Input<number> => ({
   show: ({ value, ...field }) => (
     <Field {...field} hint={field.visit.words.charter.noLimit} value={value?.toString()} inputMode="numeric" />
   ),
@@ -63,28 +72,34 @@ export const limit = (most: number): Input<number> => ({
 });
 
 const UNITS = ['days', 'hours', 'minutes', 'seconds'] as const;
-const msIn = (unit: (typeof UNITS)[number]): number => msOfDuration({ [unit]: 1 });
+const msPerUnit = (unit: (typeof UNITS)[number]): number => msOfDuration({ [unit]: 1 });
 
-/** With `mayBeOff`, zero is allowed below `least`. */
-export const period = (least: Duration, most: Duration, { mayBeOff = false } = {}): Input<Duration> => ({
+/**
+ * An input for a duration between `least` and `most`. If `mayBeOff` is set, the user can also enter 0 to turn the rule
+ * off.
+ */
+export const periodInput = (least: Duration, most: Duration, { mayBeOff = false } = {}): Input<Duration> => ({
   show({ value = {}, ...field }) {
     const { visit, name } = field;
     const { units, unit: label, zeroIsNone } = visit.words.charter;
     const ms = msOfDuration(value);
-    const unit = UNITS.find((one) => ms % msIn(one) === 0) ?? 'seconds';
+    const unit = UNITS.find((one) => ms % msPerUnit(one) === 0) ?? 'seconds';
     const options = UNITS.filter((one) => one !== 'seconds' || one === unit).map((one) => [one, units[one]] as const);
     const hint = mayBeOff || msOfDuration(least) === 0 ? zeroIsNone : undefined;
     return (
       <div class="paired">
-        <Field {...field} hint={hint} value={String(ms / msIn(unit))} inputMode="numeric" />
-        <Select visit={visit} name={partName(name, 'unit')} label={label} value={unit} options={options} />
+        <Field {...field} hint={hint} value={String(ms / msPerUnit(unit))} inputMode="numeric" />
+        <Select visit={visit} name={subfieldName(name, 'unit')} label={label} value={unit} options={options} />
       </div>
     );
   },
   read(typed, language) {
     if (mayBeOff && typed()?.trim() === '0') return {};
     const unit = UNITS.find((one) => one === typed('unit')) ?? 'days';
-    const [from, to] = [Math.ceil(msOfDuration(least) / msIn(unit)), Math.floor(msOfDuration(most) / msIn(unit))];
+    const [from, to] = [
+      Math.ceil(msOfDuration(least) / msPerUnit(unit)),
+      Math.floor(msOfDuration(most) / msPerUnit(unit)),
+    ];
     const amount = parseWholeNumber(typed(), language, from, to);
     return amount instanceof InputError ? amount : { [unit]: amount };
   },
@@ -99,15 +114,15 @@ function parseFraction(text = ''): Fraction | undefined {
   const [, above, below] = /^\s*(\d+)\s*\/\s*(\d+)\s*$/.exec(text) ?? [];
   const [, percent = 'NaN'] = /^\s*(\d+(?:[.,]\d{1,2})?)\s*%?\s*$/.exec(text) ?? [];
   const [n, d] = above ? [Number(above), Number(below)] : [Math.round(Number(percent.replace(',', '.')) * 100), 10_000];
-  if (!(n <= d && d >= 1 && d <= MOST_IN_A_FRACTION)) return undefined;
+  if (!(n <= d && d >= 1 && d <= MAX_DENOMINATOR)) return undefined;
   return inLowestTerms({ n, d });
 }
 
 const isBelow = (a: Fraction, b: Fraction): boolean => a.n * b.d < b.n * a.d;
 
-const restrictedShareInput = (isAllowed: (share: Fraction) => boolean, fault: string): Input<Fraction> => ({
+const restrictedFractionInput = (isAllowed: (share: Fraction) => boolean, fault: string): Input<Fraction> => ({
   show: ({ value = NONE, ...field }) => (
-    <Field {...field} hint={field.visit.words.charter.shareHint} value={shareInWords(field.visit, value)} />
+    <Field {...field} hint={field.visit.words.charter.shareHint} value={formatPercentOrFraction(field.visit, value)} />
   ),
   read(typed) {
     const fraction = parseFraction(typed());
@@ -116,12 +131,12 @@ const restrictedShareInput = (isAllowed: (share: Fraction) => boolean, fault: st
   },
 });
 
-export const share = restrictedShareInput(() => true, 'share');
-export const someShare = restrictedShareInput(({ n }) => n > 0, 'shareAboveZero');
-export const halfAtMost = restrictedShareInput((one) => !isBelow(HALF, one), 'halfAtMost');
-const majority = restrictedShareInput((one) => !isBelow(one, HALF), 'halfAtLeast');
+export const fractionInput = restrictedFractionInput(() => true, 'share');
+export const nonZeroFractionInput = restrictedFractionInput(({ n }) => n > 0, 'shareAboveZero');
+export const atMostHalfInput = restrictedFractionInput((one) => !isBelow(HALF, one), 'halfAtMost');
+const atLeastHalfInput = restrictedFractionInput((one) => !isBelow(one, HALF), 'halfAtLeast');
 
-export const threshold: Input<Threshold> = {
+export const thresholdInput: Input<Threshold> = {
   show({ value, ...field }) {
     const { visit, name } = field;
     const { comparison, moreThan, atLeast } = visit.words.charter;
@@ -132,13 +147,13 @@ export const threshold: Input<Threshold> = {
     const chosen = value?.strict ? 'more' : 'least';
     return (
       <div class="paired">
-        {majority.show({ ...field, value })}
-        <Select visit={visit} name={partName(name, 'how')} label={comparison} value={chosen} options={options} />
+        {atLeastHalfInput.show({ ...field, value })}
+        <Select visit={visit} name={subfieldName(name, 'how')} label={comparison} value={chosen} options={options} />
       </div>
     );
   },
   read(typed, language, present) {
-    const fraction = majority.read(typed, language, present) as Fraction | InputError;
+    const fraction = atLeastHalfInput.read(typed, language, present) as Fraction | InputError;
     if (fraction instanceof InputError) return fraction;
     const strict = typed('how') === 'more';
     if (strict && !isBelow(fraction, ALL)) return new InputError('moreThanAll');
@@ -147,14 +162,14 @@ export const threshold: Input<Threshold> = {
   },
 };
 
-export const onOff: Input<boolean> = {
+export const onOffInput: Input<boolean> = {
   show: ({ value = false, ...field }) => <Checkbox {...field} checked={value} />,
   read: (typed) => typed() !== undefined,
 };
 
 type Naming<V> = (words: Words, value: V) => string;
 
-export const oneOf = <V extends string | number>(values: readonly V[], nameOf: Naming<V>): Input<V> => ({
+export const singleChoiceInput = <V extends string | number>(values: readonly V[], nameOf: Naming<V>): Input<V> => ({
   show: ({ value, ...field }) => (
     <Select
       {...field}
@@ -165,13 +180,17 @@ export const oneOf = <V extends string | number>(values: readonly V[], nameOf: N
   read: (typed) => values.find((one) => String(one) === typed()) ?? new InputError('isIn'),
 });
 
-export const severalOf = <V extends string>(values: readonly V[], nameOf: Naming<V>, least = 1): Input<V[]> => ({
+export const multipleChoiceInput = <V extends string>(
+  values: readonly V[],
+  nameOf: Naming<V>,
+  least = 1,
+): Input<V[]> => ({
   show: ({ value = [], ...field }) => (
     <FieldGroup {...field}>
       {values.map((one) => (
         <Checkbox
           visit={field.visit}
-          name={partName(field.name, one)}
+          name={subfieldName(field.name, one)}
           label={nameOf(field.visit.words, one)}
           checked={value.includes(one)}
         />
@@ -186,7 +205,7 @@ export const severalOf = <V extends string>(values: readonly V[], nameOf: Naming
 
 const MOST_TOPICS = 100;
 
-export const topics: Input<string[]> = {
+export const topicsInput: Input<string[]> = {
   show: ({ value = [], ...field }) => (
     <Field {...field} hint={field.visit.words.charter.topicsHint} value={value.join(', ')} />
   ),

@@ -10,22 +10,36 @@ import {
   type Fraction,
   type Rules,
 } from '#community';
-import { closeResultWaitOf } from '#governance';
+import { closeResultContestPeriodOf } from '#governance';
 import { msOfDuration, type Duration } from '#kernel';
-import { formatDuration, humaniseCode, shareInWords } from '#web/kit/clause.ts';
+import { formatDuration, humaniseCode, formatPercentOrFraction } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
-/** Formatters for the values of rules. Zero is returned as undefined, so that the text can say that a rule is off. */
+/**
+ * Formatters for the values in rules. `time` and `share` return undefined for zero, so that the caller can say that the
+ * rule is off.
+ */
 function ruleFormatters(visit: Visit) {
   const { charter } = visit.words;
-  const time = (of: Duration = {}) => (msOfDuration(of) === 0 ? undefined : formatDuration(visit, of));
-  const share = (of?: Fraction) => (of?.n ? shareInWords(visit, of) : undefined);
-  const needs = ({ quorum, threshold, turnout, floor }: DecisionRule): string => {
+  const formatNonZeroDuration = (of: Duration = {}) => (msOfDuration(of) === 0 ? undefined : formatDuration(visit, of));
+  const formatNonZeroFraction = (of?: Fraction) => (of?.n ? formatPercentOrFraction(visit, of) : undefined);
+  const describeDecisionRule = ({ quorum, threshold, turnout, floor }: DecisionRule): string => {
     const isStrict = threshold.strict || threshold.tie === 'status-quo';
-    const majority = charter[isStrict ? 'moreThan' : 'atLeast']({ share: shareInWords(visit, threshold) });
-    return charter.needs({ majority, quorum: share(quorum), turnout: share(turnout), floor: share(floor) });
+    const majority = charter[isStrict ? 'moreThan' : 'atLeast']({ share: formatPercentOrFraction(visit, threshold) });
+    return charter.needs({
+      majority,
+      quorum: formatNonZeroFraction(quorum),
+      turnout: formatNonZeroFraction(turnout),
+      floor: formatNonZeroFraction(floor),
+    });
   };
-  return { ...charter.says, time, share, needs, span: (of: Duration) => formatDuration(visit, of) };
+  return {
+    ...charter.says,
+    time: formatNonZeroDuration,
+    share: formatNonZeroFraction,
+    needs: describeDecisionRule,
+    span: (of: Duration) => formatDuration(visit, of),
+  };
 }
 
 /** One sentence for each kind of decision that has to wait. */
@@ -67,7 +81,9 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
   objections: ({ objections }, says) => says.objections({ time: says.time(objections) }),
   contest(rules, says, { words }) {
     const { close, ordinary, charter } = rules.contest ?? {};
-    const [stated, applied] = rules.disputes?.arbiters ? [says.time(close), says.time(closeResultWaitOf(rules))] : [];
+    const [stated, applied] = rules.disputes?.arbiters
+      ? [says.time(close), says.time(closeResultContestPeriodOf(rules))]
+      : [];
     const told = describeWaits(says.contest, {
       close: applied,
       ordinary: says.time(ordinary),

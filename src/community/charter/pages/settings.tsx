@@ -1,11 +1,12 @@
-// Every setting of the charter's rules as a form field. Founding and rule changes share them.
+// A form field for every setting in the charter's rules. Used by both the founding form and the form that proposes a
+// rule change.
 import {
   applyRulesChange,
   findEmergencyRuleFault,
   findPrivacyRuleFault,
   findRulesFault,
   minimumHoldersOf,
-  MOST_OPENING,
+  MOST_REQUIRED_TRUSTEES,
   MOST_SPONSORS,
   OFFICES,
   PRIVACIES,
@@ -26,121 +27,127 @@ const [SECOND, MINUTE, HOUR, QUARTER, YEAR] = [
   { days: 365 },
 ];
 
-const wait = input.period({}, QUARTER);
-const holders = input.count(0, 100);
+const waitingPeriodInput = input.periodInput({}, QUARTER);
+const holderCountInput = input.wholeNumberInput(0, 100);
 const privacyName = ({ charter }: Words, one: (typeof PRIVACIES)[number]): string => charter.privacies[one];
-const numberOrNone = ({ form }: Words, n: number): string => (n === 0 ? form.none : String(n));
-const upTo = (most: number): number[] => Array.from({ length: most + 1 }, (_, n) => n);
+const formatNumberOrNone = ({ form }: Words, n: number): string => (n === 0 ? form.none : String(n));
+const integersUpTo = (most: number): number[] => Array.from({ length: most + 1 }, (_, n) => n);
 
 /**
- * Keyed by each setting's path in the rules. The bounds repeat those of `findRulesFault`, so that an error is shown at
- * its field.
+ * The input for each setting, keyed by the setting's path in the rules. The bounds duplicate those in `findRulesFault`,
+ * so that the form can show an error next to the right field.
  */
 export const SETTINGS = {
-  sponsors: input.count(1, MOST_SPONSORS),
-  reading: wait,
-  voting: input.period(SECOND, QUARTER),
-  'decision.ordinary.quorum': input.share,
-  'decision.ordinary.threshold': input.threshold,
-  'decision.ordinary.turnout': input.share,
-  'decision.ordinary.floor': input.share,
-  'decision.charter.quorum': input.share,
-  'decision.charter.threshold': input.threshold,
-  'decision.charter.turnout': input.share,
-  'decision.charter.floor': input.share,
-  earlyClose: input.onOff,
-  showOfHands: input.onOff,
-  canvass: wait,
-  'privacy.usual': input.oneOf(PRIVACIES, privacyName),
-  'privacy.persons': input.oneOf(PRIVACIES, privacyName),
-  'privacy.allowed': input.severalOf(PRIVACIES, privacyName, 0),
-  'privacy.trustees': input.oneOf(
-    upTo(MOST_OPENING).filter((n) => n !== 1),
-    numberOrNone,
+  sponsors: input.wholeNumberInput(1, MOST_SPONSORS),
+  reading: waitingPeriodInput,
+  voting: input.periodInput(SECOND, QUARTER),
+  'decision.ordinary.quorum': input.fractionInput,
+  'decision.ordinary.threshold': input.thresholdInput,
+  'decision.ordinary.turnout': input.fractionInput,
+  'decision.ordinary.floor': input.fractionInput,
+  'decision.charter.quorum': input.fractionInput,
+  'decision.charter.threshold': input.thresholdInput,
+  'decision.charter.turnout': input.fractionInput,
+  'decision.charter.floor': input.fractionInput,
+  earlyClose: input.onOffInput,
+  showOfHands: input.onOffInput,
+  canvass: waitingPeriodInput,
+  'privacy.usual': input.singleChoiceInput(PRIVACIES, privacyName),
+  'privacy.persons': input.singleChoiceInput(PRIVACIES, privacyName),
+  'privacy.allowed': input.multipleChoiceInput(PRIVACIES, privacyName, 0),
+  'privacy.trustees': input.singleChoiceInput(
+    integersUpTo(MOST_REQUIRED_TRUSTEES).filter((n) => n !== 1),
+    formatNumberOrNone,
   ),
-  'privacy.release': input.period(HOUR, QUARTER),
-  'delegation.allowed': input.onOff,
-  'delegation.topics': input.topics,
-  'delegation.cap': input.limit(1_000_000),
-  lateSwing: input.halfAtMost,
-  outage: input.period({ minutes: 10 }, QUARTER, { mayBeOff: true }),
-  objections: wait,
-  'contest.close': wait,
-  'contest.ordinary': wait,
-  'contest.charter': wait,
-  'disputes.arbiters': input.oneOf(
-    upTo(15).filter((n) => n === 0 || n % 2 === 1),
-    numberOrNone,
+  'privacy.release': input.periodInput(HOUR, QUARTER),
+  'delegation.allowed': input.onOffInput,
+  'delegation.topics': input.topicsInput,
+  'delegation.cap': input.optionalLimitInput(1_000_000),
+  lateSwing: input.atMostHalfInput,
+  outage: input.periodInput({ minutes: 10 }, QUARTER, { mayBeOff: true }),
+  objections: waitingPeriodInput,
+  'contest.close': waitingPeriodInput,
+  'contest.ordinary': waitingPeriodInput,
+  'contest.charter': waitingPeriodInput,
+  'disputes.arbiters': input.singleChoiceInput(
+    integersUpTo(15).filter((n) => n === 0 || n % 2 === 1),
+    formatNumberOrNone,
   ),
-  'disputes.ruling': input.period(SECOND, QUARTER),
-  'timelock.ordinary': wait,
-  'timelock.charter': wait,
-  'veto.guardians': holders,
-  'veto.window': input.period(SECOND, QUARTER),
-  'veto.grounds': input.severalOf(VETO_GROUNDS, ({ guardians }, one) => guardians.veto.fields.ground.options[one]),
-  'veto.override.quorum': input.share,
-  'veto.override.threshold': input.threshold,
-  'emergency.conveners': input.severalOf(OFFICES, ({ clauses }, one) => clauses.roles[one], 0),
-  'emergency.notice': input.period({}, { days: 7 }),
-  'emergency.presence': input.someShare,
-  'emergency.voting': input.period(SECOND, { days: 2 }),
-  'emergency.decision.quorum': input.share,
-  'emergency.decision.threshold': input.threshold,
-  'emergency.effect': input.period(HOUR, QUARTER),
-  'emergency.every': input.period({}, YEAR),
-  admission: input.count(1, 100),
-  membershipBeforeFreeze: input.period({}, YEAR),
-  'roleMinimum.steward': input.count(1, 100),
-  'roleMinimum.keeper': holders,
-  'roleMinimum.guardian': holders,
-  'roleMinimum.arbiter': holders,
-  'roleMinimum.auditor': holders,
-  invitation: input.period(MINUTE, YEAR),
-  token: input.period(MINUTE, YEAR),
-  corroborations: input.count(1, 100),
-  holds: input.onOff,
-  'publicity.totals': input.onOff,
-  'publicity.names': input.onOff,
-  'publicity.pictures': input.onOff,
-  largeDifference: input.count(0, 1_000_000_000),
+  'disputes.ruling': input.periodInput(SECOND, QUARTER),
+  'timelock.ordinary': waitingPeriodInput,
+  'timelock.charter': waitingPeriodInput,
+  'veto.guardians': holderCountInput,
+  'veto.window': input.periodInput(SECOND, QUARTER),
+  'veto.grounds': input.multipleChoiceInput(
+    VETO_GROUNDS,
+    ({ guardians }, one) => guardians.veto.fields.ground.options[one],
+  ),
+  'veto.override.quorum': input.fractionInput,
+  'veto.override.threshold': input.thresholdInput,
+  'emergency.conveners': input.multipleChoiceInput(OFFICES, ({ clauses }, one) => clauses.roles[one], 0),
+  'emergency.notice': input.periodInput({}, { days: 7 }),
+  'emergency.presence': input.nonZeroFractionInput,
+  'emergency.voting': input.periodInput(SECOND, { days: 2 }),
+  'emergency.decision.quorum': input.fractionInput,
+  'emergency.decision.threshold': input.thresholdInput,
+  'emergency.effect': input.periodInput(HOUR, QUARTER),
+  'emergency.every': input.periodInput({}, YEAR),
+  admission: input.wholeNumberInput(1, 100),
+  membershipBeforeFreeze: input.periodInput({}, YEAR),
+  'roleMinimum.steward': input.wholeNumberInput(1, 100),
+  'roleMinimum.keeper': holderCountInput,
+  'roleMinimum.guardian': holderCountInput,
+  'roleMinimum.arbiter': holderCountInput,
+  'roleMinimum.auditor': holderCountInput,
+  invitation: input.periodInput(MINUTE, YEAR),
+  token: input.periodInput(MINUTE, YEAR),
+  corroborations: input.wholeNumberInput(1, 100),
+  holds: input.onOffInput,
+  'publicity.totals': input.onOffInput,
+  'publicity.names': input.onOffInput,
+  'publicity.pictures': input.onOffInput,
+  largeDifference: input.wholeNumberInput(0, 1_000_000_000),
 } satisfies Record<string, input.Input<unknown>>;
 
 export type Setting = keyof typeof SETTINGS;
 
-const ruleOf = (setting: Setting) => setting.split('.', 1)[0] as keyof Rules;
+const ruleOfSetting = (setting: Setting) => setting.split('.', 1)[0] as keyof Rules;
 
-export const settingsOf = (rule: keyof Rules): Setting[] =>
-  (Object.keys(SETTINGS) as Setting[]).filter((setting) => ruleOf(setting) === rule);
+export const settingsOfRule = (rule: keyof Rules): Setting[] =>
+  (Object.keys(SETTINGS) as Setting[]).filter((setting) => ruleOfSetting(setting) === rule);
 
 type Tree = Readonly<Record<string, unknown>>;
 
-const valueAt = (rules: object, setting: Setting): unknown =>
+const getSettingValue = (rules: object, setting: Setting): unknown =>
   setting.split('.').reduce<unknown>((tree, key) => (tree as Tree | undefined)?.[key], rules);
 
-function withValue(tree: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
+function setValueAtPath(tree: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
   if (key === undefined) return value;
   const { [key]: inner, ...others } = (tree ?? {}) as Tree;
-  const next = withValue(inner, rest, value);
+  const next = setValueAtPath(inner, rest, value);
   return next === undefined ? others : { ...others, [key]: next };
 }
 
-const labelsIn = ({ charter }: Words): Readonly<Record<Setting, string>> => ({ ...charter.rules, ...charter.settings });
+const allSettingLabels = ({ charter }: Words): Readonly<Record<Setting, string>> => ({
+  ...charter.rules,
+  ...charter.settings,
+});
 
 /** A form with fields for some of the settings. `name` is the prefix of their field names. */
 export interface RulesForm {
   readonly name: string;
   readonly settings: readonly Setting[];
-  /** The fields' initial values. Settings without a field keep their value from here. */
+  /** The initial values of the fields. Also supplies the values of the settings that have no field on the form. */
   readonly rules: Rules;
 }
 
 const fieldName = ({ name }: RulesForm, setting: Setting): string => `${name}.${setting}`;
 
-export const labelsOf = ({ words }: Visit, form: RulesForm): Record<string, string> =>
-  Object.fromEntries(form.settings.map((setting) => [fieldName(form, setting), labelsIn(words)[setting]]));
+export const rulesFormLabels = ({ words }: Visit, form: RulesForm): Record<string, string> =>
+  Object.fromEntries(form.settings.map((setting) => [fieldName(form, setting), allSettingLabels(words)[setting]]));
 
 export function SettingFields({ visit, form }: { readonly visit: Visit; readonly form: RulesForm }) {
-  const labels = labelsIn(visit.words);
+  const labels = allSettingLabels(visit.words);
   return (
     <>
       {form.settings.map((setting) =>
@@ -148,14 +155,17 @@ export function SettingFields({ visit, form }: { readonly visit: Visit; readonly
           visit,
           name: fieldName(form, setting),
           label: labels[setting],
-          value: valueAt(form.rules, setting),
+          value: getSettingValue(form.rules, setting),
         }),
       )}
     </>
   );
 }
 
-/** Once every value is within its bounds, only these clashes between rules are left. */
+/**
+ * Returns an error code if the rules contradict each other. Call it only after each value has been checked against its
+ * own bounds.
+ */
 function findRuleClash(rules: Rules, before: Rules): string | undefined {
   if (findRulesFault(rules, before) === undefined) return undefined;
   if (findPrivacyRuleFault(rules)) return 'privacyClash';
@@ -175,11 +185,15 @@ export function readSettings(
   before: Rules = form.rules,
 ): RulesChange {
   const problems: PropertyProblem[] = [];
-  let change: unknown = Object.fromEntries(form.settings.map(ruleOf).map((rule) => [rule, form.rules[rule]]));
+  let change: unknown = Object.fromEntries(form.settings.map(ruleOfSetting).map((rule) => [rule, form.rules[rule]]));
   for (const setting of form.settings) {
     const property = fieldName(form, setting);
-    const text = (part?: string) => typed.get(input.partName(property, part));
-    const value = (SETTINGS[setting] as input.Input<unknown>).read(text, language, valueAt(form.rules, setting));
+    const getSubmittedText = (part?: string) => typed.get(input.subfieldName(property, part));
+    const value = (SETTINGS[setting] as input.Input<unknown>).read(
+      getSubmittedText,
+      language,
+      getSettingValue(form.rules, setting),
+    );
     if (value instanceof input.InputError)
       problems.push({
         property,
@@ -187,7 +201,7 @@ export function readSettings(
         code: value.code,
         [CONSTRAINT]: limitConstraint(value.code, value.limit),
       });
-    else change = withValue(change, setting.split('.'), value);
+    else change = setValueAtPath(change, setting.split('.'), value);
   }
   const clash = problems.length === 0 && findRuleClash(applyRulesChange(before, change as RulesChange), before);
   if (clash) problems.push({ property: fieldName(form, form.settings[0] as Setting), problem: clash, code: clash });

@@ -1,4 +1,4 @@
-// What forms suggest for rules that a charter does not have yet.
+// Default values that forms suggest for the rules that a charter has not set yet.
 import {
   FOUNDING_RULES,
   NOTHING_PUBLIC,
@@ -23,7 +23,7 @@ export const USUAL_EMERGENCY: EmergencyRule = {
   every: { days: 7 },
 };
 
-export const withSuggestions = (rules: Rules): Rules => ({
+export const withSuggestedRules = (rules: Rules): Rules => ({
   emergency: USUAL_EMERGENCY,
   veto: { guardians: 1, grounds: VETO_GROUNDS, window: { days: 2 }, override: QUALIFIED },
   disputes: { arbiters: 3, ruling: { days: 7 } },

@@ -19,7 +19,7 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { MemberPage } from './member.page.tsx';
-import { isPending } from '../../people/pages/pending-claim.ts';
+import { isRelinkingPending } from '../../people/pages/pending-claim.ts';
 
 const memberPagePath = ({ person }: { readonly person: string }): string => `/members/${person}`;
 
@@ -34,16 +34,17 @@ export class MemberStandingPages {
   @Page('members/:person')
   async one(@Visiting() visit: Visit): Promise<Html> {
     const { people, viewer, open, now, params } = visit;
-    // A refused resignation returns here with no person in the URL, so default to the reader.
+    // If the form to resign from a role is rejected, this page is shown again with no person in the URL. Default to the
+    // reader.
     const id = params['person'] ?? viewer.person ?? '';
     if (viewer.person !== id) assertMembersOnly(viewer);
     const member = readMember(people, viewer, open, id) ?? notFound('member', id);
     const striking = readStrikingOff(people, viewer, id);
     const suspension = readMemberSuspension(people, viewer, () => undefined, id);
     const isLost = listLostDeviceRelinkings(people, viewer, 200).some(
-      (lost) => lost.person === id && isPending(lost, now),
+      (lost) => lost.person === id && isRelinkingPending(lost, now),
     );
-    // A pending suspension and a lost device are confidential, so record who reads them, as the API does.
+    // A proposed suspension and a lost device are confidential, so record who views them, as the API does.
     if (suspension?.state === 'moved') await this.disclosures.record(viewer, 'suspension', [id]);
     if (isLost) await this.disclosures.record(viewer, 'relinking', [id]);
     const main = MemberPage({

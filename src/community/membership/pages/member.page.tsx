@@ -1,4 +1,4 @@
-// A member's page: their status, roles and history, and the actions open to the reader.
+// A member's page: their status, roles and history, and the actions that the reader can take.
 import {
   OFFICES,
   DEPARTURE_REASONS,
@@ -15,7 +15,7 @@ import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { Steps } from '#web/kit/steps.tsx';
+import { DatedStepList } from '#web/kit/steps.tsx';
 import { describeRoles } from '#web/kit/roles.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -25,14 +25,14 @@ interface MemberPageProps {
   readonly roles: readonly HolderShown[];
   readonly parties: readonly AppointmentShown[];
   readonly striking: StrikingShown | undefined;
-  /** Excludes the reasons, which only the suspension's own page shows. */
+  /** The member's suspension, without its reasons. Only the suspension's own page shows those. */
   readonly suspension: SuspensionShown | undefined;
   /** True if the member has lost all their devices and the reader may know that. */
   readonly isLost: boolean;
   readonly possible: AvailableMemberActions;
 }
 
-/** Shows a steward's motion to strike off a member who is gone, which others can confirm or stop. */
+/** Shows a steward's proposal to strike off a member who has died or moved away, with buttons to confirm or stop it. */
 function StrikingSection({ visit, member: { person }, striking, possible }: MemberPageProps) {
   const {
     words: {
@@ -47,7 +47,7 @@ function StrikingSection({ visit, member: { person }, striking, possible }: Memb
   return (
     <Section
       class={isAsked ? 'yours' : undefined}
-      title={endsAt === null ? words.title({ name }) : words.ends({ name, when: visit.deadline(endsAt) })}
+      title={endsAt === null ? words.title({ name }) : words.ends({ name, when: visit.formatDeadline(endsAt) })}
     >
       <p>{by === null ? words.confirmed[because]() : words.moved[because]({ steward: visit.name(by), name })}</p>
       {by !== null && <p>{words.next}</p>}
@@ -69,7 +69,7 @@ function StrikingSection({ visit, member: { person }, striking, possible }: Memb
 
 const capitalise = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
-function Role({
+function HeldRoleItem({
   visit,
   role: { role, person, grantedAt, until, proposal, resting },
 }: {
@@ -136,7 +136,7 @@ function RolesAndParties({ visit, member, roles, parties }: MemberPageProps) {
         {roles
           .toSorted((a, b) => OFFICES.indexOf(a.role) - OFFICES.indexOf(b.role))
           .map((role) => (
-            <Role visit={visit} role={role} />
+            <HeldRoleItem visit={visit} role={role} />
           ))}
         {parties.map(({ party, name, until }) => (
           <li>
@@ -149,7 +149,7 @@ function RolesAndParties({ visit, member, roles, parties }: MemberPageProps) {
   );
 }
 
-/** When the person asked to join, was let in, and left. */
+/** Shows when the person applied, was admitted, and left. */
 function MembershipHistory({
   visit,
   member: { status, as, appliedAt, admittedAt, admittedBy, endedAt },
@@ -171,7 +171,7 @@ function MembershipHistory({
     .toSorted((a, b) => (a.at < b.at ? -1 : 1));
   return passed.length === 0 ? null : (
     <Section title={words.story}>
-      <Steps visit={visit} steps={passed} />
+      <DatedStepList visit={visit} steps={passed} />
     </Section>
   );
 }
@@ -179,42 +179,46 @@ function MembershipHistory({
 function ProposalLinks({ visit, member: { person }, roles }: MemberPageProps) {
   const { standing, joining } = visit.words;
   const { member: words } = standing;
-  const about = (kind: string): string => `/proposals/new?kind=${kind}&person=${person}`;
+  const proposalFormPath = (kind: string): string => `/proposals/new?kind=${kind}&person=${person}`;
   return (
     <details>
       <summary>{words.vote}</summary>
       <p>{words.voteHow}</p>
       <p>
-        <ButtonLink href={about('grant-role')}>{words.grant}</ButtonLink>
+        <ButtonLink href={proposalFormPath('grant-role')}>{words.grant}</ButtonLink>
       </p>
       <ul class="news">
         {roles.map(({ role }) => (
           <li>
-            <a href={`${about('recall-role')}&role=${role}`}>{words.recall({ role: joining.mine.roles[role] })}</a>
+            <a href={`${proposalFormPath('recall-role')}&role=${role}`}>
+              {words.recall({ role: joining.mine.roles[role] })}
+            </a>
           </li>
         ))}
         <li>
-          <a href={about('expel-member')}>{words.expel}</a>
+          <a href={proposalFormPath('expel-member')}>{words.expel}</a>
         </li>
       </ul>
     </details>
   );
 }
 
-/** Stewards correct only the names of members on paper. Members with an account correct their own. */
+/**
+ * A steward may correct a name only for an imported member who has never signed in. Other members correct their own.
+ */
 const mayCorrectName = ({ viewer, people }: Visit, person: string): boolean =>
   viewer.roles.includes('steward') && people.member.get(person)?.onPaper === true;
 
-function MemberActions(seen: MemberPageProps) {
+function MemberActions(props: MemberPageProps) {
   const {
     visit,
     member: { person },
     possible,
-  } = seen;
+  } = props;
   const { member: words } = visit.words.standing;
   return (
     <section class="fold">
-      {possible.propose && <ProposalLinks {...seen} />}
+      {possible.propose && <ProposalLinks {...props} />}
       {mayCorrectName(visit, person) && (
         <details>
           <summary>{words.misspelt}</summary>
@@ -267,14 +271,14 @@ function MemberActions(seen: MemberPageProps) {
   );
 }
 
-export function MemberPage(seen: MemberPageProps) {
+export function MemberPage(props: MemberPageProps) {
   const {
     visit,
     member: { person, status, roles },
     suspension,
     isLost,
     possible,
-  } = seen;
+  } = props;
   const {
     words: {
       standing: { member: words, suspension: suspended },
@@ -291,7 +295,7 @@ export function MemberPage(seen: MemberPageProps) {
         <a href={visit.to('/members')}>{members.back}</a>
       </p>
       <h1>
-        {visit.nameFirst(person)}{' '}
+        {visit.capitalisedName(person)}{' '}
         <b>{status === 'member' ? words.is(describeRoles(visit, roles)) : words.state[status]}</b>
       </h1>
       {person === viewer.person && (
@@ -307,7 +311,7 @@ export function MemberPage(seen: MemberPageProps) {
       )}
       <div class="two">
         <div>
-          <StrikingSection {...seen} />
+          <StrikingSection {...props} />
           {suspension && (
             <section>
               <p>
@@ -322,11 +326,11 @@ export function MemberPage(seen: MemberPageProps) {
               </p>
             </section>
           )}
-          <RolesAndParties {...seen} />
-          {canAct && <MemberActions {...seen} />}
+          <RolesAndParties {...props} />
+          {canAct && <MemberActions {...props} />}
           <ErasureLink visit={visit} person={person} />
         </div>
-        <MembershipHistory {...seen} />
+        <MembershipHistory {...props} />
       </div>
     </>
   );

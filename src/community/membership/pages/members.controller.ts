@@ -33,9 +33,9 @@ import {
   RepresentativeInvitationPage,
 } from '../../people/pages/invitation.page.tsx';
 import { AdmitSeveral } from './members.commands.ts';
-import { formerMembers, loadMembersOverview, loadPeopleSearchResults } from './members.ts';
+import { loadFormerMembers, loadMembersOverview, loadPeopleSearchResults } from './members.ts';
 import { MembersOnlyNotice, MembersPage } from './members.page.tsx';
-import { FormerMembers, PeopleSearchPage } from './members.lists.tsx';
+import { FormerMembersPage, PeopleSearchPage } from './members.lists.tsx';
 import { shareableOriginOf } from '../../people/pages/shareable-origin.ts';
 
 type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
@@ -58,17 +58,21 @@ export class MemberPages {
   async members(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.people.community.get(SELF)?.status !== 'in-force' && !visit.isPast) return new SeeOther('/founding');
     const { viewer, query } = visit;
-    const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
+    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
       this.pages.show(visit, { title: visit.words.frame.people, section: 'people', main });
-    if (!viewer.member && !viewer.roles.includes('auditor')) return show(MembersOnlyNotice({ visit }));
+    if (!viewer.member && !viewer.roles.includes('auditor')) return renderPage(MembersOnlyNotice({ visit }));
     if (searchQueryOf(visit) !== '')
-      return show(PeopleSearchPage({ visit, page: await loadPeopleSearchResults(visit) }));
-    if (query['status'] === 'left') return show(FormerMembers({ visit, page: await formerMembers(visit) }));
+      return renderPage(PeopleSearchPage({ visit, page: await loadPeopleSearchResults(visit) }));
+    if (query['status'] === 'left')
+      return renderPage(FormerMembersPage({ visit, page: await loadFormerMembers(visit) }));
     const noLetters = shouldWarnOfNoMail(this.post.means, viewer) && !visit.isPast;
-    return show(MembersPage({ visit, shown: await loadMembersOverview(visit), noLetters }));
+    return renderPage(MembersPage({ visit, shown: await loadMembersOverview(visit), noLetters }));
   }
 
-  /** Calls the API's controller, which first checks whether a member imported from a register has the same name. */
+  /**
+   * Admits an applicant through the API's controller, which first checks whether a member imported from a register has
+   * the same name.
+   */
   @Form('members/:person/admission', 'members')
   @ForLinkedPersons()
   async admit(

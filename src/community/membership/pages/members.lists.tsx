@@ -7,15 +7,15 @@ import type { Visit } from '#web/visit.ts';
 
 interface Props {
   readonly visit: Visit;
-  /** PersonIds. */
+  /** One page of person ids. */
   readonly page: Page<string>;
 }
 
-export const Person = ({ visit, person }: { readonly visit: Visit; readonly person: string }) => (
+export const MemberLink = ({ visit, person }: { readonly visit: Visit; readonly person: string }) => (
   <a href={visit.to(`/members/${person}`)}>{visit.name(person)}</a>
 );
 
-export const FindPerson = ({ visit }: Pick<Props, 'visit'>) => (
+export const PersonSearchForm = ({ visit }: Pick<Props, 'visit'>) => (
   <SearchForm visit={visit} path="/members" label={visit.words.joining.members.search} />
 );
 
@@ -32,7 +32,7 @@ export const MembersPager = ({ visit, page, filter = {} }: Props & { readonly fi
   />
 );
 
-/** A note for an applicant, a suspended member or a former member. undefined for anybody else. */
+/** A short status note for an applicant, a suspended member or a former member. Returns undefined for anybody else. */
 function describeMemberStatus({ people, say, words }: Visit, person: string): string | undefined {
   const { standing } = words.joining.members;
   const { status, endedAt } = people.member.get(person) ?? {};
@@ -40,13 +40,13 @@ function describeMemberStatus({ people, say, words }: Visit, person: string): st
   return status === 'left' && endedAt ? standing.left({ day: say.date(endedAt) }) : undefined;
 }
 
-const List = ({ visit, page }: Props) => (
+const PeopleWithStatusList = ({ visit, page }: Props) => (
   <ul class="news" id="everybody">
     {page.rows.map((person) => {
       const standing = describeMemberStatus(visit, person);
       return (
         <li>
-          <Person visit={visit} person={person} />
+          <MemberLink visit={visit} person={person} />
           {standing && <span>{standing}</span>}
         </li>
       );
@@ -54,7 +54,7 @@ const List = ({ visit, page }: Props) => (
   </ul>
 );
 
-const Heading = ({ visit, title }: { readonly visit: Visit; readonly title: string }) => (
+const MemberListHeading = ({ visit, title }: { readonly visit: Visit; readonly title: string }) => (
   <>
     <p class="when">
       <a href={visit.to('/members')}>{visit.words.joining.members.back}</a>
@@ -69,25 +69,25 @@ export function PeopleSearchPage({ visit, page }: Props) {
   const search = searchQueryOf(visit);
   return (
     <div class="slim">
-      <Heading visit={visit} title={visit.words.joining.members.search} />
-      <FindPerson visit={visit} />
+      <MemberListHeading visit={visit} title={visit.words.joining.members.search} />
+      <PersonSearchForm visit={visit} />
       <section class="lead">
         {page.rows.length === 0 && <p role="status">{visit.words.polling.search.nobody({ typed: search })}</p>}
-        <List visit={visit} page={page} />
+        <PeopleWithStatusList visit={visit} page={page} />
         <MembersPager visit={visit} page={page} filter={{ search }} />
       </section>
     </div>
   );
 }
 
-export function FormerMembers({ visit, page }: Props) {
+export function FormerMembersPage({ visit, page }: Props) {
   const { members } = visit.words.joining;
   return (
     <>
-      <Heading visit={visit} title={members.left} />
+      <MemberListHeading visit={visit} title={members.left} />
       <section class="lead">
         {page.rows.length === 0 && <p>{members.nobodyLeft}</p>}
-        <List visit={visit} page={page} />
+        <PeopleWithStatusList visit={visit} page={page} />
         <MembersPager visit={visit} page={page} filter={{ status: 'left' }} />
         {page.rows.length > 0 && <SpreadsheetLink visit={visit} list="/members" filters={['status']} />}
       </section>

@@ -8,10 +8,10 @@ import { compareNames } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { FindPerson, MembersPager, Person } from './members.lists.tsx';
+import { PersonSearchForm, MembersPager, MemberLink } from './members.lists.tsx';
 import type { Members } from './members.ts';
 
-/** Shown instead to readers who may not see members' names. */
+/** Replaces the members page for readers who may not see members' names. */
 export function MembersOnlyNotice({ visit }: { readonly visit: Visit }) {
   const { members } = visit.words.joining;
   const isKnown = visit.viewer.person !== undefined;
@@ -30,8 +30,14 @@ export function MembersOnlyNotice({ visit }: { readonly visit: Visit }) {
   );
 }
 
-/** An application, with what a steward can do about it. */
-function Applicant({ visit, person: { person, appliedAt } }: { readonly visit: Visit; readonly person: MemberShown }) {
+/** One application, with a steward's forms to admit or refuse the applicant. */
+function ApplicationItem({
+  visit,
+  person: { person, appliedAt },
+}: {
+  readonly visit: Visit;
+  readonly person: MemberShown;
+}) {
   const { members } = visit.words.joining;
   const name = visit.name(person);
   const isRefused = visit.refused !== undefined && visit.params['person'] === person;
@@ -40,7 +46,7 @@ function Applicant({ visit, person: { person, appliedAt } }: { readonly visit: V
   return (
     <li>
       <h3>{name}</h3>
-      <p class="soft">{members.since({ when: appliedAt === null ? '' : visit.when(appliedAt) })}</p>
+      <p class="soft">{members.since({ when: appliedAt === null ? '' : visit.formatDayAndTime(appliedAt) })}</p>
       {isRefused && <ErrorSummary visit={visit} labels={{ reasons: members.reasons }} />}
       <PostForm action={`/members/${person}/admission`}>
         <label class="tick-box">
@@ -82,7 +88,8 @@ function AdmitSeveralForm({
   readonly applicants: readonly MemberShown[];
 }) {
   const { several } = visit.words.joining.members;
-  // After a refusal we no longer know which boxes were ticked. Untick them all, so that nobody is admitted by accident.
+  // If the form was rejected, we no longer know which boxes were ticked. Untick them all, so that nobody is admitted by
+  // accident.
   const isTicked = !visit.refused;
   return (
     <details>
@@ -103,7 +110,7 @@ function AdmitSeveralForm({
   );
 }
 
-function Invitation({
+function OpenInvitationItem({
   visit,
   shown: { invitation, issuedBy, expiresAt, several },
 }: {
@@ -156,7 +163,7 @@ function InviteSection({
           <h3 class="apart">{members.open}</h3>
           <ul class="news">
             {invitations.map((shown) => (
-              <Invitation visit={visit} shown={shown} />
+              <OpenInvitationItem visit={visit} shown={shown} />
             ))}
           </ul>
         </>
@@ -165,7 +172,7 @@ function InviteSection({
   );
 }
 
-function Offices({ visit, offices }: { readonly visit: Visit; readonly offices: Members['offices'] }) {
+function RoleHoldersSection({ visit, offices }: { readonly visit: Visit; readonly offices: Members['offices'] }) {
   const { members } = visit.words.joining;
   return (
     <Section title={members.whoDoes}>
@@ -176,7 +183,7 @@ function Offices({ visit, offices }: { readonly visit: Visit; readonly offices: 
           <ul class="inline">
             {holders.map(({ person, until, resting }) => (
               <li>
-                <Person visit={visit} person={person} />
+                <MemberLink visit={visit} person={person} />
                 {resting
                   ? ` (${members.resting})`
                   : until === null
@@ -194,12 +201,12 @@ function Offices({ visit, offices }: { readonly visit: Visit; readonly offices: 
 const idsSortedByName = (visit: Visit, people: readonly MemberShown[]): string[] =>
   people.map(({ person }) => person).toSorted((a, b) => compareNames(visit.name(a), visit.name(b)));
 
-function Names({ visit, people }: { readonly visit: Visit; readonly people: readonly string[] }) {
+function MemberLinkList({ visit, people }: { readonly visit: Visit; readonly people: readonly string[] }) {
   return (
     <ul class="names">
       {people.map((person) => (
         <li>
-          <Person visit={visit} person={person} />
+          <MemberLink visit={visit} person={person} />
         </li>
       ))}
     </ul>
@@ -253,7 +260,7 @@ export function MembersPage({
           ` ${members.waiting({ formatted: members.few({ count: applicants.length }), count: applicants.length })}`}
       </h1>
       {isElsewhere && <ErrorSummary visit={visit} labels={{ persons: members.several.title }} />}
-      <FindPerson visit={visit} />
+      <PersonSearchForm visit={visit} />
       <div class="two">
         <div>
           {noLetters && applicants.length === 0 && <NoEmailWarning visit={visit} />}
@@ -263,17 +270,17 @@ export function MembersPage({
                 {applicants.length > 1 && <AdmitSeveralForm visit={visit} applicants={applicants} />}
                 <ul class="applicants">
                   {applicants.map((person) => (
-                    <Applicant visit={visit} person={person} />
+                    <ApplicationItem visit={visit} person={person} />
                   ))}
                 </ul>
               </Section>
             ) : (
               <Section title={members.applied}>
                 <p>{members.aSteward}</p>
-                <Names visit={visit} people={idsSortedByName(visit, applicants)} />
+                <MemberLinkList visit={visit} people={idsSortedByName(visit, applicants)} />
               </Section>
             ))}
-          <Offices visit={visit} offices={shown.offices} />
+          <RoleHoldersSection visit={visit} offices={shown.offices} />
         </div>
         <div>
           {mayAct && <InviteSection visit={visit} invitations={shown.invitations} />}
@@ -287,12 +294,12 @@ export function MembersPage({
       </div>
       <section>
         <h2 id="everybody">{members.everybody}</h2>
-        <Names visit={visit} people={shown.members.rows} />
+        <MemberLinkList visit={visit} people={shown.members.rows} />
         <MembersPager visit={visit} page={shown.members} />
         {suspended.length > 0 && (
           <>
             <h3 class="apart">{members.suspended}</h3>
-            <Names visit={visit} people={idsSortedByName(visit, suspended)} />
+            <MemberLinkList visit={visit} people={idsSortedByName(visit, suspended)} />
           </>
         )}
         {shown.hasLeft && (

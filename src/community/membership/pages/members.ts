@@ -10,7 +10,7 @@ import {
 } from '#community';
 import type { Instant } from '#kernel';
 import { cursorRejections, runInSteps, type Page } from '#runtime';
-import { pageOfPeople, collectPeople } from '#web/kit/members.ts';
+import { findPageOfPeople, collectPeople } from '#web/kit/members.ts';
 import { compareNames } from '#web/kit/order.ts';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -19,7 +19,7 @@ const NAMES_PER_PAGE = 200;
 
 export interface Holder {
   readonly person: string;
-  /** When the term ends. null if it lasts until another decision ends it. */
+  /** When the term of office ends. Null if the role has no fixed term. */
   readonly until: Instant | null;
   readonly resting: boolean;
 }
@@ -28,7 +28,7 @@ export interface Members {
   /** The number of members in good standing. */
   readonly total: number;
   readonly applicants: readonly MemberShown[];
-  /** PersonIds, sorted by name. */
+  /** One page of the members' ids, sorted by name. */
   readonly members: Page<string>;
   readonly suspended: readonly MemberShown[];
   readonly hasLeft: boolean;
@@ -37,26 +37,26 @@ export interface Members {
   readonly invitations: readonly InvitationShown[];
 }
 
-/** Returns the page of people that the query string asks for, among those that pass `keep`. */
+/** Loads one page of the people for whom `keep` is true. The search text and the cursor come from the query string. */
 function loadPeoplePage(visit: Visit, keep: (person: string) => boolean): Promise<Page<string>> {
   const after = visit.query['cursor'] || undefined;
   if (after !== undefined && !visit.people.member.get(after)) throw cursorRejections.InvalidCursor();
-  return pageOfPeople(visit, { search: searchQueryOf(visit), after, limit: NAMES_PER_PAGE, keep });
+  return findPageOfPeople(visit, { search: searchQueryOf(visit), after, limit: NAMES_PER_PAGE, keep });
 }
 
-/** Meant for members. Any other reader sees only themselves. */
+/** Loads the data for the members page. A reader who is neither a member nor an auditor gets only their own records. */
 export async function loadMembersOverview(visit: Visit): Promise<Members> {
   const { people: tables, viewer, open } = visit;
-  const of = (status: string, more = {}) =>
+  const listByStatus = (status: string, more = {}) =>
     listMembers(tables, viewer, open, { status, limit: NAMES_PER_PAGE, ...more });
   const roles = listRoleHolders(tables, viewer, open, { limit: 500 }).rows.toSorted((a, b) =>
     compareNames(a.name ?? '', b.name ?? ''),
   );
   return {
     total: tables.member.count({ status: 'member' }),
-    applicants: of('applied', { order: 'newest' }).rows,
+    applicants: listByStatus('applied', { order: 'newest' }).rows,
     members: await loadPeoplePage(visit, (person) => tables.member.get(person)?.status === 'member'),
-    suspended: of('suspended').rows,
+    suspended: listByStatus('suspended').rows,
     hasLeft: tables.member.count({ status: 'left' }) > 0,
     offices: OFFICES.map((role) => ({ role, holders: roles.filter((one) => one.role === role) })).filter(
       ({ holders }) => holders.length > 0,
@@ -69,8 +69,8 @@ export async function loadMembersOverview(visit: Visit): Promise<Members> {
   };
 }
 
-/** People whose membership has ended, other than by expulsion. */
-export async function formerMembers(visit: Visit): Promise<Page<string>> {
+/** Loads one page of the people who resigned or were struck off. Expelled members are not listed. */
+export async function loadFormerMembers(visit: Visit): Promise<Page<string>> {
   const left = await runInSteps(collectPeople(visit.people.member.scan({ status: 'left' }), ({ key }) => key));
   return loadPeoplePage(visit, (person) => left.has(person));
 }

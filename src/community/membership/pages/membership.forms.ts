@@ -6,7 +6,7 @@ import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
 
-const myPage = ({ words }: Visit) => ({ title: words.frame.me, href: '/my-page' });
+const myPageSubject = ({ words }: Visit) => ({ title: words.frame.me, href: '/my-page' });
 
 function loadPersonSubject({ people, viewer, open, params: { person = '' } }: Visit) {
   const title = readPersonName(people, person, viewer, open) ?? notFound('person', person);
@@ -16,14 +16,14 @@ function loadPersonSubject({ people, viewer, open, params: { person = '' } }: Vi
 const resignationForm = commandForm(LeaveCommunity, {
   path: 'membership/resignation',
   section: 'people',
-  subject: myPage,
+  subject: myPageSubject,
   text: (words) => words.membership.resign,
 });
 
 const applicationForm = commandForm(ApplyAnew, {
   path: 'membership/application',
   section: 'people',
-  subject: myPage,
+  subject: myPageSubject,
   text: (words) => words.membership.apply,
 });
 

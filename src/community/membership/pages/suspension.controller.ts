@@ -1,4 +1,4 @@
-// Serves a member's suspension: one steward moves it, another confirms it, the member may appeal, and judges rule.
+// The page for a member's suspension, and its forms: propose a suspension, confirm it, lift it, and judge an appeal.
 import { Controller } from '@nestjs/common';
 import { readMember, availableMemberActions, availableSuspensionActions, readMemberSuspension } from '#community';
 import { ConfirmSuspension, JudgeSuspension, LiftSuspension, MoveSuspension } from '../standing.commands.ts';
@@ -9,7 +9,7 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { NoSuspension, SuspensionPage } from './suspension.page.tsx';
+import { NotSuspendedPage, SuspensionPage } from './suspension.page.tsx';
 
 const suspensionPagePath = ({ person }: { readonly person: string }): string => `/members/${person}/suspension`;
 
@@ -28,14 +28,16 @@ export class SuspensionPages {
     if (viewer.person !== id) assertMembersOnly(viewer);
     const member = readMember(people, viewer, open, id) ?? notFound('member', id);
     const shown = readMemberSuspension(people, viewer, open, id);
-    const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
+    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
       this.pages.show(visit, { title: visit.words.standing.suspension.title, section: 'people', main });
     if (!shown)
-      return show(NoSuspension({ visit, member, possible: availableMemberActions(people, viewer, id, undefined) }));
+      return renderPage(
+        NotSuspendedPage({ visit, member, possible: availableMemberActions(people, viewer, id, undefined) }),
+      );
     // These details are confidential, so record who reads them, as the API does.
     if (shown.state === 'moved' || shown.reasons !== null || shown.statement !== null)
       await this.disclosures.record(viewer, 'suspension', [id]);
-    return show(SuspensionPage({ visit, shown, possible: availableSuspensionActions(viewer, shown, now) }));
+    return renderPage(SuspensionPage({ visit, shown, possible: availableSuspensionActions(viewer, shown, now) }));
   }
 
   @Form('', 'one')

@@ -1,4 +1,5 @@
-// A suspension's page: the accusation, the possible responses and their deadlines, and what suspension means.
+// The page for a member's suspension. It shows the accusation, the next possible steps with their deadlines, and the
+// consequences for the member.
 import {
   APPEAL_FINDINGS,
   mayConfirmSuspension,
@@ -24,7 +25,7 @@ const BackToMemberLink = ({ visit, person }: { readonly visit: Visit; readonly p
 );
 
 /** The stewards' accusation, with their reasons if the reader may see them. */
-function Accusation({
+function SuspensionAccusation({
   visit,
   person,
   by,
@@ -57,7 +58,7 @@ function Accusation({
   );
 }
 
-function Motion({
+function ProposedSuspensionSection({
   visit,
   shown,
   motion,
@@ -78,7 +79,7 @@ function Motion({
   const isAsked = !isPast && mayConfirmSuspension(viewer, shown, motion, now);
   return (
     <section class={isAsked ? 'yours' : undefined}>
-      <Accusation
+      <SuspensionAccusation
         visit={visit}
         person={shown.person}
         by={[motion.by]}
@@ -93,7 +94,7 @@ function Motion({
           </div>
         </PostForm>
       )}
-      <p class="soft apart">{words.confirmUntil({ when: visit.deadline(motion.nextUntil) })}</p>
+      <p class="soft apart">{words.confirmUntil({ when: visit.formatDeadline(motion.nextUntil) })}</p>
     </section>
   );
 }
@@ -125,7 +126,7 @@ function AppealRulingForm({ visit, person }: { readonly visit: Visit; readonly p
 }
 
 /** The member's appeal, the judges who decide it, and their deadline. */
-function Appeal({
+function AppealSections({
   visit,
   shown: { person, statement, lot, opinions, nextUntil },
 }: {
@@ -152,7 +153,7 @@ function Appeal({
             <p>
               {words.drawn({
                 names: say.list(lot.judges.map((judge) => visit.name(judge))),
-                when: visit.deadline(nextUntil),
+                when: visit.formatDeadline(nextUntil),
               })}
             </p>
           )}
@@ -181,9 +182,9 @@ function SuspensionInForce({
   return (
     <>
       <section>
-        <Accusation visit={visit} {...shown} />
+        <SuspensionAccusation visit={visit} {...shown} />
         {state === 'suspended' && nextUntil !== null && (
-          <p>{words.canAppeal({ name: visit.name(person), when: visit.deadline(nextUntil) })}</p>
+          <p>{words.canAppeal({ name: visit.name(person), when: visit.formatDeadline(nextUntil) })}</p>
         )}
         {state === 'confirmed' && <p>{words.stands}</p>}
         {possible.appeal && !visit.isPast && (
@@ -199,7 +200,7 @@ function SuspensionInForce({
           </PostForm>
         )}
       </section>
-      <Appeal visit={visit} shown={shown} />
+      <AppealSections visit={visit} shown={shown} />
     </>
   );
 }
@@ -239,7 +240,7 @@ export function SuspensionPage({
         <div>
           {possible.judge && !isPast && <AppealRulingForm visit={visit} person={person} />}
           {state === 'moved' ? (
-            motions.map((motion) => <Motion visit={visit} shown={shown} motion={motion} />)
+            motions.map((motion) => <ProposedSuspensionSection visit={visit} shown={shown} motion={motion} />)
           ) : (
             <SuspensionInForce visit={visit} shown={shown} possible={possible} />
           )}
@@ -254,8 +255,8 @@ export function SuspensionPage({
 
 const TERMS = [7, 14] as const;
 
-/** The page for a member who is not suspended. Stewards see the form to move a suspension. */
-export function NoSuspension({
+/** The suspension page of a member who is not suspended. Stewards see a form to propose a suspension. */
+export function NotSuspendedPage({
   visit,
   member: { person, roles },
   possible,

@@ -1,4 +1,4 @@
-// Computes the end dates that forms offer as choices.
+// Computes the end dates that forms offer for a suspension or an appointment.
 import { after, instantOf, msOf, type Duration, type Instant } from '#kernel';
 
 const DAY = 86_400_000;

@@ -17,7 +17,7 @@ import { summariseStock } from '#custody/lots/pages/stock.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { invitationsFor } from './parties.ts';
+import { listPartyInvitations } from './parties.ts';
 import { PartiesPage } from './parties.page.tsx';
 import { PartyPage, type Dealings } from './party.page.tsx';
 
@@ -60,8 +60,8 @@ export class PartyPages {
     const main = PartyPage({
       visit,
       party,
-      invitations: invitationsFor(people, viewer, id),
-      dealings: await this.dealingsOf(visit, party),
+      invitations: listPartyInvitations(people, viewer, id),
+      dealings: await this.loadDealings(visit, party),
       mayRetire: await this.mayRetire(visit, party),
     });
     return this.pages.show(visit, { title: party.name, section: 'people', main });
@@ -101,11 +101,11 @@ export class PartyPages {
 
   private async mayRetire({ viewer: { person, roles }, isPast }: Visit, { party, kind }: PartyShown): Promise<boolean> {
     if (person === undefined || isPast || !registrablePartyKinds(roles).includes(kind)) return false;
-    return (await this.commands.refusalOf(Object.assign(new RetireParty(), { party }), person)) === undefined;
+    return (await this.commands.previewRejection(Object.assign(new RetireParty(), { party }), person)) === undefined;
   }
 
-  /** What the party holds and has requested. undefined if the reader may not see that. */
-  private async dealingsOf(visit: Visit, { party, representatives }: PartyShown): Promise<Dealings | undefined> {
+  /** Loads the party's holdings, requests and reports. Returns undefined if the reader may not see them. */
+  private async loadDealings(visit: Visit, { party, representatives }: PartyShown): Promise<Dealings | undefined> {
     if (!representatives) return undefined;
     const { viewer } = visit;
     const [custody, governance, defence] = [

@@ -8,7 +8,7 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { currentRepresentativesOf } from './parties.ts';
 
-/** A list this short needs no search. */
+/** The search box is shown only if there are more parties than this. */
 const MAX_WITHOUT_SEARCH = 10;
 
 /** Names the party's representatives, if the reader may see them. */
@@ -22,7 +22,7 @@ function describeRepresentatives(
   return names.length === 0 ? words.nobodyActs : words.act({ names: say.list(names), count: names.length });
 }
 
-function List({ visit, rows }: { readonly visit: Visit; readonly rows: readonly PartyShown[] }) {
+function PartyList({ visit, rows }: { readonly visit: Visit; readonly rows: readonly PartyShown[] }) {
   const {
     words: { parties: words },
     say,
@@ -90,7 +90,7 @@ export function PartiesPage({
   } = visit;
   const mayAdd = registrablePartyKinds(viewer.roles).length > 0 && !isPast;
   const search = searchQueryOf(visit);
-  const counted = (kind: PartyKind): number =>
+  const countUnretiredParties = (kind: PartyKind): number =>
     people.party.count({ kind }) - people.party.count({ kind, standing: 'retired' });
   const {
     own = [],
@@ -99,7 +99,7 @@ export function PartiesPage({
   } = Object.groupBy(rows, ({ kind, standing }) =>
     standing === 'retired' ? 'retired' : kind === 'facility' ? 'own' : 'others',
   );
-  const [who, deal] = words.headline({ count: counted('external') + counted('carrier') });
+  const [who, deal] = words.headline({ count: countUnretiredParties('external') + countUnretiredParties('carrier') });
   return (
     <>
       <p class="when">
@@ -119,18 +119,18 @@ export function PartiesPage({
           )}
           {others.length > 0 && (
             <Section title={words.outside}>
-              <List visit={visit} rows={others} />
+              <PartyList visit={visit} rows={others} />
             </Section>
           )}
           {own.length > 0 && (
             <Section title={words.own}>
-              <List visit={visit} rows={own} />
+              <PartyList visit={visit} rows={own} />
             </Section>
           )}
           {retired.length > 0 && (
             <details open={search !== ''}>
               <summary>{words.retired}</summary>
-              <List visit={visit} rows={retired} />
+              <PartyList visit={visit} rows={retired} />
             </details>
           )}
           <Pager visit={visit} next={next} path="/parties" query={{ search: search || undefined }} class="foot" />

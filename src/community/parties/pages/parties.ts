@@ -1,4 +1,4 @@
-// Look-ups for the party pages: representatives, their possible terms, open invitations and possible affiliates.
+// Look-ups for the party pages: representatives, lengths of appointment, open invitations and possible affiliates.
 import {
   listOpenInvitations,
   type CommunityTables,
@@ -17,20 +17,24 @@ export const currentRepresentativesOf = (
   now: Instant,
 ): readonly RepresentativeShown[] => representatives.filter(({ until }) => until > now);
 
-/** The terms offered when appointing a representative. The last one is the maximum allowed. */
+/** The lengths of appointment that the form offers for a representative. The last is the maximum allowed. */
 const TERMS: readonly Duration[] = [{ days: 91 }, { days: 365 }, { days: 3 * 365 }];
 export const DEFAULT_TERM_INDEX = 1;
 
-export const termEndsFrom = (now: Instant): readonly Instant[] => TERMS.map((term) => endOfTerm(now, term));
+export const appointmentEndOptions = (now: Instant): readonly Instant[] => TERMS.map((term) => endOfTerm(now, term));
 
 /** The open invitations to represent a party. Empty unless the reader is a steward. */
-export function invitationsFor(tables: CommunityTables, viewer: Viewer, party: string): readonly InvitationShown[] {
+export function listPartyInvitations(
+  tables: CommunityTables,
+  viewer: Viewer,
+  party: string,
+): readonly InvitationShown[] {
   return viewer.roles.includes('steward')
     ? listOpenInvitations(tables, viewer, { limit: 500, order: 'newest' }).rows.filter((one) => one.party === party)
     : [];
 }
 
-/** Outside parties that could share this party's quotas but do not yet. */
+/** Lists the outside parties that a steward could declare as affiliates of this party. */
 export const possibleAffiliates = (visit: Visit, { party, affiliates }: PartyShown): Named[] =>
   [...listActiveParties(visit, 'external'), ...listActiveParties(visit, 'carrier')].filter(
     ({ id }) => id !== party && !affiliates.includes(id),

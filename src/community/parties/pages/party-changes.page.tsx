@@ -13,8 +13,8 @@ interface Props {
 
 const actsAsSteward = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('steward') && !isPast;
 
-/** A new name that waits for a second steward. */
-export function ProposedName({ visit, party: { party, name, proposedName } }: Props) {
+/** Shows a proposed new name for the party, with buttons for a steward to confirm or discard it. */
+export function ProposedNameSection({ visit, party: { party, name, proposedName } }: Props) {
   if (!proposedName) return null;
   const { proposed: words } = visit.words.parties;
   const isAsked = actsAsSteward(visit) && proposedName.by !== visit.viewer.person;
@@ -39,7 +39,7 @@ export function ProposedName({ visit, party: { party, name, proposedName } }: Pr
   );
 }
 
-export function Affiliates({ visit, party }: Props) {
+export function AffiliatesSection({ visit, party }: Props) {
   const { parties: words } = visit.words;
   const isSteward = actsAsSteward(visit);
   const mayDeclare =

@@ -1,4 +1,3 @@
-// Forms about parties.
 import { DeclareAffiliate, RegisterParty, RenameParty, RetireParty } from '../party.commands.ts';
 import { readParty, type PartyEvent } from '#community';
 import { notFound } from '#http';

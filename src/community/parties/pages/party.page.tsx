@@ -8,23 +8,25 @@ import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { describeRequestOutcome, describeRequestedMaterial } from '#custody/lots/pages/requests.ts';
-import { summaryPath } from '#defence/siphoning/pages/summary-names.ts';
+import { partySummaryPath } from '#defence/siphoning/pages/summary-names.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { currentRepresentativesOf, termEndsFrom, DEFAULT_TERM_INDEX } from './parties.ts';
-import { Affiliates, PartyChangeLinks, ProposedName } from './party-changes.page.tsx';
+import { currentRepresentativesOf, appointmentEndOptions, DEFAULT_TERM_INDEX } from './parties.ts';
+import { AffiliatesSection, PartyChangeLinks, ProposedNameSection } from './party-changes.page.tsx';
 
 /** A party's holdings, requests and reports. */
 export interface Dealings {
   readonly custody: CustodyTables;
   readonly governance: GovernanceTables;
-  /** For example: `Meridian holds 4 tonnes in 3 lots.` undefined if the party holds nothing. */
+  /**
+   * A summary of the party's stock, such as `Meridian holds 4 tonnes in 3 lots.` Undefined if the party holds nothing.
+   */
   readonly holds: Sentence | undefined;
   /** Newest first. */
   readonly requests: readonly RequestRow[];
   /** Whether a rule has ever refused one of the party's requests. */
   readonly refused: boolean;
-  /** The reports that the party has filed or must still file, if any. */
+  /** The rendered section on the reports that the party has filed or must still file, if there are any. */
   readonly reports: VNode | undefined;
 }
 
@@ -44,7 +46,7 @@ function InviteRepresentativeForm({ visit, party: { party, name } }: Pick<PartyP
     say,
     now,
   } = visit;
-  const terms = termEndsFrom(now);
+  const terms = appointmentEndOptions(now);
   return (
     <PostForm action={`/parties/${party}/invitations`}>
       <fieldset class="field">
@@ -120,7 +122,7 @@ function RepresentativesSection({
   const acting = currentRepresentativesOf(party, now);
   const mayInvite = mayAct && isActiveParty(party);
   const isMissing = mayInvite && acting.length === 0 && invitations.every(({ expiresAt }) => expiresAt <= now);
-  const named = (person: string) =>
+  const renderPersonName = (person: string) =>
     people.member.get(person) ? (
       <a href={visit.to(`/members/${person}`)}>{visit.name(person)}</a>
     ) : (
@@ -133,7 +135,7 @@ function RepresentativesSection({
         <ul class="news">
           {acting.map(({ person, scope, until }) => (
             <li>
-              {named(person)}
+              {renderPersonName(person)}
               <span>
                 {words.mayDo({ scope: scope.length > 1 ? 'both' : (scope[0] ?? 'transfers'), day: say.end.day(until) })}
               </span>
@@ -224,7 +226,7 @@ function RequestsSection({
         </p>
       )}
       <p>
-        <a href={visit.to(summaryPath(party))}>{visit.words.siphoning.fromParty}</a>
+        <a href={visit.to(partySummaryPath(party))}>{visit.words.siphoning.fromParty}</a>
       </p>
     </Section>
   );
@@ -252,11 +254,11 @@ export function PartyPage({ visit, party, invitations, dealings, mayRetire }: Pa
       {dealings && standing !== 'retired' && (
         <div class="two">
           <div>
-            <ProposedName visit={visit} party={party} />
+            <ProposedNameSection visit={visit} party={party} />
             <HoldingsSection visit={visit} party={party} dealings={dealings} />
             {kind !== 'facility' && <RequestsSection visit={visit} party={party} dealings={dealings} />}
             {dealings.reports}
-            <Affiliates visit={visit} party={party} />
+            <AffiliatesSection visit={visit} party={party} />
           </div>
           <div>
             <RepresentativesSection visit={visit} party={party} invitations={invitations} />
@@ -267,7 +269,7 @@ export function PartyPage({ visit, party, invitations, dealings, mayRetire }: Pa
       {!dealings && (
         <>
           <p class="big">{words.forMembers}</p>
-          <Affiliates visit={visit} party={party} />
+          <AffiliatesSection visit={visit} party={party} />
         </>
       )}
     </>

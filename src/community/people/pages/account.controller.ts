@@ -24,7 +24,7 @@ import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { acceptsUnknownAccount, safeRedirectPath } from './account.ts';
 import { describeDevice } from './device.ts';
-import { pendingClaimOf } from './pending-claim.ts';
+import { findPendingClaim } from './pending-claim.ts';
 import { SignInPages } from './sign-in.controller.ts';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
@@ -48,9 +48,9 @@ export class AccountPages {
     if (!this.issuer) return new SeeOther('/sign-in');
     const to = safeRedirectPath(query['to']);
     try {
-      const { url, challenge } = await this.issuer.begin(query['another'] !== undefined);
-      const { founds = false } = (await this.pendingSignIns.of(request)) ?? {};
-      return new SeeOther(url, await this.pendingSignIns.keep(request, { to, founds, challenge }));
+      const { url, challenge } = await this.issuer.beginSignIn(query['another'] !== undefined);
+      const { founds = false } = (await this.pendingSignIns.readFromCookie(request)) ?? {};
+      return new SeeOther(url, await this.pendingSignIns.toCookieHeader(request, { to, founds, challenge }));
     } catch (error) {
       return this.showSignInError(request, error, to);
     }
@@ -59,20 +59,24 @@ export class AccountPages {
   @Page('return')
   async comeBack(@Req() request: FastifyRequest): Promise<Html | SeeOther> {
     if (!this.issuer) return new SeeOther('/sign-in');
-    const pending = await this.pendingSignIns.of(request);
+    const pending = await this.pendingSignIns.readFromCookie(request);
     try {
       if (!pending?.challenge) throw issuerRejections.SignInLapsed();
       const identity = await this.issuer.identify(request.url.split('?')[1] ?? '', pending.challenge);
       return await this.completeSignIn(request, identity, pending, pending.challenge.state);
     } catch (error) {
-      // The browser's Back button resends the issuer's response.
+      // A user who presses Back sends the issuer's response again. If they are already signed in, redirect them instead
+      // of showing an error.
       const isRepeated =
         rejectionOf(error)?.name === 'SignInLapsed' && (await this.browsers.identify(request)) !== undefined;
       return isRepeated ? new SeeOther(pending?.to ?? '/') : this.showSignInError(request, error, pending?.to);
     }
   }
 
-  /** @param key an idempotency key, which stays the same if the issuer's response arrives twice */
+  /**
+   * Signs the browser in, once the issuer has confirmed the identity.
+   * @param key an idempotency key, which stays the same if the issuer's response arrives twice
+   */
   private async completeSignIn(
     request: FastifyRequest,
     identity: string,
@@ -87,7 +91,7 @@ export class AccountPages {
     const community = readCommunity(tables);
     const now = instantOf(this.clock.now());
     const isKnown = this.standing.isLinked(person);
-    const claimed = isKnown ? undefined : pendingClaimOf(tables, person, now);
+    const claimed = isKnown ? undefined : findPendingClaim(tables, person, now);
     const isWelcome =
       isKnown || claimed !== undefined || (community ? acceptsUnknownAccount(pending.to, tables, now) : pending.founds);
     if (!isWelcome) return new SeeOther(community ? '/sign-in?unknown' : '/founding');
@@ -96,7 +100,7 @@ export class AccountPages {
     const ack = await this.commands.run(command, { actor: person, commandId: commandIdOfRequest(person, key) });
     const wanted = pending.to === '/' && community?.status !== 'in-force' ? '/founding' : pending.to;
     const to = claimed ? `/return/${claimed.person}` : wanted;
-    return new SeeOther(to, this.browsers.cookie(request, ack.dataOf<SignedIn>('SignedIn')));
+    return new SeeOther(to, this.browsers.signInCookieHeader(request, ack.dataOf<SignedIn>('SignedIn')));
   }
 
   /** Renders the sign-in page with the error and a button to try again. */

@@ -1,4 +1,5 @@
-// Pages for external accounts: signing in, an account that the community does not know, and having signed out.
+// Pages for signing in with an external (OpenID) account: the sign-in page, the page for an account that the community
+// does not know, and the page shown after signing out.
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -7,7 +8,7 @@ import { SignInByEmailForm, OtherWaysToSignIn } from './sign-in.page.tsx';
 
 interface AccountProps {
   readonly visit: Visit;
-  /** The issuer's display name. */
+  /** The display name of the external identity provider. */
   readonly issuer: string;
 }
 

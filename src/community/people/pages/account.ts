@@ -1,4 +1,4 @@
-// Builds and checks the URLs for going to an account's issuer and coming back.
+// Builds and checks the URLs that send a user to the external identity provider and back.
 import { readOpenInvitation, relinkingOf, type CommunityTables } from '#community';
 import type { Instant } from '#kernel';
 
@@ -17,8 +17,8 @@ export function safeRedirectPath(to: string | undefined = '/'): string {
 }
 
 /**
- * Whether somebody with an unknown account may go on to this page, because its invitation, letter or steward's link is
- * still valid.
+ * Whether a user with an unknown account may sign in and go on to the page `to`. They may if it is the page for an
+ * invitation, a printed letter or a recovery link that is still valid.
  */
 export function acceptsUnknownAccount(to: string, tables: CommunityTables, now: Instant): boolean {
   if (to === '/letter') {
@@ -30,7 +30,10 @@ export function acceptsUnknownAccount(to: string, tables: CommunityTables, now: 
   return link ? link.expiresAt > now : false;
 }
 
-/** None of our pages has a longer URL, and a longer one should not end up in an email. */
+/**
+ * The longest return path that we accept. None of our pages has a longer URL, and the path can end up in a sign-in
+ * email.
+ */
 const MAX_PATH_LENGTH = 500;
 
 /** The query string that remembers, during sign-in, which page the user wanted. Empty if there is none. */

@@ -1,8 +1,8 @@
-// An invitation as its issuer sees it: a link for one person, or a poster to hang up.
+// The pages that show a steward an invitation they have issued: a link for one person, or a poster to hang up.
 import type { InvitationShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
-import { Qr } from '#web/kit/qr.tsx';
+import { QrCode } from '#web/kit/qr.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { LinkAsText, ShareableLink, LocalOnlyWarning } from './link.tsx';
@@ -107,7 +107,7 @@ export function InvitationPosterPage({ visit, shown: { invitation, expiresAt }, 
       </h1>
       <UserText class="big">“{charterText}”</UserText>
       <LocalOnlyWarning visit={visit} url={url} />
-      <Qr text={url} label={link.label} />
+      <QrCode text={url} label={link.label} />
       <p class="big">{words.scan}</p>
       <div class="no-print">
         <ErrorSummary visit={visit} />

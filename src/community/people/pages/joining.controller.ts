@@ -40,13 +40,13 @@ import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { describeDevice } from './device.ts';
 import { Join } from './joining.commands.ts';
-import { publicFiguresOf, joiningStepsOf, type Offer } from './joining.ts';
+import { readPublicFigures, listJoiningSteps, type Offer } from './joining.ts';
 import { ClosedInvitationPage, JoinPage, AlreadyJoinedPage } from './joining.page.tsx';
 
 type Accepted = Extract<InvitationEvent, { type: 'InvitationAccepted' }>;
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
-function offerOf(visit: Visit, { invitation, purpose, party, expiresAt }: InvitationShown): Offer {
+function toInvitationOffer(visit: Visit, { invitation, purpose, party, expiresAt }: InvitationShown): Offer {
   return { invitation, purpose, party: party === null ? undefined : visit.people.party.get(party)?.name, expiresAt };
 }
 
@@ -70,9 +70,9 @@ export class JoiningPages {
   async join(@Visiting() visit: Visit): Promise<Html> {
     const { join } = visit.words.joining;
     const row = readOpenInvitation(visit.people, visit.params['invitation'] ?? '');
-    // A poster's readers do not need to know who issued it.
+    // The `inviter` script fetches the name of the person who issued the invitation. A poster does not need it.
     const scripts = row?.several ? ['code'] : ['code', 'inviter'];
-    const show = (main: Parameters<Pages['show']>[1]['main'], status = 200): Html =>
+    const renderPage = (main: Parameters<Pages['show']>[1]['main'], status = 200): Html =>
       this.pages.show(visit, {
         title: join.title,
         alone: true,
@@ -80,19 +80,19 @@ export class JoiningPages {
         status: visit.refused?.rejection.status ?? status,
         main,
       });
-    if (!row || row.expiresAt <= visit.now) return show(ClosedInvitationPage({ visit }), 410);
+    if (!row || row.expiresAt <= visit.now) return renderPage(ClosedInvitationPage({ visit }), 410);
     const { person, linked } = visit.viewer;
-    // Somebody who has only signed in with an external account is not linked to a person yet, so has no name.
+    // A reader who is signed in with an external account but has not joined yet has no name here.
     const name = person === undefined || !linked ? undefined : (visit.nameOf(person) ?? '');
-    if (name !== undefined && row.purpose !== 'representative') return show(AlreadyJoinedPage({ visit, name }));
-    const offer = offerOf(visit, row);
-    const deeds = publicFiguresOf(await visit.read(protocolStatusView));
-    return show(
+    if (name !== undefined && row.purpose !== 'representative') return renderPage(AlreadyJoinedPage({ visit, name }));
+    const offer = toInvitationOffer(visit, row);
+    const deeds = readPublicFigures(await visit.read(protocolStatusView));
+    return renderPage(
       JoinPage({
         visit,
         offer,
         deeds,
-        steps: joiningStepsOf(visit, offer.purpose),
+        steps: listJoiningSteps(visit, offer.purpose),
         as: name,
         isPosted: this.post.means !== 'file',
         account: person === undefined ? this.account?.name : undefined,
@@ -115,22 +115,24 @@ export class JoiningPages {
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `invitation:${command.invitation}`)) : asking;
     const { purpose } = await this.acceptAndAwaitLink(command, acting);
     const device = describeDevice(request.headers['user-agent']);
-    // Each command gets its own id, which stays the same if the form is submitted again.
-    const next = (what: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, what) });
+    // The form sends several commands. Each gets its own derived id, which stays the same if the form is submitted
+    // again.
+    const actingForStep = (what: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, what) });
     const signedIn = isNew
       ? await this.commands.run(
           Object.assign(new SignIn(), { person: acting.actor, ...(device === undefined ? {} : { device }) }),
-          next('sign-in'),
+          actingForStep('sign-in'),
         )
       : undefined;
-    if (address !== undefined) await this.commands.run(Object.assign(new EnterContact(), { address }), next('address'));
+    if (address !== undefined)
+      await this.commands.run(Object.assign(new EnterContact(), { address }), actingForStep('address'));
     // The form shows the charter above its button, so a founder who submits it also accepts the charter.
     if (purpose === 'founder')
-      await this.obligations.settled((await this.commands.run(new AcceptCharter(), next('charter'))).position);
+      await this.obligations.settled((await this.commands.run(new AcceptCharter(), actingForStep('charter'))).position);
     await this.visits.waitForViews(this.log.head());
     return new SeeOther(
       purpose === 'founder' ? '/founding' : '/my-page',
-      signedIn && this.browsers.cookie(request, signedIn.dataOf<SignedIn>('SignedIn')),
+      signedIn && this.browsers.signInCookieHeader(request, signedIn.dataOf<SignedIn>('SignedIn')),
     );
   }
 

@@ -1,4 +1,4 @@
-// The page for accepting an invitation: who invites, to which community, the charter's text, and one button.
+// The page for accepting an invitation. It shows the inviter, the community, the charter's text and a short form.
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
@@ -6,7 +6,7 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { issuerSignInPath } from './account.ts';
 import type { PublicFigures, Offer } from './joining.ts';
-import { Steps, type Step } from './steps.tsx';
+import { ProgressSteps, type Step } from './steps.tsx';
 
 /** Introduces the community to a newcomer with two figures: its voters and its decisions. */
 function CommunityFigures({ visit, deeds }: { readonly visit: Visit; readonly deeds: PublicFigures }) {
@@ -72,11 +72,11 @@ interface InvitedProps {
   readonly visit: Visit;
   readonly offer: Offer;
   readonly deeds: PublicFigures | undefined;
-  /** What happens after joining. */
+  /** The steps that follow after joining, such as admission and the first vote. */
   readonly steps: readonly Step[];
   /** The reader's name, if they are already signed in and will accept under that name. */
   readonly as: string | undefined;
-  /** The issuer's name, if the reader must first sign in with an external account. */
+  /** The name of the external identity provider, if the reader must sign in there first. */
   readonly account: string | undefined;
   /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
@@ -123,8 +123,8 @@ function AcceptInvitationForm({ visit, offer: { invitation, purpose }, as, isPos
 }
 
 /**
- * Asks the reader to sign in with an external account first. The code in the URL is lost on the way to the issuer, so a
- * script saves it. Without JavaScript, the reader must open the link again.
+ * Asks the reader to sign in with an external account first. The redirect to the identity provider loses the code in
+ * the URL, so a script saves the code beforehand. Without JavaScript, the reader must open the link again.
  */
 export function SignInWithAccountFirst({
   visit,
@@ -186,7 +186,7 @@ export function JoinPage({ visit, offer, deeds, steps, as, account, isPosted }: 
       {steps.length > 0 && (
         <>
           <h2>{join.next}</h2>
-          <Steps steps={steps} done={0} />
+          <ProgressSteps steps={steps} done={0} />
         </>
       )}
       <p class="soft">{join.notYours({ day: visit.say.end.day(expiresAt) })}</p>

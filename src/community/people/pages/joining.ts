@@ -15,12 +15,12 @@ export interface Offer {
 
 /** Public figures about a community that has enacted at least one decision. */
 export interface PublicFigures {
-  /** The size of the roll in the latest enacted decision. */
+  /** How many people could vote on the most recently enacted proposal. */
   readonly people: number;
   readonly decisions: number;
 }
 
-export function publicFiguresOf({ proposal }: GovernanceTables): PublicFigures | undefined {
+export function readPublicFigures({ proposal }: GovernanceTables): PublicFigures | undefined {
   const [last] = proposal.list({ where: { state: 'enacted' }, order: 'newest', limit: 1 }).rows;
   const roll = (last?.certificate as { readonly roll?: number } | null | undefined)?.roll;
   return roll === undefined ? undefined : { people: roll, decisions: proposal.count({ state: 'enacted' }) };
@@ -31,7 +31,7 @@ export const votingRightsStartAt = (now: Instant, wait: Duration): Instant | und
   msOfDuration(wait) === 0 ? undefined : after(now, wait);
 
 /** The steps after accepting: who admits the applicant, and when they can first vote. */
-export function joiningStepsOf(visit: Visit, purpose: Offer['purpose']): readonly Step[] {
+export function listJoiningSteps(visit: Visit, purpose: Offer['purpose']): readonly Step[] {
   const { join } = visit.words.joining;
   const { rules } = visit.community ?? {};
   if (!rules || purpose === 'representative') return [];

@@ -1,6 +1,6 @@
 // Shares a link: as a QR code for somebody nearby, and as text for somebody who is not.
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { Qr } from '#web/kit/qr.tsx';
+import { QrCode } from '#web/kit/qr.tsx';
 import type { Visit } from '#web/visit.ts';
 import { isLocalOrigin } from './shareable-origin.ts';
 
@@ -45,7 +45,7 @@ export function ShareableLink({ visit, url, label, subject, how }: LinkProps) {
     <div class="hand">
       <LocalOnlyWarning visit={visit} url={url} />
       {how !== undefined && <p>{how}</p>}
-      <Qr text={url} label={label} />
+      <QrCode text={url} label={label} />
       {subject !== undefined && (
         <ButtonLink
           wide

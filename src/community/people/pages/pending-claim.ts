@@ -1,13 +1,13 @@
-// Finds a pending claim to a member's identity. It waits for a second steward, or for the week in which others can
-// object.
+// Finds a new device's pending claim to be an existing member. A claim is pending until a second steward confirms it,
+// and then for the week in which others can object.
 import { findRelinkingClaimedBy, type CommunityTables, type RelinkingShown } from '#community';
 import type { Instant } from '#kernel';
 
-/** A relinking lapses unless a second steward confirms it in time. */
-export const isPending = ({ identity, expiresAt }: RelinkingShown, now: Instant): boolean =>
+/** Whether a relinking is still in progress: a second steward has confirmed it, or there is still time to. */
+export const isRelinkingPending = ({ identity, expiresAt }: RelinkingShown, now: Instant): boolean =>
   identity !== null || expiresAt > now;
 
-export function pendingClaimOf(tables: CommunityTables, identity: string, now: Instant): RelinkingShown | undefined {
+export function findPendingClaim(tables: CommunityTables, identity: string, now: Instant): RelinkingShown | undefined {
   const claimed = findRelinkingClaimedBy(tables, identity);
-  return claimed && isPending(claimed, now) ? claimed : undefined;
+  return claimed && isRelinkingPending(claimed, now) ? claimed : undefined;
 }

@@ -34,9 +34,9 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { listAwaitingRecognition } from '../../register/pages/recognising.ts';
-import { RecognisingPage } from '../../register/pages/recognising.page.tsx';
+import { ConfirmIdentitiesPage } from '../../register/pages/recognising.page.tsx';
 import { describeDevice } from './device.ts';
-import { pendingClaimOf } from './pending-claim.ts';
+import { findPendingClaim } from './pending-claim.ts';
 import { shareableOriginOf } from './shareable-origin.ts';
 import { ComeBack } from './relinking.form.ts';
 import { RelinkingLinkPage, RelinkingsPage, RecoverAccessPage } from './relinking.page.tsx';
@@ -45,8 +45,11 @@ type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
 const PATH = '/relinkings';
 
-/** The member whom the steward has just confirmed, unless they still have to wait. */
-function justConfirmed({ query: { confirmed }, people, viewer }: Visit): string | undefined {
+/**
+ * Returns the id of the member whose identity the steward has just confirmed (from `?confirmed=`), if that member
+ * already has access.
+ */
+function findJustConfirmedMember({ query: { confirmed }, people, viewer }: Visit): string | undefined {
   if (typeof confirmed !== 'string' || !viewer.roles.includes('steward')) return undefined;
   return people.member.get(confirmed)?.onPaper === false && !people.relinking.get(confirmed) ? confirmed : undefined;
 }
@@ -82,9 +85,9 @@ export class RelinkingPages {
       'relinking',
       [...rows, ...told].map(({ person }) => person),
     );
-    const confirmed = justConfirmed(visit);
+    const confirmed = findJustConfirmedMember(visit);
     if ((told.length > 0 || confirmed !== undefined) && visit.query['lost'] === undefined) {
-      const main = RecognisingPage({ visit, seen: answers, lost: rows.length, confirmed });
+      const main = ConfirmIdentitiesPage({ visit, seen: answers, lost: rows.length, confirmed });
       return this.pages.show(visit, { title: words.register.recognise.title, section: 'people', main });
     }
     return this.pages.show(visit, {
@@ -94,7 +97,7 @@ export class RelinkingPages {
     });
   }
 
-  /** Shows the link to the steward who requested it. */
+  /** Shows the recovery link to the steward who started the relinking. */
   @Page('persons/:person/relinking')
   async link(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, params, people, words } = visit;
@@ -135,14 +138,15 @@ export class RelinkingPages {
     return this.forms.carryOut(command, acting, PATH);
   }
 
-  /** The page that the link opens on the new device. */
+  /** The page that the recovery link opens on the member's new device. */
   @Page('return/:person')
   async back(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, people, params, words } = visit;
     // The relinking is complete, and the reader is signed in as this member.
     if (viewer.person !== undefined && viewer.person === params['person']) return new SeeOther('/');
-    const claimed = viewer.person === undefined ? undefined : pendingClaimOf(people, viewer.person, visit.now);
-    // Somebody who is answering a printed letter has lost no device and need not wait a week. They have their own page.
+    const claimed = viewer.person === undefined ? undefined : findPendingClaim(people, viewer.person, visit.now);
+    // Somebody who entered the code from a printed letter has not lost a device, and need not wait a week. Send them to
+    // the page for letters.
     if (claimed && typeof people.relinking.get(claimed.person)?.letter === 'string') return new SeeOther('/letter');
     const main = RecoverAccessPage({
       visit,
@@ -160,9 +164,10 @@ export class RelinkingPages {
     @Acting() asking: Acting,
     @Req() request: FastifyRequest,
   ): Promise<SeeOther> {
-    if (this.isRecognised(request, person)) return this.signInAndRedirect(person, asking.as(person), request, '/');
+    if (this.hasClaimTakenEffect(request, person))
+      return this.signInAndRedirect(person, asking.as(person), request, '/');
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
-    // Derives the same id as a claim made through the API.
+    // Derive the new identity from the code, in the same way as the API's claim route.
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `relinking:${code}`)) : asking;
     await this.commands.run(Object.assign(new ClaimPerson(), { person, code }), acting);
     return this.signInAndRedirect(
@@ -174,8 +179,8 @@ export class RelinkingPages {
   }
 
   /** Whether this browser has claimed to be the person, and the claim has now taken effect. */
-  private isRecognised(request: FastifyRequest, person: string): boolean {
-    const browser = this.browsers.proven(request);
+  private hasClaimTakenEffect(request: FastifyRequest, person: string): boolean {
+    const browser = this.browsers.readVerifiedCookie(request);
     const device = browser && this.standing.devicesOf(browser.person).find(({ signIn }) => signIn === browser.signIn);
     return (
       device !== undefined &&
@@ -196,6 +201,6 @@ export class RelinkingPages {
       acting,
     );
     await this.visits.waitForViews(this.log.head());
-    return new SeeOther(to, this.browsers.cookie(request, done.dataOf<SignedIn>('SignedIn')));
+    return new SeeOther(to, this.browsers.signInCookieHeader(request, done.dataOf<SignedIn>('SignedIn')));
   }
 }

@@ -1,4 +1,5 @@
-// Pages for members who have lost all their devices: stewards confirm who they are, and the new device makes its claim.
+// Pages for restoring access to a member who has lost all their devices. The member asks for access from a new device,
+// and stewards confirm who they are.
 import { availableRelinkingActions, type RelinkingShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -7,7 +8,7 @@ import type { Visit } from '#web/visit.ts';
 import { deviceNumberOf } from './device-number.ts';
 import { SignInWithAccountFirst } from './joining.page.tsx';
 import { ShareableLink } from './link.tsx';
-import { Steps } from './steps.tsx';
+import { ProgressSteps } from './steps.tsx';
 
 function ConfirmIdentityForm({
   visit,
@@ -57,7 +58,7 @@ function RelinkingSection({ visit, row }: { readonly visit: Visit; readonly row:
           {words.confirmed({
             names: say.list([movedBy, confirmedBy ?? ''].map((one) => visit.name(one))),
             name,
-            when: visit.when(effectiveAt),
+            when: visit.formatDayAndTime(effectiveAt),
           })}
         </p>
       )}
@@ -140,12 +141,15 @@ export function RelinkingLinkPage({
         />
       </section>
       <h2>{words.next}</h2>
-      <Steps steps={words.steps} done={0} />
+      <ProgressSteps steps={words.steps} done={0} />
     </div>
   );
 }
 
-/** Tells the new device what its claim is still waiting for. */
+/**
+ * Tells the member, on their new device, whether they are waiting for a second steward or for the objection period to
+ * end.
+ */
 function PendingClaimNotice({
   visit,
   claimed: { effectiveAt, identity },
@@ -156,7 +160,8 @@ function PendingClaimNotice({
   const { back: words } = visit.words.standing.relinking;
   const own = visit.viewer.person ?? '';
   if (identity !== null && identity !== own) return <ClaimEndedNotice visit={visit} />;
-  const [who, what] = effectiveAt === null ? words.waits : words.recognised({ when: visit.when(effectiveAt) });
+  const [who, what] =
+    effectiveAt === null ? words.waits : words.recognised({ when: visit.formatDayAndTime(effectiveAt) });
   return (
     <div class="slim" data-live="page">
       <h1>
@@ -193,7 +198,7 @@ interface RecoverAccessProps {
   readonly visit: Visit;
   readonly person: string;
   readonly claimed: RelinkingShown | undefined;
-  /** The issuer's name, if the reader must first sign in with an external account. */
+  /** The name of the external identity provider, if the reader must sign in there first. */
   readonly account: string | undefined;
 }
 

@@ -1,11 +1,12 @@
-// Emails a sign-in link to whoever has confirmed the given address. The requester never learns whose address it is.
+// Emails a sign-in link to each person who has confirmed the given address. The requester never learns whose address it
+// is.
 import { Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readCommunity, communityView, CONTACT_KEY, pickNoticeLanguage, signInPath, type SignInLink } from '#community';
 import { Post, PublicUrl, Secrets, ServiceClock, Views } from '#http';
-import { after, deadlineInWords, instantOf, SIGN_IN_KEY } from '#kernel';
-import { Mailboxes, noticesView, signInLetter } from '#personal/notices';
+import { after, formatDeadlineInWords, instantOf, SIGN_IN_KEY } from '#kernel';
+import { Mailboxes, noticesView, composeSignInEmail } from '#personal/notices';
 import { MailUnavailable, type Letter } from '#runtime';
 import { returnToQuery } from './account.ts';
 
@@ -13,8 +14,8 @@ import { returnToQuery } from './account.ts';
 export const SIGN_IN_LINK_LIFETIME = { minutes: 10 };
 
 /**
- * Delays in ms before retrying an email that the server deferred. Greylisting accepts the second attempt. The link
- * would expire before any later retry.
+ * Delays in ms before retrying an email that the mail server deferred, for example because of greylisting. There are
+ * only two retries, because the link would expire before a later one.
  */
 const RETRY_DELAYS_MS = [30_000, 120_000];
 
@@ -40,11 +41,11 @@ export class SignInMailer {
     return { person, link: randomUUID(), until: after(instantOf(this.clock.now()), SIGN_IN_LINK_LIFETIME) };
   }
 
-  pathOf(link: SignInLink): string {
+  buildLinkPath(link: SignInLink): string {
     return signInPath(this.secrets.key(SIGN_IN_KEY), link);
   }
 
-  /** The key under which requests for this address are counted. */
+  /** The key for rate-limiting the sign-in emails sent to this address. */
   rateLimitKeyOf(address: string): string {
     return this.mailboxes.hashAddress(address);
   }
@@ -52,13 +53,13 @@ export class SignInMailer {
   /** @param wanted the page to open after signing in */
   async sendLinkTo(address: string, wanted?: string): Promise<void> {
     const { tables } = await this.views.read(noticesView);
-    const owners = await this.mailboxes.ownersOf(address, tables);
+    const owners = await this.mailboxes.findAddressOwners(address, tables);
     await Promise.all(owners.map(async (person) => this.deliver(await this.composeLetter(person, wanted))));
   }
 
   /**
-   * Uses the recipient's stored address rather than the typed one, and the service's configured URL, because a request
-   * could forge its host.
+   * Writes the sign-in email. It goes to the person's stored address, not the one that was typed in. The link uses the
+   * service's configured URL, because a request's Host header could be forged.
    */
   private async composeLetter(person: string, wanted?: string): Promise<Letter | undefined> {
     const [
@@ -72,11 +73,11 @@ export class SignInMailer {
     if (to === undefined || !community || !known) return undefined;
     const language = pickNoticeLanguage(row?.language ?? null, community.language);
     const link = this.createLink(person);
-    const until = `${deadlineInWords(link.until, community.timeZone, language)} (${community.timeZone})`;
-    const said = signInLetter(language, {
+    const until = `${formatDeadlineInWords(link.until, community.timeZone, language)} (${community.timeZone})`;
+    const said = composeSignInEmail(language, {
       community: community.name,
       name: this.secrets.open(known.name) ?? '',
-      url: this.site.url + this.pathOf(link).replace('#', `${returnToQuery(wanted)}#`),
+      url: this.site.url + this.buildLinkPath(link).replace('#', `${returnToQuery(wanted)}#`),
       until,
     });
     return { id: `sign-in-${link.link}`, to, language, ...said };

@@ -1,4 +1,4 @@
-// Signing in by a link that was sent, printed or shown, and signing out.
+// Pages for signing in with a one-time link, and for signing out.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
@@ -28,11 +28,14 @@ import { AccountSignInPage, SignedOutPage, UnknownAccountPage } from './account.
 import { SignInMailer } from './sign-in-mailer.ts';
 import { describeDevice } from './device.ts';
 import { AskForLink } from './sign-in.commands.ts';
-import { SignInByLinkPage, HowToSignIn } from './sign-in.page.tsx';
+import { SignInByLinkPage, SignInOptionsPage } from './sign-in.page.tsx';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
-/** Reads the sign-in link from the URL, or from the form if it was refused. */
+/**
+ * Reads the sign-in link's fields from the URL or, if the page is shown again after a rejected submission, from the
+ * submitted form.
+ */
 function readSignInLink({ params, refused }: Visit): SignInLink | undefined {
   const typed = refused?.typed;
   if (!typed) return readSignInPath(params['link'] ?? '');
@@ -40,7 +43,8 @@ function readSignInLink({ params, refused }: Visit): SignInLink | undefined {
 }
 
 /**
- * Hourly limits on requests per client and on links per mailbox, so that nobody can flood another person with email.
+ * Hourly limits on sign-in emails, per client and per mailbox. They stop anybody from flooding another person with
+ * email.
  */
 const REQUESTS_PER_HOUR = 30;
 const LINKS_PER_HOUR = 5;
@@ -67,7 +71,7 @@ export class SignInPages {
     const main =
       this.issuer && !isAsked
         ? await this.renderAccountSignIn(visit, this.issuer, isPosted)
-        : HowToSignIn({ visit, isAsked, isPosted });
+        : SignInOptionsPage({ visit, isAsked, isPosted });
     return this.pages.show(visit, { title: visit.words.frame.signIn, main });
   }
 
@@ -80,8 +84,8 @@ export class SignInPages {
   }
 
   /**
-   * Responds before looking anything up, so that neither the response nor its timing reveals whether the address is
-   * known.
+   * Emails a sign-in link. It responds before looking the address up, so that neither the response nor its timing
+   * reveals whether the address is known.
    */
   @Form('sign-in/letters', 'howTo')
   @Public()
@@ -123,22 +127,26 @@ export class SignInPages {
     const ack = await this.commands.run(command, acting.as(command.person));
     const { tables } = await this.views.read(communityView);
     const community = tables.community.get(SELF);
-    // The link only proves the right to found the community. The founder's identity comes from their external account.
+    // With an external identity provider, the link before the founding only grants the right to found the community.
+    // The founder must still sign in with their external account, which supplies their identity.
     if (this.issuer && !community)
-      return new SeeOther('/sign-in', await this.pendingSignIns.keep(request, { to: '/founding', founds: true }));
+      return new SeeOther(
+        '/sign-in',
+        await this.pendingSignIns.toCookieHeader(request, { to: '/founding', founds: true }),
+      );
     return new SeeOther(
       community?.status === 'in-force' ? safeRedirectPath(query['to']) : '/founding',
-      this.browsers.cookie(request, ack.dataOf<SignedIn>('SignedIn')),
+      this.browsers.signInCookieHeader(request, ack.dataOf<SignedIn>('SignedIn')),
     );
   }
 
   @Form('sign-out', 'howTo')
   @Public()
   async signOut(@Acting() acting: Acting, @Req() request: FastifyRequest): Promise<SeeOther> {
-    const browser = this.browsers.proven(request);
+    const browser = this.browsers.readVerifiedCookie(request);
     // If the session has already ended, only the cookie needs clearing.
     if (browser && acting.actor !== NOBODY)
       await this.commands.run(Object.assign(new SignOut(), { signIn: browser.signIn }), acting.as(browser.person));
-    return new SeeOther(this.issuer ? '/sign-in?out' : '/', this.browsers.ending(request));
+    return new SeeOther(this.issuer ? '/sign-in?out' : '/', this.browsers.signOutCookieHeader(request));
   }
 }

@@ -46,7 +46,7 @@ export function OtherWaysToSignIn({ visit, ways }: { readonly visit: Visit; read
   );
 }
 
-export function HowToSignIn({ visit, isAsked, isPosted }: HowProps) {
+export function SignInOptionsPage({ visit, isAsked, isPosted }: HowProps) {
   const { signIn } = visit.words;
   const isReturned = visit.refused !== undefined;
   return (
@@ -69,7 +69,8 @@ export function HowToSignIn({ visit, isAsked, isPosted }: HowProps) {
 }
 
 /**
- * The code is in the URL's fragment, which no server sees. A script copies it into the field, or else the reader does.
+ * The page that a sign-in link opens. The link's code is in the URL fragment, which browsers never send to a server. A
+ * script copies it into the form. Without JavaScript, the reader must copy it by hand.
  */
 export function SignInByLinkPage({ visit, link }: { readonly visit: Visit; readonly link: SignInLink | undefined }) {
   const { signIn } = visit.words;

@@ -2,7 +2,7 @@
 export type Step = readonly [title: string, text: string];
 
 /** @param done the number of completed steps. The current step is also drawn as filled. */
-export function Steps({ steps, done }: { readonly steps: readonly Step[]; readonly done: number }) {
+export function ProgressSteps({ steps, done }: { readonly steps: readonly Step[]; readonly done: number }) {
   return (
     <ol class="steps">
       {steps.map(([title, text], i) => (

@@ -1,10 +1,10 @@
-// Tasks that come from the founding, from membership and from parties.
+// Builds the reader's to-do items for the founding, for memberships and for parties.
 import type { Task, Waiting } from '#personal/my-page';
-import { taskListMapper } from '#web/tasks.ts';
+import { createTaskListMapper } from '#web/tasks.ts';
 import { Visit } from '#web/visit.ts';
 
-/** New names of parties that wait for a second steward. */
-function namesToConfirm(visit: Visit): Task[] {
+/** Builds a task for each new party name that another steward has proposed and this steward can confirm. */
+function partyRenameTasks(visit: Visit): Task[] {
   const { viewer, people } = visit;
   if (!viewer.roles.includes('steward')) return [];
   const { proposed } = visit.words.parties;
@@ -21,7 +21,7 @@ function namesToConfirm(visit: Visit): Task[] {
 
 export function peopleTasks(visit: Visit, waiting: Waiting): Task[] {
   const { waits } = visit.words.today;
-  const from = taskListMapper(visit, waiting);
+  const from = createTaskListMapper(visit, waiting);
   const founding: Task[] = waiting.charter
     ? [
         {
@@ -35,7 +35,7 @@ export function peopleTasks(visit: Visit, waiting: Waiting): Task[] {
     : [];
   return [
     ...founding,
-    ...namesToConfirm(visit),
+    ...partyRenameTasks(visit),
     ...from('suspensions', 'high', ({ person, state, until }) => ({
       href: `/members/${person}/suspension`,
       title: waits.suspensions.title({ name: visit.name(person), isMoved: state === 'moved' }),

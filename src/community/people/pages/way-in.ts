@@ -6,7 +6,7 @@ export const isKnownReader = (visit: Visit): visit is Visit & { readonly viewer:
   visit.viewer.person !== undefined && visit.viewer.linked;
 
 /** Where to redirect an unknown reader. Somebody who has signed in with an unlinked account is told how to join. */
-export function entryPathFor(visit: Visit): string {
+export function redirectPathForUnknownReader(visit: Visit): string {
   const { person } = visit.viewer;
   if (person === undefined) return visit.signInPath;
   // This device may be claiming the identity of a member who has lost their other devices.

@@ -7,7 +7,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { AffectedPerson, ImportResult } from '../register.schemas.ts';
-import { CarriedRegisterFields, ColumnSummary, ColumnSummaryForm, type UploadState } from './start.page.tsx';
+import { HiddenRegisterFields, ColumnSummary, ColumnSummaryForm, type UploadState } from './start.page.tsx';
 
 interface NamedChanges {
   readonly new: readonly string[];
@@ -23,7 +23,7 @@ interface Counts {
   readonly missing: number;
 }
 
-/** How many names are shown unfolded, so that nobody has to scroll past thousands to confirm. */
+/** How many names are shown before the rest are collapsed, so that nobody has to scroll past thousands to confirm. */
 const SHOWN = 20;
 
 function NameList({ visit, names }: { readonly visit: Visit; readonly names: readonly string[] }) {
@@ -56,7 +56,7 @@ function MoreNamesNote({ visit, all, here }: { readonly visit: Visit; readonly a
   ) : null;
 }
 
-function Names({
+function ChangedNamesSections({
   visit,
   names,
   counts,
@@ -109,7 +109,10 @@ function Names({
   );
 }
 
-/** Warns if too few members can vote online to reach the quorum, because most votes have no polling station. */
+/**
+ * Shows how the import changes the number of members and the quorum. It warns if too few members can vote online to
+ * reach the quorum, because most votes have no polling station.
+ */
 function QuorumEffect({
   visit,
   effect: { members, quorum },
@@ -177,8 +180,8 @@ function FormerMembersOnRegister({ visit, former }: { readonly visit: Visit } & 
   );
 }
 
-export function NoChangesPage(looked: UploadState, { former = [] }: Partial<Pick<ImportResult, 'former'>>) {
-  const { visit } = looked;
+export function NoChangesPage(upload: UploadState, { former = [] }: Partial<Pick<ImportResult, 'former'>>) {
+  const { visit } = upload;
   const { register } = visit.words;
   const [it, nothing] = register.nobodyNew;
   return (
@@ -191,7 +194,7 @@ export function NoChangesPage(looked: UploadState, { former = [] }: Partial<Pick
       ) : (
         <FormerMembersOnRegister visit={visit} former={former} />
       )}
-      <ColumnSummaryForm {...looked} />
+      <ColumnSummaryForm {...upload} />
       <p>
         <ButtonLink variant="secondary" href="/register">
           {register.otherFile}
@@ -202,38 +205,40 @@ export function NoChangesPage(looked: UploadState, { former = [] }: Partial<Pick
 }
 
 /** The dry run's result, shown before the import is proposed to the other stewards. */
-export function ImportPreview(looked: UploadState, says: ImportResult) {
-  const { visit } = looked;
+export function ImportPreview(upload: UploadState, result: ImportResult) {
+  const { visit } = upload;
   const {
     words: { register },
     say,
   } = visit;
-  const [who, become] = register.says({ formatted: say.number(says.persons), count: says.persons });
+  const [who, become] = register.says({ formatted: say.number(result.persons), count: result.persons });
   return (
     <PostForm action="/register" enctype="multipart/form-data">
-      <CarriedRegisterFields {...looked} />
+      <HiddenRegisterFields {...upload} />
       <h1>
         <b>{who}</b> {become}
       </h1>
-      {says.known > 0 && <p class="big">{register.known({ formatted: say.number(says.known), count: says.known })}</p>}
-      <SkippedLinesNote visit={visit} lines={says.skipped} />
+      {result.known > 0 && (
+        <p class="big">{register.known({ formatted: say.number(result.known), count: result.known })}</p>
+      )}
+      <SkippedLinesNote visit={visit} lines={result.skipped} />
       <div class="two">
         <div>
-          {says.names && <Names visit={visit} names={says.names} counts={says} />}
-          <FormerMembersOnRegister visit={visit} former={says.former} />
+          {result.names && <ChangedNamesSections visit={visit} names={result.names} counts={result} />}
+          <FormerMembersOnRegister visit={visit} former={result.former} />
         </div>
         <div>
           <div class="yours">
             <button class="btn wide">{register.ask}</button>
             <p class="apart">{register.askHow}</p>
           </div>
-          <QuorumEffect visit={visit} effect={says} />
+          <QuorumEffect visit={visit} effect={result} />
           <p>
             <a href="/register">{register.otherFile}</a>
           </p>
         </div>
       </div>
-      <ColumnSummary {...looked} />
+      <ColumnSummary {...upload} />
     </PostForm>
   );
 }
@@ -243,32 +248,39 @@ export interface ImportPageData {
   /** How many lines of the file were filtered out. */
   readonly skipped: number;
   readonly rows: readonly AffectedPerson[];
-  /** The number of the next part of the names, or null after the last. */
+  /** The number of the import's next part, for paging through the names. Null on the last part. */
   readonly next: number | null;
   /** How many more stewards must confirm it. Undefined if the community has too few. */
   readonly wanting: number | undefined;
 }
 
 function groupNamesByChange(rows: readonly AffectedPerson[]): NamedChanges {
-  const of = (change: AffectedPerson['change']): readonly AffectedPerson[] =>
+  const rowsWithChange = (change: AffectedPerson['change']): readonly AffectedPerson[] =>
     rows.filter((row) => row.change === change);
-  const names = (change: AffectedPerson['change']): string[] => of(change).map(({ name }) => name ?? '');
+  const namesWithChange = (change: AffectedPerson['change']): string[] =>
+    rowsWithChange(change).map(({ name }) => name ?? '');
   return {
-    new: names('new'),
-    missing: names('missing'),
-    numbers: names('number'),
-    renamed: of('renamed').map(({ before, name }) => ({ from: before ?? '', to: name ?? '' })),
+    new: namesWithChange('new'),
+    missing: namesWithChange('missing'),
+    numbers: namesWithChange('number'),
+    renamed: rowsWithChange('renamed').map(({ before, name }) => ({ from: before ?? '', to: name ?? '' })),
   };
 }
 
-function ImportDecision({ visit, seen: { shown, wanting } }: { readonly visit: Visit; readonly seen: ImportPageData }) {
+function ImportDecisionForms({
+  visit,
+  seen: { shown, wanting },
+}: {
+  readonly visit: Visit;
+  readonly seen: ImportPageData;
+}) {
   const { register } = visit.words;
   const [bringer = ''] = shown.by;
   const isOwn = shown.by.includes(visit.viewer.person ?? '');
   const to = `/register/imports/${shown.import}`;
   return (
     <div class="yours">
-      {shown.entersAt !== null && <p>{register.entersAt({ when: visit.when(shown.entersAt) })}</p>}
+      {shown.entersAt !== null && <p>{register.entersAt({ when: visit.formatDayAndTime(shown.entersAt) })}</p>}
       {shown.entersAt === null && (
         <p>
           {wanting === undefined
@@ -316,7 +328,7 @@ export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly se
       <ErrorSummary visit={visit} labels={{ reason: register.rejectReason }} />
       <div class="two">
         <div>
-          <Names visit={visit} names={groupNamesByChange(rows)} counts={shown} />
+          <ChangedNamesSections visit={visit} names={groupNamesByChange(rows)} counts={shown} />
           <Pager
             visit={visit}
             next={next}
@@ -326,7 +338,7 @@ export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly se
           />
         </div>
         <div>
-          {!isPast && <ImportDecision visit={visit} seen={seen} />}
+          {!isPast && <ImportDecisionForms visit={visit} seen={seen} />}
           <QuorumEffect visit={visit} effect={shown} />
         </div>
       </div>
@@ -334,8 +346,8 @@ export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly se
   );
 }
 
-/** An import that nobody can confirm or reject any more. */
-export function ImportOver({ visit }: { readonly visit: Visit }) {
+/** The page for an import that can no longer be confirmed or rejected. */
+export function ImportClosedPage({ visit }: { readonly visit: Visit }) {
   const { register } = visit.words;
   const [it, settled] = register.over;
   return (

@@ -1,9 +1,9 @@
-// The page where an imported member enters the code from their letter. They get access once a steward has recognised
-// them.
+// The page where an imported member enters the code from their letter. They get access once a steward has confirmed
+// their identity.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import { IsString, Length } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
-import { codeHash, communityRejections, communityView, normaliseLetterCode, type SignInEvent } from '#community';
+import { hashSecretCode, communityRejections, communityView, normaliseLetterCode, type SignInEvent } from '#community';
 import { ClaimPerson } from '../../people/relinking.commands.ts';
 import { SignIn } from '../../people/sign-in.commands.ts';
 import {
@@ -60,16 +60,16 @@ export class ClaimPages {
         register: { claim },
       },
     } = visit;
-    const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
+    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
       this.pages.show(visit, { title: claim.title, alone: true, scripts: ['code'], main });
-    if (person !== undefined && linked) return show(AccessGrantedPage({ visit }));
+    if (person !== undefined && linked) return renderPage(AccessGrantedPage({ visit }));
     const of = person === undefined ? undefined : this.standing.claimOf(person);
     const relinking = of === undefined ? undefined : people.relinking.get(of);
     const isOpen =
       relinking !== undefined &&
       relinking.expiresAt > now &&
       (relinking.claimedBy as readonly string[]).includes(person as string);
-    return show(
+    return renderPage(
       isOpen
         ? AwaitingRecognitionPage({
             visit,
@@ -80,7 +80,10 @@ export class ClaimPages {
     );
   }
 
-  /** Without an external account, each submission creates a new identity. Resending the same form reuses it. */
+  /**
+   * Claims the member's account with the letter's code. If there is no external identity provider, each submission
+   * creates a new identity. Resubmitting the same form reuses that identity.
+   */
   @Form('', 'letter')
   @Public()
   async answer(
@@ -90,7 +93,7 @@ export class ClaimPages {
   ): Promise<SeeOther> {
     const typed = normaliseLetterCode(code);
     const { tables } = await this.views.read(communityView);
-    const [found] = tables.relinking.list({ where: { letterHash: codeHash(typed) }, limit: 1 }).rows;
+    const [found] = tables.relinking.list({ where: { letterHash: hashSecretCode(typed) }, limit: 1 }).rows;
     if (!found) throw communityRejections.RelinkingNotValid();
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `letter:${typed}:${asking.commandId}`)) : asking;
@@ -109,6 +112,6 @@ export class ClaimPages {
       ...acting,
       commandId: derivedId(acting.commandId, 'sign-in'),
     });
-    return new SeeOther('/letter', this.browsers.cookie(request, signedIn.dataOf<SignedIn>('SignedIn')));
+    return new SeeOther('/letter', this.browsers.signInCookieHeader(request, signedIn.dataOf<SignedIn>('SignedIn')));
   }
 }

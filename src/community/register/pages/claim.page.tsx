@@ -6,7 +6,10 @@ import { deviceNumberOf } from '../../people/pages/device-number.ts';
 import { SignInWithAccountFirst } from '../../people/pages/joining.page.tsx';
 import type { Visit } from '#web/visit.ts';
 
-/** `account` names the identity provider to sign in with first, if any. A script keeps the code during that sign-in. */
+/**
+ * The form for the letter's code. If `account` names an identity provider, the reader must sign in there first, and a
+ * script saves the code meanwhile.
+ */
 export function EnterCodePage({ visit, account }: { readonly visit: Visit; readonly account: string | undefined }) {
   const { claim } = visit.words.register;
   const [vote, here] = claim.headline({ community: visit.community?.name ?? 'Biolithic' });

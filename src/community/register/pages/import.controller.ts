@@ -10,8 +10,8 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { ImportOver, ImportPage } from './changes.page.tsx';
-import { SavedPage } from './start.page.tsx';
+import { ImportClosedPage, ImportPage } from './changes.page.tsx';
+import { ImportSavedPage } from './start.page.tsx';
 
 @Controller('register/imports/:import')
 export class ImportPages {
@@ -30,18 +30,21 @@ export class ImportPages {
     const { viewer, people, params, query, position, words } = visit;
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
     const shown = findPendingImport(people);
-    const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
+    const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
       this.pages.show(visit, { title: words.register.title, section: 'people', main });
-    if (shown === undefined || shown.import !== params['import']) return show(ImportOver({ visit }));
+    if (shown === undefined || shown.import !== params['import']) return renderPage(ImportClosedPage({ visit }));
     const part = /^\d{1,3}$/.test(query['part'] ?? '') ? Number(query['part']) : 0;
     const names = await this.imports.listAffectedPeople(shown.import, part, viewer, position);
     const skipped = (await visit.read(registerLayoutsView)).skipped.get(shown.import)?.lines ?? 0;
-    return show(
+    return renderPage(
       ImportPage({ visit, seen: { shown, skipped, ...names, wanting: countMissingConfirmations(people, shown) } }),
     );
   }
 
-  /** If there is no objection period, the import takes effect at once, so go on to the letters for the new members. */
+  /**
+   * Confirms the import. If that makes it take effect at once, the steward is redirected to the page that creates
+   * letters for the new members.
+   */
   @Form('confirmation', 'persons')
   @ForLinkedPersons()
   async confirm(
@@ -56,7 +59,7 @@ export class ImportPages {
       return this.pages.show(visit, {
         title: visit.words.register.title,
         section: 'people',
-        main: SavedPage({ visit }),
+        main: ImportSavedPage({ visit }),
       });
     return new SeeOther(
       findPendingImport(now.tables) ? `/register/imports/${command.import}/persons` : '/register/letters',

@@ -22,8 +22,8 @@ import { shareableOriginOf } from '../../people/pages/shareable-origin.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { surveyLetters, MOST_LETTERS, type Letters } from './letters.ts';
-import { LettersPage, PrintedLetters } from './letters.page.tsx';
+import { collectLetterStatus, MOST_LETTERS, type Letters } from './letters.ts';
+import { LettersPage, PrintableLettersPage } from './letters.page.tsx';
 
 class MakeLetters {
   /** Who to ask for help, as printed in each letter. */
@@ -43,7 +43,10 @@ export class LetterPages {
     private readonly visits: Visits,
   ) {}
 
-  /** With `since`, shows the printable letters that this steward has created since that time. */
+  /**
+   * Shows who still needs a letter. With `?since=`, it shows the printable letters that this steward has created since
+   * that time instead.
+   */
   @Page('')
   async letters(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const {
@@ -53,14 +56,14 @@ export class LetterPages {
       words,
     } = visit;
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
-    // Never show codes as of a past time: they would be either useless or a security risk.
+    // Never show this page as of a past time. Old codes would be either useless or a security risk.
     if (isPast) return new SeeOther('/register/letters');
-    const letters = await this.lettersOf(visit);
+    const letters = await this.loadLetterStatus(visit);
     const made = since === undefined ? [] : letters.own.filter(({ madeAt }) => madeAt >= since);
     const site = shareableOriginOf(visit.origin, this.site);
     const main =
       made.length > 0
-        ? PrintedLetters({ visit, letters: made, contact: contact ?? visit.name(viewer.person ?? ''), site })
+        ? PrintableLettersPage({ visit, letters: made, contact: contact ?? visit.name(viewer.person ?? ''), site })
         : LettersPage({ visit, letters, contact });
     return this.pages.show(visit, { title: words.register.letters.title, section: 'people', main });
   }
@@ -72,12 +75,13 @@ export class LetterPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const { without, own } = await this.lettersOf(visit);
+    const { without, own } = await this.loadLetterStatus(visit);
     const commandIdFor = (person: string): string => derivedId(acting.commandId, person);
-    const timesOf = (people: readonly string[]): number[] =>
+    const letterCreationTimes = (people: readonly string[]): number[] =>
       people.flatMap((person) => this.log.findCommand(commandIdFor(person))?.events.map(({ time }) => time) ?? []);
-    // Submitting the form twice shows the same letters again, instead of creating the next hundred.
-    const before = timesOf(own.map(({ person }) => person));
+    // Count the letters that this same form submission has already created. Submitting twice then shows the same
+    // letters again, instead of creating the next hundred.
+    const before = letterCreationTimes(own.map(({ person }) => person));
     const next = without.slice(0, Math.max(0, MOST_LETTERS - before.length));
     await Promise.all(
       next.map((person) => {
@@ -87,11 +91,11 @@ export class LetterPages {
     );
     await this.visits.waitForViews(this.log.head());
     // Use the events' timestamps too, because the log's clock can be behind this machine's.
-    const since = instantOf(Math.min(this.clock.now(), ...before, ...timesOf(next)));
+    const since = instantOf(Math.min(this.clock.now(), ...before, ...letterCreationTimes(next)));
     return new SeeOther(`/register/letters?${new URLSearchParams({ since, contact })}`);
   }
 
-  private lettersOf({ people, viewer, now }: Visit): Promise<Letters> {
-    return runInSteps(surveyLetters(people, (viewer as Somebody).person, now, this.secrets.key(INVITATION_KEY)));
+  private loadLetterStatus({ people, viewer, now }: Visit): Promise<Letters> {
+    return runInSteps(collectLetterStatus(people, (viewer as Somebody).person, now, this.secrets.key(INVITATION_KEY)));
   }
 }

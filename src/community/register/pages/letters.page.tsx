@@ -1,7 +1,7 @@
 // The page that shows who still needs a letter, and the printable letters.
 import { pickNoticeLanguage } from '#community';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
-import { Qr } from '#web/kit/qr.tsx';
+import { QrCode } from '#web/kit/qr.tsx';
 import { isLocalOrigin } from '../../people/pages/shareable-origin.ts';
 import { Formats } from '#web/formats.ts';
 import { Section } from '#web/kit/section.tsx';
@@ -71,8 +71,8 @@ export function LettersPage({
   );
 }
 
-/** Written in the community's language, because the recipient has not chosen one yet. */
-function Letter({
+/** One printable letter. It is in the community's language, because the recipient has not chosen a language yet. */
+function PrintableLetter({
   visit,
   letter: { person, code, until },
   contact,
@@ -98,7 +98,7 @@ function Letter({
       </h2>
       <p>{words.why({ community: name })}</p>
       <div class="way">
-        <Qr text={`${site}/letter#${code}`} label={words.qr} />
+        <QrCode text={`${site}/letter#${code}`} label={words.qr} />
         <div>
           <p>
             <b>{words.scan}</b>
@@ -122,7 +122,7 @@ function Letter({
   );
 }
 
-export function PrintedLetters({
+export function PrintableLettersPage({
   visit,
   letters,
   contact,
@@ -155,7 +155,7 @@ export function PrintedLetters({
         {isLocalOrigin(site) && <p class="wrong">{words.hereAlone}</p>}
       </div>
       {inOrder.map((letter) => (
-        <Letter visit={visit} letter={letter} contact={contact} site={site} />
+        <PrintableLetter visit={visit} letter={letter} contact={contact} site={site} />
       ))}
     </>
   );

@@ -1,5 +1,5 @@
 // Works out which members cannot vote online yet, and the status of their letters.
-import { letterCode, type CommunityTables } from '#community';
+import { deriveLetterCode, type CommunityTables } from '#community';
 import type { Instant } from '#kernel';
 
 export interface LetterMade {
@@ -19,7 +19,7 @@ export interface Letters {
   /** The unanswered letters that this steward created. Nobody else may see their codes. */
   readonly own: readonly LetterMade[];
   readonly others: number;
-  /** How many have used their code and are waiting for a steward to recognise them. */
+  /** How many people have entered their code and are waiting for a steward to confirm their identity. */
   readonly claimed: number;
 }
 
@@ -28,8 +28,11 @@ export const MOST_LETTERS = 100;
 /** How many people to process before yielding to the event loop. */
 const STEP = 500;
 
-/** `key` is the service's key from which the codes are derived. */
-export function* surveyLetters(
+/**
+ * Sorts the imported members who have no identity by the status of their letter. `by` is the steward who is asking.
+ * `key` is the service's key from which the codes are derived.
+ */
+export function* collectLetterStatus(
   { member, relinking }: CommunityTables,
   by: string,
   now: Instant,
@@ -38,7 +41,7 @@ export function* surveyLetters(
   const [without, own]: [string[], LetterMade[]] = [[], []];
   let [waiting, needed, others, claimed] = [0, 0, 0, 0];
   for (const { key: person, endsAt } of member.scan({ status: 'member', onPaper: true })) {
-    // They have died or moved away, and are being struck off.
+    // Skip members who are being struck off.
     if (endsAt !== null) continue;
     if (++waiting % STEP === 0) yield;
     const row = relinking.get(person);
@@ -47,7 +50,7 @@ export function* surveyLetters(
       if (without.length < MOST_LETTERS) without.push(person);
     } else if ((row.claimedBy as readonly string[]).length > 0) claimed += 1;
     else if (row.movedBy === by && row.letter !== null)
-      own.push({ person, code: letterCode(key, row.letter), madeAt: row.movedAt, until: row.expiresAt });
+      own.push({ person, code: deriveLetterCode(key, row.letter), madeAt: row.movedAt, until: row.expiresAt });
     else others += 1;
   }
   return { waiting, without, needed, own, others, claimed };

@@ -1,4 +1,4 @@
-// The page on which a steward confirms the identity of people who have answered a letter.
+// The page on which a steward confirms the identity of people who have entered the code from their letter.
 import type { RelinkingShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -6,8 +6,8 @@ import type { Visit } from '#web/visit.ts';
 import { deviceNumberOf } from '../../people/pages/device-number.ts';
 import type { Recognising } from './recognising.ts';
 
-/** If several identities claim to be one person, each gets its own number and button. */
-function Claimant({ visit, of: { person, claimedBy } }: { readonly visit: Visit; readonly of: RelinkingShown }) {
+/** One person to confirm. If several devices claim to be this person, each is shown with its own number and button. */
+function ClaimantItem({ visit, of: { person, claimedBy } }: { readonly visit: Visit; readonly of: RelinkingShown }) {
   const { recognise } = visit.words.register;
   return (
     <li class="yours">
@@ -36,7 +36,7 @@ interface RecognisingProps {
   readonly confirmed: string | undefined;
 }
 
-export function RecognisingPage({ visit, seen: { waiting, own }, lost, confirmed }: RecognisingProps) {
+export function ConfirmIdentitiesPage({ visit, seen: { waiting, own }, lost, confirmed }: RecognisingProps) {
   const { recognise } = visit.words.register;
   const [who, wait] = recognise.headline({ count: waiting.length });
   return (
@@ -55,7 +55,7 @@ export function RecognisingPage({ visit, seen: { waiting, own }, lost, confirmed
           <p class="big">{recognise.how}</p>
           <ul class="claimants">
             {waiting.map((one) => (
-              <Claimant visit={visit} of={one} />
+              <ClaimantItem visit={visit} of={one} />
             ))}
           </ul>
         </>

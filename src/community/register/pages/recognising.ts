@@ -1,5 +1,5 @@
-// Lists the people who have answered a letter and must be recognised. Each shows a number on their screen, which the
-// steward compares with the list.
+// Lists the people who have entered the code from their letter and whose identity a steward must confirm. Each person's
+// device shows a number, which the steward compares with this list.
 import { listAnsweredLetters, type RelinkingShown, type Somebody } from '#community';
 import type { Visit } from '#web/visit.ts';
 

@@ -4,7 +4,7 @@ import { TableAnswers } from '../../sheets/table.commands.ts';
 import { Optional } from '#validation';
 
 export class SentRegister extends TableAnswers {
-  /** Whether the file lists everybody. */
+  /** Whether the file lists every resident. If so, members who are missing from it are struck off. */
   @Optional()
   @IsBoolean()
   readonly whole: boolean = false;
@@ -14,7 +14,7 @@ export class SentRegister extends TableAnswers {
   @IsObject()
   readonly who: Readonly<Record<string, string>> = {};
 
-  /** Shows the column step even though nothing is unclear. */
+  /** Set when the steward asks to review the column mapping, even though nothing about it is unclear. */
   @Optional()
   @IsIn(['columns'])
   readonly show?: 'columns';

@@ -6,7 +6,7 @@ import { REGISTER_UPLOAD } from '../register-file.ts';
 import { unlessLagging, type ColumnReport } from '../../sheets/index.ts';
 import { Acting, Command, FileContent, ForLinkedPersons, SeeOther, SentFile, type Html } from '#http';
 import { Rejection } from '#kernel';
-import { ColumnsPage, SheetPage } from '#web/kit/columns.tsx';
+import { ColumnsPage, SheetChoicePage } from '#web/kit/columns.tsx';
 import { encodeCarriedFile, readSubmittedFile } from '#web/kit/kept-file.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Page, Visiting } from '#web/routing.ts';
@@ -14,7 +14,14 @@ import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { NoChangesPage, ImportPreview } from './changes.page.tsx';
 import { SentRegister } from './register.commands.ts';
-import { columnStepProps, FaultsPage, SavedPage, StartPage, NamesakesPage, type UploadState } from './start.page.tsx';
+import {
+  columnStepProps,
+  RegisterErrorsPage,
+  ImportSavedPage,
+  RegisterUploadPage,
+  NamesakesPage,
+  type UploadState,
+} from './start.page.tsx';
 
 const toRegisterUpload = ({ whole, who }: SentRegister, table: RegisterUpload['table']): RegisterUpload => ({
   table,
@@ -42,10 +49,10 @@ export class RegisterPages {
     const underWay = findPendingImport(visit.people);
     if (underWay && visit.viewer.roles.includes('steward') && !visit.refused)
       return new SeeOther(`/register/imports/${underWay.import}/persons`);
-    return this.show(visit, StartPage({ visit }));
+    return this.renderPage(visit, RegisterUploadPage({ visit }));
   }
 
-  /** A dry run: nothing is recorded, and the page carries the file to the next step. */
+  /** Previews the import. Nothing is recorded, so the page passes the file on to the next step in a hidden field. */
   @FileForm('look', 'start')
   @ForLinkedPersons()
   async look(
@@ -55,21 +62,21 @@ export class RegisterPages {
   ): Promise<Html> {
     assertSteward(visit.viewer);
     const bytes = await readSubmittedFile(file, sent.kept, REGISTER_UPLOAD);
-    let looked: UploadState = { visit, sent, kept: await encodeCarriedFile(bytes) };
+    let upload: UploadState = { visit, sent, kept: await encodeCarriedFile(bytes) };
     try {
       const table = await this.imports.openFile(bytes, sent);
       const { report } = table.step;
-      looked = { ...looked, report };
-      if (sent.show) return this.show(visit, ColumnsPage({ ...columnStepProps(looked), report }));
-      return this.show(
+      upload = { ...upload, report };
+      if (sent.show) return this.renderPage(visit, ColumnsPage({ ...columnStepProps(upload), report }));
+      return this.renderPage(
         visit,
-        ImportPreview(looked, await this.imports.dryRun(toRegisterUpload(sent, table), visit.viewer)),
+        ImportPreview(upload, await this.imports.dryRun(toRegisterUpload(sent, table), visit.viewer)),
       );
     } catch (error) {
       if (!(error instanceof Rejection)) throw error;
-      if (error.name === 'NobodyNew') return this.show(visit, NoChangesPage(looked, error.details));
+      if (error.name === 'NobodyNew') return this.renderPage(visit, NoChangesPage(upload, error.details));
       if (error.name !== 'InvalidRegister') throw error;
-      return this.faulty(looked, error);
+      return this.showInvalidRegister(upload, error);
     }
   }
 
@@ -85,20 +92,27 @@ export class RegisterPages {
     const table = await this.imports.openFile(await readSubmittedFile(file, sent.kept, REGISTER_UPLOAD), sent);
     const done = await this.imports.stageAndPropose(toRegisterUpload(sent, table), acting, visit.viewer);
     const next = this.visits.waitForViews(done).then(() => new SeeOther(`/register/imports/${done.import}/persons`));
-    return (await unlessLagging(next)) ?? this.show(visit, SavedPage({ visit }));
+    return (await unlessLagging(next)) ?? this.renderPage(visit, ImportSavedPage({ visit }));
   }
 
-  /** Shows a question that the steward can answer here, or else the errors to correct in the file. */
-  private faulty(looked: UploadState, { details, status }: Rejection): Html {
-    const { visit } = looked;
+  /**
+   * Renders the page for an invalid register. If the steward can resolve it by answering a question (sheet, columns or
+   * namesakes), it asks that. Otherwise it lists the errors to correct in the file.
+   */
+  private showInvalidRegister(upload: UploadState, { details, status }: Rejection): Html {
+    const { visit } = upload;
     const { faults, total, sheets, question } = details as unknown as Invalid;
-    if (sheets) return this.show(visit, SheetPage({ ...columnStepProps(looked), sheets }));
-    if (question) return this.show(visit, ColumnsPage({ ...columnStepProps(looked), report: question }));
+    if (sheets) return this.renderPage(visit, SheetChoicePage({ ...columnStepProps(upload), sheets }));
+    if (question) return this.renderPage(visit, ColumnsPage({ ...columnStepProps(upload), report: question }));
     const isUnclear = total === faults.length && faults.every(({ fault }) => fault === 'namesake');
-    return this.show(visit, isUnclear ? NamesakesPage(looked, faults) : FaultsPage(looked, faults, total), status);
+    return this.renderPage(
+      visit,
+      isUnclear ? NamesakesPage(upload, faults) : RegisterErrorsPage(upload, faults, total),
+      status,
+    );
   }
 
-  private show(visit: Visit, main: Parameters<Pages['show']>[1]['main'], status?: number): Html {
+  private renderPage(visit: Visit, main: Parameters<Pages['show']>[1]['main'], status?: number): Html {
     return this.pages.show(visit, {
       title: visit.words.register.title,
       section: 'people',

@@ -51,14 +51,20 @@ function ExampleTable({ visit }: { readonly visit: Visit }) {
   );
 }
 
-/** Only imported members are admitted without an application. That still shows after they have signed in or left. */
+/**
+ * Whether a register has ever been imported. An admitted member with no application must have been imported, and their
+ * row still shows this after they sign in or leave.
+ */
 function hasHadRegister({ people }: Visit): boolean {
   if (people.registered.count() > 0 || people.import.count() > 0) return true;
   for (const { as, appliedAt } of people.member.scan()) if (as === 'admitted' && appliedAt === null) return true;
   return false;
 }
 
-/** Asks whether the file lists everybody only after an earlier import, because nobody can be missing from the first. */
+/**
+ * The upload form. It asks whether the file lists every resident only if there was an earlier import, because nobody
+ * can be missing from the first.
+ */
 function ChooseFileForm({ visit }: { readonly visit: Visit }) {
   const { register } = visit.words;
   return (
@@ -93,7 +99,7 @@ function ChooseFileForm({ visit }: { readonly visit: Visit }) {
   );
 }
 
-export function StartPage({ visit }: { readonly visit: Visit }) {
+export function RegisterUploadPage({ visit }: { readonly visit: Visit }) {
   const { register } = visit.words;
   const [bring, it] = register.start;
   const mayBring = visit.viewer.roles.includes('steward') && !visit.isPast;
@@ -122,8 +128,8 @@ export function StartPage({ visit }: { readonly visit: Visit }) {
   );
 }
 
-export function FaultsPage(looked: UploadState, faults: readonly RowFault[], total: number) {
-  const { visit } = looked;
+export function RegisterErrorsPage(upload: UploadState, faults: readonly RowFault[], total: number) {
+  const { visit } = upload;
   const {
     words: { register },
     say,
@@ -134,7 +140,7 @@ export function FaultsPage(looked: UploadState, faults: readonly RowFault[], tot
         <b>{register.mend({ formatted: say.number(total), count: total })}</b>
       </h1>
       <p class="big">{register.mendHow}</p>
-      {looked.report && <p>{register.columns.orChange}</p>}
+      {upload.report && <p>{register.columns.orChange}</p>}
       <dl class="faults">
         {faults.map((fault) => (
           <div>
@@ -150,13 +156,13 @@ export function FaultsPage(looked: UploadState, faults: readonly RowFault[], tot
       </dl>
       {total > faults.length && <p>{register.moreFaults({ count: say.number(total - faults.length) })}</p>}
       <ChooseFileForm visit={visit} />
-      <ColumnSummaryForm {...looked} />
+      <ColumnSummaryForm {...upload} />
     </div>
   );
 }
 
 /** Hidden fields that carry the file and the answers to the next step. */
-export function CarriedRegisterFields({
+export function HiddenRegisterFields({
   sent: { whole, who, sheet, column, lines },
   kept,
 }: Pick<UploadState, 'sent' | 'kept'>) {
@@ -181,27 +187,30 @@ export function ColumnSummary({ visit, report }: UploadState) {
 }
 
 /** The column summary in a form of its own, for pages that have no other form with the file. */
-export function ColumnSummaryForm(looked: UploadState) {
-  if (!looked.report) return null;
+export function ColumnSummaryForm(upload: UploadState) {
+  if (!upload.report) return null;
   return (
     <PostForm action="/register/look" enctype="multipart/form-data">
-      <CarriedRegisterFields {...looked} />
-      <ColumnSummary {...looked} />
+      <HiddenRegisterFields {...upload} />
+      <ColumnSummary {...upload} />
     </PostForm>
   );
 }
 
-/** Leaves out the earlier column answers, because the column step's own fields replace them. */
+/**
+ * Builds the props for the page that maps columns. The earlier column answers are not carried over, because that page's
+ * own fields replace them.
+ */
 export const columnStepProps = ({ visit, sent: { whole, who, sheet }, kept }: UploadState) => ({
   visit,
   words: visit.words.register.columns,
   action: '/register/look',
   start: '/register',
-  carried: <CarriedRegisterFields sent={{ whole, who, ...defined({ sheet }) }} kept={kept} />,
+  carried: <HiddenRegisterFields sent={{ whole, who, ...defined({ sheet }) }} kept={kept} />,
 });
 
 /** Shown instead of an error when the import was saved but the views have not caught up. */
-export function SavedPage({ visit }: { readonly visit: Visit }) {
+export function ImportSavedPage({ visit }: { readonly visit: Visit }) {
   const { register } = visit.words;
   return (
     <div class="slim">
@@ -226,7 +235,7 @@ export function NamesakesPage({ visit, sent, kept }: UploadState, faults: readon
       </h1>
       <p class="big">{register.whoHow}</p>
       <PostForm action="/register/look" enctype="multipart/form-data" class="yours">
-        <CarriedRegisterFields sent={sent} kept={kept} />
+        <HiddenRegisterFields sent={sent} kept={kept} />
         {faults.map(({ line, text = '', persons = [] }) => (
           <fieldset class="field">
             <legend>{register.onRegister({ name: text, line: String(line) })}</legend>

@@ -38,7 +38,7 @@ class FilledContainer extends IntersectionType(OmitType(RegisterContainer, ['pla
 
 class FilledMove extends IntersectionType(OmitType(MoveContainer, ['place'] as const), ChosenPlace) {}
 
-async function containerOf(visit: Visit): Promise<ContainerRow> {
+async function requireContainerFromPath(visit: Visit): Promise<ContainerRow> {
   const id = visit.params['container'] ?? '';
   return containerById(await visit.read(containersView), visit.viewer, id) ?? notFound('container', id);
 }
@@ -64,12 +64,12 @@ export class ContainerPages {
 
   @Page('new')
   async fresh(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    return this.packing(visit, undefined);
+    return this.showPackPage(visit, undefined);
   }
 
   @Page(':container/packings/new')
   async more(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    return this.packing(visit, await containerOf(visit));
+    return this.showPackPage(visit, await requireContainerFromPath(visit));
   }
 
   @Page(':container')
@@ -77,7 +77,7 @@ export class ContainerPages {
     const { viewer, people, now, isPast, query } = visit;
     if (viewer.person === undefined) return new SeeOther(visit.signInPath);
     const [row, tables, governance] = [
-      await containerOf(visit),
+      await requireContainerFromPath(visit),
       await visit.read(materialCustodyView),
       await visit.read(protocolStatusView),
     ];
@@ -87,7 +87,7 @@ export class ContainerPages {
     const offers = lots.flatMap(({ transfer }) => transferById(tables, viewer, transfer ?? '') ?? []);
     const holds = !isPast && viewerActsFor(visit, row.custodian, 'transfers');
     const rules = { people, governance, now };
-    const closed = () =>
+    const findBarredParties = () =>
       new Map(
         [...new Set(lots.map(({ material }) => material))].flatMap((material) => [
           ...partiesBarredFrom(rules, material),
@@ -108,7 +108,7 @@ export class ContainerPages {
         )
         .map(({ lot }) => lot),
       recipients: mayOffer
-        ? await listRecipients(visit, row.custodian, closed(), query['member'] || undefined)
+        ? await listRecipients(visit, row.custodian, findBarredParties(), query['member'] || undefined)
         : undefined,
       refusal: explainRuleRefusal(visit, governance, await visit.read(mandatesView)),
       address: `${this.publicUrl.url}/containers/${row.key}`,
@@ -153,7 +153,7 @@ export class ContainerPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const { key: container, custodian } = await containerOf(visit);
+    const { key: container, custodian } = await requireContainerFromPath(visit);
     const place = await this.adding.resolvePlace(visit, acting, filled, custodian);
     const command = Object.assign(new MoveContainer(), { container, place });
     return this.forms.carryOut(command, acting, `/containers/${command.container}`);
@@ -183,7 +183,7 @@ export class ContainerPages {
     return this.forms.carryOut(command, acting, `/containers/${command.container}`);
   }
 
-  private async packing(visit: Visit, container: ContainerRow | undefined): Promise<Html | SeeOther> {
+  private async showPackPage(visit: Visit, container: ContainerRow | undefined): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/containers'));
     const main = PackPage({ visit, container, tables: await visit.read(materialCustodyView) });

@@ -2,20 +2,20 @@
 import type { LotRow } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
-import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
-import { Qr } from '#web/kit/qr.tsx';
+import { QrCode } from '#web/kit/qr.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { possibleDestinations, visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { lotName, RefusedLot } from '../../enforcement/pages/refused-lot.tsx';
-import { HandOver, OpenOffer, type Handover } from './handover.page.tsx';
+import { formatLotName, RefusedLotNotice } from '../../enforcement/pages/refused-lot.tsx';
+import { OfferContainerForm, OpenContainerOffer, type Handover } from './handover.page.tsx';
 
 interface ContainerPageProps extends Handover {
-  /** Lots whose offer a second person has yet to confirm. */
+  /** Ids of the lots whose offer still needs a second person's confirmation. */
   readonly unconfirmed: readonly string[];
   readonly refusal: RefusalExplained | undefined;
   /** The URL in the label's QR code. */
@@ -24,10 +24,10 @@ interface ContainerPageProps extends Handover {
 
 const canChangeContainer = ({ holds, row }: ContainerPageProps): boolean => holds && row.offer === null;
 
-function Contents(seen: ContainerPageProps) {
+function ContainerContents(seen: ContainerPageProps) {
   const { visit, tables, row, lots, unconfirmed } = seen;
   const { containers: words } = visit.words.custody;
-  const unpack = (some: readonly LotRow[], text: string, label?: string) => (
+  const renderUnpackButton = (some: readonly LotRow[], text: string, label?: string) => (
     <PostForm action={`/containers/${row.key}/unpackings`}>
       {some.map(({ key }) => (
         <input type="hidden" name="lots[]" value={key} />
@@ -42,20 +42,21 @@ function Contents(seen: ContainerPageProps) {
       <ul class="news pieces packed-lots">
         {lots.map((lot) => (
           <li>
-            <Swatch code={lot.material} />
+            <MaterialSwatch code={lot.material} />
             <div>
               <a href={visit.to(`/lots/${lot.key}`)}>{describeMaterialAmount(visit, tables, lot)}</a>
-              <span>{lotName(visit, lot.key)}</span>
+              <span>{formatLotName(visit, lot.key)}</span>
               {unconfirmed.includes(lot.key) && <b>{words.unconfirmed}</b>}
             </div>
-            {canChangeContainer(seen) && unpack([lot], words.unpack, `${words.unpack}: ${lotName(visit, lot.key)}`)}
+            {canChangeContainer(seen) &&
+              renderUnpackButton([lot], words.unpack, `${words.unpack}: ${formatLotName(visit, lot.key)}`)}
           </li>
         ))}
       </ul>
       {canChangeContainer(seen) && (
         <div class="acts">
           <ButtonLink href={`/containers/${row.key}/packings/new`}>{words.add}</ButtonLink>
-          {lots.length > 1 && unpack(lots, words.unpackAll)}
+          {lots.length > 1 && renderUnpackButton(lots, words.unpackAll)}
         </div>
       )}
     </Section>
@@ -81,12 +82,12 @@ function MoveForm({ visit, tables, row, lots: [lot] }: ContainerPageProps) {
 }
 
 /** The label does not list the contents, so it stays correct when the container is repacked. */
-function Label({ visit: { words, community }, row, address }: ContainerPageProps) {
+function ContainerLabel({ visit: { words, community }, row, address }: ContainerPageProps) {
   const { label } = words.materials;
   return (
     <Section class="print" title={label.title}>
       <div class="label">
-        <Qr text={address} label={label.code} isLasting />
+        <QrCode text={address} label={label.code} isLasting />
         <p>
           <b>{row.name}</b>
           {community?.name}
@@ -115,17 +116,17 @@ export function ContainerPage(seen: ContainerPageProps) {
           holder: partyAsObject(visit, row.custodian),
         })}
       </p>
-      <Refusal visit={visit} refusal={refusal} />
-      <RefusedLot visit={visit} />
-      <OpenOffer {...seen} />
+      <RefusalNotice visit={visit} refusal={refusal} />
+      <RefusedLotNotice visit={visit} />
+      <OpenContainerOffer {...seen} />
       <div class="two near container-parts">
         <div>
-          {(lots.length > 0 || canChangeContainer(seen)) && <Contents {...seen} />}
+          {(lots.length > 0 || canChangeContainer(seen)) && <ContainerContents {...seen} />}
           {canChangeContainer(seen) && <MoveForm {...seen} />}
         </div>
         <div>
-          <HandOver {...seen} />
-          {!visit.isPast && <Label {...seen} />}
+          <OfferContainerForm {...seen} />
+          {!visit.isPast && <ContainerLabel {...seen} />}
         </div>
       </div>
     </>

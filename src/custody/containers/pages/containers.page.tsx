@@ -42,7 +42,7 @@ export function ContainersPage({ visit, rows, next }: ContainersPageProps) {
   );
 }
 
-export function PackedIn({
+export function PackedInContainerNotice({
   visit,
   row: { key, name, offeredTo },
 }: {

@@ -23,7 +23,7 @@ export interface Handover {
   readonly recipients: Recipients | undefined;
 }
 
-export function OpenOffer({ visit, tables, row, holds, offer }: Handover) {
+export function OpenContainerOffer({ visit, tables, row, holds, offer }: Handover) {
   if (!offer || row.offer === null) return null;
   const {
     materials: { answer, offered },
@@ -73,7 +73,7 @@ export function OpenOffer({ visit, tables, row, holds, offer }: Handover) {
   );
 }
 
-export function HandOver({ visit, row, lots, recipients }: Handover) {
+export function OfferContainerForm({ visit, row, lots, recipients }: Handover) {
   if (!recipients) return null;
   const {
     materials: { offer: words },

@@ -1,7 +1,7 @@
 // Groups the offers for a container's lots into one task, since a container is accepted or declined as a whole.
 import { containerById } from '../containers.queries.ts';
 import { containersView } from '../index.ts';
-import { materialCustodyView, offersTo, type CustodyTables, type TransferRow } from '#custody';
+import { materialCustodyView, listOpenOffersTo, type CustodyTables, type TransferRow } from '#custody';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
@@ -21,7 +21,10 @@ export async function containerOfferTasks(visit: Visit): Promise<Task[]> {
   } = visit;
   const [custody, containers] = await Promise.all([visit.read(materialCustodyView), visit.read(containersView)]);
   return partiesForReaderTasks(visit).flatMap((party) => {
-    const offers = Map.groupBy(offersTo(custody, party, MOST_OFFERS), ({ lot }) => custody.lot.get(lot)?.container);
+    const offers = Map.groupBy(
+      listOpenOffersTo(custody, party, MOST_OFFERS),
+      ({ lot }) => custody.lot.get(lot)?.container,
+    );
     return [...offers.keys()]
       .flatMap((id) => (id && containerById(containers, viewer, id)) || [])
       .map(({ key, name }) => ({

@@ -2,13 +2,13 @@
 import type { ContainerRow } from '../containers.queries.ts';
 import { viewerActsFor, lotById, searchLots, type CustodyTables, type LotRow } from '#custody';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
-import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { placeOptions } from '../../lots/pages/place-options.ts';
-import { lotName, RefusedLot } from '../../enforcement/pages/refused-lot.tsx';
+import { formatLotName, RefusedLotNotice } from '../../enforcement/pages/refused-lot.tsx';
 
 interface PackPageProps {
   readonly visit: Visit;
@@ -19,7 +19,9 @@ interface PackPageProps {
 const MOST_READ = 500;
 const MOST_SHOWN = 30;
 
-/** The lot's id is appended to this checkbox name, because a rejected form remembers only one value per name. */
+/**
+ * Each checkbox is named with this prefix plus the lot's id, because a rejected form remembers only one value per name.
+ */
 const CHECKBOX_PREFIX = 'lots[]:';
 
 export const mayPack = (visit: Visit, { custodian, container, transfer, amount }: LotRow): boolean =>
@@ -37,7 +39,11 @@ function findPackableLots({ visit, tables, container }: PackPageProps) {
   return { chosen, search, others: rows.filter((lot) => mayPack(visit, lot) && !ids.includes(lot.key)) };
 }
 
-function NewContainer({ visit, tables, lot }: Omit<PackPageProps, 'container'> & { readonly lot: LotRow | undefined }) {
+function NewContainerFields({
+  visit,
+  tables,
+  lot,
+}: Omit<PackPageProps, 'container'> & { readonly lot: LotRow | undefined }) {
   const {
     custody: {
       containers: { pack: words },
@@ -70,7 +76,7 @@ export function PackPage(packing: PackPageProps) {
         visit={visit}
         labels={{ name: words.name, place: words.place, newPlace: words.place, lots: words.lots }}
       />
-      <RefusedLot visit={visit} />
+      <RefusedLotNotice visit={visit} />
       <form class="seek" action={visit.path}>
         {chosen[0] && <input type="hidden" name="lot" value={chosen[0].key} />}
         <Field visit={visit} name="search" type="search" label={words.search} value={search} />
@@ -83,11 +89,11 @@ export function PackPage(packing: PackPageProps) {
           {others.length > MOST_SHOWN && <span class="hint">{words.many}</span>}
           {lots.map((lot) => (
             <label class="tick-box">
-              <Swatch code={lot.material} />
+              <MaterialSwatch code={lot.material} />
               <span>
                 {describeMaterialAmount(visit, tables, lot)}
                 <span class="hint">
-                  {lotName(visit, lot.key)}, {lot.location}
+                  {formatLotName(visit, lot.key)}, {lot.location}
                 </span>
               </span>
               <input
@@ -99,7 +105,7 @@ export function PackPage(packing: PackPageProps) {
             </label>
           ))}
         </fieldset>
-        {!container && <NewContainer visit={visit} tables={tables} lot={chosen[0]} />}
+        {!container && <NewContainerFields visit={visit} tables={tables} lot={chosen[0]} />}
         <div class="acts">
           <button class="btn wide tall">{words.act}</button>
         </div>

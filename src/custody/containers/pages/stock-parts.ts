@@ -2,7 +2,7 @@
 import { containerById } from '../containers.queries.ts';
 import { containersView } from '../index.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
-import { PackedIn } from './containers.page.tsx';
+import { PackedInContainerNotice } from './containers.page.tsx';
 import { containerOfferTasks } from './offers.ts';
 import { mayPack } from './pack.page.tsx';
 
@@ -19,6 +19,6 @@ export const containersParts: StockParts = {
       return { acts: [{ href: `/containers/new?lot=${lot.key}`, text: visit.words.custody.containers.pack.act }] };
     const row =
       lot.container === null ? undefined : containerById(await visit.read(containersView), visit.viewer, lot.container);
-    return { notice: row && PackedIn({ visit, row }) };
+    return { notice: row && PackedInContainerNotice({ visit, row }) };
   },
 };

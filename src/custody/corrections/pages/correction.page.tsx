@@ -1,10 +1,10 @@
-// One correction: what it changes, who signed it, and what the reader has to do.
+// The page for one correction: what it changes, who entered and confirmed it, and what the reader has to do.
 import { possibleConfirmersOf, type CorrectionRow } from '../index.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { entryName, mayConfirmCorrection, type CorrectionPageProps } from './corrections.ts';
+import { formatEntryTitle, mayConfirmCorrection, type CorrectionPageProps } from './corrections.ts';
 import { BackToLot } from './lists.page.tsx';
 import { CorrectionErrors } from './refused.page.tsx';
 
@@ -16,7 +16,7 @@ interface Props {
 function AnswerCorrectionForm({ visit, row }: Props) {
   const words = visit.words.custody.corrections;
   const because = row.because && words.because[row.because];
-  const drop = (label: string) => (
+  const renderDropButton = (label: string) => (
     <ActionButton action={`/corrections/${row.key}/refusal`} variant="secondary">
       {label}
     </ActionButton>
@@ -28,7 +28,7 @@ function AnswerCorrectionForm({ visit, row }: Props) {
         <p>{because}</p>
         <div class="acts">
           <ActionButton action={`/corrections/${row.key}/confirmation`}>{words.confirm}</ActionButton>
-          {drop(words.decline)}
+          {renderDropButton(words.decline)}
         </div>
       </div>
     );
@@ -39,12 +39,12 @@ function AnswerCorrectionForm({ visit, row }: Props) {
       <p>
         {because} {seconds.length > 0 && words.whoCan({ names: visit.say.list(seconds) })}
       </p>
-      {row.proposedBy === visit.viewer.person && <div class="acts">{drop(words.withdraw)}</div>}
+      {row.proposedBy === visit.viewer.person && <div class="acts">{renderDropButton(words.withdraw)}</div>}
     </>
   );
 }
 
-function Signatures({ visit, row: { state, proposedBy, proposedAt, settledBy, settledAt, told } }: Props) {
+function CorrectionTimeline({ visit, row: { state, proposedBy, proposedAt, settledBy, settledAt, told } }: Props) {
   const words = visit.words.custody.corrections;
   const settled =
     state === 'made' ? words.confirmedBy : settledBy === proposedBy ? words.withdrawnBy : words.declinedBy;
@@ -53,12 +53,12 @@ function Signatures({ visit, row: { state, proposedBy, proposedAt, settledBy, se
     <ul class="news">
       <li>
         {words.enteredBy({ name: visit.name(proposedBy) })}
-        <span>{visit.when(proposedAt)}</span>
+        <span>{visit.formatDayAndTime(proposedAt)}</span>
       </li>
       {settledBy && settledAt && !wasAlone && (
         <li>
           {settled({ name: visit.name(settledBy) })}
-          <span>{visit.when(settledAt)}</span>
+          <span>{visit.formatDayAndTime(settledAt)}</span>
         </li>
       )}
       {told.length > 0 && <li>{words.told({ names: visit.say.list(told.map((party) => visit.name(party))) })}</li>}
@@ -80,7 +80,7 @@ export function CorrectionPage({
     <div class="slim corrections">
       <BackToLot visit={visit} lot={lot} />
       <h1>
-        {entryName(visit, custody, row)}. <b>{words.states[row.state]}</b>
+        {formatEntryTitle(visit, custody, row)}. <b>{words.states[row.state]}</b>
       </h1>
       <CorrectionErrors visit={visit} />
       <dl class="before-after">
@@ -104,7 +104,7 @@ export function CorrectionPage({
           <button class="btn wide">{words.acknowledge}</button>
         </PostForm>
       )}
-      <Signatures visit={visit} row={row} />
+      <CorrectionTimeline visit={visit} row={row} />
       {isMade && (
         <p class="foot">
           <a href={`/lots/${lot}?asOf=${row.since - 1}`}>{words.asItWas}</a>

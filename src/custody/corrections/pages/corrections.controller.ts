@@ -1,4 +1,4 @@
-// Choosing an entry, correcting it, and answering a correction.
+// Page routes for choosing an entry, correcting it, and confirming, declining or acknowledging a correction.
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { AcknowledgeCorrection, ConfirmCorrection, DropCorrection } from '../correction.commands.ts';
@@ -39,7 +39,7 @@ export class CorrectionPages {
       params: { lot = '' },
       query: { cursor },
     } = visit;
-    return this.show(visit, (tables, custody) => {
+    return this.showToSignedInReader(visit, (tables, custody) => {
       if (!findLotUnchecked(custody, lot)) notFound('lot', lot);
       return EntriesPage({ visit, custody, lot, page: listLotEntries(tables, viewer, lot, { after: cursor }) });
     });
@@ -51,7 +51,7 @@ export class CorrectionPages {
       viewer,
       params: { lot = '', entry: position = '' },
     } = visit;
-    return this.show(visit, (tables, custody) => {
+    return this.showToSignedInReader(visit, (tables, custody) => {
       const entry = findLotEntry(tables, viewer, lot, Number(position)) ?? notFound('entry', position);
       return EntryPage({
         visit,
@@ -85,7 +85,7 @@ export class CorrectionPages {
       viewer,
       params: { correction: id = '' },
     } = visit;
-    return this.show(visit, (tables, custody) => {
+    return this.showToSignedInReader(visit, (tables, custody) => {
       const row = correctionById(tables, viewer, id) ?? notFound('correction', id);
       return CorrectionPage({ visit, custody, row, isUnread: isUnread(tables, viewer, id) });
     });
@@ -112,8 +112,11 @@ export class CorrectionPages {
     return this.forms.carryOut(command, acting, '/');
   }
 
-  /** Redirects to sign-in first, because readers may arrive from a link in an email. */
-  private async show(
+  /**
+   * Shows a page. A reader who is not signed in is redirected to sign in, because readers may arrive from a link in an
+   * email.
+   */
+  private async showToSignedInReader(
     visit: Visit,
     draw: (tables: CorrectionTables, custody: CustodyTables) => VNode,
   ): Promise<Html | SeeOther> {

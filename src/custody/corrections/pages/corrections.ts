@@ -12,14 +12,14 @@ export interface CorrectionPageProps {
 
 export const entryPath = ({ lot, entry }: Pick<EntryRow, 'lot' | 'entry'>): string => `/lots/${lot}/entries/${entry}`;
 
-export const lotName = ({ words }: Visit, lot: string): string =>
+export const formatLotName = ({ words }: Visit, lot: string): string =>
   words.materials.number({ number: formatLotNumber(lotNumberOf(lot)) });
 
 export const mayConfirmCorrection = ({ people, viewer }: Visit, row: CorrectionRow): boolean =>
   possibleConfirmersOf(people, row).includes(viewer.person ?? '');
 
 /** For example, `Intake of glass`. */
-export function entryName(
+export function formatEntryTitle(
   visit: Visit,
   custody: CustodyTables,
   { cause, material }: Pick<EntryRow, 'cause' | 'material'>,
@@ -32,5 +32,5 @@ export function entryName(
 export function summariseCorrection(visit: Visit, custody: CustodyTables, row: CorrectionRow): string {
   const { insteadOf, nothing } = visit.words.custody.corrections;
   const right = row.quantity.amount === '0' ? nothing : formatExactQuantity(visit, row.quantity);
-  return `${entryName(visit, custody, row)}: ${insteadOf({ right, wrong: formatExactQuantity(visit, row.was) })}`;
+  return `${formatEntryTitle(visit, custody, row)}: ${insteadOf({ right, wrong: formatExactQuantity(visit, row.was) })}`;
 }

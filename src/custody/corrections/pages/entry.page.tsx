@@ -3,7 +3,7 @@ import { mayCorrect, type CorrectionRow, type EntryRow } from '../index.ts';
 import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { entryName, entryPath, type CorrectionPageProps } from './corrections.ts';
+import { formatEntryTitle, entryPath, type CorrectionPageProps } from './corrections.ts';
 import { BackToLot, CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
 import { CorrectionErrors } from './refused.page.tsx';
 
@@ -45,11 +45,11 @@ export function EntryPage({
     <div class="slim corrections">
       <BackToLot visit={visit} lot={entry.listedOn} />
       <h1>
-        {entryName(visit, custody, entry)}:{' '}
+        {formatEntryTitle(visit, custody, entry)}:{' '}
         <b>{entry.amount === '0' ? words.struck : formatExactQuantity(visit, entry)}</b>
       </h1>
       <p class="quote">
-        {words.enteredBy({ name: visit.name(entry.by) })}, {visit.when(entry.at)}
+        {words.enteredBy({ name: visit.name(entry.by) })}, {visit.formatDayAndTime(entry.at)}
       </p>
       <CorrectionErrors visit={visit} />
       <WaitingCorrections {...shown} />

@@ -5,13 +5,19 @@ import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { entryName, entryPath, lotName, summariseCorrection, type CorrectionPageProps } from './corrections.ts';
+import {
+  formatEntryTitle,
+  entryPath,
+  formatLotName,
+  summariseCorrection,
+  type CorrectionPageProps,
+} from './corrections.ts';
 
 type Corrections = CorrectionPageProps & { readonly rows: readonly CorrectionRow[] };
 
 export const BackToLot = ({ visit, lot }: { readonly visit: Visit; readonly lot: string }) => (
   <p class="when">
-    <a href={visit.to(`/lots/${lot}`)}>{lotName(visit, lot)}</a>
+    <a href={visit.to(`/lots/${lot}`)}>{formatLotName(visit, lot)}</a>
   </p>
 );
 
@@ -42,7 +48,7 @@ export function CorrectionsOfLot({ rows, visit, custody }: Corrections) {
           <li>
             <CorrectionLink visit={visit} custody={custody} row={row} />
             <span>
-              {visit.name(row.proposedBy)}, {visit.when(row.proposedAt)}
+              {visit.name(row.proposedBy)}, {visit.formatDayAndTime(row.proposedAt)}
               {row.reason !== null && `: ${row.reason}`}
             </span>
           </li>
@@ -72,10 +78,11 @@ export function EntriesPage({
         {rows.map((row) => (
           <li>
             <a href={visit.to(entryPath(row))}>
-              {entryName(visit, custody, row)}: {row.amount === '0' ? words.struck : formatExactQuantity(visit, row)}
+              {formatEntryTitle(visit, custody, row)}:{' '}
+              {row.amount === '0' ? words.struck : formatExactQuantity(visit, row)}
             </a>
             <span>
-              {visit.name(row.by)}, {visit.when(row.at)}
+              {visit.name(row.by)}, {visit.formatDayAndTime(row.at)}
             </span>
           </li>
         ))}

@@ -26,7 +26,7 @@ export function CorrectionErrors({ visit }: { readonly visit: Visit }) {
                 {act.quantity && `: ${formatExactQuantity(visit, act.quantity)}`}
               </a>
               <span>
-                {visit.name(act.by)}, {visit.when(act.at)}
+                {visit.name(act.by)}, {visit.formatDayAndTime(act.at)}
               </span>
             </li>
           ))}

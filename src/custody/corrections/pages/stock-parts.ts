@@ -1,5 +1,5 @@
 // What corrections add to the stock page and to a lot's page.
-import { correctionsView, findCorrections, listLotEntries, mayCorrect, unreadCorrections } from '../index.ts';
+import { correctionsView, findCorrections, listLotEntries, mayCorrect, listUnreadCorrections } from '../index.ts';
 import { findLotUnchecked, materialCustodyView, type CustodyTables } from '#custody';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { entryPath, mayConfirmCorrection, summariseCorrection } from './corrections.ts';
@@ -27,7 +27,7 @@ export const correctionsParts: StockParts = {
     const toConfirm = isOfficer
       ? findCorrections(tables, viewer, { state: 'waiting' }).rows.filter((row) => mayConfirmCorrection(visit, row))
       : [];
-    return [...toConfirm, ...unreadCorrections(tables, viewer)].map((row) => {
+    return [...toConfirm, ...listUnreadCorrections(tables, viewer)].map((row) => {
       const [summary, href] = [summariseCorrection(visit, custody, row), `/corrections/${row.key}`];
       return row.state === 'waiting'
         ? {

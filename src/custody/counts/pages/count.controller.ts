@@ -27,7 +27,7 @@ import { placeOptions } from '../../lots/pages/place-options.ts';
 import { pathAfterSheet, toCountPlaceCommand, FilledCount } from './count.form.ts';
 import { CountPage } from './count.page.tsx';
 import { CountsPage } from './counts.page.tsx';
-import { mayConfirm } from './may-confirm.ts';
+import { mayConfirmCount } from './may-confirm.ts';
 import { SheetPage } from './sheet.page.tsx';
 
 /** The time of the count in epoch ms: the time that the user entered, or else when the sheet was first opened. */
@@ -167,14 +167,14 @@ export class StockCountPages {
   private async countOmittedLots(visit: Visit, { place, location, occurredAt, lots }: Count): Promise<number> {
     const counted = new Set(lots.map(({ lot }) => lot));
     const there = [...lotsAt(await this.readCustodyAt(visit, msOf(occurredAt)), { key: place, name: location })];
-    const isSeen = ({ owner, custodian }: LotRow) => maySee(visit.viewer, membersAnd(owner, custodian));
-    return there.filter((lot) => !counted.has(lot.key) && isSeen(lot)).length;
+    const isVisibleToViewer = ({ owner, custodian }: LotRow) => maySee(visit.viewer, membersAnd(owner, custodian));
+    return there.filter((lot) => !counted.has(lot.key) && isVisibleToViewer(lot)).length;
   }
 
   /** Dry-runs each confirmation that awaits the reader, and returns the amount that it would book, by lot. */
   private async previewBookings(visit: Visit, count: Count): Promise<Map<string, string>> {
     const [amounts, actor] = [new Map<string, string>(), visit.viewer.person];
-    if (actor === undefined || visit.isPast || !mayConfirm(visit, count)) return amounts;
+    if (actor === undefined || visit.isPast || !mayConfirmCount(visit, count)) return amounts;
     const executor = this.modules.get(CommandExecutor, { strict: false });
     for (const { count: sheet, lot } of count.lots.filter(({ outcome }) => outcome === 'waiting')) {
       const command = Object.assign(new ConfirmCountedLot(), { count: sheet, lot });

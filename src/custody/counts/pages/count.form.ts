@@ -38,8 +38,8 @@ export class FilledCount {
 }
 
 /**
- * The URL to go to after a sheet is recorded. All sheets share the first one's time, so they page through the same
- * lots.
+ * The URL to go to after a count sheet is recorded: the next sheet, or else the result. Every sheet uses the first
+ * sheet's time, so that all of them page through the same list of lots.
  */
 export function pathAfterSheet({ place, occurredAt, sheet, hasNext }: FilledCount, count: string | undefined): string {
   if (!hasNext) return `/counts/${count}`;

@@ -5,14 +5,14 @@ import type { CustodyTables } from '#custody';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
-import { MaterialPatterns, patternFillOf, Swatch } from '#web/kit/material.tsx';
+import { MaterialPatterns, patternFillOf, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
-import { lotName } from '../../enforcement/pages/refused-lot.tsx';
-import { mayConfirm } from './may-confirm.ts';
+import { formatLotName } from '../../enforcement/pages/refused-lot.tsx';
+import { mayConfirmCount } from './may-confirm.ts';
 
 interface CountPageProps {
   readonly visit: Visit;
@@ -31,7 +31,7 @@ const formatLineAmount = (visit: Visit, { unit }: CountLine, amount: string): st
 
 const LotLink = ({ visit, tables, line }: CountLineProps) => (
   <a href={visit.to(`/lots/${line.lot}`)}>
-    {lotName(visit, line.lot)}, {materialInSentence(visit, tables, line.material)}
+    {formatLotName(visit, line.lot)}, {materialInSentence(visit, tables, line.material)}
   </a>
 );
 
@@ -67,12 +67,12 @@ function describeRevisedDifference({ visit, line, toBook }: CountLineProps): str
       });
 }
 
-function Difference(props: CountLineProps) {
+function CountDifferenceSection(props: CountLineProps) {
   const { visit, count, line } = props;
   const { counts: words } = visit.words.custody;
   const isShort = line.difference.startsWith('-');
   const isOpen = line.outcome === 'waiting' && !visit.isPast;
-  const confirms = isOpen && mayConfirm(visit, count);
+  const confirms = isOpen && mayConfirmCount(visit, count);
   const path = `/counts/${line.count}/lots/${line.lot}`;
   const outcomes = { ...words.outcomes, booked: isShort ? words.lost : words.found };
   const state = confirms ? words.check : outcomes[line.outcome as Outcome];
@@ -120,10 +120,10 @@ export function CountPage(seen: CountPageProps) {
     count: { lots, location, countedBy, occurredAt },
   } = seen;
   const { counts: words } = visit.words.custody;
-  const matches = ({ difference, booked }: CountLine): boolean => difference === '0' && booked === '0';
-  const [matching, differing] = [lots.filter(matches), lots.filter((line) => !matches(line))];
+  const matchesBooks = ({ difference, booked }: CountLine): boolean => difference === '0' && booked === '0';
+  const [matching, differing] = [lots.filter(matchesBooks), lots.filter((line) => !matchesBooks(line))];
   const isPartial = uncounted > 0 && differing.length === 0;
-  const rank = ({ outcome }: CountLine): number => (outcome === 'waiting' ? 0 : 1);
+  const rankWaitingFirst = ({ outcome }: CountLine): number => (outcome === 'waiting' ? 0 : 1);
   return (
     <>
       <MaterialPatterns codes={lots.map(({ material }) => material)} />
@@ -141,16 +141,16 @@ export function CountPage(seen: CountPageProps) {
       <ErrorSummary visit={visit} />
       <div class="count-result">
         {differing
-          .toSorted((a, b) => rank(a) - rank(b))
+          .toSorted((a, b) => rankWaitingFirst(a) - rankWaitingFirst(b))
           .map((line) => (
-            <Difference {...seen} line={line} />
+            <CountDifferenceSection {...seen} line={line} />
           ))}
         {matching.length > 0 && (
           <Section title={words.outcomes.agrees}>
             <ul class="news pieces">
               {matching.map((line) => (
                 <li>
-                  <Swatch code={line.material} />
+                  <MaterialSwatch code={line.material} />
                   <div>
                     <LotLink {...seen} line={line} />
                     <span>{formatLineAmount(visit, line, line.counted)}</span>
@@ -169,7 +169,7 @@ export function CountPage(seen: CountPageProps) {
 }
 
 /** The notice on a lot's page while a count's difference awaits confirmation. */
-export function WaitingCount({ visit, line }: Pick<CountLineProps, 'visit' | 'line'>) {
+export function UnconfirmedCountNotice({ visit, line }: Pick<CountLineProps, 'visit' | 'line'>) {
   const text = visit.words.custody.counts.inDoubt({ amount: formatLineAmount(visit, line, line.counted) });
   return (
     <p class="quote">

@@ -3,12 +3,12 @@ import type { Count } from '../index.ts';
 import type { CustodyTables, LotRow } from '#custody';
 import { AmountField } from '#web/kit/amount.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
-import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
-import { lotName, RefusedLot } from '../../enforcement/pages/refused-lot.tsx';
+import { formatLotName, RefusedLotNotice } from '../../enforcement/pages/refused-lot.tsx';
 import { LOTS_PER_SHEET } from './count.form.ts';
 
 interface Sheet {
@@ -18,7 +18,10 @@ interface Sheet {
   readonly occurredAt: string;
   /** The lots of all sheets together. */
   readonly all: readonly LotRow[];
-  /** Whether other lots were merged into this one. If so, the source of its first load no longer describes it. */
+  /**
+   * Whether other lots were merged into the given lot. If so, the sheet hides its provenance, which describes only the
+   * first load.
+   */
   readonly isHeap: (lot: string) => boolean;
   /** The sheet number, starting at 1. */
   readonly sheet: number;
@@ -30,9 +33,9 @@ export function SheetPage({ visit, tables, place, occurredAt, all, isHeap, sheet
   const { sheet: words, all: allCounts } = visit.words.custody.counts;
   const sheets = Math.ceil(all.length / LOTS_PER_SHEET);
   const lots = all.slice((sheet - 1) * LOTS_PER_SHEET, sheet * LOTS_PER_SHEET);
-  const label = (lot: LotRow): string =>
-    `${lotName(visit, lot.key)}, ${materialInSentence(visit, tables, lot.material)}`;
-  const hint = (lot: LotRow): string => (isHeap(lot.key) ? words.heap : lot.provenance);
+  const formatLotLabel = (lot: LotRow): string =>
+    `${formatLotName(visit, lot.key)}, ${materialInSentence(visit, tables, lot.material)}`;
+  const describeLotOrigin = (lot: LotRow): string => (isHeap(lot.key) ? words.heap : lot.provenance);
   return (
     <div class="count-sheet">
       <MaterialPatterns codes={lots.map(({ material }) => material)} />
@@ -46,8 +49,11 @@ export function SheetPage({ visit, tables, place, occurredAt, all, isHeap, sheet
         <Phrase of={words.heading({ place: place.name })} />
       </h1>
       <p class="quote">{lots.length === 0 ? words.empty : words.how({ when: visit.say.dayAndTime(occurredAt) })}</p>
-      <ErrorSummary visit={visit} labels={Object.fromEntries(lots.map((lot) => [`amounts.${lot.key}`, label(lot)]))} />
-      <RefusedLot visit={visit} />
+      <ErrorSummary
+        visit={visit}
+        labels={Object.fromEntries(lots.map((lot) => [`amounts.${lot.key}`, formatLotLabel(lot)]))}
+      />
+      <RefusedLotNotice visit={visit} />
       {lots.length > 0 && (
         <PostForm action="/counts">
           <input type="hidden" name="place" value={place.key} />
@@ -58,12 +64,12 @@ export function SheetPage({ visit, tables, place, occurredAt, all, isHeap, sheet
           <ul>
             {lots.map((lot) => (
               <li>
-                <Swatch code={lot.material} />
+                <MaterialSwatch code={lot.material} />
                 <AmountField
                   visit={visit}
                   name={`amounts.${lot.key}`}
-                  label={label(lot)}
-                  hint={hint(lot)}
+                  label={formatLotLabel(lot)}
+                  hint={describeLotOrigin(lot)}
                   unit={quantityOf(lot).unit}
                 />
               </li>

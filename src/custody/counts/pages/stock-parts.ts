@@ -1,8 +1,8 @@
 // What stock counts add to the stock page and to a lot's page.
 import { stockCountsView } from '../counts.view.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
-import { WaitingCount } from './count.page.tsx';
-import { mayConfirm } from './may-confirm.ts';
+import { UnconfirmedCountNotice } from './count.page.tsx';
+import { mayConfirmCount } from './may-confirm.ts';
 
 export const countsParts: StockParts = {
   links: (visit) =>
@@ -15,7 +15,7 @@ export const countsParts: StockParts = {
     const { waits, review } = visit.words.custody.counts;
     const { rows } = (await visit.read(stockCountsView)).count.list({ where: { state: 'waiting' } });
     return rows
-      .filter((count) => mayConfirm(visit, count))
+      .filter((count) => mayConfirmCount(visit, count))
       .map(({ key, countedBy, location, waiting }) => ({
         kind: 'counts',
         urgency: 'normal',
@@ -31,6 +31,6 @@ export const countsParts: StockParts = {
       where: { lot: lot.key, outcome: 'waiting' },
       limit: 1,
     }).rows;
-    return { notice: line && WaitingCount({ visit, line }) };
+    return { notice: line && UnconfirmedCountNotice({ visit, line }) };
   },
 };

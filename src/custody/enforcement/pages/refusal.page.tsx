@@ -1,10 +1,10 @@
 import { ErrorSummary } from '#web/kit/form.tsx';
-import { Roll } from '#web/kit/roll.tsx';
-import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
+import { RollBarWithCounts } from '#web/kit/roll.tsx';
+import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { DecidingRule, RefusalExplained } from './refusal.ts';
 
-function Rule({
+function DecidingRuleDetails({
   visit,
   rule: { protocol, title, says, decided, vote, standing },
 }: {
@@ -18,7 +18,7 @@ function Rule({
       {says.map((text) => (
         <p>{text}</p>
       ))}
-      {standing?.count && <Roll visit={visit} vote={{ ...standing.count, quorum: undefined }} />}
+      {standing?.count && <RollBarWithCounts visit={visit} vote={{ ...standing.count, quorum: undefined }} />}
       <p>
         {decided}{' '}
         {vote ? (
@@ -42,7 +42,7 @@ interface RefusalProps {
 }
 
 /** Shown at the top of a rejected form: the rules behind a refusal by protocol, or else the usual error summary. */
-export function Refusal({ visit, refusal, labels }: RefusalProps) {
+export function RefusalNotice({ visit, refusal, labels }: RefusalProps) {
   const { refused, offer, answer, ask } = visit.words.materials;
   if (!refusal)
     return (
@@ -69,7 +69,7 @@ export function Refusal({ visit, refusal, labels }: RefusalProps) {
         <p>{text}</p>
       ))}
       {rules.map((rule) => (
-        <Rule visit={visit} rule={rule} />
+        <DecidingRuleDetails visit={visit} rule={rule} />
       ))}
       <h3>{refused.now}</h3>
       <ul>
@@ -83,7 +83,7 @@ export function Refusal({ visit, refusal, labels }: RefusalProps) {
         )}
       </ul>
       {isOnRecord && <p class="soft">{visit.viewer.member ? visit.words.refused.onRecord : refused.seen}</p>}
-      {refusal.quotable && <QuoteThis visit={visit} kind="refusal" {...refusal.quotable} />}
+      {refusal.quotable && <QuoteThisButton visit={visit} kind="refusal" {...refusal.quotable} />}
     </div>
   );
 }

@@ -3,12 +3,12 @@ import { lotNumberOf } from '#custody';
 import type { Visit } from '#web/visit.ts';
 import { formatLotNumber } from '../../lots/pages/naming.ts';
 
-export const lotName = ({ words }: Visit, lot: string): string =>
+export const formatLotName = ({ words }: Visit, lot: string): string =>
   words.materials.number({ number: formatLotNumber(lotNumberOf(lot)) });
 
-export function RefusedLot({ visit }: { readonly visit: Visit }) {
+export function RefusedLotNotice({ visit }: { readonly visit: Visit }) {
   const lot = visit.refused?.rejection.details['lot'];
   return typeof lot === 'string' ? (
-    <p class="err">{visit.words.custody.counts.refusedFor({ lot: lotName(visit, lot) })}</p>
+    <p class="err">{visit.words.custody.counts.refusedFor({ lot: formatLotName(visit, lot) })}</p>
   ) : null;
 }

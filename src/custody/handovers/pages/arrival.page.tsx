@@ -4,13 +4,13 @@ import type { CustodyTables, TransferRow } from '#custody';
 import { dimensionOf, quantityOf, Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
 import { AmountField, formatExactQuantity, formatExactNumber, unitName } from '#web/kit/amount.tsx';
-import { Attachment } from '#web/kit/file.tsx';
+import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { fieldErrorOf, Field, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { describeOwner } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { parseArrivalAmounts } from './handovers.form.ts';
 import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, type Load } from './load.tsx';
 
@@ -84,15 +84,15 @@ function ArrivedAmountField({ visit, transfer }: ArrivalPageProps) {
   );
 }
 
-/** Only members can file evidence. */
-function Photo({ visit, transfer }: ArrivalPageProps) {
+/** The upload field for a photo of the load. Shown only to members, because only members can file evidence. */
+function ArrivalPhotoField({ visit, transfer }: ArrivalPageProps) {
   const { show, photo } = visit.words.custody.handovers.arrival;
   return visit.viewer.member ? (
-    <Attachment visit={visit} label={show({ giver: giverNameOf(visit, transfer) })} camera={photo} />
+    <EvidenceUploadField visit={visit} label={show({ giver: giverNameOf(visit, transfer) })} camera={photo} />
   ) : null;
 }
 
-function RefusedPart(seen: ArrivalPageProps) {
+function RefusedPartFields(seen: ArrivalPageProps) {
   const { visit, transfer } = seen;
   const words = visit.words.custody.handovers.arrival;
   const reasons = [...words.reasons.map((reason) => [reason, reason]), ['', words.other]];
@@ -109,13 +109,15 @@ function RefusedPart(seen: ArrivalPageProps) {
         ))}
       </div>
       <Field visit={visit} name="note" label={words.note} />
-      <Photo {...seen} />
+      <ArrivalPhotoField {...seen} />
     </details>
   );
 }
 
-/** Suggests the place where the receiver keeps their newest lot. */
-function WhereAndWhen({ visit, tables, transfer: { to, lot } }: ArrivalPageProps) {
+/**
+ * The fields for where the load is stored and when it arrived. The place defaults to that of the receiver's newest lot.
+ */
+function ArrivalPlaceAndTimeFields({ visit, tables, transfer: { to, lot } }: ArrivalPageProps) {
   const {
     materials: { answer },
     custody: {
@@ -172,7 +174,7 @@ export function ArrivalPage(seen: ArrivalPageProps) {
         <h1>{words.title({ giver: giverNameOf(visit, transfer) })}</h1>
         <a href={`/lots/${transfer.lot}`}>{back}</a>
       </div>
-      <Refusal visit={visit} refusal={refusal} labels={labels} />
+      <RefusalNotice visit={visit} refusal={refusal} labels={labels} />
       <PostForm id="arrival" action={`/transfers/${transfer.key}/arrival`} onBehalfOf={onBehalfOf(visit, transfer.to)}>
         <ArrivedAmountField {...seen} />
         <p class="load-says">
@@ -184,8 +186,8 @@ export function ArrivalPage(seen: ArrivalPageProps) {
         <div id="load" data-preview hidden={!visit.refused}>
           {load && <LoadBar visit={visit} material={transfer.material} load={load} />}
         </div>
-        <RefusedPart {...seen} />
-        <WhereAndWhen {...seen} />
+        <RefusedPartFields {...seen} />
+        <ArrivalPlaceAndTimeFields {...seen} />
         <p class="lead">
           {answer.terms({
             giver: visit.name(transfer.from),

@@ -16,7 +16,7 @@ import type { Visit } from '#web/visit.ts';
 import { RequestForm } from '../../lots/pages/acts.page.tsx';
 import { formatLotNumber, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { hasLoads } from '../../lots/pages/requests.ts';
 
 interface RequestPageProps {
@@ -47,7 +47,7 @@ export function RequestMaterialPage({
         <b>{words.title}</b>
       </h1>
       <p class="big">{parties.length > 0 ? words.lead : words.representativesOnly}</p>
-      <Refusal visit={visit} refusal={refusal} labels={{ material: intake.material, amount: intake.amount }} />
+      <RefusalNotice visit={visit} refusal={refusal} labels={{ material: intake.material, amount: intake.amount }} />
       {parties.length > 0 && (
         <RequestForm visit={visit} action="/requests" as={parties}>
           <Select visit={visit} name="material" label={intake.material} options={[['', intake.choose], ...options]} />
@@ -67,7 +67,7 @@ export function RequestMaterialPage({
 }
 
 /** Lists the newest available lots of the requested material that a keeper can hand over. */
-export function ChooseLot({ visit, tables, request }: RequestPageProps & { readonly request: RequestRow }) {
+export function ChooseLotForRequest({ visit, tables, request }: RequestPageProps & { readonly request: RequestRow }) {
   const { key, material, holder } = request;
   const {
     materials,

@@ -1,7 +1,7 @@
 // Lists a lot's offers that were declined, withdrawn or expired.
 import { listTransfers, type CustodyTables, type LotRow } from '#custody';
 import { Section } from '#web/kit/section.tsx';
-import { Steps } from '#web/kit/steps.tsx';
+import { DatedStepList } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
 
 const MAX_OFFERS = 10;
@@ -18,7 +18,7 @@ export function renderEndedOffers(visit: Visit, { key: lot }: LotRow, tables: Cu
   );
   return steps.length === 0 ? undefined : (
     <Section title={ended.title}>
-      <Steps visit={visit} steps={steps.toReversed()} />
+      <DatedStepList visit={visit} steps={steps.toReversed()} />
     </Section>
   );
 }

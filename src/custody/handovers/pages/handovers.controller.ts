@@ -14,7 +14,7 @@ import {
 import { defenceLogView, findEvidence } from '#defence/defence-log';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
-import { casesOnHandover } from '#history/cases/pages/on-subject.tsx';
+import { renderHandoverCases } from '#history/cases/pages/on-subject.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -43,7 +43,7 @@ async function loadHandoverPageData(visit: Visit) {
   return { visit, tables, governance, refusal: explainRuleRefusal(visit, governance, await visit.read(mandatesView)) };
 }
 
-async function transferOf(visit: Visit): Promise<TransferRow> {
+async function requireTransferFromPath(visit: Visit): Promise<TransferRow> {
   const id = visit.params['transfer'] ?? '';
   return transferById(await visit.read(materialCustodyView), visit.viewer, id) ?? notFound('transfer', id);
 }
@@ -96,7 +96,7 @@ export class HandoverPages {
   @Page('transfers/:transfer/arrival')
   async arrival(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, people, now, isPast, refused, words } = visit;
-    const seen = { ...(await loadHandoverPageData(visit)), transfer: await transferOf(visit) };
+    const seen = { ...(await loadHandoverPageData(visit)), transfer: await requireTransferFromPath(visit) };
     const { tables, governance, transfer } = seen;
     const page = {
       title: words.custody.handovers.arrival.title({ giver: giverNameOf(visit, transfer) }),
@@ -114,7 +114,7 @@ export class HandoverPages {
     const photos = ((transfer.evidence ?? []) as readonly string[]).flatMap(
       (hash) => findEvidence(defence, viewer, hash) ?? [],
     );
-    const cases = await casesOnHandover(visit, transfer);
+    const cases = await renderHandoverCases(visit, transfer);
     return this.pages.show(visit, { ...page, main: RecordPage({ ...seen, photos, cases }) });
   }
 
@@ -126,7 +126,7 @@ export class HandoverPages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     return this.forms.carryOut(
-      toAcceptOfferCommand(visit, await transferOf(visit), filled),
+      toAcceptOfferCommand(visit, await requireTransferFromPath(visit), filled),
       acting,
       `/transfers/${filled.transfer}/arrival`,
     );

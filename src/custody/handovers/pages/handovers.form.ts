@@ -84,7 +84,10 @@ export function toOfferCommand(visit: Visit, filled: FilledOffer): OfferCustody 
   );
 }
 
-/** Omits `arrived` if the field still shows the offered amount. */
+/**
+ * Parses the typed amounts that arrived and were refused. `arrived` is left out if its field still shows the offered
+ * amount.
+ */
 export function parseArrivalAmounts(
   visit: Visit,
   offer: TransferRow,

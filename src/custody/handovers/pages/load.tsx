@@ -34,7 +34,10 @@ export function breakDownLoad(
 export const formatNonBreaking = (visit: Visit, amount: Quantity): string =>
   formatExactQuantity(visit, amount).replaceAll(' ', '\u00a0');
 
-/** Falls back to the party's name, because outside parties cannot see who acts for the community. */
+/**
+ * The name of the person who made the offer. Falls back to their party's name, because outside parties cannot see who
+ * acts for the community.
+ */
 export const giverNameOf = (visit: Visit, { offeredBy, from }: TransferRow): string =>
   visit.nameOf(offeredBy) ?? visit.name(from);
 
@@ -67,7 +70,7 @@ export function LoadBar({
   const words = visit.words.custody.handovers.load;
   const [accepted, refused] = [Number(load.accepted.amount), Number(load.refused.amount)];
   const missing = load.isOver ? 0 : Number(load.difference.amount);
-  const share = (part: number): string => `${((100 * part) / (accepted + refused + missing)).toFixed(2)}%`;
+  const toPercentWidth = (part: number): string => `${((100 * part) / (accepted + refused + missing)).toFixed(2)}%`;
   const key = [
     [words.accepted, load.accepted],
     [words.refused, load.refused],
@@ -77,9 +80,15 @@ export function LoadBar({
     <>
       <MaterialPatterns codes={[material]} />
       <svg class="roll" aria-hidden="true">
-        <rect width={share(accepted)} height="100%" fill={patternFillOf(material)} />
-        <rect x={share(accepted)} width={share(refused)} height="100%" fill="url(#p-no)" />
-        <rect class="load-gap" x={share(accepted + refused)} y="2%" width={share(missing)} height="96%" />
+        <rect width={toPercentWidth(accepted)} height="100%" fill={patternFillOf(material)} />
+        <rect x={toPercentWidth(accepted)} width={toPercentWidth(refused)} height="100%" fill="url(#p-no)" />
+        <rect
+          class="load-gap"
+          x={toPercentWidth(accepted + refused)}
+          y="2%"
+          width={toPercentWidth(missing)}
+          height="96%"
+        />
       </svg>
       <dl class="key">
         {key.map(([name, amount]) => (

@@ -4,10 +4,10 @@ import { commandIdOfRequest, derivedId, quantityOf } from '#kernel';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from '../../lots/pages/acts.ts';
-import { HandOver } from '../../lots/pages/acts.page.tsx';
+import { OfferLotForm } from '../../lots/pages/acts.page.tsx';
 import { formatLotNumber, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { describeRequestedMaterial } from '../../lots/pages/requests.ts';
 import { suggestNextLoad, RequestedLoads } from './requested-loads.tsx';
 
@@ -20,7 +20,10 @@ interface OfferPageProps {
   readonly refusal: RefusalExplained | undefined;
 }
 
-/** If the user went back and resubmitted the form with changes, describes the offer that it has already made. */
+/**
+ * A user may go back and submit the offer form again with different values. In that case, returns a sentence about the
+ * offer that their first submission made.
+ */
 function describeEarlierOffer(visit: Visit, tables: CustodyTables): string | undefined {
   const { viewer, refused, words } = visit;
   if (refused?.rejection.name !== 'IdempotencyKeyReused') return undefined;
@@ -28,7 +31,10 @@ function describeEarlierOffer(visit: Visit, tables: CustodyTables): string | und
   const offer = transferById(tables, viewer, id);
   return (
     offer &&
-    words.custody.handovers.offer.another({ amount: visit.amount(quantityOf(offer)), receiver: visit.name(offer.to) })
+    words.custody.handovers.offer.another({
+      amount: visit.formatQuantity(quantityOf(offer)),
+      receiver: visit.name(offer.to),
+    })
   );
 }
 
@@ -59,11 +65,11 @@ export function OfferPage({ visit, tables, row, acts, request, refusal }: OfferP
       {question ? (
         <ErrorSummary visit={visit} text={question} />
       ) : (
-        <Refusal visit={visit} refusal={refusal} labels={{ amount: offer.amount, when: offer.when }} />
+        <RefusalNotice visit={visit} refusal={refusal} labels={{ amount: offer.amount, when: offer.when }} />
       )}
       <div class="lead near">
         {acts && (
-          <HandOver
+          <OfferLotForm
             visit={visit}
             row={row}
             acts={acts}

@@ -7,16 +7,16 @@ import type { EvidenceRow } from '#defence/defence-log';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
-import { Attachment } from '#web/kit/file.tsx';
+import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { Steps } from '#web/kit/steps.tsx';
-import { BothDates } from '#web/kit/timing.tsx';
+import { DatedStepList } from '#web/kit/steps.tsx';
+import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { quantityOf } from '#kernel';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import type { ArrivalPageProps } from './arrival.page.tsx';
 import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, formatNonBreaking } from './load.tsx';
@@ -26,7 +26,7 @@ interface RecordPageProps extends ArrivalPageProps {
   readonly cases: VNode | undefined;
 }
 
-function Difference({ visit, transfer }: RecordPageProps) {
+function DifferenceResponse({ visit, transfer }: RecordPageProps) {
   const { record: words, load } = visit.words.custody.handovers;
   const { key, lot, from, difference } = transfer;
   if (difference === 'tolerated') return <p>{load.tolerated({ percent: tolerancePercent(quantityOf(transfer)) })}</p>;
@@ -52,7 +52,7 @@ function Difference({ visit, transfer }: RecordPageProps) {
   );
 }
 
-function Remarks({ visit, transfer: { reason, refusedLot }, photos }: RecordPageProps) {
+function ReceiverRemarks({ visit, transfer: { reason, refusedLot }, photos }: RecordPageProps) {
   const {
     materials,
     custody: {
@@ -72,8 +72,8 @@ function Remarks({ visit, transfer: { reason, refusedLot }, photos }: RecordPage
   );
 }
 
-/** Only members can file evidence. */
-function AddPhoto({ visit, transfer: { key, lot, to } }: RecordPageProps) {
+/** The form for adding a photo to an accepted load. Shown only to members, because only members can file evidence. */
+function AddPhotoForm({ visit, transfer: { key, lot, to } }: RecordPageProps) {
   const { photo } = visit.words.custody.handovers.record;
   if (visit.isPast || !visit.viewer.member || !viewerActsFor(visit, to, 'transfers')) return null;
   return (
@@ -81,7 +81,7 @@ function AddPhoto({ visit, transfer: { key, lot, to } }: RecordPageProps) {
       <summary>{photo.open}</summary>
       <PostForm action={`/transfers/${key}/evidence`} onBehalfOf={onBehalfOf(visit, to)}>
         <input type="hidden" name="lot" value={lot} />
-        <Attachment visit={visit} label={photo.label} required />
+        <EvidenceUploadField visit={visit} label={photo.label} required />
         <div class="acts">
           <button class="btn line">{photo.act}</button>
         </div>
@@ -120,7 +120,10 @@ function buildHandoverTimeline(visit: Visit, transfer: TransferRow) {
   ].flatMap(({ at, text }) => (at === null ? [] : { at, text, isAhead: false }));
 }
 
-/** Shown for an offer that was never accepted only if a form for it was submitted too late. */
+/**
+ * Normally shows an accepted handover. It also shows the error when somebody submits a form for an offer that has
+ * already ended.
+ */
 export function RecordPage(seen: RecordPageProps) {
   const { visit, tables, transfer, refusal } = seen;
   const { record: words } = visit.words.custody.handovers;
@@ -130,7 +133,7 @@ export function RecordPage(seen: RecordPageProps) {
       <h1>
         {offerInWords(visit, tables, transfer)} <b>{differenceInWords(visit, load)}</b>
       </h1>
-      <Refusal
+      <RefusalNotice
         visit={visit}
         refusal={refusal}
         labels={{ explanation: words.explanation, evidence: words.photo.label }}
@@ -138,13 +141,13 @@ export function RecordPage(seen: RecordPageProps) {
       {transfer.state === 'accepted' && (
         <>
           <LoadBar visit={visit} material={transfer.material} load={load} />
-          <Difference {...seen} />
+          <DifferenceResponse {...seen} />
           <div class="lead">
-            <Remarks {...seen} />
+            <ReceiverRemarks {...seen} />
             <Section title={visit.words.materials.request.story}>
-              <Steps visit={visit} steps={buildHandoverTimeline(visit, transfer)} />
+              <DatedStepList visit={visit} steps={buildHandoverTimeline(visit, transfer)} />
               {transfer.arrivedAt && transfer.settledAt && isLate(transfer.arrivedAt, transfer.settledAt) && (
-                <BothDates
+                <HappenedAndRecordedDates
                   visit={visit}
                   timing={{ kind: 'late', happenedAt: transfer.arrivedAt, recordedAt: transfer.settledAt }}
                 />
@@ -153,7 +156,7 @@ export function RecordPage(seen: RecordPageProps) {
             {seen.cases}
             <CaseFileLink visit={visit} kind="handover" id={transfer.key} />
           </div>
-          <AddPhoto {...seen} />
+          <AddPhotoForm {...seen} />
         </>
       )}
       <p>

@@ -1,4 +1,4 @@
-// A request that takes several loads: those sent so far, what is still wanted, and what to offer next.
+// Shows a request that is met in several loads: the loads sent so far, the amount still wanted, and what to offer next.
 import { transferById, type CustodyTables, type LotRow, type RequestRow, type TransferRow } from '#custody';
 import { convert, dimensionOf, isPositive, quantityOf, subtract, type Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -12,20 +12,22 @@ interface RequestedLoadsProps {
   readonly request: RequestRow;
 }
 
-const loadsOf = ({ visit, tables, request }: RequestedLoadsProps): TransferRow[] =>
+const offeredOrAcceptedLoads = ({ visit, tables, request }: RequestedLoadsProps): TransferRow[] =>
   (request.loads as readonly string[])
     .flatMap((id) => transferById(tables, visit.viewer, id) ?? [])
     .filter(({ state }) => state === 'offered' || state === 'accepted');
 
-const sizeOf = ({ accepted, amount, unit }: TransferRow): Quantity => quantityOf({ amount: accepted ?? amount, unit });
+const loadQuantityOf = ({ accepted, amount, unit }: TransferRow): Quantity =>
+  quantityOf({ amount: accepted ?? amount, unit });
 
 /** The amounts of the loads that were accepted or are still on offer. */
-export const amountsSent = (seen: RequestedLoadsProps): Quantity[] => loadsOf(seen).map(sizeOf);
+export const amountsSent = (seen: RequestedLoadsProps): Quantity[] => offeredOrAcceptedLoads(seen).map(loadQuantityOf);
 
 const haveSameDimension = (a: Quantity, b: Quantity): boolean => dimensionOf(a.unit) === dimensionOf(b.unit);
 
 /**
- * Undefined if nothing is outstanding, if the request names a lot instead of an amount, or if units are incompatible.
+ * How much of the requested amount has not been sent yet. Undefined if nothing is outstanding, if the request names a
+ * lot instead of an amount, or if the units are incompatible.
  */
 function outstandingQuantity(seen: RequestedLoadsProps): Quantity | undefined {
   const { amount, unit } = seen.request;
@@ -51,8 +53,8 @@ export function suggestNextLoad(seen: RequestedLoadsProps, lot: LotRow): NextLoa
 }
 
 /**
- * Asks whether more loads will follow, unless the amounts settle it. The amounts are posted with the form, so that a
- * resubmission produces the same command.
+ * Asks whether more loads will follow. If the outstanding amount is known, posts the amounts in hidden fields instead,
+ * and the server works out the answer. Posting them means that a resubmitted form produces the same command.
  */
 export function MoreToComeField({
   visit,
@@ -86,7 +88,7 @@ export function MoreToComeField({
 export function RequestedLoads(seen: RequestedLoadsProps) {
   const { visit, request } = seen;
   const { loads: words } = visit.words.custody.handovers;
-  const [loads, wanted] = [loadsOf(seen), outstandingQuantity(seen)];
+  const [loads, wanted] = [offeredOrAcceptedLoads(seen), outstandingQuantity(seen)];
   if (loads.length === 0) return null;
   return (
     <Section title={words.title}>
@@ -95,7 +97,7 @@ export function RequestedLoads(seen: RequestedLoadsProps) {
           <li>
             <a href={visit.to(`/transfers/${load.key}`)}>
               {words[load.state === 'accepted' ? 'accepted' : 'offered']({
-                amount: formatExactQuantity(visit, sizeOf(load)),
+                amount: formatExactQuantity(visit, loadQuantityOf(load)),
               })}
             </a>{' '}
             <span>{visit.say.day(load.settledAt ?? load.offeredAt)}</span>

@@ -1,5 +1,5 @@
 // What handovers add to the stock page and to a lot's page.
-import { materialCustodyView, openDifferences, offersAwaitingConfirmation } from '#custody';
+import { materialCustodyView, listUnexplainedDifferences, offersAwaitingConfirmation } from '#custody';
 import { protocolStatusView } from '#governance';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
@@ -12,7 +12,7 @@ import { differenceInWords, breakDownLoad } from './load.tsx';
 
 const MAX_TASKS = 20;
 
-async function offersToConfirm(visit: Visit): Promise<Task[]> {
+async function offerConfirmationTasks(visit: Visit): Promise<Task[]> {
   const {
     viewer,
     people,
@@ -33,11 +33,11 @@ async function offersToConfirm(visit: Visit): Promise<Task[]> {
   }));
 }
 
-async function differencesToExplain(visit: Visit): Promise<Task[]> {
+async function differenceExplanationTasks(visit: Visit): Promise<Task[]> {
   const { viewer, words } = visit;
   const tables = await visit.read(materialCustodyView);
   return partiesForReaderTasks(visit)
-    .flatMap((from) => openDifferences(tables, viewer, { from, limit: MAX_TASKS }).rows)
+    .flatMap((from) => listUnexplainedDifferences(tables, viewer, { from, limit: MAX_TASKS }).rows)
     .map((row) => {
       const received = words.custody.handovers.record.received({
         receiver: visit.name(row.to),
@@ -59,5 +59,5 @@ export const handoversParts: StockParts = {
 
   onLot: (visit, lot, tables) => ({ section: renderEndedOffers(visit, lot, tables) }),
 
-  tasks: async (visit) => [...(await offersToConfirm(visit)), ...(await differencesToExplain(visit))],
+  tasks: async (visit) => [...(await offerConfirmationTasks(visit)), ...(await differenceExplanationTasks(visit))],
 };

@@ -27,7 +27,7 @@ export const MOST_CHOICES = 100;
 
 export const changePath = (lot: string, change: ChangeForm): string => `/lots/${lot}/change/${change}`;
 
-const RequiredFor = (form: ChangeForm) =>
+const RequiredForForm = (form: ChangeForm) =>
   ValidateIf(({ change }: FilledChange, value) => change === form || value !== undefined);
 
 export class FilledChange {
@@ -47,7 +47,7 @@ export class FilledChange {
   @ValidateBy({ name: 'ticked', validator: { validate: (lots) => Array.isArray(lots) && lots.length > 0 } })
   readonly lots: readonly string[] = [];
 
-  @RequiredFor('move')
+  @RequiredForForm('move')
   @IsIdOrNew()
   readonly place?: string;
 
@@ -59,7 +59,7 @@ export class FilledChange {
   @IsIn(OPERATIONS)
   readonly operation?: string;
 
-  @RequiredFor('found')
+  @RequiredForForm('found')
   @IsText(1000)
   readonly reason?: string;
 

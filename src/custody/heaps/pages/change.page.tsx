@@ -9,10 +9,10 @@ import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
-import { lotName, materialInSentence } from '../../lots/pages/naming.ts';
+import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { changePath, GROUPS, MOST_CHOICES, type ChangeForm } from './change.form.ts';
 import { possibleDestinations, possibleChanges } from './possible-changes.ts';
 
@@ -25,7 +25,7 @@ interface ChangePageProps {
   readonly refusal: RefusalExplained | undefined;
 }
 
-function LotForm({
+function LotChangeForm({
   seen: { visit, lot, change },
   children,
 }: {
@@ -50,7 +50,7 @@ function MergeForm(seen: ChangePageProps) {
   const choices = findMergeableLots(tables, lot, MOST_CHOICES);
   if (choices.length === 0) return <p class="big">{heaps.nothingToMerge}</p>;
   return (
-    <LotForm seen={seen}>
+    <LotChangeForm seen={seen}>
       <fieldset class="field merging" id="lots">
         <legend>{heaps.fields.lots}</legend>
         {choices.map((row) => (
@@ -64,13 +64,13 @@ function MergeForm(seen: ChangePageProps) {
             <span>
               {formatExactQuantity(visit, quantityOf(row))}{' '}
               <span class="hint">
-                {lotName(visit, row.key)} · {row.location}
+                {formatLotName(visit, row.key)} · {row.location}
               </span>
             </span>
           </label>
         ))}
       </fieldset>
-    </LotForm>
+    </LotChangeForm>
   );
 }
 
@@ -79,9 +79,9 @@ function MoveForm(seen: ChangePageProps) {
   const { heaps } = visit.words.custody;
   const options = possibleDestinations(visit, tables, lot).map(({ key, name }) => [key, name] as const);
   return (
-    <LotForm seen={seen}>
+    <LotChangeForm seen={seen}>
       <PlaceField visit={visit} label={heaps.fields.place} options={options} />
-    </LotForm>
+    </LotChangeForm>
   );
 }
 
@@ -93,7 +93,7 @@ function AmountForm(seen: ChangePageProps) {
   const needsReason = change === 'lost' || change === 'taken' || change === 'found';
   const codes = OPERATIONS.map((code) => [code, `${code} ${operations[code]}`] as const);
   return (
-    <LotForm seen={seen}>
+    <LotChangeForm seen={seen}>
       <AmountField visit={visit} name="amount" label={fields.amount} unit={unit} value={missing} required />
       {change === 'disposed' && (
         <Select visit={visit} name="operation" label={fields.operation} options={[['', choose], ...codes]} />
@@ -108,7 +108,7 @@ function AmountForm(seen: ChangePageProps) {
         />
       )}
       {change !== 'split' && <BackdateField visit={visit} summary={earlier} label={fields.when} />}
-    </LotForm>
+    </LotChangeForm>
   );
 }
 
@@ -125,7 +125,7 @@ export function ChangePage(seen: ChangePageProps) {
   return (
     <div class="slim">
       <p class="when">
-        <a href={visit.to(`/lots/${lot.key}`)}>{lotName(visit, lot.key)}</a>
+        <a href={visit.to(`/lots/${lot.key}`)}>{formatLotName(visit, lot.key)}</a>
       </p>
       <h1>
         <b>{heaps.forms[change].title}</b>
@@ -147,7 +147,7 @@ export function ChangePage(seen: ChangePageProps) {
         </p>
       )}
       {refusal ? (
-        <Refusal visit={visit} refusal={refusal} />
+        <RefusalNotice visit={visit} refusal={refusal} />
       ) : (
         <ErrorSummary visit={visit} labels={{ ...heaps.fields, newPlace: heaps.places.newName }} />
       )}

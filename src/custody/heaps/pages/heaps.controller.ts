@@ -1,6 +1,6 @@
 // The pages that change a lot, and the list of thefts.
 import { Controller } from '@nestjs/common';
-import { heapsView, theftOf, listThefts } from '../index.ts';
+import { heapsView, findTheftFromLot, listThefts } from '../index.ts';
 import { lotById, materialCustodyView, type CustodyTables, type LotRow } from '#custody';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
@@ -15,7 +15,7 @@ import { CHANGES, toChangeCommand, FilledChange } from './change.form.ts';
 import { ChangePage } from './change.page.tsx';
 import { TheftsPage } from './thefts.page.tsx';
 
-const lotOf = ({ viewer, params: { lot = '' } }: Visit, tables: CustodyTables): LotRow =>
+const requireLotFromPath = ({ viewer, params: { lot = '' } }: Visit, tables: CustodyTables): LotRow =>
   lotById(tables, viewer, lot) ?? notFound('lot', lot);
 
 @Controller()
@@ -30,8 +30,8 @@ export class HeapPages {
   async change(@Visiting() visit: Visit): Promise<Html> {
     const change = CHANGES.find((one) => one === visit.params['change']) ?? notFound('page', visit.path);
     const tables = await visit.read(materialCustodyView);
-    const lot = lotOf(visit, tables);
-    const theft = theftOf(await visit.read(heapsView), visit.viewer, lot);
+    const lot = requireLotFromPath(visit, tables);
+    const theft = findTheftFromLot(await visit.read(heapsView), visit.viewer, lot);
     const refusal = explainRuleRefusal(visit, await visit.read(protocolStatusView), await visit.read(mandatesView));
     const main = ChangePage({ visit, tables, lot, change, theft, refusal });
     return this.pages.show(visit, {
@@ -50,7 +50,7 @@ export class HeapPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const lot = lotOf(visit, await visit.read(materialCustodyView));
+    const lot = requireLotFromPath(visit, await visit.read(materialCustodyView));
     const { place: chosen } = filled;
     const place =
       chosen &&

@@ -13,7 +13,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditCatalogue } from '../../lots/pages/inline-registration.ts';
 import { partyRelativeToReader } from '../../lots/pages/naming.ts';
-import { Lots, StockTotals, type StockPageProps } from '../../lots/pages/stock.page.tsx';
+import { LotTable, StockTotals, type StockPageProps } from '../../lots/pages/stock.page.tsx';
 import { visiblePlaces } from './possible-changes.ts';
 
 /** The parties that the reader can add a place for. */
@@ -34,7 +34,7 @@ function placeOwnerOptions(visit: Visit): readonly (readonly [id: string, name: 
   );
 }
 
-function AddPlace({ visit }: { readonly visit: Visit }) {
+function AddPlaceForm({ visit }: { readonly visit: Visit }) {
   const { places } = visit.words.custody.heaps;
   const hosts = placeOwnerOptions(visit);
   return visit.isPast || hosts.length === 0 ? null : (
@@ -50,7 +50,9 @@ function AddPlace({ visit }: { readonly visit: Visit }) {
   );
 }
 
-/** Counting stops here to keep the list fast. A place's own page shows the exact number. */
+/**
+ * The list of places counts at most this many lots per place, to stay fast. A place's own page shows the exact number.
+ */
 const MOST_COUNTED = 200;
 
 function formatLotCount({ words: { materials }, say }: Visit, lots: Iterator<unknown>): string {
@@ -98,7 +100,7 @@ export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly 
             </p>
           )}
         </Section>
-        <AddPlace visit={visit} />
+        <AddPlaceForm visit={visit} />
       </div>
     </>
   );
@@ -139,7 +141,7 @@ export function PlacePage(
       {codes.length > 0 && (
         <div class="lead">
           <StockTotals {...seen} />
-          <Lots {...seen} />
+          <LotTable {...seen} />
         </div>
       )}
     </>

@@ -1,4 +1,4 @@
-// Decides which changes to a lot the page offers. The commands still check for themselves.
+// Works out which changes to a lot the page offers to the reader. The commands make their own checks.
 import { maySeePlace, type PlaceRow, type TheftRow } from '../index.ts';
 import { viewerActsFor, type CustodyTables, type LotRow } from '#custody';
 import { isPositive } from '#kernel';
@@ -50,7 +50,7 @@ export function possibleDestinations(
   tables: CustodyTables,
   { place, custodian }: LotRow,
 ): readonly PlaceRow[] {
-  const staysInHand = (party: string): boolean =>
+  const needsNoHandover = (party: string): boolean =>
     party === custodian || (isInternalParty(visit, party) && isInternalParty(visit, custodian));
-  return visiblePlaces(visit, tables).filter(({ key, party }) => key !== place && staysInHand(party));
+  return visiblePlaces(visit, tables).filter(({ key, party }) => key !== place && needsNoHandover(party));
 }

@@ -1,11 +1,11 @@
 // What heaps add to the stock page and to a lot's page.
-import { heapsView, isMixed, theftOf } from '../index.ts';
+import { heapsView, isMixed, findTheftFromLot } from '../index.ts';
 import { isPositive } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts, Link } from '../../lots/pages/custody-pages.ts';
 import { changePath, GROUPS, type ChangeForm } from './change.form.ts';
 import { possibleChanges } from './possible-changes.ts';
-import { Successor } from './successor.page.tsx';
+import { MergedIntoNotice } from './successor.page.tsx';
 import { TheftNotice } from './thefts.page.tsx';
 
 /** One button per group of forms, linking to the first form in the group that the reader can use. */
@@ -33,11 +33,11 @@ export const heapsParts: StockParts = {
       : [{ href: visit.to('/places'), text: visit.words.custody.heaps.places.title, isRare: !visit.viewer.member }],
   async onLot(visit, lot, tables) {
     const heaps = await visit.read(heapsView);
-    const theft = theftOf(heaps, visit.viewer, lot);
+    const theft = findTheftFromLot(heaps, visit.viewer, lot);
     const missing = theft && isPositive(theft.missing) ? TheftNotice({ visit, theft }) : undefined;
     return {
       acts: changeLinks(visit, lot.key, possibleChanges(visit, lot, theft)),
-      notice: lot.mergedInto === null ? missing : Successor({ visit, tables, lot }),
+      notice: lot.mergedInto === null ? missing : MergedIntoNotice({ visit, tables, lot }),
       isMixed: isMixed(heaps, lot.key),
     };
   },

@@ -1,10 +1,10 @@
 // Points from a merged lot to the lot that now holds its material.
-import { lotById, successorOf, type CustodyTables, type LotRow } from '#custody';
+import { lotById, followMerges, type CustodyTables, type LotRow } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { lotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
+import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 
-export function Successor({
+export function MergedIntoNotice({
   visit,
   tables,
   lot,
@@ -13,7 +13,7 @@ export function Successor({
   readonly tables: CustodyTables;
   readonly lot: LotRow;
 }) {
-  const { key } = successorOf(tables, lot);
+  const { key } = followMerges(tables, lot);
   const heap = lotById(tables, visit.viewer, key);
   const { heaps } = visit.words.custody;
   return (
@@ -27,7 +27,7 @@ export function Successor({
         </p>
       )}
       <p class="acts">
-        <ButtonLink href={visit.to(`/lots/${key}`)}>{lotName(visit, key)}</ButtonLink>
+        <ButtonLink href={visit.to(`/lots/${key}`)}>{formatLotName(visit, key)}</ButtonLink>
       </p>
     </section>
   );

@@ -4,7 +4,7 @@ import type { CustodyTables } from '#custody';
 import { isPositive } from '#kernel';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
-import { excerpt } from '#web/kit/excerpt.ts';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeMaterialAmount } from '../../lots/pages/naming.ts';
@@ -49,7 +49,7 @@ export function TheftList({ visit, tables, page: { rows, next } }: TheftsPagePro
               {describeMaterialAmount(visit, tables, { ...theft.taken, material: theft.material })}
             </a>
             <p>{describeTheftStatus(visit, theft)}</p>
-            {theft.reason !== null && <span>{materials.quoted({ text: excerpt(theft.reason) })}</span>}
+            {theft.reason !== null && <span>{materials.quoted({ text: shortenToExcerpt(theft.reason) })}</span>}
             <span class="small">
               {visit.name(theft.by)} · {say.day(theft.at)}
             </span>

@@ -1,4 +1,4 @@
-// An entry as a keeper's phone sends it.
+// The request body that a keeper's phone sends for one yard entry: an intake, an offer or an acceptance.
 import { PickType } from '@nestjs/mapped-types';
 import { IsBoolean, IsObject, IsUUID } from 'class-validator';
 import { OpenMatter } from '../intake.commands.ts';

@@ -30,9 +30,10 @@ export interface RecordingContext {
 type DatedDraft = Draft & { readonly occurredAt?: string };
 
 /**
- * Rejections after which a load is offered again without its request, which may have been settled while the entry
- * waited. `IdempotencyKeyReused` occurs when such an entry is resent: its key already belongs to the offer without the
- * request.
+ * A request may be settled while a yard entry waits on the phone. After these rejections, the load is offered again
+ * without the request.
+ * `IdempotencyKeyReused` means that the phone has resent such an entry, whose key was already used by that second
+ * offer.
  */
 const WORTH_TRYING_WITHOUT_REQUEST = ['RequestSettled', 'RequestBeingAnswered', 'IdempotencyKeyReused'];
 
@@ -56,7 +57,10 @@ const lotIdOf = ({ lot }: Draft, { actor }: Acting): string | undefined =>
     ? derivedId(commandIdOfRequest(actor, lot.slice(TEMPORARY_LOT_PREFIX.length)))
     : lot;
 
-/** Reuses a place with the same name, since several offline entries may name the same new place. */
+/**
+ * Returns the id of the entry's place, and registers the place if it is new. An existing place with the same name is
+ * reused, because several offline entries may name the same new place.
+ */
 async function resolveEntryPlace(
   { body, newPlace }: DatedDraft,
   { visit, acting, adding }: RecordingContext,
@@ -69,7 +73,7 @@ async function resolveEntryPlace(
 }
 
 /** A handover to somebody without an account is recorded as complete, rather than as an offer. */
-async function handOver(command: object, { body, newParty }: DatedDraft, recording: RecordingContext) {
+async function offerOrRecordHandover(command: object, { body, newParty }: DatedDraft, recording: RecordingContext) {
   const { visit, acting, adding } = recording;
   const chosen = String(body['to']);
   const to = await adding.resolveRecipient(visit, acting, { to: chosen, ...defined({ newParty }) });
@@ -87,7 +91,7 @@ async function handOver(command: object, { body, newParty }: DatedDraft, recordi
   }
 }
 
-/** @throws Rejection if a command is rejected */
+/** Runs the commands for a yard entry. @throws Rejection if a command is rejected */
 export async function recordEntry(entry: DatedDraft, recording: RecordingContext) {
   const { kind, body, newMaterial } = entry;
   const { visit, acting, adding } = recording;
@@ -97,7 +101,7 @@ export async function recordEntry(entry: DatedDraft, recording: RecordingContext
   const command = { ...body, ...defined({ material }), place: await resolveEntryPlace(entry, recording), occurredAt };
   if (kind === 'intake') return validateAndRun(TakeInLoad, { ...command, into: lot }, recording);
   return kind === 'offer'
-    ? handOver({ ...command, lot }, entry, recording)
+    ? offerOrRecordHandover({ ...command, lot }, entry, recording)
     : validateAndRun(AcceptOffer, { ...command, lot }, recording);
 }
 
@@ -132,7 +136,10 @@ async function handleRefusedEntry(
   return { state: 'open-matter', ...reason };
 }
 
-/** @throws Rejection on a server error, so that the phone retries */
+/**
+ * Records a yard entry and returns the outcome for the phone, which may be a refusal.
+ * @throws Rejection on a server error, so that the phone retries
+ */
 export async function processEntry(entry: DatedDraft, recording: RecordingContext): Promise<Outcome> {
   const { visit, acting } = recording;
   // Never retry an entry that became an open matter: somebody may already be correcting the records by hand.

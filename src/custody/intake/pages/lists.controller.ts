@@ -1,4 +1,4 @@
-// The yard's two lists: tares and open matters.
+// Routes for the yard's lists of tares (empty weights) and open matters.
 import { Controller } from '@nestjs/common';
 import { materialCustodyView } from '#custody';
 import { RecordTare, RemoveTare, ResolveMatter } from '../intake.commands.ts';
@@ -12,7 +12,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { MatterPage, MattersPage } from './matters.page.tsx';
 import { listTares, TaresPage } from './tares.page.tsx';
-import { MembersOnly } from './yard.page.tsx';
+import { YardMembersOnlyNotice } from './yard.page.tsx';
 
 class FilledTare {
   @IsText(100)
@@ -34,7 +34,7 @@ export class YardListPages {
     const { title } = visit.words.custody.intake.tares;
     const main = visit.viewer.member
       ? TaresPage({ visit, yard: await visit.read(yardView) })
-      : MembersOnly({ visit, title });
+      : YardMembersOnlyNotice({ visit, title });
     return this.pages.show(visit, { title, section: 'yard', main });
   }
 
@@ -59,7 +59,7 @@ export class YardListPages {
   async matters(@Visiting() visit: Visit): Promise<Html> {
     const { title } = visit.words.custody.intake.matters;
     const [yard, tables] = await Promise.all([visit.read(yardView), visit.read(materialCustodyView)]);
-    const main = visit.viewer.member ? MattersPage({ visit, yard, tables }) : MembersOnly({ visit, title });
+    const main = visit.viewer.member ? MattersPage({ visit, yard, tables }) : YardMembersOnlyNotice({ visit, title });
     return this.pages.show(visit, { title, section: 'yard', main });
   }
 

@@ -4,7 +4,7 @@ import type { EntryKind } from '../intake.events.ts';
 import type { MatterRow, YardTables } from '../yard.view.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
-import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatLotNumber, materialInSentence } from '../../lots/pages/naming.ts';
@@ -16,7 +16,7 @@ interface MatterPageProps {
   readonly tables: CustodyTables;
 }
 
-function Summary({ visit, tables, matter }: MatterPageProps & { readonly matter: MatterRow }) {
+function MatterSummary({ visit, tables, matter }: MatterPageProps & { readonly matter: MatterRow }) {
   const { of, did, somebody } = visit.words.custody.intake;
   const what = of({
     amount: formatExactQuantity(visit, quantityOf(matter)),
@@ -35,11 +35,11 @@ export function MattersPage({ yard, ...seen }: MatterPageProps & { readonly yard
   const { matters: words, back } = visit.words.custody.intake;
   const open = yard.matter.list({ where: { state: 'open' }, limit: MOST_LISTED }).rows;
   const resolved = yard.matter.list({ where: { state: 'resolved' }, order: 'newest' }).rows;
-  const row = (matter: MatterRow) => (
+  const renderMatterRow = (matter: MatterRow) => (
     <li>
-      <Swatch code={matter.material} />
+      <MaterialSwatch code={matter.material} />
       <a href={visit.to(`/open-matters/${matter.key}`)}>
-        <Summary {...seen} matter={matter} />, {visit.when(matter.occurredAt)}
+        <MatterSummary {...seen} matter={matter} />, {visit.formatDayAndTime(matter.occurredAt)}
       </a>
     </li>
   );
@@ -53,11 +53,11 @@ export function MattersPage({ yard, ...seen }: MatterPageProps & { readonly yard
         <b>{words.title}</b>
       </h1>
       <p class="big">{open.length === 0 ? words.none : words.waiting({ count: open.length })}</p>
-      {open.length > 0 && <ul class="yard-rows">{open.map(row)}</ul>}
+      {open.length > 0 && <ul class="yard-rows">{open.map(renderMatterRow)}</ul>}
       {resolved.length > 0 && (
         <>
           <h2>{words.resolved}</h2>
-          <ul class="yard-rows">{resolved.map(row)}</ul>
+          <ul class="yard-rows">{resolved.map(renderMatterRow)}</ul>
         </>
       )}
     </div>
@@ -80,10 +80,10 @@ export function MatterPage(props: MatterPageProps & { readonly matter: MatterRow
         {words.title}
       </a>
       <p class="when">
-        {visit.name(matter.openedBy)}, {visit.when(matter.occurredAt)}
+        {visit.name(matter.openedBy)}, {visit.formatDayAndTime(matter.occurredAt)}
       </p>
       <h1>
-        <Summary {...props} />
+        <MatterSummary {...props} />
       </h1>
       <ErrorSummary visit={visit} labels={{ resolution: words.resolution }} />
       <h2>{words.why}</h2>

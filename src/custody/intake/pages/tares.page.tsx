@@ -8,7 +8,10 @@ import { ActionButton } from '#web/kit/action-button.tsx';
 import type { YardTables } from '../yard.view.ts';
 import { MOST_LISTED, mayManageYard } from './yard.queries.ts';
 
-/** Saving an existing name replaces its weight, so the form checks the whole list for concurrent changes. */
+/**
+ * Lists the saved tares. The form compares this whole list to detect concurrent edits, because saving an existing name
+ * replaces its weight.
+ */
 export const listTares = ({ tare }: YardTables) =>
   tare.list({ limit: MOST_LISTED }).rows.map(({ key, name, ...row }) => ({ key, name, mass: quantityOf(row) }));
 

@@ -24,7 +24,7 @@ import { SentEntry } from './entry.form.ts';
 import { processEntry, recordEntry, type RecordingContext } from './entry.ts';
 import { loadRuleRefusal } from './refused.ts';
 import { checkIntake, createYardFormats, type Outcome } from './screens/index.ts';
-import { MembersOnly, YardPage, type ScreenName } from './yard.page.tsx';
+import { YardMembersOnlyNotice, YardPage, type ScreenName } from './yard.page.tsx';
 import { loadYard } from './yard.queries.ts';
 
 @Controller()
@@ -39,22 +39,22 @@ export class YardPages {
 
   @Page('yard')
   home(@Visiting() visit: Visit): Promise<Html> {
-    return this.show(visit, 'home');
+    return this.showYardScreen(visit, 'home');
   }
 
   @Page('yard/take-in')
   takeIn(@Visiting() visit: Visit): Promise<Html> {
-    return this.show(visit, 'takeIn');
+    return this.showYardScreen(visit, 'takeIn');
   }
 
   @Page('yard/hand-over')
   handOver(@Visiting() visit: Visit): Promise<Html> {
-    return this.show(visit, 'offer');
+    return this.showYardScreen(visit, 'offer');
   }
 
   @Page('yard/scan')
   scan(@Visiting() visit: Visit): Promise<Html> {
-    return this.show(visit, 'scan');
+    return this.showYardScreen(visit, 'scan');
   }
 
   @Page('lots/new')
@@ -97,10 +97,10 @@ export class YardPages {
     return { visit, acting, commands: this.commands, visits: this.visits, views: this.views, adding: this.adding };
   }
 
-  private async show(visit: Visit, screen: ScreenName): Promise<Html> {
+  private async showYardScreen(visit: Visit, screen: ScreenName): Promise<Html> {
     const yard = await loadYard(visit);
     const { title } = visit.words.custody.intake;
-    if (!yard) return this.pages.show(visit, { title, section: 'yard', main: MembersOnly({ visit, title }) });
+    if (!yard) return this.pages.show(visit, { title, section: 'yard', main: YardMembersOnlyNotice({ visit, title }) });
     const script = visit.refused ? {} : { scripts: [`yard-${visit.say.language}`], refreshesItself: true };
     const main = YardPage({ visit, yard, screen, refusal: await loadRuleRefusal(visit, visit.refused?.rejection) });
     return this.pages.show(visit, { title, section: 'yard', main, manifest: 'yard', ...script });

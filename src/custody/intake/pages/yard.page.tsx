@@ -5,10 +5,17 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Radios } from '#web/kit/form.tsx';
 import { MaterialPatterns } from '#web/kit/material.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { stockCountQuestionOf } from './refused.ts';
-import { FindLot, Home, TakeIn, createYardFormats, YARD_DATA, type Yard } from './screens/index.ts';
+import {
+  FindLotScreen,
+  YardHomeScreen,
+  TakeInScreen,
+  createYardFormats,
+  YARD_DATA,
+  type Yard,
+} from './screens/index.ts';
 
 export type ScreenName = 'home' | 'takeIn' | 'offer' | 'scan';
 
@@ -20,9 +27,9 @@ interface Props {
 }
 
 /** Shows why the form was rejected: either a question to answer, or a refusal. */
-function RejectionNotice({ visit, refusal, labels }: Parameters<typeof Refusal>[0]) {
+function RejectionNotice({ visit, refusal, labels }: Parameters<typeof RefusalNotice>[0]) {
   const asked = stockCountQuestionOf(visit, visit.refused?.rejection);
-  if (!asked) return <Refusal visit={visit} refusal={refusal} labels={labels ?? {}} />;
+  if (!asked) return <RefusalNotice visit={visit} refusal={refusal} labels={labels ?? {}} />;
   const { text, yes, no } = asked.question;
   return (
     <div class="yours yard-ask" role="alert" tabindex={-1} autofocus>
@@ -41,8 +48,8 @@ function RejectionNotice({ visit, refusal, labels }: Parameters<typeof Refusal>[
 function CurrentScreen({ visit, yard, screen, refusal }: Props) {
   const say = createYardFormats(yard, { ...visit.words.custody.intake, locale: visit.say.locale });
   const listing = { yard, say, hrefOf: (lot: string) => `/lots/${lot}` };
-  if (screen === 'home') return <Home {...listing} />;
-  if (screen !== 'takeIn') return <FindLot {...listing} title={say.words[screen].title} />;
+  if (screen === 'home') return <YardHomeScreen {...listing} />;
+  if (screen !== 'takeIn') return <FindLotScreen {...listing} title={say.words[screen].title} />;
   const {
     refused,
     query: { material, into, place: at, custodian },
@@ -63,7 +70,7 @@ function CurrentScreen({ visit, yard, screen, refusal }: Props) {
     when,
   };
   return (
-    <TakeIn
+    <TakeInScreen
       yard={yard}
       say={say}
       typed={refused ? Object.fromEntries(refused.typed) : defined({ material, into, place: at, custodian })}
@@ -71,7 +78,7 @@ function CurrentScreen({ visit, yard, screen, refusal }: Props) {
     >
       <input type="hidden" name="idempotency-key" value={randomUUID()} />
       <RejectionNotice visit={visit} refusal={refusal} labels={labels} />
-    </TakeIn>
+    </TakeInScreen>
   );
 }
 
@@ -89,7 +96,7 @@ export function YardPage(props: Props) {
   );
 }
 
-export function MembersOnly({ visit, title }: { readonly visit: Visit; readonly title: string }) {
+export function YardMembersOnlyNotice({ visit, title }: { readonly visit: Visit; readonly title: string }) {
   const {
     words: {
       custody: { intake },

@@ -1,6 +1,6 @@
 // Loads the data that a keeper's phone needs offline. Every list is capped, however large the stock is.
 import { correctionsView, findCorrections } from '../../corrections/index.ts';
-import { holdOfLot, holdsView, type HoldTables } from '../../holds/index.ts';
+import { findActiveHoldOnLot, holdsView, type HoldTables } from '../../holds/index.ts';
 import {
   findLotUnchecked,
   materialCustodyView,
@@ -10,12 +10,12 @@ import {
   type CustodyTables,
   type LotRow,
 } from '#custody';
-import { loadLimit, usualLoad } from '../improbable.ts';
+import { largestPlausibleLoad, medianRecentLoad } from '../improbable.ts';
 import { yardView, type YardTables } from '../yard.view.ts';
 import { protocolStatusView } from '#governance';
 import { massOf, quantityOf, UNITS } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
-import { sizeInWords } from '#web/kit/file.tsx';
+import { formatFileSize } from '#web/kit/file.tsx';
 import { listActiveParties } from '#web/kit/members.ts';
 import { describeHoldRefusal } from '#defence/response/pages/hold-words.ts';
 import type { Visit } from '#web/visit.ts';
@@ -34,7 +34,7 @@ import {
   type YardRequest,
 } from './screens/index.ts';
 
-/** These limits apply per party that the keeper acts for. */
+/** The limits on lots, offers and requests apply to each party that the keeper acts for. */
 const NEWEST_LOTS = 200;
 const OLDEST_LOTS = 50;
 const FEW_LOTS = 5;
@@ -58,8 +58,9 @@ const toYardLot = ({ key: id, material, location, owner, custodian, ...row }: Lo
 });
 
 /**
- * Includes the oldest lots too, because a heap keeps its id and is often the most used. Facilities that the keeper does
- * not represent get only a few lots.
+ * Chooses the lots to send to the phone: each party's newest and oldest lots, and the keeper's recent heaps. The oldest
+ * matter because a heap keeps its id, so an old lot is often the busiest. Only a few lots are sent for facilities that
+ * the keeper does not represent.
  */
 function selectYardLots(
   tables: CustodyTables,
@@ -75,19 +76,19 @@ function selectYardLots(
     }).rows,
     ...tables.lot.list({ where: { custodian }, limit: own.includes(custodian) ? OLDEST_LOTS : FEW_LOTS }).rows,
   ]);
-  const isFree = ({ transfer, container, mergedInto }: LotRow) =>
+  const isAvailable = ({ transfer, container, mergedInto }: LotRow) =>
     transfer === null && container === null && mergedInto === null;
   const all = uniqueByKey([...heaps.flatMap((id) => findLotUnchecked(tables, id) ?? []), ...held]);
-  return all.filter((row) => isFree(row) && parties.includes(row.custodian)).map(toYardLot);
+  return all.filter((row) => isAvailable(row) && parties.includes(row.custodian)).map(toYardLot);
 }
 
-function withHold<Lot extends YardLot>(visit: Visit, tables: CustodyTables, holds: HoldTables, lot: Lot): Lot {
+function withHoldReason<Lot extends YardLot>(visit: Visit, tables: CustodyTables, holds: HoldTables, lot: Lot): Lot {
   const row = findLotUnchecked(tables, lot.id);
-  const hold = row && holdOfLot(holds, row, visit.now);
+  const hold = row && findActiveHoldOnLot(holds, row, visit.now);
   return hold ? { ...lot, hold: describeHoldRefusal(visit, hold) } : lot;
 }
 
-function openOffers(
+function listOpenOffers(
   visit: Visit,
   tables: CustodyTables,
   asking: LotActionContext,
@@ -113,7 +114,7 @@ function openOffers(
   });
 }
 
-function openRequests(visit: Visit, tables: CustodyTables, parties: readonly string[]): YardRequest[] {
+function listOpenRequests(visit: Visit, tables: CustodyTables, parties: readonly string[]): YardRequest[] {
   const open = parties.flatMap(
     (holder) => tables.request.list({ where: { holder, state: 'open' }, limit: MOST_REQUESTS }).rows,
   );
@@ -124,7 +125,7 @@ function openRequests(visit: Visit, tables: CustodyTables, parties: readonly str
   });
 }
 
-async function correctedLoads(visit: Visit): Promise<Yard['corrected']> {
+async function readCorrectedLoadAmounts(visit: Visit): Promise<Yard['corrected']> {
   const tables = await visit.read(correctionsView);
   const { rows } = findCorrections(tables, visit.viewer, { state: 'made' }, { limit: LATEST_CORRECTIONS });
   const loads = rows.filter(({ cause }) => cause === 'intake').flatMap(({ lot }) => tables.entry.get(lot) ?? []);
@@ -140,13 +141,15 @@ function listYardMaterials(
   const stock = new Map(
     [...tables.stock.scan()].toSorted((a, b) => a.changes - b.changes).map((row) => [row.material, row]),
   );
-  const uses = (material: string): number => stock.get(material)?.changes ?? -1;
+  const countUses = (material: string): number => stock.get(material)?.changes ?? -1;
   return [...tables.material.scan()]
-    .toSorted((a, b) => uses(b.key) - uses(a.key))
+    .toSorted((a, b) => countUses(b.key) - countUses(a.key))
     .map(({ key: id, name, wasteCode }) => {
       const last = lots.find(({ material }) => material === id)?.quantity.unit ?? stock.get(id)?.unit;
       const unit = INTAKE_UNITS.find((one) => one === last) ?? 'KGM';
-      const limits = Object.fromEntries(INTAKE_UNITS.map((one) => [one, loadLimit(one, usualLoad(yard, id, one))]));
+      const limits = Object.fromEntries(
+        INTAKE_UNITS.map((one) => [one, largestPlausibleLoad(one, medianRecentLoad(yard, id, one))]),
+      );
       return { id, name, wasteCode, stuff: materialInSentence(visit, tables, id), unit, limits };
     });
 }
@@ -170,7 +173,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     visit.read(protocolStatusView),
     visit.read(holdsView),
   ]);
-  const marked = <Lot extends YardLot>(lot: Lot): Lot => withHold(visit, tables, holds, lot);
+  const addHoldReason = <Lot extends YardLot>(lot: Lot): Lot => withHoldReason(visit, tables, holds, lot);
   const [actsFor, tended] = [[...partiesReaderActsFor(visit), person], partiesForReaderTasks(visit)];
   const { us, me } = words.materials.intake;
   const owners = [
@@ -180,7 +183,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
   ];
   const habit = yard.habit.get(person);
   const heaps = (habit?.heaps ?? []) as readonly string[];
-  const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], heaps).map(marked);
+  const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], heaps).map(addHoldReason);
   const places = tables.place
     .list({ limit: MOST_LISTED })
     .rows.filter(({ party }) => actsFor.includes(party) || (people.party.get(party)?.kind ?? 'facility') === 'facility')
@@ -219,13 +222,13 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     tares: yard.tare
       .list({ limit: MOST_LISTED })
       .rows.map((row) => ({ id: row.key, name: row.name, mass: quantityOf(row) })),
-    offers: openOffers(visit, tables, { viewer, people, governance, now }, tended).map(marked),
-    requests: openRequests(visit, tables, tended),
-    corrected: await correctedLoads(visit),
+    offers: listOpenOffers(visit, tables, { viewer, people, governance, now }, tended).map(addHoldReason),
+    requests: listOpenRequests(visit, tables, tended),
+    corrected: await readCorrectedLoadAmounts(visit),
     openMatters: yard.matter.count({ state: 'open' }),
     photos: {
       limit: visit.evidenceLimit,
-      tooLarge: words.form.file.tooLarge({ size: sizeInWords(visit, visit.evidenceLimit) }),
+      tooLarge: words.form.file.tooLarge({ size: formatFileSize(visit, visit.evidenceLimit) }),
       whoSees: words.form.file.original,
     },
   };

@@ -1,9 +1,9 @@
 // The page that checks the books: both sides of each account, for all owners together or one by one.
-import { ACCOUNTED, INCOMING, sumOf, type Term } from '../index.ts';
+import { ACCOUNTED, INCOMING, sumAccountTerms, type Term } from '../index.ts';
 import { maySeeBooksOf, type AccountFilter, type CheckedAccount } from '../ledger.queries.ts';
 import { add } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
-import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { buildHref, materialName, LedgerPager, paginate, type LedgerProps } from './links.tsx';
@@ -23,7 +23,10 @@ function AccountSide({
   // When all owners are summed, their transfers to each other cancel out.
   const isEverybody = accounts.length > 1 && maySeeBooksOf(visit.viewer);
   const shown = isEverybody ? terms.filter((term) => term !== 'received' && term !== 'given') : terms;
-  const lines = shown.map((term) => ({ term, sum: accounts.map((account) => sumOf(account, [term])).reduce(add) }));
+  const lines = shown.map((term) => ({
+    term,
+    sum: accounts.map((account) => sumAccountTerms(account, [term])).reduce(add),
+  }));
   return (
     <dl>
       <div>
@@ -43,7 +46,7 @@ function AccountSide({
 }
 
 /** Shows both sides of the accounts for one material and unit. */
-function Equation(props: Books) {
+function AccountEquation(props: Books) {
   const { visit, custody, accounts } = props;
   const { books, ownedBy, movements } = visit.words.custody.ledger;
   const [first, another] = accounts;
@@ -53,7 +56,7 @@ function Equation(props: Books) {
   return (
     <section class={isWrong ? 'equation bad' : 'equation'}>
       <header>
-        <Swatch code={material} />
+        <MaterialSwatch code={material} />
         <div>
           <h2>{materialName(custody, material)}</h2>
           {isWrong && <p class="err">{books.out}</p>}
@@ -111,7 +114,7 @@ export function BooksPage({ visit, custody, accounts, filter }: Books & { readon
       )}
       <div class="lead">
         {page.rows.map((group) => (
-          <Equation visit={visit} custody={custody} accounts={group} />
+          <AccountEquation visit={visit} custody={custody} accounts={group} />
         ))}
       </div>
       <LedgerPager visit={visit} page={page} />

@@ -1,19 +1,26 @@
 // Lists ledger entries like a bank statement: what happened, the amount, and the lot's balance afterwards.
-import { isMixed, theftOf, type HeapTables } from '../../heaps/index.ts';
+import { isMixed, findTheftFromLot, type HeapTables } from '../../heaps/index.ts';
 import { findLotUnchecked, chainOfCustody, lotById, type LinkRow } from '#custody';
-import { amountIn, type EntryKind, type LedgerEntryRow, type LedgerTables } from '../index.ts';
+import { quantityInUnit, type EntryKind, type LedgerEntryRow, type LedgerTables } from '../index.ts';
 import { timingOfEntry, type EntryFilter } from '../ledger.queries.ts';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
-import { BothDates } from '#web/kit/timing.tsx';
+import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import { describeCustodyLink, type Method } from '../../lots/pages/lot.ts';
 import { partyAsObject } from '../../lots/pages/naming.ts';
-import { buildHref, lotName, lotNumber, materialName, LedgerPager, type LedgerProps } from './links.tsx';
+import {
+  buildHref,
+  formatLotName,
+  formatNonBreakingLotNumber,
+  materialName,
+  LedgerPager,
+  type LedgerProps,
+} from './links.tsx';
 
 interface EntryProps {
   readonly visit: Visit;
@@ -32,10 +39,12 @@ function EntryDescription({ visit, row, heaps }: EntryProps & WithHeaps) {
   if (kind === 'split' || kind === 'merged') {
     const other = row.otherLot ?? '';
     const theft =
-      kind === 'split' && side === 'down' ? theftOf(heaps, visit.viewer, { key: other, owner: row.owner }) : undefined;
+      kind === 'split' && side === 'down'
+        ? findTheftFromLot(heaps, visit.viewer, { key: other, owner: row.owner })
+        : undefined;
     return (
       <a href={visit.to(`/lots/${other}`)}>
-        {theft?.at === row.at ? kinds.taken : steps[side][kind]({ lot: lotNumber(other) })}
+        {theft?.at === row.at ? kinds.taken : steps[side][kind]({ lot: formatNonBreakingLotNumber(other) })}
       </a>
     );
   }
@@ -119,7 +128,7 @@ function describeEntryDetails(
 export function formatSignedAmount({ visit, row: { amount, unit } }: EntryProps): string {
   return amount === '0'
     ? ''
-    : `${amount.startsWith('-') ? '−' : '+'}${formatExactQuantity(visit, amountIn(unit, amount.replace('-', '')))}`;
+    : `${amount.startsWith('-') ? '−' : '+'}${formatExactQuantity(visit, quantityInUnit(unit, amount.replace('-', '')))}`;
 }
 
 interface Listing extends LedgerProps, WithHeaps {
@@ -128,7 +137,7 @@ interface Listing extends LedgerProps, WithHeaps {
 }
 
 /** For a single lot, entries say who signed for it. For several lots, each entry names its lot. */
-function Entries({ visit, custody, ledger, lot, page: { rows }, heaps }: Listing & Pick<EntryFilter, 'lot'>) {
+function LedgerEntryList({ visit, custody, ledger, lot, page: { rows }, heaps }: Listing & Pick<EntryFilter, 'lot'>) {
   const { movements } = visit.words.custody.ledger;
   const chain = lot ? chainOfCustody(custody, visit.viewer, lot) : [];
   return (
@@ -141,7 +150,7 @@ function Entries({ visit, custody, ledger, lot, page: { rows }, heaps }: Listing
           <li>
             {!lot && (
               <a class="of-lot" href={visit.to(`/lots/${row.lot}`)}>
-                {materialName(custody, row.material)}, {lotNumber(row.lot)}
+                {materialName(custody, row.material)}, {formatNonBreakingLotNumber(row.lot)}
               </a>
             )}
             <div>
@@ -153,13 +162,13 @@ function Entries({ visit, custody, ledger, lot, page: { rows }, heaps }: Listing
               <small>
                 {describeEntryDetails({ visit, custody, heaps, row }, link !== undefined, timing !== undefined)}
               </small>
-              <BothDates visit={visit} timing={timing} />
+              <HappenedAndRecordedDates visit={visit} timing={timing} />
             </div>
             <div class="n">
               <b>{formatSignedAmount({ visit, row })}</b>
               {row.balance !== row.amount && (
                 <small>
-                  {movements.balance({ amount: formatExactQuantity(visit, amountIn(row.unit, row.balance)) })}
+                  {movements.balance({ amount: formatExactQuantity(visit, quantityInUnit(row.unit, row.balance)) })}
                 </small>
               )}
             </div>
@@ -175,7 +184,7 @@ export function EntriesOfLot(listing: Listing & { readonly lot: string }) {
   const { movements, trace } = visit.words.custody.ledger;
   return (
     <Section title={movements.ofLot}>
-      <Entries {...listing} />
+      <LedgerEntryList {...listing} />
       <p class="foot">
         <a href={visit.to(`/lots/${lot}/trace`)}>{trace.title}</a>
         <a href={buildHref(visit, '/movements', { lot })}>
@@ -186,7 +195,7 @@ export function EntriesOfLot(listing: Listing & { readonly lot: string }) {
   );
 }
 
-function Filters({ visit, custody, filter }: LedgerProps & { readonly filter: EntryFilter }) {
+function MovementFilters({ visit, custody, filter }: LedgerProps & { readonly filter: EntryFilter }) {
   const {
     words: {
       materials: { stock },
@@ -239,14 +248,14 @@ export function MovementsPage(listing: Listing & { readonly filter: EntryFilter 
     <>
       {lot && (
         <p class="when">
-          <a href={visit.to(`/lots/${lot}`)}>{lotName(visit, lot)}</a>
+          <a href={visit.to(`/lots/${lot}`)}>{formatLotName(visit, lot)}</a>
         </p>
       )}
       <h1>
         <b>{lot ? movements.ofLot : movements.title}</b>
       </h1>
       <p class="quote">{page.rows.length === 0 ? movements.none : movements.order}</p>
-      {!lot && <Filters visit={visit} custody={custody} filter={filter} />}
+      {!lot && <MovementFilters visit={visit} custody={custody} filter={filter} />}
       {page.rows.length > 0 && (
         <>
           <SpreadsheetLink visit={visit} list="/movements" filters={['lot', 'party', 'material']} />
@@ -258,7 +267,7 @@ export function MovementsPage(listing: Listing & { readonly filter: EntryFilter 
             </p>
           )}
           <section class="lead">
-            <Entries {...listing} lot={lot} />
+            <LedgerEntryList {...listing} lot={lot} />
           </section>
         </>
       )}

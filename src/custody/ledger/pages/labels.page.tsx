@@ -1,9 +1,9 @@
 import type { LotRow } from '#custody';
 import type { Page } from '#runtime';
-import { Qr } from '#web/kit/qr.tsx';
+import { QrCode } from '#web/kit/qr.tsx';
 import { quantityOf } from '#kernel';
 import { stockListHref, parseLotFilters } from '../../lots/pages/stock.ts';
-import { lotName, lotNumber, materialName, LedgerPager, type LedgerProps } from './links.tsx';
+import { formatLotName, formatNonBreakingLotNumber, materialName, LedgerPager, type LedgerProps } from './links.tsx';
 
 /** Three columns by seven rows on an A4 sheet. */
 export const LABELS_ON_A_SHEET = 21;
@@ -29,11 +29,11 @@ export function LabelsPage({
       <ul class="label-sheet">
         {page.rows.map((row) => (
           <li>
-            <Qr text={`${url}/lots/${row.key}`} label={lotName(visit, row.key)} isLasting />
+            <QrCode text={`${url}/lots/${row.key}`} label={formatLotName(visit, row.key)} isLasting />
             <p>
-              <b>{lotNumber(row.key)}</b>
+              <b>{formatNonBreakingLotNumber(row.key)}</b>
               <span>{materialName(custody, row.material)}</span>
-              <span>{visit.amount(quantityOf(row))}</span>
+              <span>{visit.formatQuantity(quantityOf(row))}</span>
               <small>{visit.community?.name}</small>
             </p>
           </li>

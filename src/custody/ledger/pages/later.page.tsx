@@ -6,31 +6,36 @@ import { ledgerView, type EntryKind, type LedgerEntryRow } from '../index.ts';
 import { runInSteps, type Views } from '#http';
 import { defined } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
-import { BothDates } from '#web/kit/timing.tsx';
+import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatSignedAmount } from './entries.page.tsx';
-import { lotName, lotNumber } from './links.tsx';
+import { formatLotName, formatNonBreakingLotNumber } from './links.tsx';
 
 const MAX_SHOWN = 3;
 
-/** Adds the notice above a page. The page itself still shows what was known at the time. */
+/**
+ * Puts a list of those late entries and corrections above a page that shows the past. The page itself still shows what
+ * was known at the time.
+ */
 export async function withLaterEntries(visit: Visit, views: Views, filter: EntryFilter, page: VNode): Promise<VNode> {
   if (!visit.isPast) return page;
   const { viewer, position, now, words } = visit;
   const { tables } = await views.read(ledgerView, { waitFor: position });
   const rows = await runInSteps(findRetroactiveEntries(tables, viewer, { position, now }, filter, MAX_SHOWN + 1));
   if (rows.length === 0) return page;
-  // The receiver may not have been registered yet at the time.
+  // Read names as they are now, because the receiver may not have been registered yet at the viewed time.
   const { tables: people } = await views.read(communityView);
   const { kinds, steps, heldBy, movements } = words.custody.ledger;
-  const describe = (row: LedgerEntryRow): string => {
+  const describeLaterEntry = (row: LedgerEntryRow): string => {
     const [what, side] = [row.kind as EntryKind, row.amount.startsWith('-') ? 'down' : 'up'] as const;
     const kind =
-      what === 'split' || what === 'merged' ? steps[side][what]({ lot: lotNumber(row.otherLot ?? '') }) : kinds[what];
+      what === 'split' || what === 'merged'
+        ? steps[side][what]({ lot: formatNonBreakingLotNumber(row.otherLot ?? '') })
+        : kinds[what];
     const corrected = row.reweighed === null ? movements.corrected({ kind }) : movements.reweighed;
     const holder = row.formerCustodian && readAnyName(people, row.custodian, viewer, visit.open);
     return [
-      lotName(visit, row.lot),
+      formatLotName(visit, row.lot),
       row.corrects === null ? kind : corrected,
       holder && heldBy({ name: holder }),
       formatSignedAmount({ visit, row }),
@@ -46,8 +51,8 @@ export async function withLaterEntries(visit: Visit, views: Views, filter: Entry
         <ul class="news">
           {rows.slice(0, MAX_SHOWN).map((row) => (
             <li>
-              <a href={`/movements?lot=${row.lot}&asOf=${row.since}`}>{describe(row)}</a>
-              <BothDates visit={visit} timing={timingOfEntry(tables, viewer, row)} />
+              <a href={`/movements?lot=${row.lot}&asOf=${row.since}`}>{describeLaterEntry(row)}</a>
+              <HappenedAndRecordedDates visit={visit} timing={timingOfEntry(tables, viewer, row)} />
             </li>
           ))}
         </ul>

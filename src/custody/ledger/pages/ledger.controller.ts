@@ -3,7 +3,7 @@ import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { heapsView } from '../../heaps/index.ts';
 import { searchLots, materialCustodyView } from '#custody';
-import { allPages, ledgerAccounts, listLedgerEntries } from '../ledger.queries.ts';
+import { collectAllPages, listLedgerAccounts, listLedgerEntries } from '../ledger.queries.ts';
 import { ledgerView } from '../index.ts';
 import { traceLot } from '../trace.ts';
 import { runInSteps, PublicUrl, SeeOther, Views, type Html } from '#http';
@@ -33,7 +33,7 @@ export class LedgerPages {
 
   @Page('lots/:lot/trace')
   trace(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    return this.show(visit, visit.words.custody.ledger.trace.title, async (reader) => {
+    return this.showToSignedInReader(visit, visit.words.custody.ledger.trace.title, async (reader) => {
       const lot = visit.params['lot'] ?? '';
       const trace = await runInSteps(traceLot(await visit.read(ledgerView), visit.viewer, lot));
       // The lot's own page says why there is nothing to see.
@@ -45,10 +45,10 @@ export class LedgerPages {
 
   @Page('ledger')
   books(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    return this.show(visit, visit.words.custody.ledger.books.title, async (reader) => {
+    return this.showToSignedInReader(visit, visit.words.custody.ledger.books.title, async (reader) => {
       const [tables, filter] = [await visit.read(ledgerView), parseLotFilters(visit)];
       const accounts = await runInSteps(
-        allPages((page) => ledgerAccounts(tables, visit.viewer, { ...filter, ...page })),
+        collectAllPages((page) => listLedgerAccounts(tables, visit.viewer, { ...filter, ...page })),
       );
       const about = { material: filter.material, party: filter.owner };
       return withLaterEntries(visit, this.views, about, BooksPage({ ...reader, accounts, filter }));
@@ -57,7 +57,7 @@ export class LedgerPages {
 
   @Page('movements')
   movements(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    return this.show(visit, visit.words.custody.ledger.movements.title, async (reader) => {
+    return this.showToSignedInReader(visit, visit.words.custody.ledger.movements.title, async (reader) => {
       const filter = {
         lot: uuidParamOf(visit, 'lot'),
         party: uuidParamOf(visit, 'party'),
@@ -71,7 +71,7 @@ export class LedgerPages {
 
   @Page('labels')
   labels(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    return this.show(visit, visit.words.custody.ledger.labels.title, async (reader) => {
+    return this.showToSignedInReader(visit, visit.words.custody.ledger.labels.title, async (reader) => {
       const page = searchLots(reader.custody, visit.viewer, {
         ...parseLotFilters(visit),
         limit: LABELS_ON_A_SHEET,
@@ -81,7 +81,7 @@ export class LedgerPages {
     });
   }
 
-  private async show(
+  private async showToSignedInReader(
     visit: Visit,
     title: string,
     draw: (reader: LedgerProps) => Promise<VNode | SeeOther>,

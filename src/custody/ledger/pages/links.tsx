@@ -17,8 +17,10 @@ export function buildHref(visit: Visit, path: string, query: Readonly<Record<str
   return visit.to(text === '' ? path : `${path}?${text}`);
 }
 
-export const lotNumber = (lot: string): string => formatLotNumber(lotNumberOf(lot)).replace(' ', '\u00a0');
-export const lotName = (visit: Visit, lot: string): string => visit.words.materials.number({ number: lotNumber(lot) });
+export const formatNonBreakingLotNumber = (lot: string): string =>
+  formatLotNumber(lotNumberOf(lot)).replace(' ', '\u00a0');
+export const formatLotName = (visit: Visit, lot: string): string =>
+  visit.words.materials.number({ number: formatNonBreakingLotNumber(lot) });
 export const materialName = ({ material }: CustodyTables, code: string): string => material.get(code)?.name ?? code;
 
 /** Returns the page of an in-memory list that the request's `cursor` points to. */
@@ -27,7 +29,7 @@ export function paginate<R>({ query }: Visit, rows: readonly R[], size: number):
   return { rows: rows.slice(start, start + size), ...(start + size < rows.length && { next: String(start + size) }) };
 }
 
-/** Keeps every filter in the address. */
+/** A pager whose link keeps all of the current URL's filters. */
 export const LedgerPager = ({ visit, page }: { readonly visit: Visit; readonly page: Page<unknown> }) => (
   <Pager
     visit={visit}

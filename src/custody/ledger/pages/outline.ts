@@ -20,16 +20,17 @@ const MOST_BRANCHES = 5;
 const MOST_LEVELS = 6;
 const MOST_STEPS = 30;
 
-export const farEnd = ({ from, to }: TraceStep, direction: Direction): string => (direction === 'up' ? from : to);
-export const nearEnd = ({ from, to }: TraceStep, direction: Direction): string => (direction === 'up' ? to : from);
+export const farEndOfStep = ({ from, to }: TraceStep, direction: Direction): string => (direction === 'up' ? from : to);
+export const nearEndOfStep = ({ from, to }: TraceStep, direction: Direction): string =>
+  direction === 'up' ? to : from;
 
-export const largestFirst = <P extends Part>(parts: readonly P[]): P[] =>
+export const sortLargestFirst = <P extends Part>(parts: readonly P[]): P[] =>
   parts.toSorted((a, b) => Number(b.share.amount) - Number(a.share.amount));
 
 /** Adds up parts of the same material, unit and key. */
 export function sumParts<P extends Part>(parts: readonly P[], keyOf: (part: P) => string = () => ''): P[] {
   const groups = Map.groupBy(parts, (part) => `${part.material} ${part.share.unit} ${keyOf(part)}`);
-  return largestFirst(
+  return sortLargestFirst(
     [...groups.values()].map((group) => group.reduce((sum, { share }) => ({ ...sum, share: add(sum.share, share) }))),
   );
 }
@@ -42,7 +43,7 @@ export const sumTraceEnds = (ends: readonly TraceEnd[]): TraceEnd[] =>
  * once.
  */
 export function buildOutline(lot: string, steps: readonly TraceStep[], direction: Direction): Fork {
-  const onward = Map.groupBy(largestFirst(steps), (step) => nearEnd(step, direction));
+  const onward = Map.groupBy(sortLargestFirst(steps), (step) => nearEndOfStep(step, direction));
   const root: Fork = { branches: [], rest: [] };
   const queue = [{ id: lot, fork: root, level: 0 }];
   for (const { id, fork, level } of queue) {
@@ -53,7 +54,7 @@ export function buildOutline(lot: string, steps: readonly TraceStep[], direction
     for (const step of own.slice(0, room)) {
       const next: Fork = { branches: [], rest: [] };
       fork.branches.push({ step, fork: next });
-      queue.push({ id: farEnd(step, direction), fork: next, level: level + 1 });
+      queue.push({ id: farEndOfStep(step, direction), fork: next, level: level + 1 });
     }
   }
   return root;

@@ -10,19 +10,20 @@ import { formatLotNumber } from '../../lots/pages/naming.ts';
 const isMaterialRow = (row: Row): row is Row & { readonly material: string; readonly unit: Unit | null } =>
   typeof row['material'] === 'string' && 'unit' in row;
 
-const labelOf = (lot: unknown): string | null => (typeof lot === 'string' ? formatLotNumber(lotNumberOf(lot)) : null);
+const formatLotNumberCell = (lot: unknown): string | null =>
+  typeof lot === 'string' ? formatLotNumber(lotNumberOf(lot)) : null;
 
 /** Returns the rows unchanged if they are not about material. */
 export function withMaterialsNamed(visit: Visit, { custody, heaps }: Lookups, rows: readonly Row[]): readonly Row[] {
   if (!rows.every(isMaterialRow)) return rows;
   return rows.map(({ key, since, number, lot, otherLot, place, ...row }) => ({
-    lot: labelOf(lot ?? number),
+    lot: formatLotNumberCell(lot ?? number),
     ...row,
     material: custody.material.get(row.material)?.name ?? row.material,
     unit: row.unit && unitName(visit, row.unit),
     ...(number !== undefined &&
       isMixed(heaps, String(key)) && { provenance: visit.words.custody.counts.sheet.heap, ticket: null }),
-    otherLot: labelOf(otherLot),
+    otherLot: formatLotNumberCell(otherLot),
     materialCode: row.material,
     lotId: lot,
     otherLotId: otherLot,

@@ -8,11 +8,18 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
-import { buildHref, lotName, lotNumber, LedgerPager, paginate, type LedgerProps } from './links.tsx';
 import {
-  farEnd,
-  largestFirst,
-  nearEnd,
+  buildHref,
+  formatLotName,
+  formatNonBreakingLotNumber,
+  LedgerPager,
+  paginate,
+  type LedgerProps,
+} from './links.tsx';
+import {
+  farEndOfStep,
+  sortLargestFirst,
+  nearEndOfStep,
   buildOutline,
   sumParts,
   sumTraceEnds,
@@ -61,13 +68,13 @@ function MoreLink({ side, rest, list }: WithSide<{ readonly rest: readonly Part[
   );
 }
 
-function Ends({
+function TraceEndList({
   side,
   ends,
   rest = [],
 }: WithSide<{ readonly ends: readonly TraceEnd[]; readonly rest?: readonly TraceEnd[] }>) {
   const largest = ends[0]?.share;
-  const widthOf = ({ amount }: Quantity) =>
+  const toBarWidth = ({ amount }: Quantity) =>
     `${Math.max(1, Math.round((100 * Number(amount)) / Number(largest?.amount)))}%`;
   return (
     <ul class="trace-ends">
@@ -77,7 +84,7 @@ function Ends({
           <b>{formatPartAmount(side, end)}</b>
           {end.share.unit === largest?.unit && (
             <svg height="22" width="100%" aria-hidden="true">
-              <rect width={widthOf(end.share)} height="22" fill={patternFillOf(end.material)} />
+              <rect width={toBarWidth(end.share)} height="22" fill={patternFillOf(end.material)} />
             </svg>
           )}
         </li>
@@ -93,18 +100,21 @@ const leadsToRun = ({ kind }: TraceStep, direction: Direction): boolean =>
 const traceEndsOfLot = ({ trace, direction }: TraceSide, id: string): TraceEnd[] =>
   sumTraceEnds(trace[direction].ends.filter(({ lot, kind }) => lot === id && kind !== 'run-loss'));
 
-/** Lists material that originates or ends in the lot itself. Together with the lot's steps, it adds up to the total. */
-function OwnEnds({ side, lot }: WithSide<{ readonly lot: string }>) {
+/**
+ * Lists the material that came onto the books in this lot, left the books from it, or is still in it. These amounts
+ * plus the lot's steps add up to its total.
+ */
+function TraceEndsInLot({ side, lot }: WithSide<{ readonly lot: string }>) {
   const { visit } = side;
   const { firstLoad } = visit.words.custody.ledger.trace;
-  const nameOf = (end: TraceEnd) =>
+  const describeEnd = (end: TraceEnd) =>
     end.kind === 'intake' ? firstLoad({ source: describeTraceEnd(visit, end) }) : describeTraceEnd(visit, end);
   return (
     <>
       {traceEndsOfLot(side, lot).map((end) => (
         <li>
           <p>
-            <span>{nameOf(end)}</span>
+            <span>{describeEnd(end)}</span>
             <b>{formatPartAmount(side, end)}</b>
           </p>
         </li>
@@ -115,10 +125,14 @@ function OwnEnds({ side, lot }: WithSide<{ readonly lot: string }>) {
 
 const hasFurtherSteps = ({ branches, rest }: Fork): boolean => branches.length + rest.length > 0;
 
-function Step({ side, step, isContinued }: WithSide<{ readonly step: TraceStep; readonly isContinued?: boolean }>) {
+function TraceStepRow({
+  side,
+  step,
+  isContinued,
+}: WithSide<{ readonly step: TraceStep; readonly isContinued?: boolean }>) {
   const { visit, direction, trace } = side;
   const words = visit.words.custody.ledger;
-  const far = farEnd(step, direction);
+  const far = farEndOfStep(step, direction);
   const href = visit.to(leadsToRun(step, direction) ? `/runs/${far}` : `/lots/${far}/trace`);
   const ends = isContinued || far === trace.lot ? [] : traceEndsOfLot(side, far);
   const details = [
@@ -133,7 +147,7 @@ function Step({ side, step, isContinued }: WithSide<{ readonly step: TraceStep; 
   return (
     <div>
       <p>
-        <a href={href}>{words.steps[direction][step.kind]({ lot: lotNumber(far) })}</a>
+        <a href={href}>{words.steps[direction][step.kind]({ lot: formatNonBreakingLotNumber(far) })}</a>
         <b>{formatPartAmount(side, step)}</b>
       </p>
       <small>{details.filter(Boolean).join(' · ')}</small>
@@ -141,14 +155,18 @@ function Step({ side, step, isContinued }: WithSide<{ readonly step: TraceStep; 
   );
 }
 
-function Branches({ side, lot, fork: { branches, rest } }: WithSide<{ readonly lot: string; readonly fork: Fork }>) {
+function TraceStepTree({
+  side,
+  lot,
+  fork: { branches, rest },
+}: WithSide<{ readonly lot: string; readonly fork: Fork }>) {
   return (
     <ul class="trace-steps">
-      <OwnEnds side={side} lot={lot} />
+      <TraceEndsInLot side={side} lot={lot} />
       {branches.map(({ step, fork }) => (
         <li>
-          <Step side={side} step={step} isContinued={hasFurtherSteps(fork)} />
-          {hasFurtherSteps(fork) && <Branches side={side} lot={farEnd(step, side.direction)} fork={fork} />}
+          <TraceStepRow side={side} step={step} isContinued={hasFurtherSteps(fork)} />
+          {hasFurtherSteps(fork) && <TraceStepTree side={side} lot={farEndOfStep(step, side.direction)} fork={fork} />}
         </li>
       ))}
       <MoreLink side={side} rest={rest} list="steps" />
@@ -156,7 +174,7 @@ function Branches({ side, lot, fork: { branches, rest } }: WithSide<{ readonly l
   );
 }
 
-function Overview({ side }: WithSide) {
+function TraceOverview({ side }: WithSide) {
   const { visit, trace, direction } = side;
   const words = visit.words.custody.ledger.trace;
   const [ends, { steps }] = [sumTraceEnds(trace[direction].ends), trace[direction]];
@@ -166,49 +184,53 @@ function Overview({ side }: WithSide) {
       {ends.length === 0 ? (
         <p>{words.nothing}</p>
       ) : (
-        <Ends side={side} ends={ends.slice(0, MOST_ENDS)} rest={ends.slice(MOST_ENDS)} />
+        <TraceEndList side={side} ends={ends.slice(0, MOST_ENDS)} rest={ends.slice(MOST_ENDS)} />
       )}
       {steps.length > 0 && (
         <>
           <h3>{words.stepByStep}</h3>
-          <Branches side={side} lot={trace.lot} fork={fork} />
+          <TraceStepTree side={side} lot={trace.lot} fork={fork} />
         </>
       )}
     </Section>
   );
 }
 
-function AllEnds({ side }: WithSide) {
+function PagedTraceEnds({ side }: WithSide) {
   const page = paginate(side.visit, sumTraceEnds(side.trace[side.direction].ends), PAGE_SIZE);
   return (
     <>
-      <Ends side={side} ends={page.rows} />
+      <TraceEndList side={side} ends={page.rows} />
       <LedgerPager visit={side.visit} page={page} />
     </>
   );
 }
 
-function AllSteps({ side }: WithSide) {
+function PagedTraceSteps({ side }: WithSide) {
   const { visit, trace, direction } = side;
-  const grouped = (steps: readonly TraceStep[]) => Map.groupBy(steps, (step) => nearEnd(step, direction));
-  const page = paginate(visit, [...grouped(trace[direction].steps).values()].flatMap(largestFirst), PAGE_SIZE);
+  const groupByNearEnd = (steps: readonly TraceStep[]) => Map.groupBy(steps, (step) => nearEndOfStep(step, direction));
+  const page = paginate(
+    visit,
+    [...groupByNearEnd(trace[direction].steps).values()].flatMap(sortLargestFirst),
+    PAGE_SIZE,
+  );
   const runs = new Set(trace[direction].steps.filter(({ kind }) => kind === 'used').map(({ to }) => to));
   return (
     <>
-      {[...grouped(page.rows)].map(([id, steps]) => (
+      {[...groupByNearEnd(page.rows)].map(([id, steps]) => (
         <>
           <h3>
             {runs.has(id) ? (
               <a href={visit.to(`/runs/${id}`)}>{visit.words.custody.ledger.trace.run}</a>
             ) : (
-              lotName(visit, id)
+              formatLotName(visit, id)
             )}
           </h3>
           <ul class="trace-steps">
-            {id === trace.lot && !visit.query['cursor'] && <OwnEnds side={side} lot={id} />}
+            {id === trace.lot && !visit.query['cursor'] && <TraceEndsInLot side={side} lot={id} />}
             {steps.map((step) => (
               <li>
-                <Step side={side} step={step} />
+                <TraceStepRow side={side} step={step} />
               </li>
             ))}
           </ul>
@@ -219,7 +241,7 @@ function AllSteps({ side }: WithSide) {
   );
 }
 
-function FullList({ side }: WithSide) {
+function FullTraceList({ side }: WithSide) {
   const { visit, direction } = side;
   const words = visit.words.custody.ledger.trace;
   return (
@@ -227,7 +249,7 @@ function FullList({ side }: WithSide) {
       <p class="foot">
         <a href={visit.to(visit.path)}>{words.back}</a>
       </p>
-      {visit.query['steps'] === undefined ? <AllEnds side={side} /> : <AllSteps side={side} />}
+      {visit.query['steps'] === undefined ? <PagedTraceEnds side={side} /> : <PagedTraceSteps side={side} />}
     </Section>
   );
 }
@@ -240,7 +262,7 @@ export function TracePage(props: Omit<TraceSide, 'direction'>) {
     <>
       <MaterialPatterns codes={[...trace.up.ends, ...trace.down.ends].map(({ material }) => material)} />
       <p class="when">
-        <a href={visit.to(`/lots/${trace.lot}`)}>{lotName(visit, trace.lot)}</a>
+        <a href={visit.to(`/lots/${trace.lot}`)}>{formatLotName(visit, trace.lot)}</a>
       </p>
       <h1>
         <Phrase of={words.heading({ material: materialInSentence(visit, custody, trace.material) })} />
@@ -251,9 +273,9 @@ export function TracePage(props: Omit<TraceSide, 'direction'>) {
       </p>
       <div class="trace lead">
         {listed ? (
-          <FullList side={{ ...props, direction: listed }} />
+          <FullTraceList side={{ ...props, direction: listed }} />
         ) : (
-          DIRECTIONS.map((direction) => <Overview side={{ ...props, direction }} />)
+          DIRECTIONS.map((direction) => <TraceOverview side={{ ...props, direction }} />)
         )}
       </div>
     </>

@@ -1,5 +1,5 @@
 // Reports that are due, and those that were filed.
-import { accountsView, dutiesOf, listFiledReports, type DutyRow, type ReportRow } from '#custody';
+import { accountsView, outstandingReportsOf, listFiledReports, type DutyRow, type ReportRow } from '#custody';
 import { protocolStatusView, type GovernanceTables } from '#governance';
 import { maySee } from '#kernel';
 import type { Page } from '#runtime';
@@ -23,7 +23,7 @@ export function DueReports({ visit, governance, duties }: ReportsPageProps & { r
         <li>
           <b>{words.owes({ party: visit.name(duty.party), rule: protocolTitleOfDuty(governance, duty) })}</b>
           <span class={duty.missed ? 'wait' : undefined}>
-            {(duty.missed ? words.overdue : words.due)({ when: visit.deadline(duty.due) })}
+            {(duty.missed ? words.overdue : words.due)({ when: visit.formatDeadline(duty.due) })}
           </span>
           {mayFileReport(visit, duty.party) ? (
             <p class="acts">
@@ -89,7 +89,7 @@ export function ReportsPage({
 export async function renderPartyReports(visit: Visit, party: string) {
   if (!maySee(visit.viewer, ['community', { party }])) return undefined;
   const [tables, governance] = [await visit.read(accountsView), await visit.read(protocolStatusView)];
-  const duties = dutiesOf(tables, party, MOST_DUTIES);
+  const duties = outstandingReportsOf(tables, party, MOST_DUTIES);
   const hasFiled = listFiledReports(tables, visit.viewer, { party, limit: 1 }).rows.length > 0;
   const { reports: words } = visit.words.custody;
   return duties.length === 0 && !hasFiled ? undefined : (

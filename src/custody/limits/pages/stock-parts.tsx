@@ -1,6 +1,6 @@
 // What reports add to the stock page and to a lot's page.
 import { coversMaterial } from '#community';
-import { accountsView, dutiesOf, listDueReports, isRepresented } from '#custody';
+import { accountsView, outstandingReportsOf, listDueReports, isRepresented } from '#custody';
 import { protocolStatusView } from '#governance';
 import { notFound } from '#http';
 import { isUuid, maySee } from '#kernel';
@@ -41,7 +41,7 @@ export const reportsParts: StockParts = {
   /** Keepers are also reminded of reports that are due from parties without an account. */
   async tasks(visit) {
     const tables = await visit.read(accountsView);
-    const own = partiesForReaderTasks(visit).flatMap((party) => dutiesOf(tables, party, MOST_DUTIES));
+    const own = partiesForReaderTasks(visit).flatMap((party) => outstandingReportsOf(tables, party, MOST_DUTIES));
     const passedOn = (isKeeper(visit) ? listDueReports(tables, visit.viewer, MOST_DUTIES) : []).filter(
       ({ key, party }) =>
         !own.some((one) => one.key === key) && mayFileReport(visit, party) && !isRepresented(visit, party),
@@ -62,7 +62,7 @@ export const reportsParts: StockParts = {
   async onLot(visit, { custodian, material, amount }) {
     if (amount === '0' || !maySee(visit.viewer, ['community', { party: custodian }])) return {};
     const [tables, governance] = [await visit.read(accountsView), await visit.read(protocolStatusView)];
-    const duties = dutiesOf(tables, custodian, MOST_DUTIES).filter((duty) => {
+    const duties = outstandingReportsOf(tables, custodian, MOST_DUTIES).filter((duty) => {
       const clause = clauseOfDuty(governance, duty);
       return clause !== undefined && coversMaterial(clause, material);
     });

@@ -34,7 +34,7 @@ function PendingOffer({ visit, row, acts: { may, offer, missing } }: Props) {
           receiver: partyAsObject(visit, offer.to),
           since: say.dayAndTime(offer.offeredAt),
         })}
-        {offer.expiresAt !== null && ` ${answer.until({ when: visit.deadline(offer.expiresAt) })}`}
+        {offer.expiresAt !== null && ` ${answer.until({ when: visit.formatDeadline(offer.expiresAt) })}`}
       </p>
       {seconds.length > 0 && <p>{words.confirmed({ who: say.list(seconds) })}</p>}
       {missing.length > 0 && (
@@ -95,7 +95,7 @@ function RecipientField({ visit, acts: { recipients } }: Pick<Props, 'visit' | '
   );
 }
 
-export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<NextLoad>) {
+export function OfferLotForm({ visit, row, acts, request, wanted }: Props & Partial<NextLoad>) {
   const { say } = visit;
   const words = visit.words.materials.offer;
   const load = visit.words.custody.handovers.offer;
@@ -287,7 +287,7 @@ function RelinquishForm({ visit, row, acts: { may } }: Props) {
 export const LotActions = (props: Props) => (
   <>
     <PendingOffer {...props} />
-    <HandOver {...props} />
+    <OfferLotForm {...props} />
     <OtherRequests {...props} />
     <CollapsedRequestForm {...props} />
     <RelinquishForm {...props} />

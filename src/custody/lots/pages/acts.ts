@@ -13,7 +13,7 @@ import {
   type RequestRow,
   type TransferRow,
 } from '#custody';
-import { holdOfLot, holdsView } from '../../holds/index.ts';
+import { findActiveHoldOnLot, holdsView } from '../../holds/index.ts';
 import type { GovernanceTables } from '#governance';
 import { instantOf, isUuid, type Role } from '#kernel';
 import type { Visit } from '#web/visit.ts';
@@ -48,7 +48,7 @@ export async function loadLotActions(
 ): Promise<LotActionData | undefined> {
   const { viewer, people, now, isPast, query } = visit;
   const row = lotById(tables, viewer, id);
-  const isOnHold = row !== undefined && holdOfLot(await visit.read(holdsView), row, now) !== undefined;
+  const isOnHold = row !== undefined && findActiveHoldOnLot(await visit.read(holdsView), row, now) !== undefined;
   const asking = { viewer, people, governance, now, isOnHold };
   const may = isPast || viewer.person === undefined ? undefined : lotActionsFor(tables, asking, id);
   if (!may) return undefined;
@@ -71,13 +71,16 @@ export async function loadLotActions(
         : undefined,
     purposes:
       row && may.offer.may && may.offer.owned && row.owner === visit.community?.community
-        ? purposesOf(governance, row)
+        ? allocationPurposesFor(governance, row)
         : [],
   };
 }
 
-/** The purposes in the allocation clauses for a lot's material. A share that goes to a party's id is not a purpose. */
-export const purposesOf = ({ protocol }: GovernanceTables, { material }: LotRow): readonly string[] =>
+/**
+ * The purpose codes that allocation clauses name as recipients of the lot's material. Recipients that are party ids are
+ * left out.
+ */
+export const allocationPurposesFor = ({ protocol }: GovernanceTables, { material }: LotRow): readonly string[] =>
   [...protocol.scan()].flatMap(({ clauses }) =>
     (clauses as readonly Clause[]).flatMap((clause) =>
       clause.kind === 'allocation' && (clause.materials === 'all' || clause.materials.includes(material))
@@ -86,14 +89,18 @@ export const purposesOf = ({ protocol }: GovernanceTables, { material }: LotRow)
     ),
   );
 
-/** Returns the party only if the reader represents it. Keepers act for a facility in their own name. */
+/**
+ * The value for a form's `onBehalfOf`: the party if the reader represents it, and otherwise undefined. Keepers act for
+ * a facility in their own name.
+ */
 export const onBehalfOf = ({ viewer }: Visit, party: string): string | undefined =>
   viewer.parties.includes(party) ? party : undefined;
 
 const HOUR = 3_600_000;
 
 /**
- * The expiry options for an offer, as timestamps. Rounded up to the hour, so that a rejected form offers the same ones.
+ * The expiry options for an offer, as timestamps. They are rounded up to the hour, so that the options stay the same
+ * when a rejected form is shown again.
  */
 export const offerExpiryOptions = ({ say }: Visit): readonly string[] =>
   [1, 7, 30].map((days) => instantOf((Math.ceil(say.now / HOUR) + days * 24) * HOUR));

@@ -44,7 +44,7 @@ function AnswerOfferForm({ visit, row, acts: { may, offer } }: Props) {
           isGiven: offer.passes !== 'custody',
           ...describeOwner(visit, offer.owner),
         })}
-        {offer.expiresAt !== null && ` ${words.until({ when: visit.deadline(offer.expiresAt) })}`}
+        {offer.expiresAt !== null && ` ${words.until({ when: visit.formatDeadline(offer.expiresAt) })}`}
       </p>
       {missing.length > 0 && (
         <p>
@@ -109,7 +109,8 @@ function ConfirmOfferForm({ visit, row, acts: { may, offer } }: Props) {
 }
 
 /**
- * Asks whether ownership passes along with custody, if the reader can give it. No default: a mistake is hard to undo.
+ * Asks whether ownership passes along with custody, if the reader may pass ownership. Neither option is preselected,
+ * because a mistake is hard to undo.
  */
 export function OwnershipField({
   visit,

@@ -2,7 +2,7 @@
 import type { CustodyTables, LotRow } from '#custody';
 import type { Task } from '#personal/my-page';
 import { casesOnLots } from '#history/cases/pages/on-subject.tsx';
-import { holdOnLot } from '#defence/response/pages/on-lot.tsx';
+import { buildLotHoldNotice } from '#defence/response/pages/on-lot.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Link, LotParts } from './custody-pages.ts';
 import { salesParts } from '../../sales/pages/stock-parts.tsx';
@@ -53,7 +53,7 @@ const STOPPED_BY_HOLD = [
 ];
 
 export async function loadLotPageParts(visit: Visit, lot: LotRow, tables: CustodyTables): Promise<LotParts[]> {
-  const hold = await holdOnLot(visit, lot);
+  const hold = await buildLotHoldNotice(visit, lot);
   const parts = ALL.map(async (pages) => {
     const part = (await pages.onLot?.(visit, lot, tables)) ?? {};
     return hold && STOPPED_BY_HOLD.includes(pages) ? { ...part, acts: [] } : part;

@@ -26,7 +26,7 @@ export interface CataloguePageProps {
   readonly next: string | undefined;
 }
 
-function Amount({
+function MaterialStockLink({
   visit,
   material,
   balances,
@@ -47,7 +47,7 @@ function Amount({
     <p>
       <a href={visit.to(`/lots?material=${material}`)}>
         {materials.catalogue.sum({
-          amounts: say.list(sums.map(({ quantity }) => visit.amount(inLargeUnits(quantity)))),
+          amounts: say.list(sums.map(({ quantity }) => visit.formatQuantity(inLargeUnits(quantity)))),
           lots: materials.lots({ count: lots, formatted: say.number(lots) }),
         })}
       </a>
@@ -55,7 +55,7 @@ function Amount({
   );
 }
 
-function Rules({
+function MaterialRules({
   visit,
   governance,
   material,
@@ -103,8 +103,8 @@ export function CataloguePage({ visit, tables, governance, heading, rows, balanc
             {productClass !== UNCLASSIFIED && (
               <p class="soft small">{wasteCode === null ? productClass : catalogue.waste({ code: wasteCode })}</p>
             )}
-            {ours && <Amount visit={visit} material={key} balances={ours} />}
-            <Rules visit={visit} governance={governance} material={key} />
+            {ours && <MaterialStockLink visit={visit} material={key} balances={ours} />}
+            <MaterialRules visit={visit} governance={governance} material={key} />
             <MaterialNames visit={visit} tables={tables} row={{ key, name, formerNames }} />
           </li>
         ))}

@@ -17,16 +17,22 @@ const outsiderStockRows = (tables: CustodyTables, { material }: LotSearch, claim
 export function withoutOutsiders(visit: Visit, tables: CustodyTables, asked: LotSearch, all: Balances): Balances {
   if (!isOverview(visit, asked)) return all;
   const owned = new Map(outsiderStockRows(tables, asked, 'owned').map((row) => [`${row.material} ${row.unit}`, row]));
-  const ours = (sum: Balance): Balance[] => {
+  const subtractOutsidersPart = (sum: Balance): Balance[] => {
     const theirs = owned.get(`${sum.material} ${sum.quantity.unit}`);
     if (!theirs) return [sum];
     const lots = sum.lots - theirs.lots;
     return lots === 0 ? [] : [{ ...sum, lots, quantity: subtract(sum.quantity, quantityOf(theirs)) }];
   };
-  return { balanced: all.balanced.flatMap(ours), unbalanced: all.unbalanced.flatMap(ours) };
+  return {
+    balanced: all.balanced.flatMap(subtractOutsidersPart),
+    unbalanced: all.unbalanced.flatMap(subtractOutsidersPart),
+  };
 }
 
-/** The opening words of the stock heading. Once outsiders own anything, only an overview may say "we have". */
+/**
+ * The opening words of the stock heading. If outside parties own some of the stock, only the overview says "we have",
+ * because only the overview leaves their material out.
+ */
 export function stockHeadingPrefix(visit: Visit, tables: CustodyTables, asked: LotSearch): string {
   const { has, booked } = visit.words.materials.stock;
   if (!visit.viewer.member) return has.you();
@@ -40,6 +46,6 @@ export function describeOutsiderStock(visit: Visit, tables: CustodyTables, asked
     const masses = outsiderStockRows(tables, asked, claim).flatMap((row) => massOf(quantityOf(row)) ?? []);
     return masses.length === 0
       ? []
-      : ` ${visit.words.materials.stock[`${claim}Outside`]({ amount: visit.amount(masses.reduce(add)) })}`;
+      : ` ${visit.words.materials.stock[`${claim}Outside`]({ amount: visit.formatQuantity(masses.reduce(add)) })}`;
   });
 }

@@ -4,10 +4,10 @@ import { msOf } from '#kernel';
 import { toTimeLeft } from '#web/formats.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { placeLabels, staysOf, axisTicks, type LabelledStay, type Stay } from './custody-timeline.ts';
+import { placeLabels, splitIntoStays, axisTicks, type LabelledStay, type Stay } from './custody-timeline.ts';
 import { describeOwner, partyRelativeToReader } from './naming.ts';
 
-const percent = (part: number): string => `${Math.round(part * 1000) / 10}%`;
+const formatPercent = (part: number): string => `${Math.round(part * 1000) / 10}%`;
 
 const MINUTE = 60_000;
 
@@ -42,11 +42,11 @@ function describeStayLength(visit: Visit, stay: Stay, isLast: boolean): string {
     : formatStayLength(visit, stay);
 }
 
-/** A stay that is a smaller share of the timeline than this is too narrow to draw. */
+/** Stays shorter than this fraction of the timeline are too narrow to draw. */
 const MIN_VISIBLE_SHARE = 0.004;
 
 /** Draws the stays as a bar. Every second segment is paler, so that neighbours can be told apart. */
-const Band = ({
+const StaysBar = ({
   stays,
   kind,
   height,
@@ -59,7 +59,7 @@ const Band = ({
     {stays
       .filter(({ part }) => part >= MIN_VISIBLE_SHARE)
       .map(({ at, part }, i) => {
-        const box = { x: percent(at), width: percent(part), height };
+        const box = { x: formatPercent(at), width: formatPercent(part), height };
         return (
           <g class={i % 2 === 1 ? 'pale' : undefined}>
             <rect {...box} class={`k-${kind}`} />
@@ -68,21 +68,21 @@ const Band = ({
         );
       })}
     {stays.slice(1).map(({ at }) => (
-      <line x1={percent(at)} x2={percent(at)} y2={height} class="cut" />
+      <line x1={formatPercent(at)} x2={formatPercent(at)} y2={height} class="cut" />
     ))}
   </svg>
 );
 
 const LINE_HEIGHT = 26;
 
-function LabelsBelow({ visit, placed }: { readonly visit: Visit; readonly placed: readonly LabelledStay[] }) {
+function StayLabelsBelow({ visit, placed }: { readonly visit: Visit; readonly placed: readonly LabelledStay[] }) {
   const below = placed.filter(({ label }) => label !== 'above');
   if (below.length === 0) return null;
   const height = (Math.max(...below.map(({ label }) => label as number)) + 1) * LINE_HEIGHT + 4;
   return (
     <svg class="names" width="100%" height={height} aria-hidden="true">
       {below.map((one) => {
-        const [x, y] = [percent(one.at + one.part / 2), (one.label as number) * LINE_HEIGHT + 20];
+        const [x, y] = [formatPercent(one.at + one.part / 2), (one.label as number) * LINE_HEIGHT + 20];
         const side = one.at < 0.5 ? { dx: 9 } : { dx: -9, 'text-anchor': 'end' as const };
         return (
           <>
@@ -100,16 +100,16 @@ function LabelsBelow({ visit, placed }: { readonly visit: Visit; readonly placed
   );
 }
 
-const LabelsAbove = ({ visit, placed }: { readonly visit: Visit; readonly placed: readonly LabelledStay[] }) => (
+const StayLabelsAbove = ({ visit, placed }: { readonly visit: Visit; readonly placed: readonly LabelledStay[] }) => (
   <svg class="names" width="100%" height="46" aria-hidden="true">
     {placed.map(
       (one, i) =>
         one.label === 'above' && (
           <>
-            <text x={percent(one.at)} y="17" class="strong">
+            <text x={formatPercent(one.at)} y="17" class="strong">
               {one.name}
             </text>
-            <text x={percent(one.at)} y="37" class="pale">
+            <text x={formatPercent(one.at)} y="37" class="pale">
               {describeStayLength(visit, one, i === placed.length - 1)}
             </text>
           </>
@@ -121,13 +121,21 @@ const LabelsAbove = ({ visit, placed }: { readonly visit: Visit; readonly placed
 /** Ticks are at midnight UTC. Adding half a day gives the same date in the community's time zone. */
 const NOON = 43_200_000;
 
-function Axis({ visit: { say }, from, to }: { readonly visit: Visit; readonly from: number; readonly to: number }) {
+function TimelineAxis({
+  visit: { say },
+  from,
+  to,
+}: {
+  readonly visit: Visit;
+  readonly from: number;
+  readonly to: number;
+}) {
   return (
     <svg class="axis" width="100%" height="24" aria-hidden="true">
       {axisTicks(from, to).map(
         ({ at, ms, by }, i) =>
           at < 0.97 && (
-            <text x={percent(at)} y="18" class={i % 2 === 1 || at > 0.85 ? 'odd' : undefined}>
+            <text x={formatPercent(at)} y="18" class={i % 2 === 1 || at > 0.85 ? 'odd' : undefined}>
               {(by === 'year' ? say.year : by === 'month' ? say.month : say.short)(ms + NOON)}
             </text>
           ),
@@ -137,7 +145,8 @@ function Axis({ visit: { say }, from, to }: { readonly visit: Visit; readonly fr
 }
 
 /**
- * For a rule that starts beyond this share of the timeline, the label fits better to the left of its bar than above.
+ * If a protocol's bar starts after this fraction of the timeline, its label goes to the left of the bar instead of
+ * above it.
  */
 const LATE = 0.5;
 
@@ -174,15 +183,15 @@ function ProtocolBands({
               {since}
             </p>
             <svg class="band" width="100%" height="20">
-              <text class="beside" x={percent(at)} dx="-10" y="16" text-anchor="end">
+              <text class="beside" x={formatPercent(at)} dx="-10" y="16" text-anchor="end">
                 {hands.under}{' '}
                 <a href={href}>
                   <tspan class="strong">{title}</tspan>
                 </a>{' '}
                 {since}
               </text>
-              <rect x={percent(at)} width={percent(1 - at)} height="20" class="k-defence" />
-              <rect x={percent(at)} width={percent(1 - at)} height="20" fill="url(#c-defence)" />
+              <rect x={formatPercent(at)} width={formatPercent(1 - at)} height="20" class="k-defence" />
+              <rect x={formatPercent(at)} width={formatPercent(1 - at)} height="20" fill="url(#c-defence)" />
             </svg>
           </div>
         );
@@ -209,14 +218,14 @@ export function CustodyTimeline({
   const first = chain[0];
   if (!first) return null;
   const nameOf = (party: string): string => visit.words.materials.who(partyRelativeToReader(visit, party));
-  const [stays, owners] = [staysOf(chain, 'custodian', say.now), staysOf(chain, 'owner', say.now)];
+  const [stays, owners] = [splitIntoStays(chain, 'custodian', say.now), splitIntoStays(chain, 'owner', say.now)];
   const placed = placeLabels(stays, nameOf);
   const span = { from: msOf(first.at), to: Math.max(say.now, msOf(first.at) + 1) };
   return (
     <Section class={placed ? 'hands drawn' : 'hands'} title={hands.title}>
-      {placed && <LabelsAbove visit={visit} placed={placed} />}
-      <Band stays={stays} kind="custody" height={56} />
-      {placed && <LabelsBelow visit={visit} placed={placed} />}
+      {placed && <StayLabelsAbove visit={visit} placed={placed} />}
+      <StaysBar stays={stays} kind="custody" height={56} />
+      {placed && <StayLabelsBelow visit={visit} placed={placed} />}
       <ol>
         {stays.map((stay, i) => (
           <li>
@@ -225,9 +234,9 @@ export function CustodyTimeline({
         ))}
       </ol>
       <p>{describeOwners(visit, owners)}</p>
-      <Band stays={owners} kind="community" height={20} />
+      <StaysBar stays={owners} kind="community" height={20} />
       <ProtocolBands visit={visit} bindings={bindings} {...span} />
-      <Axis visit={visit} {...span} />
+      <TimelineAxis visit={visit} {...span} />
     </Section>
   );
 }

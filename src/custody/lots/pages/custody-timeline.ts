@@ -3,7 +3,8 @@ import type { LinkRow } from '#custody';
 import { msOf } from '#kernel';
 
 /**
- * A period that a lot spent with one party. `at` (start) and `part` (length) are shares of the timeline, from 0 to 1.
+ * A period that a lot spent with one party. `at` (start) and `part` (length) are fractions of the timeline, from 0 to
+ * 1.
  */
 export interface Stay {
   readonly party: string;
@@ -14,7 +15,7 @@ export interface Stay {
 }
 
 /** Splits a custody chain into consecutive stays, by custodian or by owner. The last one ends at `until` (epoch ms). */
-export function staysOf(chain: readonly LinkRow[], by: 'custodian' | 'owner', until: number): Stay[] {
+export function splitIntoStays(chain: readonly LinkRow[], by: 'custodian' | 'owner', until: number): Stay[] {
   const changes = chain.filter((link, i) => i === 0 || link[by] !== chain[i - 1]?.[by]);
   const begins = changes[0] ? msOf(changes[0].at) : until;
   const whole = Math.max(1, until - begins);
@@ -46,13 +47,14 @@ export function placeLabels(
   nameOf: (party: string) => string,
 ): readonly LabelledStay[] | undefined {
   const named = stays.map((stay) => ({ ...stay, name: nameOf(stay.party) }));
-  const fits = ({ part, name }: (typeof named)[number]): boolean => part * WIDTH >= name.length * LETTER + PADDING;
-  const below = named.filter((one) => !fits(one));
+  const fitsAboveSegment = ({ part, name }: (typeof named)[number]): boolean =>
+    part * WIDTH >= name.length * LETTER + PADDING;
+  const below = named.filter((one) => !fitsAboveSegment(one));
   const [left, right] = [below.filter(({ at }) => at < 0.5).toReversed(), below.filter(({ at }) => at >= 0.5)];
   if (Math.max(left.length, right.length) > MOST_BELOW) return undefined;
   return named.map((one) => ({
     ...one,
-    label: fits(one) ? ('above' as const) : Math.max(left.indexOf(one), right.indexOf(one)),
+    label: fitsAboveSegment(one) ? ('above' as const) : Math.max(left.indexOf(one), right.indexOf(one)),
   }));
 }
 

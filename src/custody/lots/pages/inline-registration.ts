@@ -72,7 +72,10 @@ function requireName(property: string, name: string | undefined): string {
   });
 }
 
-/** Each method returns an id or a code. An existing name is reused, so a rejected form can safely be resubmitted. */
+/**
+ * Registers a material, place or party that somebody names in another form, and returns its id or code. An existing one
+ * with the same name is reused, so a rejected form can safely be resubmitted.
+ */
 @Injectable()
 export class InlineRegistration {
   constructor(
@@ -87,7 +90,7 @@ export class InlineRegistration {
     const catalogue = await loadCatalogue(visit);
     const material = materialCodeOf(filled.name, catalogue);
     if (!catalogue.some(({ id }) => id === material))
-      await this.run(
+      await this.runInOwnName(
         toRegisterMaterialCommand(filled, catalogue),
         acting,
         derivedId(acting.commandId, `material ${material}`),
@@ -99,29 +102,32 @@ export class InlineRegistration {
     const { place } = await visit.read(materialCustodyView);
     const known = [...place.scan({ party })].find((one) => isSameName(one.name, name));
     const command = Object.assign(new RegisterPlace(), { name, party });
-    return known?.key ?? this.run(command, acting, derivedId(acting.commandId, 'place'));
+    return known?.key ?? this.runInOwnName(command, acting, derivedId(acting.commandId, 'place'));
   }
 
   async resolvePlace(visit: Visit, acting: Acting, { place, newPlace }: ChosenPlace, host: string): Promise<string> {
     return place === NEW_OPTION ? this.findOrAddPlace(visit, acting, requireName('newPlace', newPlace), host) : place;
   }
 
-  /** Registers the shared party for private buyers the first time it is chosen. */
+  /**
+   * Returns the recipient's id, and registers the recipient if it is new. That includes the single party that stands
+   * for all private buyers, the first time it is chosen.
+   */
   async resolveRecipient(visit: Visit, acting: Acting, { to, newParty }: ChosenRecipient): Promise<string> {
     if (to === privateBuyersPartyId(visit) && !visit.people.party.get(to)) {
       const name = wordsIn(pickNoticeLanguage(visit.community?.language ?? null)).custody.sales.privateBuyers;
       const shared = Object.assign(new RegisterParty(), { kind: 'external', name });
-      return this.run(shared, acting, privateBuyersCommandId(visit));
+      return this.runInOwnName(shared, acting, privateBuyersCommandId(visit));
     }
     if (to !== NEW_OPTION && to !== NEW_FACILITY) return to;
     const [kind, name] = [to === NEW_OPTION ? 'external' : 'facility', requireName('newParty', newParty)] as const;
     const known = listActiveParties(visit, kind).find((one) => isSameName(one.name, name));
     const command = Object.assign(new RegisterParty(), { kind, name });
-    return known?.id ?? this.run(command, acting, derivedId(acting.commandId, 'party'));
+    return known?.id ?? this.runInOwnName(command, acting, derivedId(acting.commandId, 'party'));
   }
 
   /** Runs the command in the actor's own name, even if the form acts on behalf of a party. */
-  private async run(command: object, { actor, dryRun }: Acting, commandId: string): Promise<string> {
+  private async runInOwnName(command: object, { actor, dryRun }: Acting, commandId: string): Promise<string> {
     await this.visits.waitForViews(await this.commands.run(command, { actor, commandId, ...defined({ dryRun }) }));
     return derivedId(commandId);
   }

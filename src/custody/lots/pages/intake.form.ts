@@ -13,7 +13,8 @@ export class FilledMaterial {
 }
 
 /**
- * The default product class, which the catalogue requires if there is no waste code. Pages hide it, as nobody chose it.
+ * The product class given to a new material that has no waste code, because the catalogue requires one or the other.
+ * Pages hide it, since nobody chose it.
  */
 export const UNCLASSIFIED = 'product';
 

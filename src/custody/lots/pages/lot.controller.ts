@@ -36,7 +36,7 @@ import { custodyTimelineMarks, type PresentLotState } from './lot.ts';
 import { LotPage } from './lot.page.tsx';
 import { inputsOf, formatLotNumber } from './naming.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
-import { NotYetPage, PublicLotPage } from './public-lot.page.tsx';
+import { LotNotYetTakenInPage, PublicLotPage } from './public-lot.page.tsx';
 
 /** The open votes on rules for this material in which the reader has not voted yet. */
 function awaitedVotesOnMaterial(
@@ -147,7 +147,7 @@ export class LotPages {
       title: materials.number({ number: formatLotNumber(row.number) }),
       section: 'materials',
       marks,
-      replay: await this.histories.replay(visit, row.key),
+      replay: await this.histories.loadReplayControls(visit, row.key),
       main: await withLaterEntries(visit, this.views, { lot: row.key }, LotPage({ seen })),
     });
   }
@@ -165,8 +165,8 @@ export class LotPages {
   }
 
   /**
-   * For readers who may not see the lot. Anyone may see its current summary, but not its past. A party's representative
-   * can also request the lot.
+   * The page for readers who may not see the lot. Anyone may see who owns and holds it now, but not who did in the
+   * past. A party's representative can also request the lot.
    */
   private async showPublicPage(visit: Visit, id: string): Promise<Html | SeeOther> {
     const { tables } = await this.views.read(materialCustodyView);
@@ -181,7 +181,7 @@ export class LotPages {
       return this.pages.show(visit, {
         title: materials.title,
         section: 'materials',
-        main: await withLaterEntries(visit, this.views, { lot: id }, NotYetPage({ visit, intake })),
+        main: await withLaterEntries(visit, this.views, { lot: id }, LotNotYetTakenInPage({ visit, intake })),
       });
     const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
     const seen = {

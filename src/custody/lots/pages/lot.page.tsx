@@ -5,9 +5,9 @@ import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { describeClauseForLot } from '#web/kit/clause.ts';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
-import { Qr } from '#web/kit/qr.tsx';
+import { QrCode } from '#web/kit/qr.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { Steps } from '#web/kit/steps.tsx';
+import { DatedStepList } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from './acts.ts';
 import { LotActions } from './acts.page.tsx';
@@ -15,8 +15,8 @@ import { PendingAnswers } from './answers.page.tsx';
 import type { LotParts } from './custody-pages.ts';
 import { CustodyTimeline } from './custody-timeline.page.tsx';
 import {
-  changesSince,
-  differencesSince,
+  describeEventsSinceViewedTime,
+  describeDifferencesFromToday,
   lotHeadingOf,
   describeOrigin,
   protocolsNoLongerBinding,
@@ -25,7 +25,7 @@ import {
 import { inputsOf, formatLotNumber, materialInSentence } from './naming.ts';
 import { quantityOf } from '#kernel';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 
 export interface LotPageProps {
   readonly visit: Visit;
@@ -46,7 +46,7 @@ export interface LotPageProps {
   readonly address: string;
 }
 
-function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } }: { readonly seen: LotPageProps }) {
+function LotRules({ seen: { visit, tables, row, bindings, barriers, votes, parts } }: { readonly seen: LotPageProps }) {
   const {
     words: {
       materials: { rules },
@@ -102,7 +102,7 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } 
   );
 }
 
-function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotPageProps }) {
+function LotLabel({ seen: { visit, tables, row, address } }: { readonly seen: LotPageProps }) {
   const {
     words: { materials },
     community,
@@ -110,10 +110,10 @@ function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotPa
   return (
     <Section class="print" title={materials.label.title}>
       <div class="label">
-        <Qr text={address} label={materials.label.code} isLasting />
+        <QrCode text={address} label={materials.label.code} isLasting />
         <p>
           <b>{tables.material.get(row.material)?.name ?? row.material}</b>
-          <b>{visit.amount(quantityOf(row))}</b>
+          <b>{visit.formatQuantity(quantityOf(row))}</b>
           {materials.number({ number: formatLotNumber(row.number) })}
           <br />
           {community?.name}
@@ -124,7 +124,7 @@ function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotPa
   );
 }
 
-function ChangesSince({
+function ChangesSinceViewedTime({
   seen: { visit, row, bindings },
   present,
 }: {
@@ -132,14 +132,17 @@ function ChangesSince({
   readonly present: PresentLotState;
 }) {
   const { changed } = visit.words.materials;
-  const [steps, gone] = [changesSince(visit, bindings, present), protocolsNoLongerBinding(bindings, present)];
-  const differences = differencesSince(visit, row, present);
+  const [steps, gone] = [
+    describeEventsSinceViewedTime(visit, bindings, present),
+    protocolsNoLongerBinding(bindings, present),
+  ];
+  const differences = describeDifferencesFromToday(visit, row, present);
   return (
     <Section title={changed.title}>
       {steps.length + gone.length + differences.length === 0 ? (
         <p>{changed.nothing}</p>
       ) : (
-        <Steps visit={visit} steps={steps} />
+        <DatedStepList visit={visit} steps={steps} />
       )}
       {differences.map((text) => (
         <p>{text}</p>
@@ -168,7 +171,7 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
     <>
       <p class="when">
         {materials.number({ number: formatLotNumber(row.number) })}
-        {exact !== visit.amount(quantityOf(row)) && ` · ${exact}`}
+        {exact !== visit.formatQuantity(quantityOf(row)) && ` · ${exact}`}
       </p>
       <h1>
         <Phrase of={lotHeadingOf(visit, tables, row)} />
@@ -182,7 +185,7 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
         ).join(' ')}
         <LeaveByNotice visit={visit} row={row} />
       </p>
-      <Refusal visit={visit} refusal={refusal} />
+      <RefusalNotice visit={visit} refusal={refusal} />
       {parts.map(({ notice }) => notice)}
       {acts && <PendingAnswers visit={visit} row={row} acts={acts} />}
       {links.length > 0 && (
@@ -211,12 +214,12 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
       </div>
       <div class={isFilled ? 'two near' : 'lead slim'}>
         <div>
-          {isFilled && <Rules seen={seen} />}
+          {isFilled && <LotRules seen={seen} />}
           {parts.map(({ section }) => section)}
         </div>
         <div>
           {acts && isFilled && <LotActions visit={visit} row={row} acts={acts} />}
-          {present ? <ChangesSince seen={seen} present={present} /> : isFilled && <Label seen={seen} />}
+          {present ? <ChangesSinceViewedTime seen={seen} present={present} /> : isFilled && <LotLabel seen={seen} />}
           {visit.viewer.member && <CaseFileLink visit={visit} kind="lot" id={row.key} />}
         </div>
       </div>

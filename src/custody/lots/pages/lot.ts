@@ -6,7 +6,13 @@ import type { Sentence } from '#messages';
 import type { Mark } from '#web/frame/core.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { isReader, lotNumber, materialInSentence, describeMaterialAmount, partyAsObject } from './naming.ts';
+import {
+  isReader,
+  formatNonBreakingLotNumber,
+  materialInSentence,
+  describeMaterialAmount,
+  partyAsObject,
+} from './naming.ts';
 
 export type Method = 'weighed' | 'counted' | 'estimated';
 
@@ -16,7 +22,10 @@ const keepOnOneLine = (name: string): string => (name.length > 24 ? name : name.
 export function lotHeadingOf(visit: Visit, tables: CustodyTables, row: LotRow): Sentence {
   const { lot } = visit.words.materials;
   if (row.mergedInto !== null)
-    return lot.merged({ material: materialInSentence(visit, tables, row.material), number: lotNumber(row.mergedInto) });
+    return lot.merged({
+      material: materialInSentence(visit, tables, row.material),
+      number: formatNonBreakingLotNumber(row.mergedInto),
+    });
   if (row.amount === '0') return lot.empty({ material: materialInSentence(visit, tables, row.material) });
   const isCarried = visit.people.party.get(row.custodian)?.kind === 'carrier';
   const holder = keepOnOneLine(partyAsObject(visit, row.custodian));
@@ -133,7 +142,7 @@ export interface PresentLotState {
 }
 
 /** The handovers and new protocols since the moment being viewed. */
-export function changesSince(
+export function describeEventsSinceViewedTime(
   visit: Visit,
   then: readonly BindingProtocol[],
   { row, chain, bindings }: PresentLotState,
@@ -159,10 +168,14 @@ export function changesSince(
 }
 
 /** Describes how the lot's amount and place today differ from the moment being viewed. */
-export function differencesSince(visit: Visit, then: LotRow, { row = then }: PresentLotState): readonly string[] {
+export function describeDifferencesFromToday(
+  visit: Visit,
+  then: LotRow,
+  { row = then }: PresentLotState,
+): readonly string[] {
   const { changed } = visit.words.materials;
   if (row.mergedInto !== null && then.mergedInto === null)
-    return [changed.merged({ number: lotNumber(row.mergedInto) })];
+    return [changed.merged({ number: formatNonBreakingLotNumber(row.mergedInto) })];
   return [
     ...(row.amount === then.amount ? [] : [changed.amount({ amount: formatExactQuantity(visit, quantityOf(row)) })]),
     ...(row.location === then.location ? [] : [changed.place({ place: row.location })]),

@@ -49,7 +49,7 @@ export const describeMaterialAmount = (
   row: Pick<LotRow, 'amount' | 'unit' | 'material'>,
 ): string =>
   visit.words.materials.of({
-    amount: visit.amount(quantityOf(row)),
+    amount: visit.formatQuantity(quantityOf(row)),
     material: materialInSentence(visit, tables, row.material),
   });
 
@@ -57,7 +57,9 @@ export const describeMaterialAmount = (
 export const formatLotNumber = (number: string): string => `${number.slice(0, 4)} ${number.slice(4)}`;
 
 /** A lot's number with a non-breaking space, for use in a sentence. */
-export const lotNumber = (lot: string): string => formatLotNumber(lotNumberOf(lot)).replace(' ', '\u00a0');
+export const formatNonBreakingLotNumber = (lot: string): string =>
+  formatLotNumber(lotNumberOf(lot)).replace(' ', '\u00a0');
 
 /** For example, `Lot c22e 3d1c`. */
-export const lotName = ({ words }: Visit, lot: string): string => words.materials.number({ number: lotNumber(lot) });
+export const formatLotName = ({ words }: Visit, lot: string): string =>
+  words.materials.number({ number: formatNonBreakingLotNumber(lot) });

@@ -1,9 +1,8 @@
-// Places to choose from in a form.
 import type { CustodyTables } from '#custody';
 import type { Visit } from '#web/visit.ts';
 import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 
-/** The places of `party` come first. */
+/** The places that the reader may see, as options for a select. Those that belong to `party` come first. */
 export const placeOptions = (
   visit: Visit,
   tables: CustodyTables,

@@ -5,7 +5,7 @@ import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from './acts.ts';
 import { RequestLotSection } from './acts.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 
 export interface PublicLotPageProps {
   readonly visit: Visit;
@@ -28,7 +28,7 @@ export function PublicLotPage({ visit, lot, told, acts, refusal }: PublicLotPage
         <Phrase of={materials.told.title({ owner: visit.nameOf(told.owner), community: name })} />
       </h1>
       <p class="big">{materials.told.holder({ holder: holder === name ? undefined : holder, community: name })}</p>
-      <Refusal visit={visit} refusal={refusal} />
+      <RefusalNotice visit={visit} refusal={refusal} />
       {acts && (
         <div class="lead slim">
           <RequestLotSection visit={visit} lot={lot} acts={acts} />
@@ -39,7 +39,7 @@ export function PublicLotPage({ visit, lot, told, acts, refusal }: PublicLotPage
 }
 
 /** Shown when viewing a moment before the lot was taken in. */
-export function NotYetPage({ visit, intake }: { readonly visit: Visit; readonly intake: LinkRow }) {
+export function LotNotYetTakenInPage({ visit, intake }: { readonly visit: Visit; readonly intake: LinkRow }) {
   const { lot } = visit.words.materials;
   return (
     <>

@@ -34,23 +34,28 @@ export async function listRecipients(
       materials: { offer },
     },
   } = visit;
-  const sorted = (some: readonly Recipient[]): Recipient[] => sortByName(some.filter(({ id }) => id !== custodian));
+  const sortedWithoutCustodian = (some: readonly Recipient[]): Recipient[] =>
+    sortByName(some.filter(({ id }) => id !== custodian));
   const parties = [...people.party.scan()]
     .filter(isActiveParty)
     .map(({ key, name, kind }) => ({ id: key, name, kind }));
-  const open = (kind: string): Recipient[] => sorted(parties.filter((one) => one.kind === kind && !closed.has(one.id)));
+  const allowedPartiesOfKind = (kind: string): Recipient[] =>
+    sortedWithoutCustodian(parties.filter((one) => one.kind === kind && !closed.has(one.id)));
   const areMany = viewer.member && areManyMembers(visit);
   const members = viewer.member && (!areMany || search !== undefined) ? await searchMembers(visit, search) : [];
   const store = community ? [{ id: community.community, name: viewer.member ? offer.store : community.name }] : [];
   const groups = [
-    { label: offer.ours, recipients: [...store.filter(({ id }) => id !== custodian), ...open('facility')] },
-    { label: offer.carriers, recipients: open('carrier') },
-    { label: offer.outside, recipients: open('external') },
-    { label: offer.members, recipients: sorted(members) },
+    {
+      label: offer.ours,
+      recipients: [...store.filter(({ id }) => id !== custodian), ...allowedPartiesOfKind('facility')],
+    },
+    { label: offer.carriers, recipients: allowedPartiesOfKind('carrier') },
+    { label: offer.outside, recipients: allowedPartiesOfKind('external') },
+    { label: offer.members, recipients: sortedWithoutCustodian(members) },
     ...[...new Set(closed.values())].map((title) => ({
       label: offer.closed({ title }),
       isClosed: true as const,
-      recipients: sorted(parties.filter(({ id }) => closed.get(id) === title)),
+      recipients: sortedWithoutCustodian(parties.filter(({ id }) => closed.get(id) === title)),
     })),
   ];
   return { groups: groups.filter(({ recipients }) => recipients.length > 0), areMany };

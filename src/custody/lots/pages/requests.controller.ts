@@ -7,12 +7,21 @@ import {
   mayWithdrawRequest,
   requestById,
   listRequests,
-  requestsTo,
+  listOpenRequestsTo,
   transferById,
 } from '#custody';
 import { defenceLogView, listRefusedRequests } from '#defence/defence-log';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
-import { Acting, Command, ForLinkedPersons, LogReader, notFound, SeeOther, timeOfPosition, type Html } from '#http';
+import {
+  Acting,
+  Command,
+  ForLinkedPersons,
+  LogReader,
+  notFound,
+  SeeOther,
+  createPositionTimeLookup,
+  type Html,
+} from '#http';
 import { instantOf, isUuid } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -60,7 +69,7 @@ export class RequestPages {
       : { rows: [] };
     const holders = isPast || !isKnown ? [] : [viewer.person, ...viewer.parties];
     const waiting = holders
-      .flatMap((holder) => requestsTo(tables, holder, MAX_OPEN_REQUESTS))
+      .flatMap((holder) => listOpenRequestsTo(tables, holder, MAX_OPEN_REQUESTS))
       .map((row) => ({
         title: waits.request({ party: visit.name(row.party), goods: describeRequestedMaterial(visit, tables, row) }),
         href: `/requests/${row.key}`,
@@ -110,7 +119,7 @@ export class RequestPages {
       acts: request.lot === null ? undefined : await loadLotActions(visit, tables, governance, request.lot),
       takesBack: !isPast && back.may ? back.as : undefined,
       refusal: explainRuleRefusal(visit, governance, mandates),
-      since: instantOf(timeOfPosition(this.log)(request.since)),
+      since: instantOf(createPositionTimeLookup(this.log)(request.since)),
     };
     const marks = [{ at: request.since, time: seen.since, title: words.materials.request.mark }];
     return this.pages.show(visit, {

@@ -4,23 +4,23 @@ import type { GovernanceTables } from '#governance';
 import type { Sentence } from '#messages';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
-import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { Steps } from '#web/kit/steps.tsx';
+import { DatedStepList } from '#web/kit/steps.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from './acts.ts';
 import { AnswerRequestForm } from './answers.page.tsx';
 import { RequestMaterialLink } from '../../handovers/pages/ask-link.tsx';
-import { ChooseLot } from '../../handovers/pages/asking.page.tsx';
+import { ChooseLotForRequest } from '../../handovers/pages/asking.page.tsx';
 import { RequestedLoads } from '../../handovers/pages/requested-loads.tsx';
 import { materialInSentence } from './naming.ts';
 import { quantityOf } from '#kernel';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { describeRequestOutcome, isRequestPending, describeRequestedMaterial } from './requests.ts';
 import { WaitingList, type TaskLine } from './waiting.tsx';
 
@@ -51,7 +51,7 @@ function RequestList({ visit, tables, governance, party, rows, next }: RequestsP
       <ul class="news pieces">
         {rows.map((row) => (
           <li>
-            <Swatch code={row.material} />
+            <MaterialSwatch code={row.material} />
             <div>
               <a href={visit.to(`/requests/${row.key}`)}>
                 {words.row({ party: visit.name(row.party), goods: describeRequestedMaterial(visit, tables, row) })}
@@ -78,7 +78,7 @@ function RefusedRequestList({ visit, tables, governance, party, barred, nextBarr
   } = visit;
   const { requests: words } = materials;
   if (barred.length === 0) return null;
-  const rulesOf = ({ clauses, barriers }: RefusedRequest): string => {
+  const listRefusingRuleTitles = ({ clauses, barriers }: RefusedRequest): string => {
     const codes = [...new Set((clauses as readonly { readonly protocol: string }[]).map(({ protocol }) => protocol))];
     const titles = codes.map((code) => materials.quoted({ text: governance.protocol.get(code)?.title ?? code }));
     return say.list(
@@ -91,19 +91,19 @@ function RefusedRequestList({ visit, tables, governance, party, barred, nextBarr
       <ul class="news pieces">
         {barred.map((row) => (
           <li>
-            <Swatch code={row.material} />
+            <MaterialSwatch code={row.material} />
             <div>
               <a href={visit.to(row.lot === null ? `/refused-requests/${row.key}` : `/lots/${row.lot}`)}>
                 {words.row({
                   party: visit.name(row.party),
                   goods: materials.of({
-                    amount: visit.amount(quantityOf(row)),
+                    amount: visit.formatQuantity(quantityOf(row)),
                     material: materialInSentence(visit, tables, row.material),
                   }),
                 })}
               </a>
               <span>
-                {say.dayAndTime(row.at)}, {words.by({ rules: rulesOf(row) })}
+                {say.dayAndTime(row.at)}, {words.by({ rules: listRefusingRuleTitles(row) })}
               </span>
             </div>
           </li>
@@ -194,12 +194,12 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
         />
       </h1>
       <UserText class="quote">{visit.words.materials.quoted({ text: request.purpose })}</UserText>
-      <Refusal visit={visit} refusal={refusal} />
+      <RefusalNotice visit={visit} refusal={refusal} />
       {acts && lot && request.state === 'open' && (
         <AnswerRequestForm visit={visit} row={lot} acts={acts} request={request} isAlone />
       )}
       {request.lot === null && request.state === 'open' && (
-        <ChooseLot visit={visit} tables={tables} request={request} />
+        <ChooseLotForRequest visit={visit} tables={tables} request={request} />
       )}
       {isOffered && (
         <p class="yours row deed">
@@ -210,7 +210,7 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
       <div class="lead slim">
         <RequestedLoads visit={visit} tables={tables} request={request} />
         <Section title={words.story}>
-          <Steps visit={visit} steps={steps} />
+          <DatedStepList visit={visit} steps={steps} />
           {request.state === 'open' && <p class="quiet">{describeRequestOutcome(visit, governance, request)}.</p>}
           {lotId !== null && (
             <p>

@@ -23,7 +23,7 @@ function endingProtocolTitle({ protocol }: Pick<GovernanceTables, 'protocol'>, b
   return code === undefined ? undefined : (protocol.get(code)?.title ?? code);
 }
 
-/** Declining a request that already has loads only ends further deliveries. */
+/** Whether any load has been offered for the request. If so, declining the request only ends further deliveries. */
 export const hasLoads = ({ loads }: RequestRow): boolean => (loads as readonly string[]).length > 0;
 
 export function describeRequestOutcome(

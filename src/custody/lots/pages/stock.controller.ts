@@ -4,8 +4,8 @@ import {
   findLotUnchecked,
   findEmptyLotByNumber,
   materialCustodyView,
-  offersTo,
-  requestsTo,
+  listOpenOffersTo,
+  listOpenRequestsTo,
   sumBalances,
   type CustodyTables,
 } from '#custody';
@@ -42,20 +42,20 @@ async function loadPendingTasks(visit: Visit, tables: CustodyTables): Promise<Ta
   } = visit;
   if (isPast || viewer.person === undefined) return [];
   const parties = [viewer.person, ...viewer.parties];
-  const lotOf = (lot: string): string => {
+  const describeLot = (lot: string): string => {
     const row = findLotUnchecked(tables, lot);
     return row ? describeMaterialAmount(visit, tables, row) : '';
   };
   return [
     ...parties
-      .flatMap((party) => offersOfUnpackedLots(tables, offersTo(tables, party, MAX_PENDING)))
+      .flatMap((party) => offersOfUnpackedLots(tables, listOpenOffersTo(tables, party, MAX_PENDING)))
       .map(({ lot, to }) => ({
-        title: waits.offer({ goods: lotOf(lot), receiver: partyAsObject(visit, to) }),
+        title: waits.offer({ goods: describeLot(lot), receiver: partyAsObject(visit, to) }),
         href: `/lots/${lot}`,
         action: waits.answer,
       })),
     ...parties
-      .flatMap((party) => requestsTo(tables, party, MAX_PENDING))
+      .flatMap((party) => listOpenRequestsTo(tables, party, MAX_PENDING))
       .map((row) => ({
         title: waits.request({ party: visit.name(row.party), goods: describeRequestedMaterial(visit, tables, row) }),
         href: `/requests/${row.key}`,
@@ -95,7 +95,7 @@ export class StockPages {
   async materials(@Visiting() visit: Visit): Promise<Html> {
     const tables = await visit.read(materialCustodyView);
     const page = paginate(visit, sortByName(tables.material.scan()), MATERIALS_PER_PAGE);
-    return this.catalogue(visit, tables, {
+    return this.showCataloguePage(visit, tables, {
       rows: page.rows,
       next: page.next,
       heading: visit.words.materials.catalogue.heading({ count: tables.material.count() }),
@@ -107,10 +107,10 @@ export class StockPages {
     const tables = await visit.read(materialCustodyView);
     const code = visit.params['material'] ?? '';
     const row = tables.material.get(code) ?? notFound('material', code);
-    return this.catalogue(visit, tables, { rows: [row], next: undefined, heading: [strong(row.name)] });
+    return this.showCataloguePage(visit, tables, { rows: [row], next: undefined, heading: [strong(row.name)] });
   }
 
-  private async catalogue(
+  private async showCataloguePage(
     visit: Visit,
     tables: CustodyTables,
     shown: Pick<CataloguePageProps, 'rows' | 'next' | 'heading'>,

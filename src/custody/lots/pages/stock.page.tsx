@@ -1,5 +1,5 @@
 import type { CustodyTables, LotRow, LotSearch } from '#custody';
-import { MaterialPatterns, patternFillOf, Swatch } from '#web/kit/material.tsx';
+import { MaterialPatterns, patternFillOf, MaterialSwatch } from '#web/kit/material.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
@@ -63,7 +63,7 @@ function holderOptions(visit: Visit, ...chosen: readonly (string | undefined)[])
   return [...ids].map((id) => [id, partyAsObject(visit, id)] as const);
 }
 
-function Search({ visit, tables, asked }: Pick<StockPageProps, 'visit' | 'tables' | 'asked'>) {
+function StockSearchForm({ visit, tables, asked }: Pick<StockPageProps, 'visit' | 'tables' | 'asked'>) {
   const {
     words: {
       materials: { stock: words },
@@ -110,10 +110,10 @@ export function StockTotals({
 }: Pick<StockPageProps, 'visit' | 'asked' | 'stock'>) {
   const { materials } = visit.words;
   if (weighed.length + unweighed.length === 0) return null;
-  const address = (material: string): string => stockListHref(visit, { ...asked, material });
-  const Name = ({ sum }: { readonly sum: Sum }) => (
+  const hrefForMaterial = (material: string): string => stockListHref(visit, { ...asked, material });
+  const MaterialNameCell = ({ sum }: { readonly sum: Sum }) => (
     <th scope="row">
-      <a href={address(sum.material)}>{sum.name}</a>
+      <a href={hrefForMaterial(sum.material)}>{sum.name}</a>
     </th>
   );
   return (
@@ -123,7 +123,7 @@ export function StockTotals({
         <tbody>
           {weighed.map((sum) => (
             <tr>
-              <Name sum={sum} />
+              <MaterialNameCell sum={sum} />
               <td class="bar-cell">
                 <svg height="30" width="100%" aria-hidden="true">
                   <rect
@@ -146,7 +146,7 @@ export function StockTotals({
             </tr>
             {unweighed.map((sum) => (
               <tr>
-                <Name sum={sum} />
+                <MaterialNameCell sum={sum} />
                 <td class="bar-cell soft">
                   {materials.lots({ count: sum.lots, formatted: visit.say.number(sum.lots) })}
                 </td>
@@ -160,7 +160,15 @@ export function StockTotals({
   );
 }
 
-function Lot({ visit, tables, row }: { readonly visit: Visit; readonly tables: CustodyTables; readonly row: LotRow }) {
+function LotTableRow({
+  visit,
+  tables,
+  row,
+}: {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly row: LotRow;
+}) {
   const {
     words: {
       materials: { stock },
@@ -170,7 +178,7 @@ function Lot({ visit, tables, row }: { readonly visit: Visit; readonly tables: C
   return (
     <tr>
       <td class="piece">
-        <Swatch code={row.material} />
+        <MaterialSwatch code={row.material} />
       </td>
       <th scope="row">
         <a href={visit.to(`/lots/${row.key}`)}>{describeMaterialAmount(visit, tables, row)}</a>
@@ -196,7 +204,7 @@ function Lot({ visit, tables, row }: { readonly visit: Visit; readonly tables: C
   );
 }
 
-export function Lots({
+export function LotTable({
   visit,
   tables,
   asked,
@@ -224,7 +232,7 @@ export function Lots({
         </thead>
         <tbody>
           {rows.map((row) => (
-            <Lot visit={visit} tables={tables} row={row} />
+            <LotTableRow visit={visit} tables={tables} row={row} />
           ))}
         </tbody>
       </table>
@@ -234,7 +242,7 @@ export function Lots({
 }
 
 /** Explains why there is nothing to show, and offers to clear any filters. */
-function Empty({ visit, isNarrowed }: Pick<StockPageProps, 'visit' | 'isNarrowed'>) {
+function EmptyStockNotice({ visit, isNarrowed }: Pick<StockPageProps, 'visit' | 'isNarrowed'>) {
   const {
     viewer,
     words: {
@@ -268,7 +276,7 @@ function Empty({ visit, isNarrowed }: Pick<StockPageProps, 'visit' | 'isNarrowed
   );
 }
 
-function Links({ visit, links }: Pick<StockPageProps, 'visit' | 'links'>) {
+function StockPageLinks({ visit, links }: Pick<StockPageProps, 'visit' | 'links'>) {
   const {
     words: {
       materials: { stock: words },
@@ -284,7 +292,7 @@ function Links({ visit, links }: Pick<StockPageProps, 'visit' | 'links'>) {
       : [{ href: visit.to('/requests'), text: words.requests, isRare: viewer.member }]),
   ];
   const rare = all.filter(({ isRare }) => isRare);
-  const row = (some: readonly Link[]) => (
+  const renderLinkRow = (some: readonly Link[]) => (
     <p class="foot stock-links">
       {some.map(({ href, text }) => (
         <a href={href}>{text}</a>
@@ -293,11 +301,11 @@ function Links({ visit, links }: Pick<StockPageProps, 'visit' | 'links'>) {
   );
   return (
     <>
-      {row(all.filter(({ isRare }) => !isRare))}
+      {renderLinkRow(all.filter(({ isRare }) => !isRare))}
       {rare.length > 0 && (
         <details class="stock-more">
           <summary>{words.otherPages}</summary>
-          {row(rare)}
+          {renderLinkRow(rare)}
         </details>
       )}
     </>
@@ -317,7 +325,7 @@ export function StockPage(seen: StockPageProps) {
     <>
       <MaterialPatterns codes={codes} />
       {isEmpty ? (
-        <Empty visit={visit} isNarrowed={isNarrowed} />
+        <EmptyStockNotice visit={visit} isNarrowed={isNarrowed} />
       ) : (
         <h1>
           <Phrase of={stock.heading} />
@@ -325,12 +333,12 @@ export function StockPage(seen: StockPageProps) {
       )}
       {asked.search !== undefined && !isEmpty && <p class="quote">{words.found({ search: asked.search })}</p>}
       <WaitingList waiting={waiting} />
-      <Links {...seen} />
-      {(!isEmpty || isNarrowed) && <Search visit={visit} tables={tables} asked={asked} />}
+      <StockPageLinks {...seen} />
+      {(!isEmpty || isNarrowed) && <StockSearchForm visit={visit} tables={tables} asked={asked} />}
       {!isEmpty && (
         <>
           <StockTotals visit={visit} asked={asked} stock={stock} />
-          <Lots {...seen} />
+          <LotTable {...seen} />
         </>
       )}
       {!isEmpty && (

@@ -19,13 +19,14 @@ import { describeOutsiderStock, stockHeadingPrefix, withoutOutsiders } from './c
 
 /** Reads the lot filters from the query string, ignoring empty ones. */
 export function parseLotFilters({ query }: Pick<Visit, 'query'>): LotSearch {
-  const text = (name: string): string | undefined => query[name]?.trim() || undefined;
-  const id = (name: string): string | undefined => (isUuid(text(name) ?? '') ? text(name) : undefined);
+  const readTextParam = (name: string): string | undefined => query[name]?.trim() || undefined;
+  const readUuidParam = (name: string): string | undefined =>
+    isUuid(readTextParam(name) ?? '') ? readTextParam(name) : undefined;
   return {
-    search: text('search')?.slice(0, 200),
-    material: text('material'),
-    custodian: id('custodian'),
-    owner: id('owner'),
+    search: readTextParam('search')?.slice(0, 200),
+    material: readTextParam('material'),
+    custodian: readUuidParam('custodian'),
+    owner: readUuidParam('owner'),
   };
 }
 
@@ -65,17 +66,18 @@ function stockHeadingOf(
   const who = subject
     ? materials.stock[relation][subject.is]({ name: subject.name })
     : stockHeadingPrefix(visit, tables, asked);
-  const lots = (sums: readonly Balance[]): string =>
+  const formatLotCount = (sums: readonly Balance[]): string =>
     materials.lots({ count: countLots(sums), formatted: say.number(countLots(sums)) });
   const stuff = material === undefined ? undefined : materialInSentence(visit, tables, material);
   if (balanced.length + unbalanced.length === 0) return materials.stock.noneLeft();
-  if (balanced.length === 0) return materials.stock.unweighed({ who, lots: lots(unbalanced), material: stuff });
-  const mass = visit.amount(balanced.map(({ quantity }) => quantity).reduce(add));
+  if (balanced.length === 0)
+    return materials.stock.unweighed({ who, lots: formatLotCount(unbalanced), material: stuff });
+  const mass = visit.formatQuantity(balanced.map(({ quantity }) => quantity).reduce(add));
   const [sum, unweighed] = [
     stuff === undefined ? mass : materials.of({ amount: mass, material: stuff }),
-    unbalanced.length === 0 ? undefined : lots(unbalanced),
+    unbalanced.length === 0 ? undefined : formatLotCount(unbalanced),
   ];
-  return materials.stock.weighed({ who, sum, lots: lots(balanced), others: unweighed });
+  return materials.stock.weighed({ who, sum, lots: formatLotCount(balanced), others: unweighed });
 }
 
 /** From this many litres on, cubic metres are easier to picture. */
@@ -85,19 +87,19 @@ export const inLargeUnits = (quantity: Quantity): Quantity =>
 
 export function summariseStock(visit: Visit, tables: CustodyTables, asked: LotSearch, all: Balances): Stock {
   const balances = withoutOutsiders(visit, tables, asked, all);
-  const mass = ({ amount }: Quantity): number => Number(amount);
-  const most = Math.max(...balances.balanced.map(({ quantity }) => mass(quantity)));
-  const shown = ({ material, quantity, lots }: Balance): Sum => ({
+  const toNumber = ({ amount }: Quantity): number => Number(amount);
+  const most = Math.max(...balances.balanced.map(({ quantity }) => toNumber(quantity)));
+  const toDisplayedSum = ({ material, quantity, lots }: Balance): Sum => ({
     material,
     name: tables.material.get(material)?.name ?? material,
-    amount: visit.amount(inLargeUnits(quantity)),
+    amount: visit.formatQuantity(inLargeUnits(quantity)),
     lots,
   });
-  const weighed = balances.balanced.toSorted((a, b) => mass(b.quantity) - mass(a.quantity));
+  const weighed = balances.balanced.toSorted((a, b) => toNumber(b.quantity) - toNumber(a.quantity));
   return {
     heading: [...stockHeadingOf(visit, tables, asked, balances), ...describeOutsiderStock(visit, tables, asked)],
-    weighed: weighed.map((one) => ({ ...shown(one), part: mass(one.quantity) / most })),
-    unweighed: balances.unbalanced.map(shown),
+    weighed: weighed.map((one) => ({ ...toDisplayedSum(one), part: toNumber(one.quantity) / most })),
+    unweighed: balances.unbalanced.map(toDisplayedSum),
   };
 }
 

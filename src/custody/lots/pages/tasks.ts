@@ -1,7 +1,7 @@
 // Tasks that come from offers, requests and the yard.
-import { materialCustodyView, offersTo, type CustodyTables } from '#custody';
+import { materialCustodyView, listOpenOffersTo, type CustodyTables } from '#custody';
 import type { Task, Waiting } from '#personal/my-page';
-import { taskListMapper } from '#web/tasks.ts';
+import { createTaskListMapper } from '#web/tasks.ts';
 import { Visit } from '#web/visit.ts';
 import { custodyTasks } from './capabilities.ts';
 import { offersOfUnpackedLots } from '../../containers/pages/offers.ts';
@@ -21,19 +21,21 @@ function describeLotOrRequest(visit: Visit, custody: CustodyTables, lotOrRequest
 
 export async function materialsTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
   const custody = await visit.read(materialCustodyView);
-  const unlessMe = (party: string) => (party === visit.viewer.person ? undefined : visit.name(party));
+  const nameUnlessReader = (party: string) => (party === visit.viewer.person ? undefined : visit.name(party));
   // An offered container is one task, not one for each of its lots.
-  const toFacilities = unrepresentedFacilities(visit).flatMap((facility) => offersTo(custody, facility, MAX_OFFERS));
+  const toFacilities = unrepresentedFacilities(visit).flatMap((facility) =>
+    listOpenOffersTo(custody, facility, MAX_OFFERS),
+  );
   const offers = offersOfUnpackedLots(custody, [...waiting.offers, ...toFacilities]);
   const { waits } = visit.words.today;
-  const from = taskListMapper(visit, { ...waiting, offers });
+  const from = createTaskListMapper(visit, { ...waiting, offers });
   return [
     ...from('offers', 'normal', ({ lot, from: giver, to, expiresAt }) => ({
       href: `/lots/${lot}`,
       title: waits.offers.title({
         lot: describeLotOrRequest(visit, custody, lot),
         giver: visit.name(giver),
-        receiver: unlessMe(to),
+        receiver: nameUnlessReader(to),
       }),
       deadline: expiresAt ?? undefined,
     })),

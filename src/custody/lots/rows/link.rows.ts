@@ -8,13 +8,13 @@ export const linkTables = {
     {
       lot: 'text',
       how: 'text',
-      /** The new custodian. `from` is the previous one. */
+      /** The new custodian. */
       custodian: 'text',
       from: 'text?',
-      /** The new owner. `formerOwner` is the previous one, if ownership changed. */
+      /** The owner after this step. */
       owner: 'text',
       formerOwner: 'text?',
-      /** Ids of the people who accepted, offered and confirmed the transfer. */
+      /** Id of the person who recorded the step. For a handover, the person who accepted it. */
       by: 'text',
       offeredBy: 'text?',
       confirmedBy: 'json',

@@ -38,7 +38,7 @@ const columns = {
   madeOf: 'json?',
   provenance: 'text',
   model: 'text',
-  /** The open offer's id. `offeredTo` is its recipient. */
+  /** Id of the open offer, if any. */
   transfer: 'text?',
   offeredTo: 'text?',
   /** Ids of the requests that are waiting for an answer. */
@@ -89,7 +89,7 @@ const readStockFields = (rows: Rows, id: string): StockFields => ({
   owner: readLotColumn(rows, id, 'owner'),
 });
 
-function openLot(rows: Rows, id: string, row: Lot): void {
+function insertLotRow(rows: Rows, id: string, row: Lot): void {
   rows.lot.open(id, row);
   updateTotalsForAmount(rows, { amount: '0', unit: row.unit }, row);
 }
@@ -120,7 +120,7 @@ export function projectLotRegistered(
 ): void {
   const { lot, material, quantity, method, owner, custodian, location, provenance, model } = data;
   const { instrument = null, ticket = null, place = null, madeOf = null, leaveBy = null } = data;
-  openLot(rows, lot, {
+  insertLotRow(rows, lot, {
     number: lotNumberOf(lot),
     material,
     amount: quantity.amount,
@@ -159,7 +159,13 @@ export function projectLotSplit({ data: { lot, part, quantity, left, leaveBy } }
     offeredTo: null,
     requests: [],
   };
-  openLot(rows, part, { ...requireLotRow(rows, lot), ...own, ...quantity, leaveBy: leaveBy ?? null, overdue: null });
+  insertLotRow(rows, part, {
+    ...requireLotRow(rows, lot),
+    ...own,
+    ...quantity,
+    leaveBy: leaveBy ?? null,
+    overdue: null,
+  });
   changeAmount(rows, lot, left);
 }
 

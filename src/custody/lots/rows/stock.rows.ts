@@ -8,20 +8,23 @@ const totalColumns = { material: 'text', amount: 'text', unit: 'text', lots: 'in
 
 export const stockTables = {
   /**
-   * Keyed by material and unit. `changes` counts every change and the row is never removed, so results derived from the
-   * other tables stay valid until it changes.
+   * The total of each material, keyed by material and unit. `changes` goes up on every change, and rows are never
+   * removed. So a result computed from the stock tables stays valid until one of these rows changes.
    */
   stock: temporal({ ...totalColumns, changes: 'integer' }),
   /**
-   * The parties that get running totals: the community and registered parties. Individuals are many and hold few lots,
-   * so theirs are added up on demand.
+   * The parties that get running totals: the community and registered parties. There are many individual members, each
+   * with few lots, so their totals are added up on demand.
    */
   holder: temporal({}),
   /** Each holder's total, keyed by holder, material and unit. */
   holding: temporal({ ...totalColumns, custodian: 'text' }, [['custodian']]),
   /** Carriers and external parties. */
   outsider: temporal({}),
-  /** Totals of the material that outsiders own (`owned`) or only hold (`held`), keyed by claim, material and unit. */
+  /**
+   * Totals of the material that outside parties own (claim `owned`), or hold without owning (claim `held`). Keyed by
+   * claim, material and unit.
+   */
   outside: temporal({ ...totalColumns, claim: 'text' }, [['claim']]),
   /** Totals of everything ever taken in, keyed by material, unit and provenance. */
   source: temporal({ ...totalColumns, provenance: 'text' }),
@@ -61,13 +64,13 @@ function adjustHolderTotal(
 
 export type OutsideClaim = 'owned' | 'held';
 
-function outsideClaimOn({ outsider }: Rows, { owner, custodian }: StockFields): OutsideClaim | undefined {
+function classifyOutsiderClaim({ outsider }: Rows, { owner, custodian }: StockFields): OutsideClaim | undefined {
   if (outsider.current(owner)) return 'owned';
   return outsider.current(custodian) ? 'held' : undefined;
 }
 
 function adjustOutsideTotal(rows: Rows, lot: StockFields, change: Quantity, lots: number): void {
-  const claim = outsideClaimOn(rows, lot);
+  const claim = classifyOutsiderClaim(rows, lot);
   if (!claim) return;
   const key = `${claim} ${lot.material} ${change.unit}`;
   const sum = rows.outside.current(key);
@@ -79,7 +82,7 @@ function adjustOutsideTotal(rows: Rows, lot: StockFields, change: Quantity, lots
 /** Updates the totals when a lot's owner or custodian changes. */
 export function updateTotalsForHandover(rows: Rows, before: StockFields, after: StockFields): void {
   moveBetweenHolderTotals(rows, before, after.custodian);
-  if (before.amount === '0' || outsideClaimOn(rows, before) === outsideClaimOn(rows, after)) return;
+  if (before.amount === '0' || classifyOutsiderClaim(rows, before) === classifyOutsiderClaim(rows, after)) return;
   adjustOutsideTotal(rows, before, negated(toBaseQuantity(before)), -1);
   adjustOutsideTotal(rows, after, toBaseQuantity(after), 1);
 }

@@ -41,7 +41,7 @@ export const transferTables = {
       reason: 'text?',
       evidence: 'json?',
       place: 'text?',
-      /** When the load left and when it arrived, if these were recorded later. */
+      /** When the load left, if the offer was recorded later. */
       sentAt: 'instant?',
       arrivedAt: 'instant?',
       /** Either `tolerated`, or `open` until the giver's answer makes it `agreed` or `disputed`. */
@@ -49,9 +49,7 @@ export const transferTables = {
       explanation: 'text?',
       explainedBy: 'text?',
       explainedAt: 'instant?',
-      /**
-       * The keeper who recorded the handover, and the parties it was recorded for. Those parties did not confirm it.
-       */
+      /** The keeper who recorded the handover on behalf of parties without an account, if one did. */
       enteredBy: 'text?',
       enteredFor: 'json?',
     },

@@ -4,7 +4,7 @@ import { lotById, materialCustodyView } from '#custody';
 import { CorrectSource, RenameMaterial, RenamePlace } from '../name.commands.ts';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { lotName } from '../../lots/pages/naming.ts';
+import { formatLotName } from '../../lots/pages/naming.ts';
 
 /** A name that is not in use, for the dry run that checks whether the reader may rename at all. */
 const SAMPLE = '?';
@@ -43,7 +43,7 @@ export const sourceForm = commandForm(CorrectSource, {
   async subject(visit) {
     const id = visit.params['lot'] ?? '';
     const { provenance } = lotById(await visit.read(materialCustodyView), visit.viewer, id) ?? notFound('lot', id);
-    return { title: lotName(visit, id), href: `/lots/${id}`, provenance };
+    return { title: formatLotName(visit, id), href: `/lots/${id}`, provenance };
   },
   text: (words) => words.custody.names.source,
   saved: ({ provenance }) => ({ provenance }),

@@ -1,4 +1,3 @@
-// Commands for facilities and their recipes.
 import {
   ArrayMaxSize,
   ArrayMinSize,

@@ -46,10 +46,11 @@ type Context = ReturnType<typeof loadFacilityContext> & Act;
  * Checks that the actor may change the facility and that all materials are in the catalogue. Returns the facility's
  * party.
  */
-function assertMayManageFacility(context: Context, isTheirs = actsFor) {
+function assertMayManageFacility(context: Context, representsFacility = actsFor) {
   const { holder, standing, uncatalogued } = context;
   if (holder.kind !== 'facility' || !isKnownParty(holder.party)) throw runRejections.NoSuchFacility();
-  const may = holdsRole(standing, 'steward') || isTheirs(holder, { act: context, membership: standing }, 'transfers');
+  const may =
+    holdsRole(standing, 'steward') || representsFacility(holder, { act: context, membership: standing }, 'transfers');
   if (!may) throw runRejections.MayNotManageFacility();
   if (!isInNameOf(context, holder)) throw custodyRejections.InAnotherName();
   if (uncatalogued.length > 0) throw communityRejections.NotInTheCatalogue({ materials: uncatalogued });

@@ -1,4 +1,3 @@
-// API routes for facilities and their recipes.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { communityView } from '#community';
 import type { Viewer } from '#kernel';
@@ -72,7 +71,7 @@ export class FacilityController {
   @Describes('Facilities', 'Members see them all. Others see those they represent.')
   @Answers(facilitySchema, 'page')
   async list(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables, people } = await this.read(at);
+    const { position, tables, people } = await this.readProductionAndPeople(at);
     return answer(position, { rows: listVisibleFacilities(tables, people, viewer) });
   }
 
@@ -81,7 +80,7 @@ export class FacilityController {
   @Describes('A facility and its recipes')
   @Answers(facilitySchema)
   async one(@PathId('facility') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables, people } = await this.read(at);
+    const { position, tables, people } = await this.readProductionAndPeople(at);
     return answer(position, facilityById(tables, people, viewer, id) ?? notFound('facility', id));
   }
 
@@ -102,7 +101,7 @@ export class FacilityController {
     return answer(position, listVisibleRuns(tables, viewer, { facility }, { after: page.cursor, limit: page.limit }));
   }
 
-  private async read(at: Reading) {
+  private async readProductionAndPeople(at: Reading) {
     const { position, tables } = await this.views.read(productionView, at);
     return {
       position,

@@ -1,4 +1,3 @@
-// The decider and command handler for describing a facility and managing its recipes.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';

@@ -9,7 +9,7 @@ import { runRejections } from '../rejections.ts';
 
 export const facilityStream = (facility: PartyId): string => `facility-${facility}`;
 
-/** A `district` is where a district receives its share. */
+/** A `district` facility is where a district receives the material allocated to it. */
 export const FACILITY_TYPES = [
   'bioloom',
   'bioreactor',

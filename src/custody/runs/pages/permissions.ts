@@ -4,11 +4,11 @@ import { viewerActsFor } from '#custody';
 import type { RunShown } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
-export const mayMove = (visit: Visit, party: string): boolean =>
+export const mayMoveMaterialFor = (visit: Visit, party: string): boolean =>
   !visit.isPast && viewerActsFor(visit, party, 'transfers');
 
 export const mayEditRecipes = (visit: Visit, facility: string): boolean =>
-  mayMove(visit, facility) || (!visit.isPast && visit.viewer.roles.includes('steward'));
+  mayMoveMaterialFor(visit, facility) || (!visit.isPast && visit.viewer.roles.includes('steward'));
 
 /** Keepers may operate a facility, but may not change its description. */
 export const mayManageFacility = (visit: Visit, facility: string): boolean =>

@@ -6,7 +6,7 @@ import { mandatesView, protocolStatusView } from '#governance';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatLotNumber } from '../../lots/pages/naming.ts';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 
 interface Details {
@@ -15,13 +15,13 @@ interface Details {
   readonly lot?: string;
 }
 
-export const lotNumber = ({ words }: Visit, lot: string): string =>
+export const formatRunLotName = ({ words }: Visit, lot: string): string =>
   words.materials.number({ number: formatLotNumber(lotNumberOf(lot)) });
 
 export async function renderRunRejection(visit: Visit): Promise<VNode | null> {
   if (!visit.refused) return null;
   const byRule = explainRuleRefusal(visit, await visit.read(protocolStatusView), await visit.read(mandatesView));
-  if (byRule) return <Refusal visit={visit} refusal={byRule} />;
+  if (byRule) return <RefusalNotice visit={visit} refusal={byRule} />;
   const words = visit.words.custody.runs;
   const details: Details = visit.refused.rejection.details;
   const obstacles = details.obstacles ?? (details.lot === undefined ? [] : [{ lot: details.lot }]);
@@ -35,7 +35,7 @@ export async function renderRunRejection(visit: Visit): Promise<VNode | null> {
       <ErrorSummary visit={visit} labels={Object.fromEntries(labels)} />
       {obstacles.map(({ lot, act }) => (
         <p class="bad">
-          <a href={`/lots/${lot}`}>{lotNumber(visit, lot)}</a> {act && words.obstacles[act]}
+          <a href={`/lots/${lot}`}>{formatRunLotName(visit, lot)}</a> {act && words.obstacles[act]}
         </p>
       ))}
     </>

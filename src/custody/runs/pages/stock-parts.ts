@@ -2,8 +2,8 @@
 import { productionView, runById, listVisibleRuns } from '../index.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { ownFacilityLinks } from './facilities/own-facility-links.ts';
-import { mayMove, mayConfirmRun } from './permissions.ts';
-import { MadeIn } from './recording/run.page.tsx';
+import { mayMoveMaterialFor, mayConfirmRun } from './permissions.ts';
+import { MadeInRunLink } from './recording/run.page.tsx';
 
 export const runsParts: StockParts = {
   links(visit) {
@@ -41,13 +41,13 @@ export const runsParts: StockParts = {
   async onLot(visit, { key: lot, madeOf, custodian, amount, transfer }) {
     const isAtFacility = visit.people.party.get(custodian)?.kind === 'facility' && amount !== '0' && transfer === null;
     const acts =
-      isAtFacility && mayMove(visit, custodian)
+      isAtFacility && mayMoveMaterialFor(visit, custodian)
         ? [{ href: `/facilities/${custodian}/runs/new`, text: visit.words.custody.runs.form.title }]
         : [];
     if (madeOf === null) return { acts };
     const tables = await visit.read(productionView);
     const [product] = tables.product.scan({ lot });
     const run = product && runById(tables, visit.viewer, product.run);
-    return { acts, notice: run && MadeIn({ visit, run }) };
+    return { acts, notice: run && MadeInRunLink({ visit, run }) };
   },
 };

@@ -1,6 +1,6 @@
 // Decides on reviewing a run with an unusual balance, correcting its amounts, and striking out a run that never
 // happened.
-import { isLargeDifference, isOnlyOfficer } from '#community';
+import { isLargeDifference, isOnlyEligibleConfirmer } from '#community';
 import {
   accept,
   add,
@@ -20,7 +20,7 @@ import {
   correctionBookings,
   amountCarriedForward,
   takingCorrectionEvents,
-  affectedTakings,
+  affectedHandoversByAccount,
 } from '../../corrections/correction-effects.ts';
 import {
   assertIncreaseAllowed,
@@ -42,7 +42,7 @@ import { runRejections } from '../rejections.ts';
 import { assertWithinCapacity, assertMayOperateFacility, type RunContext } from './recording.ts';
 import type { ConfirmRunCorrection, CorrectRun, DropRunCorrection, ReviewRun, StrikeOutRun } from './run.commands.ts';
 import {
-  figuresOf,
+  pickRunFigures,
   runFold,
   type Figures,
   type LotLine,
@@ -75,14 +75,18 @@ function requireRun(run: Run | null): Run {
 }
 
 function changesBetween(before: Figures, after: Figures): Change[] {
-  const growth = (line: LotLine, corrected = line) => subtract(corrected.quantity, line.quantity);
+  const increaseOf = (line: LotLine, corrected = line) => subtract(corrected.quantity, line.quantity);
   return [
     ...before.inputs.map((line, n): Change => ({
       ...line,
       cause: 'used',
-      change: negated(growth(line, after.inputs[n])),
+      change: negated(increaseOf(line, after.inputs[n])),
     })),
-    ...before.outputs.map((line, n): Change => ({ ...line, cause: 'made', change: growth(line, after.outputs[n]) })),
+    ...before.outputs.map((line, n): Change => ({
+      ...line,
+      cause: 'made',
+      change: increaseOf(line, after.outputs[n]),
+    })),
   ].filter(({ change }) => change.amount !== '0');
 }
 
@@ -100,7 +104,8 @@ function findObstacle(line: Change, { trail, lot }: TrailContext, run: Run): Obs
   if (trail.measurement) return undefined;
   const left = add(lot.quantity, amountCarriedForward(trail, line.change));
   if (isNegative(line.change)) return line.cause === 'made' && isNegative(left) ? 'used' : undefined;
-  // A heap that was emptied and refilled may have lost restrictions that still apply to the added material.
+  // The material goes back into a heap. If that heap was emptied and refilled since the run, it may no longer carry the
+  // material's restrictions, which blocks the correction.
   const madeOf =
     line.cause === 'made'
       ? run.inputs.flatMap((input) => [input.material, ...(input.madeOf ?? [])])
@@ -132,18 +137,21 @@ function correctionEventsForLaterHolders(
   return [correctionMadeEvent(terms, context), ...takingCorrectionEvents(context.trail, change)];
 }
 
-/** The quota check sees one line at a time, so two increases on the same account could exceed the quota together. */
+/**
+ * Refuses a correction that increases two lines under the same quota account. The quota check sees one line at a time,
+ * so together they could exceed the quota.
+ */
 function assertOneIncreasePerAccount(changes: readonly Change[], context: Context): void {
-  const accountsOf = (line: Change) => [
-    ...new Set(affectedTakings(trailContextOf(line, context).trail).map(({ party }) => party)),
+  const affectedAccountsOf = (line: Change) => [
+    ...new Set(affectedHandoversByAccount(trailContextOf(line, context).trail).map(({ party }) => party)),
   ];
-  const accounts = changes.filter(({ change }) => isPositive(change)).flatMap(accountsOf);
+  const accounts = changes.filter(({ change }) => isPositive(change)).flatMap(affectedAccountsOf);
   if (new Set(accounts).size < accounts.length) throw runRejections.RaiseOneLotAtATime();
 }
 
 /**
- * Books each changed line like any corrected entry: on the lot that now holds the material, and against any later
- * count.
+ * Books each changed line of the run like any other corrected entry. The change goes to the lot that holds the material
+ * now. If that lot has been counted since, the count's difference is adjusted instead.
  */
 function bookRunCorrection(run: Run, correction: RunCorrection, context: Context): Decision<RunStreamEvent> {
   const movement = new Movement(context, context.lots);
@@ -172,11 +180,11 @@ function bookRunCorrection(run: Run, correction: RunCorrection, context: Context
 }
 
 /**
- * People may correct their own small mistakes alone, as long as the products are untouched, no count is affected, and
- * the run never needed a review.
+ * Whether a second person must confirm the correction. Not needed for a small correction to one's own run, if the
+ * products are untouched, no stock count is affected, and the run is within its tolerance.
  */
 function needsConfirmation(run: Run, figures: Figures, context: Context): boolean {
-  if (isOnlyOfficer(context)) return false;
+  if (isOnlyEligibleConfirmer(context)) return false;
   const { actor, charter, lots } = context;
   const isUntouched = (line: LotLine) =>
     lots.some(
@@ -212,7 +220,7 @@ function decideRunCorrection(run: Run, figures: Figures, reason: string, context
 function buildCorrectedFigures(run: Run, { lots, losses }: CorrectRun): Figures {
   const stranger = lots.find(({ lot }) => !run.entries[lot]);
   if (stranger) throw runRejections.NotPartOfRun({ lot: stranger.lot });
-  const restate = (line: LotLine): LotLine => {
+  const applyCorrectedAmount = (line: LotLine): LotLine => {
     const stated = lots.find(({ lot }) => lot === line.lot);
     return stated
       ? {
@@ -226,11 +234,11 @@ function buildCorrectedFigures(run: Run, { lots, losses }: CorrectRun): Figures 
       : line;
   };
   const batch = {
-    inputs: run.inputs.map(restate),
-    outputs: run.outputs.map(restate),
+    inputs: run.inputs.map(applyCorrectedAmount),
+    outputs: run.outputs.map(applyCorrectedAmount),
     losses: losses ? normaliseLosses(losses) : run.losses,
   };
-  if (canonicalJson({ ...batch, state: run.state }) === canonicalJson(figuresOf(run)))
+  if (canonicalJson({ ...batch, state: run.state }) === canonicalJson(pickRunFigures(run)))
     throw runRejections.RunUnchanged();
   assertMassBalance(batch);
   return { ...batch, state: isWithinTolerance(batch, run.recipe) ? 'balanced' : 'unusual' };
@@ -261,14 +269,19 @@ export const runCorrectionDecider = decider<RunStreamEvent, Run | null>()({
 
     StrikeOutRun({ reason }: StrikeOutRun, state, context: Context) {
       const run = requireCorrectableRun(state, context);
-      const nothing = (line: LotLine): LotLine => ({
+      const withZeroAmount = (line: LotLine): LotLine => ({
         ...line,
         quantity: { ...line.quantity, amount: '0' },
         mass: NO_MASS,
       });
       return decideRunCorrection(
         run,
-        { inputs: run.inputs.map(nothing), outputs: run.outputs.map(nothing), losses: [], state: 'struck-out' },
+        {
+          inputs: run.inputs.map(withZeroAmount),
+          outputs: run.outputs.map(withZeroAmount),
+          losses: [],
+          state: 'struck-out',
+        },
         reason,
         context,
       );

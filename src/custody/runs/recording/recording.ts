@@ -80,7 +80,10 @@ function productModelOf(lots: readonly HeldLot[]): CustodyModel {
   return weakest === 'identity-preserved' && lots.length > 1 ? 'segregated' : weakest;
 }
 
-/** Whether the clause already shares out all the inputs. If so, the product must not increase the shares again. */
+/**
+ * Whether an allocation clause already covers all of the run's inputs. If so, they were counted once already, and the
+ * product must not add to the amount that the clause divides up.
+ */
 const isRework = ({ protocol, clause }: ClauseInForce, lots: readonly HeldLot[], charter: Charter): boolean =>
   lots.every(({ material }) =>
     allocationClausesFor(charter, material).some((one) => one.protocol === protocol && one.clause.id === clause),

@@ -1,4 +1,3 @@
-// Commands for runs.
 import { ArrayUnique, IsUUID } from 'class-validator';
 import { Doc, IsInstant, IsText, ListOf, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../../lots/lot.commands.ts';

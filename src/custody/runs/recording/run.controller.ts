@@ -1,4 +1,3 @@
-// API routes for runs.
 import { Controller, Get, Post } from '@nestjs/common';
 import type { Viewer } from '#kernel';
 import {

@@ -1,4 +1,3 @@
-// Command handlers for runs.
 import { CommandHandler } from '@nestjs/cqrs';
 import { loadEligibleConfirmers } from '#community';
 import { DeciderHandler } from '#http';
@@ -7,7 +6,7 @@ import type { Load, StreamsOf } from '#runtime';
 import { correctionFold, correctionStream } from '../../corrections/correction.events.ts';
 import { loadTrailContext } from '../../corrections/corrections.context.ts';
 import { loadHolder } from '../../lots/holder.ts';
-import { loadIntake } from '../../lots/intake.ts';
+import { loadIntakeContext } from '../../lots/intake.ts';
 import { loadMovementContext } from '../../movements/in-hand.ts';
 import { facilityFold, facilityStream } from '../facilities/facility.ts';
 import { hasChangedHands, lineCorrectionId, runCorrectionDecider } from './correcting.ts';
@@ -37,7 +36,7 @@ function loadRunContext({ facility, lots, growing }: RunScope, load: Load, act: 
     ...movement,
     operator: loadHolder(facility, movement.charter, load),
     facility: load(facilityFold, facilityStream(facility)),
-    intakes: new Map(materials.map((material) => [material, loadIntake({ material, ...holders }, load, act)])),
+    intakes: new Map(materials.map((material) => [material, loadIntakeContext({ material, ...holders }, load, act)])),
   };
 }
 

@@ -48,14 +48,14 @@ export type RunEvent =
 /** Every event that can be appended to a run's stream. */
 export type RunStreamEvent = RunEvent | AnyLotEvent | CorrectionEvent | AccountEvent;
 
-export const audienceOfRun = ({ facility, owner }: Omit<RunFields, 'run'>) => membersAnd(facility, owner);
+export const whoMaySeeRun = ({ facility, owner }: Omit<RunFields, 'run'>) => membersAnd(facility, owner);
 
 export const runEvents = describeEvents<RunEvent>({
-  RunRecorded: { wire: 'custody.run-recorded.v1', visibility: audienceOfRun },
-  RunReviewed: { wire: 'custody.run-reviewed.v1', visibility: audienceOfRun },
-  RunCorrectionProposed: { wire: 'custody.run-correction-proposed.v1', visibility: audienceOfRun },
-  RunCorrectionDropped: { wire: 'custody.run-correction-dropped.v1', visibility: audienceOfRun },
-  RunCorrected: { wire: 'custody.run-corrected.v1', visibility: audienceOfRun },
+  RunRecorded: { wire: 'custody.run-recorded.v1', visibility: whoMaySeeRun },
+  RunReviewed: { wire: 'custody.run-reviewed.v1', visibility: whoMaySeeRun },
+  RunCorrectionProposed: { wire: 'custody.run-correction-proposed.v1', visibility: whoMaySeeRun },
+  RunCorrectionDropped: { wire: 'custody.run-correction-dropped.v1', visibility: whoMaySeeRun },
+  RunCorrected: { wire: 'custody.run-corrected.v1', visibility: whoMaySeeRun },
 });
 
 export interface Run extends RunFields, Figures {
@@ -63,8 +63,8 @@ export interface Run extends RunFields, Figures {
   /** The person who entered the current figures. */
   readonly by: string;
   /**
-   * The figures as first recorded or last confirmed. Corrections are compared with these, so small ones cannot add up
-   * unnoticed.
+   * The figures as first recorded or last confirmed. A correction's size is measured against these, so that many small
+   * corrections cannot add up to a large one unnoticed.
    */
   readonly agreed: Figures;
   readonly waiting?: RunCorrection | undefined;
@@ -72,7 +72,12 @@ export interface Run extends RunFields, Figures {
   readonly entries: Readonly<Record<LotId, number>>;
 }
 
-export const figuresOf = ({ inputs, outputs, losses, state }: Figures): Figures => ({ inputs, outputs, losses, state });
+export const pickRunFigures = ({ inputs, outputs, losses, state }: Figures): Figures => ({
+  inputs,
+  outputs,
+  losses,
+  state,
+});
 
 function evolve(run: Run | null, { type, data, actor, position }: Recorded<RunStreamEvent>): Run | null {
   if (type === 'RunRecorded') return { ...data, by: actor, agreed: data, entries: {} };
@@ -89,7 +94,7 @@ function evolve(run: Run | null, { type, data, actor, position }: Recorded<RunSt
     case 'RunCorrectionDropped':
       return { ...run, waiting: undefined };
     case 'RunCorrected':
-      return { ...run, ...figuresOf(data), by: data.by, agreed: run.waiting ?? run.agreed, waiting: undefined };
+      return { ...run, ...pickRunFigures(data), by: data.by, agreed: run.waiting ?? run.agreed, waiting: undefined };
     default:
       return run;
   }

@@ -1,4 +1,4 @@
-// API routes for the shares and deliveries of districts and purposes.
+// API routes for the material allocated to districts and purposes: how much each is due, and what has been delivered.
 import { Controller, Get } from '@nestjs/common';
 import { readCommunity, communityView } from '#community';
 import {
@@ -12,14 +12,14 @@ import {
   PathId,
   Reading,
   ServiceClock,
-  timedAnswer,
-  timeOfPosition,
+  timeDependentAnswer,
+  createPositionTimeLookup,
   Viewing,
   Views,
 } from '#http';
 import { instantOf, type Viewer } from '#kernel';
 import { deliverySchema, yieldSchema } from '../production.schemas.ts';
-import { deliveriesTo, yieldShares, type YieldsQuery } from './yields.queries.ts';
+import { listDeliveriesTo, listYieldShares, type YieldsQuery } from './yields.queries.ts';
 
 @Controller('yields')
 export class YieldsController {
@@ -38,7 +38,7 @@ export class YieldsController {
   @Answers(yieldSchema, 'page')
   async shares(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const asked = await this.buildYieldsQuery(at, viewer);
-    return timedAnswer(asked.position, { rows: await yieldShares(asked) });
+    return timeDependentAnswer(asked.position, { rows: await listYieldShares(asked) });
   }
 
   @Get(':account')
@@ -52,12 +52,12 @@ export class YieldsController {
     @Viewing() viewer: Viewer,
   ) {
     const asked = await this.buildYieldsQuery(at, viewer);
-    return answer(asked.position, await deliveriesTo(asked, account, { after: cursor, limit }));
+    return answer(asked.position, await listDeliveriesTo(asked, account, { after: cursor, limit }));
   }
 
   private async buildYieldsQuery(at: Reading, viewer: Viewer): Promise<YieldsQuery> {
     const { position, tables } = await this.views.read(communityView, at);
-    const now = instantOf(at.asOf === undefined ? this.clock.now() : timeOfPosition(this.log)(position));
+    const now = instantOf(at.asOf === undefined ? this.clock.now() : createPositionTimeLookup(this.log)(position));
     return { views: this.views, viewer, community: readCommunity(tables)?.community ?? '', position, now };
   }
 }

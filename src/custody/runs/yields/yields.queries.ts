@@ -1,5 +1,5 @@
-// Queries for a district's or purpose's account: its shares, and the material that is on offer, delivered or not
-// accepted.
+// Queries for a district's or purpose's account: how much it is due under allocation clauses, and which material is on
+// offer, delivered or not accepted.
 import {
   coversMaterial,
   toPageOptions,
@@ -14,7 +14,7 @@ import {
   massOf,
   maySee,
   quantityOf,
-  shareOf,
+  fractionOfQuantity,
   subtract,
   type Instant,
   type Quantity,
@@ -65,8 +65,11 @@ export interface Delivery {
 const readViewAt = async <T extends Tables>({ views, position }: YieldsQuery, view: View<T>) =>
   (await views.read(view, { asOf: position, waitFor: position })).tables;
 
-/** Lists the shares in force that the viewer may see, even those with no intake yet. */
-export async function yieldShares(asked: YieldsQuery): Promise<YieldShare[]> {
+/**
+ * Lists each recipient's part under the allocation clauses in force, if the viewer may see it. Includes clauses whose
+ * materials have had no intake yet.
+ */
+export async function listYieldShares(asked: YieldsQuery): Promise<YieldShare[]> {
   const { viewer, community: owner, now } = asked;
   const [governance, books, { lot }, { delivery }] = await Promise.all([
     readViewAt(asked, protocolStatusView),
@@ -74,28 +77,28 @@ export async function yieldShares(asked: YieldsQuery): Promise<YieldShare[]> {
     readViewAt(asked, materialCustodyView),
     readViewAt(asked, productionView),
   ]);
-  const claimedBy = (account: string, clause: Allocation) =>
+  const massOnOfferTo = (account: string, clause: Allocation) =>
     totalMass(
       [...delivery.scan({ owner, account, state: 'claimed' })].flatMap((offer) => {
         const row = lot.get(offer.lot);
         return row && coversMaterial(clause, row.material) ? { mass: massOf(quantityOf(row)) ?? NO_MASS } : [];
       }),
     );
-  const sharesOf = (protocol: string, title: string, clause: Allocation): YieldShare[] => {
+  const listSharesOfClause = (protocol: string, title: string, clause: Allocation): YieldShare[] => {
     const entered = listVisibleShares(books, [{ protocol, title, clauses: [clause] }], viewer, now);
     const rule = { protocol, title, clause: clause.id, materials: clause.materials, days: clause.days };
     return clause.shares
       .filter(({ to }) => maySee(viewer, membersAnd(to)))
       .map(({ to: account, share }) => {
         const { yielded = NO_MASS, taken: delivered = NO_MASS } = entered.find(({ to }) => to === account) ?? {};
-        const [due, claimed] = [shareOf(yielded, share), claimedBy(account, clause)];
+        const [due, claimed] = [fractionOfQuantity(yielded, share), massOnOfferTo(account, clause)];
         const left = subtract(subtract(due, delivered), claimed);
         return { account, ...rule, share, yielded, due, claimed, delivered, left: isNegative(left) ? NO_MASS : left };
       });
   };
   return [...governance.protocol.scan()].flatMap(({ key, title, clauses }) =>
     (clauses as readonly Clause[]).flatMap((clause) =>
-      clause.kind === 'allocation' ? sharesOf(key, title, clause) : [],
+      clause.kind === 'allocation' ? listSharesOfClause(key, title, clause) : [],
     ),
   );
 }
@@ -104,7 +107,11 @@ export async function yieldShares(asked: YieldsQuery): Promise<YieldShare[]> {
  * Lists the community's offers to an account, newest first. Each lot is read as of the offer's last change, since it
  * may be used up by now.
  */
-export async function deliveriesTo(asked: YieldsQuery, account: string, page: RequestedPage): Promise<Page<Delivery>> {
+export async function listDeliveriesTo(
+  asked: YieldsQuery,
+  account: string,
+  page: RequestedPage,
+): Promise<Page<Delivery>> {
   if (!maySee(asked.viewer, membersAnd(account))) return { rows: [] };
   const found = (await readViewAt(asked, productionView)).delivery.list({
     where: { owner: asked.community, account },

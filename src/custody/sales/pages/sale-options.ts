@@ -6,8 +6,8 @@ import { listActiveParties, type Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 
 /**
- * Party names are public, so all private buyers share one party. Its command id is fixed, so it is registered only
- * once.
+ * The id of the command that registers the "private buyers" party. All private buyers use that one party, because party
+ * names are public. The id is fixed, so the party is registered only once.
  */
 export const privateBuyersCommandId = ({ community }: Visit): string =>
   derivedId(community?.community ?? '', 'private buyers');
@@ -54,7 +54,8 @@ export const mayRecordReturn = (visit: Visit, lot: LotRow): boolean =>
 
 /**
  * Whether the reader records the handover as complete, rather than making an offer.
- * @param party the id that `chosen` resolved to, which may be too new for this visit's views
+ * @param party The party id that the form's choice (`chosen`) resolved to. A party that was just registered may not be
+ * in the views yet.
  */
 export const isRecordedOnBehalf = (visit: Visit, chosen: string, party = chosen): boolean =>
   isKeeper(visit) &&

@@ -2,7 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { holdRejections } from '#community';
 import { OfferCustody } from '../../lots/lot.commands.ts';
-import { holdOfLot, holdsView } from '../../holds/index.ts';
+import { findActiveHoldOnLot, holdsView } from '../../holds/index.ts';
 import { lotById, materialCustodyView, type LotEvent, type LotRow } from '#custody';
 import { RecordHandover } from '../sale.commands.ts';
 import { saleRejections } from '../index.ts';
@@ -10,10 +10,10 @@ import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
-import { holdOnLot } from '#defence/response/pages/on-lot.tsx';
+import { buildLotHoldNotice } from '#defence/response/pages/on-lot.tsx';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { purposesOf } from '../../lots/pages/acts.ts';
+import { allocationPurposesFor } from '../../lots/pages/acts.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { listBuyers, isKeeper, isRecordedOnBehalf, mayRecordReturn } from './sale-options.ts';
@@ -35,7 +35,7 @@ async function loadSalePageData(visit: Visit) {
 
 /** Call this before registering a new buyer, whose name would otherwise become public even though the sale fails. */
 async function refuseIfOnHold(visit: Visit, row: LotRow): Promise<void> {
-  const hold = holdOfLot(await visit.read(holdsView), row, visit.now);
+  const hold = findActiveHoldOnLot(await visit.read(holdsView), row, visit.now);
   if (!hold) return;
   const { key, location, by, until } = hold;
   throw holdRejections.LotOnHold({ lot: row.key, hold: key, location, by, until });
@@ -57,8 +57,9 @@ export class SalePages {
     const seen = await loadSalePageData(visit);
     const buyers = listBuyers(visit, seen.row);
     if (!buyers && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
-    const purposes = seen.row.owner === visit.community?.community ? purposesOf(seen.governance, seen.row) : [];
-    const onHold = visit.refused ? undefined : (await holdOnLot(visit, seen.row))?.notice;
+    const purposes =
+      seen.row.owner === visit.community?.community ? allocationPurposesFor(seen.governance, seen.row) : [];
+    const onHold = visit.refused ? undefined : (await buildLotHoldNotice(visit, seen.row))?.notice;
     const { title } = visit.words.custody.sales.sale;
     return this.pages.show(visit, {
       title,

@@ -8,10 +8,10 @@ import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { PostForm, Radios, Select, SelectOrNew } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
-import { lotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
+import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { isCommunityOrFacility, isRecordedOnBehalf, mayRecordReturn, type Buyers } from './sale-options.ts';
 
 interface SaleFormProps {
@@ -27,17 +27,17 @@ interface FrameProps extends SaleFormProps {
   readonly children: ComponentChildren;
 }
 
-function Frame({ visit, tables, row, refusal, title, labels, children }: FrameProps) {
+function SaleFormLayout({ visit, tables, row, refusal, title, labels, children }: FrameProps) {
   const { amount, when } = visit.words.custody.sales;
   return (
     <div class="handover">
       <p class="when">
-        <a href={`/lots/${row.key}`}>{lotName(visit, row.key)}</a> · {describeMaterialAmount(visit, tables, row)}
+        <a href={`/lots/${row.key}`}>{formatLotName(visit, row.key)}</a> · {describeMaterialAmount(visit, tables, row)}
       </p>
       <h1>
         <b>{title}</b>
       </h1>
-      <Refusal visit={visit} refusal={refusal} labels={{ amount, when, ...labels }} />
+      <RefusalNotice visit={visit} refusal={refusal} labels={{ amount, when, ...labels }} />
       <div class="slim">{children}</div>
     </div>
   );
@@ -55,7 +55,7 @@ function LoadFields({ visit, row }: SaleFormProps) {
   );
 }
 
-function Submit({ visit, row, text, note }: SaleFormProps & { readonly text: string; readonly note: string }) {
+function SubmitWithNote({ visit, row, text, note }: SaleFormProps & { readonly text: string; readonly note: string }) {
   return (
     <>
       <p class="consequence">{note}</p>
@@ -83,7 +83,11 @@ export function SalePage(seen: SalePageProps) {
   );
   const who = { visit, name: 'to', label: words.to, required: true };
   return (
-    <Frame {...seen} title={words.title} labels={{ to: words.to, newParty: words.name, purpose: offer.purpose }}>
+    <SaleFormLayout
+      {...seen}
+      title={words.title}
+      labels={{ to: words.to, newParty: words.name, purpose: offer.purpose }}
+    >
       {onHold}
       {buyers && !onHold && (
         <PostForm action={`/lots/${row.key}/sale`}>
@@ -109,13 +113,13 @@ export function SalePage(seen: SalePageProps) {
           )}
           <LoadFields {...seen} />
           {buyers.isOpenToAll ? (
-            <Submit {...seen} text={words.act} note={words.note} />
+            <SubmitWithNote {...seen} text={words.act} note={words.note} />
           ) : (
-            <Submit {...seen} text={offer.act} note={offer.note} />
+            <SubmitWithNote {...seen} text={offer.act} note={offer.note} />
           )}
         </PostForm>
       )}
-    </Frame>
+    </SaleFormLayout>
   );
 }
 
@@ -125,7 +129,11 @@ export function ReturnPage(seen: SaleFormProps) {
   const owner = visit.name(row.owner);
   const places = visiblePlaces(visit, tables).filter(({ party }) => isCommunityOrFacility(visit, party));
   return (
-    <Frame {...seen} title={words.title} labels={{ place: words.place, newPlace: words.place, passes: words.whose }}>
+    <SaleFormLayout
+      {...seen}
+      title={words.title}
+      labels={{ place: words.place, newPlace: words.place, passes: words.whose }}
+    >
       {mayRecordReturn(visit, row) && (
         <PostForm action={`/lots/${row.key}/return`}>
           <PlaceField visit={visit} label={words.place} options={places.map(({ key, name }) => [key, name])} />
@@ -144,9 +152,9 @@ export function ReturnPage(seen: SaleFormProps) {
             <input type="hidden" name="passes" value="custody" />
           )}
           <LoadFields {...seen} />
-          <Submit {...seen} text={words.act} note={words.note({ holder: visit.name(row.custodian) })} />
+          <SubmitWithNote {...seen} text={words.act} note={words.note({ holder: visit.name(row.custodian) })} />
         </PostForm>
       )}
-    </Frame>
+    </SaleFormLayout>
   );
 }

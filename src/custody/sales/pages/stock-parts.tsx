@@ -9,7 +9,7 @@ import { listBuyers, isLotAvailable, isKeeper, mayRecordReturn } from './sale-op
 /**
  * Describes the lot's last handover if a keeper recorded it, or else tells members that only keepers can record a sale.
  */
-function saleNoticeOf(visit: Visit, lot: LotRow, tables: CustodyTables): string | undefined {
+function describeSaleNotice(visit: Visit, lot: LotRow, tables: CustodyTables): string | undefined {
   const { sales } = visit.words.custody;
   const [latest] = listTransfers(tables, visit.viewer, { lot: lot.key, limit: 1 }).rows;
   const entered = describeRecordedOnBehalf(visit, latest);
@@ -22,7 +22,7 @@ function saleNoticeOf(visit: Visit, lot: LotRow, tables: CustodyTables): string 
 export const salesParts: StockParts = {
   onLot(visit, lot, tables) {
     const { sale, back } = visit.words.custody.sales;
-    const notice = saleNoticeOf(visit, lot, tables);
+    const notice = describeSaleNotice(visit, lot, tables);
     return {
       acts: [
         ...(listBuyers(visit, lot) ? [{ href: `/lots/${lot.key}/sale`, text: sale.title, isMain: true }] : []),

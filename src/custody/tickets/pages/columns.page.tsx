@@ -1,13 +1,16 @@
 // The column-mapping step for a file of weighbridge tickets.
 import type { ColumnReport } from '#community';
 import { defined } from '#kernel';
-import { ColumnsPage, SheetPage } from '#web/kit/columns.tsx';
+import { ColumnsPage, SheetChoicePage } from '#web/kit/columns.tsx';
 import { CarriedFields, type Step } from './step.tsx';
 
 const withoutUnnamedAnswers = (answers: readonly string[] = []): string[] =>
   answers.filter((answer) => !answer.startsWith('='));
 
-/** Changing the columns changes the questions, so answers about units, amounts and unnamed lines are dropped. */
+/**
+ * Builds the props for the column-mapping step. Changing the columns changes the questions, so it drops the keeper's
+ * answers about units, amounts, and lines without a material or source.
+ */
 function toColumnStepProps({ visit, kept, options: { place, custodian, owner, sheet, material, source } }: Step) {
   const options = {
     place,
@@ -25,7 +28,7 @@ function toColumnStepProps({ visit, kept, options: { place, custodian, owner, sh
 }
 
 export const TicketSheetPage = (step: Step, sheets: readonly string[]) =>
-  SheetPage({ ...toColumnStepProps(step), sheets });
+  SheetChoicePage({ ...toColumnStepProps(step), sheets });
 
 export const TicketColumnsPage = (step: Step, report: ColumnReport) =>
   ColumnsPage({ ...toColumnStepProps(step), report });

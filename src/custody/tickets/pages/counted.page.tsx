@@ -1,10 +1,10 @@
 // Asks whether loads dated before their heap's last stock count were included in it. No answer is preselected.
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { lotName } from '../../lots/pages/naming.ts';
+import { formatLotName } from '../../lots/pages/naming.ts';
 import { StepForm, type Step } from './step.tsx';
 
-export function CountedPage(step: Step) {
+export function StockCountQuestionPage(step: Step) {
   const { visit, checked } = step;
   const { tickets: words, counts } = visit.words.custody;
   const heaps = checked.findings.questions.flatMap(({ count }) => count ?? []);
@@ -16,7 +16,7 @@ export function CountedPage(step: Step) {
       </h1>
       <StepForm step={step} to="record">
         {heaps.map(({ lot, at, counted, loads }) => (
-          <Section title={lotName(visit, lot)}>
+          <Section title={formatLotName(visit, lot)}>
             <p>
               {counts.late.loads({
                 count: loads,

@@ -3,7 +3,7 @@ import { LOOKALIKES, MOST_LISTED, type LoadFacts } from '../reading/findings.ts'
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { materialName, StepForm, type Step } from './step.tsx';
 
-function Facts({ step, title, load }: { readonly step: Step; readonly title: string; readonly load: LoadFacts }) {
+function LoadSummary({ step, title, load }: { readonly step: Step; readonly title: string; readonly load: LoadFacts }) {
   const { visit, custody } = step;
   const { ticket, occurredAt, provenance, place } = load;
   const where = place && custody.place.get(place)?.name;
@@ -60,8 +60,12 @@ export function LookalikesPage(step: Step) {
             ({ line, loads }) =>
               loads && (
                 <li>
-                  <Facts step={step} title={words.lines({ numbers: String(line), count: 1 })} load={loads.inFile} />
-                  <Facts step={step} title={lookalikes.onRecord} load={loads.onRecord} />
+                  <LoadSummary
+                    step={step}
+                    title={words.lines({ numbers: String(line), count: 1 })}
+                    load={loads.inFile}
+                  />
+                  <LoadSummary step={step} title={lookalikes.onRecord} load={loads.onRecord} />
                   {questions.length > 1 && (
                     <label class="tick-box">
                       <input type="checkbox" name="except[]" value={line} />

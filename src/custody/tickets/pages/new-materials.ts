@@ -3,7 +3,7 @@ import { splitAnswer } from '../matching.ts';
 import { createValidationPipe, edgeRejections, type Acting, type Commands } from '#http';
 import { derivedId, Rejection } from '#kernel';
 import { FilledMaterial, toRegisterMaterialCommand } from '../../lots/pages/intake.form.ts';
-import { fieldKey, materialFields, NEW_MATERIAL, type FilledUpload } from './upload.form.ts';
+import { encodeFieldKey, newMaterialFieldPrefix, NEW_MATERIAL, type FilledUpload } from './upload.form.ts';
 
 interface Problem {
   readonly property: string;
@@ -33,11 +33,12 @@ export async function addMaterials({ material = [], added, show }: FilledUpload,
     if (means !== NEW_MATERIAL || show) continue;
     try {
       const filled: unknown = await createValidationPipe(FilledMaterial).transform(
-        { ...added[fieldKey(written)] },
+        { ...added[encodeFieldKey(written)] },
         { type: 'custom' },
       );
       const command = toRegisterMaterialCommand(filled as FilledMaterial);
-      // The id derives from the command, so two spellings given the same name and waste code create one material.
+      // A file may spell one material in two ways, and the keeper may enter the same name and waste code for both.
+      // Deriving the command id from the command's content makes the second one a harmless repeat.
       const done = await commands.run(command, {
         ...acting,
         commandId: derivedId(acting.commandId, JSON.stringify(command)),
@@ -46,7 +47,10 @@ export async function addMaterials({ material = [], added, show }: FilledUpload,
       answers.set(written, command.material);
     } catch (error) {
       problems.push(
-        ...toFormProblems(error).map((one) => ({ ...one, property: `${materialFields(written)}.${one.property}` })),
+        ...toFormProblems(error).map((one) => ({
+          ...one,
+          property: `${newMaterialFieldPrefix(written)}.${one.property}`,
+        })),
       );
       answers.delete(written);
     }

@@ -7,7 +7,7 @@ import { add, dimensionOf, quantityOf } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { lotName } from '../../lots/pages/naming.ts';
+import { formatLotName } from '../../lots/pages/naming.ts';
 import {
   TicketColumnSummary,
   formatLoadAmount,
@@ -18,12 +18,12 @@ import {
   TicketItem,
   type Step,
 } from './step.tsx';
-import { sourceField } from './upload.form.ts';
+import { sourceFieldName } from './upload.form.ts';
 
 const LOADS_SHOWN = 10;
 const HEAPS_SHOWN = 20;
 
-function Totals(step: Step) {
+function TotalsByMaterial(step: Step) {
   const {
     visit,
     checked: { intakes },
@@ -50,7 +50,7 @@ function Totals(step: Step) {
   );
 }
 
-function Matches(step: Step) {
+function NameMatchFields(step: Step) {
   const {
     visit,
     checked: {
@@ -68,7 +68,7 @@ function Matches(step: Step) {
       ))}
       {source.slice(0, MOST_LISTED).map(({ written, means }) => {
         const label = written === '' ? words.noSource : words.sourceAs({ name: written });
-        return <Field visit={visit} name={sourceField(written)} label={label} value={means} />;
+        return <Field visit={visit} name={sourceFieldName(written)} label={label} value={means} />;
       })}
       <div class="acts">
         <button class="btn line">{words.checkAgain}</button>
@@ -77,7 +77,7 @@ function Matches(step: Step) {
   );
 }
 
-function WrongSums({ visit, checked }: Step) {
+function WrongSumsWarning({ visit, checked }: Step) {
   const { tickets: words } = visit.words.custody;
   const { wrongSums } = checked.findings;
   if (wrongSums.length === 0) return null;
@@ -104,7 +104,10 @@ function HeapChoice({ step, load }: { readonly step: Step; readonly load: Intake
   } = step;
   const { tickets: words } = visit.words.custody;
   const heaps = candidateHeapsFor(custody, load, to).slice(0, HEAPS_SHOWN);
-  const named = heaps.map((row) => [row.key, `${lotName(visit, row.key)}, ${visit.amount(quantityOf(row))}`]);
+  const named = heaps.map((row) => [
+    row.key,
+    `${formatLotName(visit, row.key)}, ${visit.formatQuantity(quantityOf(row))}`,
+  ]);
   const chosen = new Map(options.heap?.map(splitAnswer)).get(load.material);
   return (
     <label class="field">
@@ -133,19 +136,19 @@ export function PreviewPage(step: Step) {
     say,
   } = visit;
   const loads = words.loads({ formatted: say.number(intakes.length), count: intakes.length });
-  const sources = matching.matches.map(({ written }) => [sourceField(written), written || words.noSource]);
+  const sources = matching.matches.map(({ written }) => [sourceFieldName(written), written || words.noSource]);
   return (
     <StepForm step={step} to="check">
       <h1>
         <b>{loads}</b> {words.ready({ count: intakes.length })}
       </h1>
       <ErrorSummary visit={visit} labels={Object.fromEntries(sources)} />
-      <WrongSums {...step} />
+      <WrongSumsWarning {...step} />
       <div class="two">
         <div>
           <Section title={words.totals}>
-            <Totals {...step} />
-            <Matches {...step} />
+            <TotalsByMaterial {...step} />
+            <NameMatchFields {...step} />
           </Section>
           <SkippedLines visit={visit} skipped={groupByReason(findings.skipped)} />
         </div>

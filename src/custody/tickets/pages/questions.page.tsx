@@ -6,9 +6,12 @@ import { Field, ErrorSummary } from '#web/kit/form.tsx';
 import { Formats } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
 import { TicketColumnSummary, MaterialChoice, materialName, StepForm, type Step } from './step.tsx';
-import { materialFields, sourceField } from './upload.form.ts';
+import { newMaterialFieldPrefix, sourceFieldName } from './upload.form.ts';
 
-function choicesFor(visit: Visit, { about, readings = {} }: Question): (readonly [value: string, label: string])[] {
+function answerOptionsFor(
+  visit: Visit,
+  { about, readings = {} }: Question,
+): (readonly [value: string, label: string])[] {
   const { tickets: words } = visit.words.custody;
   const foreign = (['LBR', 'STN', 'LTN'] as const).map((unit) => [unit, words.units[unit]] as const);
   if (about === 'unit') return [...UNITS.map((unit) => [unit, unitName(visit, unit)] as const), ...foreign];
@@ -16,21 +19,24 @@ function choicesFor(visit: Visit, { about, readings = {} }: Question): (readonly
   if (about === 'weights') return WEIGHTS.map((weights) => [weights, words.weights[weights]]);
   if (about === 'numbers') return NUMBERS.map((numbers) => [numbers, words.numbers[numbers]]);
   const calendar = new Formats(visit.say.language, 'UTC', visit.say.now);
-  const number = (amount: string): string =>
+  const describeNumber = (amount: string): string =>
     Number(amount) < 1000 ? words.decimals({ amount: formatExactNumber(visit, amount) }) : words.thousands({ amount });
   return Object.entries(readings).map(([answer, reading]) => [
     answer,
-    about === 'dates' ? calendar.day(Date.parse(reading)) : number(reading),
+    about === 'dates' ? calendar.day(Date.parse(reading)) : describeNumber(reading),
   ]);
 }
 
 const WASTE_CODE = /\(?\b(\d\d ?\d\d ?\d\d\b(?: ?\*)?)\)?/;
 
-/** CSS reveals the name and waste code fields once the keeper chooses to add the material. */
-function UnknownMaterial({ step, written }: { readonly step: Step; readonly written: string }) {
+/**
+ * Asks which material an unknown name in the file means. If the keeper chooses to add it, CSS reveals the name and
+ * waste code fields.
+ */
+function UnknownMaterialFields({ step, written }: { readonly step: Step; readonly written: string }) {
   const { visit } = step;
   const { intake: words } = visit.words.materials;
-  const fields = materialFields(written);
+  const fields = newMaterialFieldPrefix(written);
   const [name, code] = [written.replace(WASTE_CODE, '').trim(), WASTE_CODE.exec(written)?.[1]];
   return (
     <div class="field unknown-material">
@@ -56,14 +62,14 @@ function QuestionField({ step, question }: { readonly step: Step; readonly quest
   const { about, line, text } = question;
   if (about === 'confirmed' || about === 'lookalikes' || about === 'sheet' || about === 'column' || about === 'inCount')
     return null;
-  if (about === 'material') return <UnknownMaterial step={step} written={text} />;
-  if (about === 'source') return <Field visit={visit} name={sourceField('')} label={words.noSource} required />;
+  if (about === 'material') return <UnknownMaterialFields step={step} written={text} />;
+  if (about === 'source') return <Field visit={visit} name={sourceFieldName('')} label={words.noSource} required />;
   return (
     <fieldset class="field">
       <legend>
         {words.lineSays({ line, text })} {words.questions[about]}
       </legend>
-      {choicesFor(visit, question).map(([value, label]) => (
+      {answerOptionsFor(visit, question).map(([value, label]) => (
         <label class="tick-box">
           <input type="radio" name={about} value={value} required />
           {label}
@@ -106,25 +112,32 @@ function ConfirmImprobableLoads(step: Step) {
 export function QuestionsPage(step: Step) {
   const { tickets: words } = step.visit.words.custody;
   const questions = step.checked.findings.questions.slice(0, MOST_LISTED);
-  const asks = (subject: Question['about']): boolean => questions.some(({ about }) => about === subject);
+  const hasQuestionAbout = (subject: Question['about']): boolean => questions.some(({ about }) => about === subject);
   const labels = questions.flatMap(({ text }) =>
     ['name', 'wasteCode'].map((field) => [
-      `${materialFields(text)}.${field}`,
+      `${newMaterialFieldPrefix(text)}.${field}`,
       text || step.visit.words.materials.intake.material,
     ]),
   );
   return (
     <div class="slim">
       <h1>
-        <b>{asks('confirmed') ? words.improbable : words.unclear({ count: questions.length })}</b>
+        <b>{hasQuestionAbout('confirmed') ? words.improbable : words.unclear({ count: questions.length })}</b>
       </h1>
       <p class="big">
-        {asks('confirmed') ? words.improbableHow : asks('material') ? words.remembered : words.unclearHow}
+        {hasQuestionAbout('confirmed')
+          ? words.improbableHow
+          : hasQuestionAbout('material')
+            ? words.remembered
+            : words.unclearHow}
       </p>
-      <ErrorSummary visit={step.visit} labels={{ ...Object.fromEntries(labels), [sourceField('')]: words.noSource }} />
+      <ErrorSummary
+        visit={step.visit}
+        labels={{ ...Object.fromEntries(labels), [sourceFieldName('')]: words.noSource }}
+      />
       <StepForm step={step} to="check">
         <div class="yours">
-          {asks('confirmed') ? (
+          {hasQuestionAbout('confirmed') ? (
             <ConfirmImprobableLoads {...step} />
           ) : (
             questions.map((question) => <QuestionField step={step} question={question} />)

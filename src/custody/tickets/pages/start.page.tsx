@@ -15,7 +15,11 @@ import { TicketColumnSummary, materialName, StepForm, type TicketPageProps, type
 
 export const mayUpload = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('keeper') && !isPast;
 
-function ChooseFile({ visit, custody, options }: TicketPageProps & { readonly options: Partial<TicketFileOptions> }) {
+function ChooseFileForm({
+  visit,
+  custody,
+  options,
+}: TicketPageProps & { readonly options: Partial<TicketFileOptions> }) {
   const {
     custody: { tickets: words },
     materials: { intake },
@@ -70,7 +74,7 @@ export function StartPage({ files, ...seen }: TicketPageProps & { readonly files
       <p class="big">{mayUpload(visit) ? words.intro : words.keepersOnly}</p>
       <ErrorSummary visit={visit} labels={{ place: words.place, newPlace: words.place }} />
       {typeof line === 'number' && <p>{words.refusedAt({ line, material: materialName(seen, String(material)) })}</p>}
-      {mayUpload(visit) && <ChooseFile {...seen} options={latest[0] ?? {}} />}
+      {mayUpload(visit) && <ChooseFileForm {...seen} options={latest[0] ?? {}} />}
       {latest.length > 0 && (
         <Section title={words.latest}>
           <ul class="tickets">
@@ -120,7 +124,7 @@ export function FaultsPage(step: Step) {
         ))}
       </dl>
       {faults.length > MOST_LISTED && <p>{words.more({ count: say.number(faults.length - MOST_LISTED) })}</p>}
-      <ChooseFile {...step} />
+      <ChooseFileForm {...step} />
       {columns && (
         <StepForm step={step} to="check">
           <TicketColumnSummary {...step} />

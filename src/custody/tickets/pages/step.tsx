@@ -13,7 +13,7 @@ import { sortByName } from '#web/kit/order.ts';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { materialFields, NEW_MATERIAL } from './upload.form.ts';
+import { newMaterialFieldPrefix, NEW_MATERIAL } from './upload.form.ts';
 
 export interface TicketPageProps {
   readonly visit: Visit;
@@ -86,7 +86,7 @@ export function MaterialChoice({
 }: TicketPageProps & { readonly written: string; readonly means?: string }) {
   const { tickets: words } = visit.words.custody;
   const catalogue = sortByName(custody.material.scan());
-  const wasRefused = visit.refused?.typed.has(`${materialFields(written)}.name`);
+  const wasRefused = visit.refused?.typed.has(`${newMaterialFieldPrefix(written)}.name`);
   return (
     <label class="field">
       {written === '' ? words.noMaterial : words.whichMaterial({ name: written })}

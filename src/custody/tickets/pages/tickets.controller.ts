@@ -26,7 +26,7 @@ import { Visits } from '#web/visits.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { loadProtectedMaterialsHint } from '../../lots/pages/protected.ts';
 import { TicketColumnsPage, TicketSheetPage } from './columns.page.tsx';
-import { CountedPage } from './counted.page.tsx';
+import { StockCountQuestionPage } from './counted.page.tsx';
 import { FilePage } from './file.page.tsx';
 import { LookalikesPage } from './lookalikes.page.tsx';
 import { addMaterials } from './new-materials.ts';
@@ -51,7 +51,7 @@ export class TicketFilePages {
 
   @Page('')
   async start(@Visiting() visit: Visit): Promise<Html> {
-    return this.show(
+    return this.showImportPage(
       visit,
       StartPage({ visit, custody: await visit.read(materialCustodyView), files: await visit.read(ticketFilesView) }),
     );
@@ -73,7 +73,7 @@ export class TicketFilePages {
     const upload = await toUpload({ ...filled, material, place }, file);
     await this.visits.waitForViews({ position });
     const again = await this.visits.begin(request, refusal ?? checkSourceNames(filled));
-    return this.nextStep(again, upload, await this.uploads.check(upload, acting), filled.show);
+    return this.showNextStep(again, upload, await this.uploads.check(upload, acting), filled.show);
   }
 
   @FileForm('record', 'start')
@@ -88,9 +88,13 @@ export class TicketFilePages {
     const upload = await toUpload({ ...filled, inCount: ['ask', ...filled.counted] }, undefined);
     const refusal = checkSourceNames(filled);
     if (refusal)
-      return this.nextStep(await this.visits.begin(request, refusal), upload, await this.uploads.check(upload, acting));
+      return this.showNextStep(
+        await this.visits.begin(request, refusal),
+        upload,
+        await this.uploads.check(upload, acting),
+      );
     const outcome = await this.uploads.takeIn(upload, acting, RECORDING_WAIT_MS);
-    if (!('file' in outcome)) return this.nextStep(visit, upload, outcome);
+    if (!('file' in outcome)) return this.showNextStep(visit, upload, outcome);
     if (outcome.partsLeft === 0) await unlessLagging(this.visits.waitForViews(outcome));
     return new SeeOther(`/ticket-files/${outcome.file}/tickets`);
   }
@@ -104,12 +108,15 @@ export class TicketFilePages {
     const [files, custody] = (visit.isPast ? await reading : await unlessLagging(reading)) ?? [];
     const file = files?.file.get(id);
     if (files && custody && file && (file.partsLeft === 0 || visit.isPast))
-      return this.show(visit, FilePage({ visit, custody, files, file }));
-    const progress = (visit.isPast ? undefined : await this.uploads.progress(id)) ?? notFound('file', id);
-    return this.show(visit, ProgressPage({ visit, progress }), { scripts: ['progress'], refreshesItself: true });
+      return this.showImportPage(visit, FilePage({ visit, custody, files, file }));
+    const progress = (visit.isPast ? undefined : await this.uploads.readProgress(id)) ?? notFound('file', id);
+    return this.showImportPage(visit, ProgressPage({ visit, progress }), {
+      scripts: ['progress'],
+      refreshesItself: true,
+    });
   }
 
-  private async nextStep(
+  private async showNextStep(
     visit: Visit,
     { bytes, options }: Upload,
     checked: CheckedUpload,
@@ -128,16 +135,17 @@ export class TicketFilePages {
       protectedHint: await loadProtectedMaterialsHint(visit),
     };
     const [first] = questions;
-    if (first?.sheets) return this.show(visit, TicketSheetPage(step, first.sheets));
-    if (columns && (show || first?.about === 'column')) return this.show(visit, TicketColumnsPage(step, columns));
-    if (faults.length > 0) return this.show(visit, FaultsPage(step), { status: 422 });
-    if (first?.about === 'inCount') return this.show(visit, CountedPage(step));
-    if (first?.about === 'lookalikes') return this.show(visit, LookalikesPage(step));
-    if (questions.length > 0) return this.show(visit, QuestionsPage(step));
-    return this.show(visit, intakes.length > 0 ? PreviewPage(step) : NothingNewPage(step));
+    if (first?.sheets) return this.showImportPage(visit, TicketSheetPage(step, first.sheets));
+    if (columns && (show || first?.about === 'column'))
+      return this.showImportPage(visit, TicketColumnsPage(step, columns));
+    if (faults.length > 0) return this.showImportPage(visit, FaultsPage(step), { status: 422 });
+    if (first?.about === 'inCount') return this.showImportPage(visit, StockCountQuestionPage(step));
+    if (first?.about === 'lookalikes') return this.showImportPage(visit, LookalikesPage(step));
+    if (questions.length > 0) return this.showImportPage(visit, QuestionsPage(step));
+    return this.showImportPage(visit, intakes.length > 0 ? PreviewPage(step) : NothingNewPage(step));
   }
 
-  private show(visit: Visit, main: VNode, more: Partial<Shown> = {}): Html {
+  private showImportPage(visit: Visit, main: VNode, more: Partial<Shown> = {}): Html {
     return this.pages.show(visit, { title: visit.words.custody.tickets.title, section: 'materials', main, ...more });
   }
 }

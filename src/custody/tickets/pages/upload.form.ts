@@ -17,10 +17,13 @@ const LONGEST_SOURCE = 200;
 /** Used instead of a material code when the keeper chooses to add the material. */
 export const NEW_MATERIAL = '-new';
 
-/** Hex-encodes a name from the file, because it may contain characters that a field name may not. */
-export const fieldKey = (written: string): string => `x${Buffer.from(written).toString('hex')}`;
-export const sourceField = (written: string): string => `named.${fieldKey(written)}`;
-export const materialFields = (written: string): string => `added.${fieldKey(written)}`;
+/**
+ * Turns a name from the file into part of a form field's name. It is hex-encoded, because the name may contain
+ * characters that are not allowed there.
+ */
+export const encodeFieldKey = (written: string): string => `x${Buffer.from(written).toString('hex')}`;
+export const sourceFieldName = (written: string): string => `named.${encodeFieldKey(written)}`;
+export const newMaterialFieldPrefix = (written: string): string => `added.${encodeFieldKey(written)}`;
 
 function decodeSourceAnswer([field, typed]: readonly [string, unknown]): string[] {
   if (typeof typed !== 'string') return [];
@@ -61,7 +64,7 @@ const isTooLong = (answer: string): boolean => splitAnswer(answer)[1].length > L
 /** Rejects source names that are too long. The page is shown again with those names, and keeps the file. */
 export function checkSourceNames({ named }: FilledUpload): Rejection | undefined {
   const problems = named.filter(isTooLong).map((answer) => ({
-    property: sourceField(splitAnswer(answer)[0]),
+    property: sourceFieldName(splitAnswer(answer)[0]),
     problem: `a source must be shorter than or equal to ${LONGEST_SOURCE} characters`,
     code: 'maxLength',
     [CONSTRAINT]: limitConstraint('maxLength', LONGEST_SOURCE),

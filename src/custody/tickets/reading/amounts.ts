@@ -1,8 +1,11 @@
 // Parses amounts as they appear in files: `11’260`, `0,45 t`, `ca. 50`, `320-`, `1.64E+03`.
-import { AMOUNT, defined, inProportion, quantity, type Quantity, type Unit } from '#kernel';
+import { AMOUNT, defined, scaleInProportion, quantity, type Quantity, type Unit } from '#kernel';
 
 export interface WrittenAmount {
-  /** The amount in plain notation, for each decimal mark that gives a valid reading. */
+  /**
+   * The amount as an ordinary decimal such as `1250.5`, for each decimal mark that gives a valid reading. `1.250` has
+   * two readings.
+   */
   readonly readings: { readonly point?: string; readonly comma?: string };
   readonly unit: string;
   readonly isNegative: boolean;
@@ -28,8 +31,8 @@ function toPlainDecimal(digits: string, notation: RegExp): string | undefined {
 }
 
 /**
- * Expands scientific notation. Keeps the decimal mark, with enough decimals that it cannot be mistaken for a thousands
- * separator.
+ * Expands scientific notation such as `1.64E+03`. The result keeps the original decimal mark, with nine decimals so
+ * that the mark cannot be mistaken for a thousands separator.
  */
 const withoutExponent = (text: string): string =>
   text.replace(WITH_EXPONENT, (number) =>
@@ -56,4 +59,4 @@ const isImperialUnit = (unit: FileUnit): unit is keyof typeof KILOGRAMS_IN => un
 const kg = (amount: string): Quantity => quantity(amount, 'KGM');
 
 export const toStoredQuantity = (amount: string, unit: FileUnit): Quantity =>
-  isImperialUnit(unit) ? inProportion(kg(amount), kg(KILOGRAMS_IN[unit]), kg('1')) : { amount, unit };
+  isImperialUnit(unit) ? scaleInProportion(kg(amount), kg(KILOGRAMS_IN[unit]), kg('1')) : { amount, unit };

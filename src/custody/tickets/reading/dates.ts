@@ -1,7 +1,7 @@
 // Parses dates and times as they appear in files: `4.5.26`, `05/04/2026 2:30 PM`, `20 mai 2026`, `2026-05-20T07:55`,
 // `46077.5`.
 import { defined } from '#kernel';
-import { nameKey } from './vocabulary.ts';
+import { normaliseName } from './vocabulary.ts';
 
 export interface WrittenDate {
   /** The date as `2026-05-20`, for each order of day and month that gives a valid reading. */
@@ -29,8 +29,8 @@ const MONTHS = [
 ];
 
 function parseMonthName(word: string): number {
-  const fits = (names: string): boolean => ` ${names}`.includes(` ${word}`);
-  return MONTHS.filter(fits).length === 1 ? MONTHS.findIndex(fits) + 1 : 0;
+  const hasNameStartingWithWord = (names: string): boolean => ` ${names}`.includes(` ${word}`);
+  return MONTHS.filter(hasNameStartingWithWord).length === 1 ? MONTHS.findIndex(hasNameStartingWithWord) + 1 : 0;
 }
 
 const twoDigits = (value: string | number): string => String(value).padStart(2, '0');
@@ -45,7 +45,7 @@ function parseUnambiguousDate(text: string): string | undefined {
   if (yearFirst) return toIsoDate(yearFirst[1], yearFirst[2], yearFirst[3]);
   const dotted = /^(\d\d?)\. ?(\d\d?)\. ?(\d+)$/.exec(text);
   if (dotted) return toIsoDate(dotted[3], dotted[2], dotted[1]);
-  const words = nameKey(text)
+  const words = normaliseName(text)
     .replace(/ de\b|(?<=\d)(st|nd|rd|th|er)\b/g, '')
     .replace(/^(\d\d?)([a-z]{3})(\d+)$/, '$1 $2 $3')
     .replace(/^([a-z]+) (\d+)/, '$2 $1');

@@ -4,13 +4,13 @@ import { MOST_LINES } from '../rejections.ts';
 import { toStoredQuantity, parseAmountCell } from './amounts.ts';
 import type { Findings, Notation, Question } from './findings.ts';
 import { MEASURES, type Measure, type Row } from './rows.ts';
-import { numberKey, unitOf } from './vocabulary.ts';
+import { normaliseTicketNumber, parseUnitWord } from './vocabulary.ts';
 
 export interface Entry {
   readonly lines: readonly [number, ...number[]];
   readonly day: string;
   readonly time: string;
-  /** The next four fields are copied as written, and may be empty. */
+  /** The ticket number as written in the file. It may be empty, as may `material`, `wasteCode` and `source`. */
   readonly ticket: string;
   readonly material: string;
   readonly wasteCode: string;
@@ -33,12 +33,12 @@ function inferNotation<Way extends string>(cells: readonly Partial<Record<Way, s
 }
 
 /**
- * A heading such as "No." can mean ticket numbers or row numbers. Row numbers may be in any order after sorting, so ask
- * if any number is small enough to be one.
+ * Works out whether a column headed "No." or similar holds ticket numbers or just row numbers. Row numbers can be in
+ * any order if the sheet was sorted. So the keeper is asked whenever a number is small enough to be a row number.
  */
 function inferNumbering(rows: readonly Row[], findings: Findings): Notation['numbers'] {
   const vague = rows.filter(({ heading, cell }) => heading('ticket')?.isAnyNumber && /[1-9]/.test(cell('ticket')));
-  const small = vague.find(({ cell }) => Number(numberKey(cell('ticket'))) <= MOST_LINES);
+  const small = vague.find(({ cell }) => Number(normaliseTicketNumber(cell('ticket'))) <= MOST_LINES);
   return small ? findings.ask({ about: 'numbers', line: small.line, text: small.cell('ticket') }) : 'tickets';
 }
 
@@ -66,12 +66,12 @@ export class EntryReader {
   /** Reads one row. If it returns undefined, the reason has been added to the findings. */
   read(row: Row): Entry | undefined {
     const { line, cell, date, state } = row;
-    if (state !== 'incoming' && state !== 'cancelled') return this.findings.skip(state, line);
+    if (state !== 'incoming' && state !== 'cancelled') return this.findings.skipLines(state, line);
     // "0" and "n/a" mean that there is no ticket number.
     const ticket = this.notation.numbers !== 'rows' && /[1-9]/.test(cell('ticket')) ? cell('ticket') : '';
     const names = { ticket, material: cell('material'), wasteCode: cell('wasteCode'), source: cell('source') };
     const damaged = Object.values(names).find((text) => DAMAGED.test(text));
-    if (damaged) return this.findings.fault('text', line, damaged);
+    if (damaged) return this.findings.addFault('text', line, damaged);
     const day = this.chooseReading({
       about: 'dates',
       line,
@@ -79,9 +79,9 @@ export class EntryReader {
       readings: date.readings,
     });
     const amounts = MEASURES.flatMap((measure) => parseAmountCell(cell(measure)) ?? []);
-    const net = state === 'cancelled' && amounts.length === 0 ? quantity('0', 'KGM') : this.netOf(row);
+    const net = state === 'cancelled' && amounts.length === 0 ? quantity('0', 'KGM') : this.readNetQuantity(row);
     if (!day || !net) return undefined;
-    if (net.amount === '0' && state === 'incoming') return this.findings.skip('zero', line);
+    if (net.amount === '0' && state === 'incoming') return this.findings.skipLines('zero', line);
     const isReversal = parseAmountCell(cell('net') || cell('gross'))?.isNegative;
     const isEstimate = amounts.some((amount) => amount.isEstimate);
     return {
@@ -95,35 +95,35 @@ export class EntryReader {
     };
   }
 
-  netOf(row: Omit<Row, 'date'>): Quantity | undefined {
+  readNetQuantity(row: Omit<Row, 'date'>): Quantity | undefined {
     const { line, cell } = row;
     const stated: Partial<Record<Measure, Quantity>> = {};
     for (const measure of MEASURES.filter(cell)) {
-      const amount = this.quantityOf(row, measure);
+      const amount = this.readQuantityCell(row, measure);
       if (!amount) return undefined;
       stated[measure] = amount;
     }
     const { gross, tare, net } = stated;
-    if (!gross && !tare) return net ?? this.findings.fault('amount', line);
+    if (!gross && !tare) return net ?? this.findings.addFault('amount', line);
     if (!gross || !tare || gross.amount === '0')
-      return net && net.amount !== '0' ? net : this.findings.skip('open', line);
-    if (tare.amount === '0' && (!net || net.amount === '0')) return this.findings.skip('open', line);
+      return net && net.amount !== '0' ? net : this.findings.skipLines('open', line);
+    if (tare.amount === '0' && (!net || net.amount === '0')) return this.findings.skipLines('open', line);
     const text = `${cell('gross')} − ${cell('tare')} = ${cell('net')}`;
     if (new Set(Object.values(stated).map(({ unit }) => dimensionOf(unit))).size > 1)
-      return this.findings.fault('unit', line, text);
+      return this.findings.addFault('unit', line, text);
     const difference = subtract(gross, tare);
     if (isNegative(difference) && (!net || compare(subtract(tare, gross), net) === 0))
-      return this.findings.skip('outgoing', line);
-    return net && compare(difference, net) !== 0 ? this.findings.fault('net', line, text) : (net ?? difference);
+      return this.findings.skipLines('outgoing', line);
+    return net && compare(difference, net) !== 0 ? this.findings.addFault('net', line, text) : (net ?? difference);
   }
 
-  private quantityOf({ line, cell, heading }: Omit<Row, 'date'>, measure: Measure): Quantity | undefined {
+  private readQuantityCell({ line, cell, heading }: Omit<Row, 'date'>, measure: Measure): Quantity | undefined {
     const text = cell(measure);
     const written = parseAmountCell(text);
-    if (!written) return this.findings.fault('amount', line, text);
+    if (!written) return this.findings.addFault('amount', line, text);
     const names = [written.unit || heading(measure)?.unit || '', cell('unit')].filter(Boolean);
-    const units = new Set(names.map(unitOf));
-    if (units.has(undefined) || units.size > 1) return this.findings.fault('unit', line, names.join(', '));
+    const units = new Set(names.map(parseUnitWord));
+    if (units.has(undefined) || units.size > 1) return this.findings.addFault('unit', line, names.join(', '));
     const named = [...units][0] ?? this.notation.unit ?? this.findings.ask({ about: 'unit', line, text });
     const unit =
       named === 'ton'
@@ -132,9 +132,9 @@ export class EntryReader {
         : named;
     const amount = this.chooseReading({ about: 'decimal', line, text, readings: written.readings });
     if (!unit || !amount) return undefined;
-    if (unit === 'H87' && amount.includes('.')) return this.findings.fault('pieces', line, text);
+    if (unit === 'H87' && amount.includes('.')) return this.findings.addFault('pieces', line, text);
     const read = toStoredQuantity(amount, unit);
-    return AMOUNT.test(read.amount) ? read : this.findings.fault('amount', line, text);
+    return AMOUNT.test(read.amount) ? read : this.findings.addFault('amount', line, text);
   }
 
   private chooseReading(

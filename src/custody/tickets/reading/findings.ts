@@ -113,7 +113,7 @@ export interface LoadFacts {
 
 export interface Question extends Partial<ColumnReport> {
   readonly about: keyof typeof QUESTIONS;
-  /** The first line that raises the question. `text` is what that line says. */
+  /** The first line of the file that raises the question. */
   readonly line: number;
   readonly text: string;
   /** What the text would mean under each possible answer. */
@@ -150,18 +150,21 @@ export class Findings {
     return this.faults.length === 0 && this.questions.length === 0;
   }
 
-  skip(reason: SkipReason, ...lines: readonly number[]): undefined {
+  skipLines(reason: SkipReason, ...lines: readonly number[]): undefined {
     this.skipped.push({ reason, lines });
   }
 
-  fault(fault: FaultKind, line: number, text = ''): undefined {
+  addFault(fault: FaultKind, line: number, text = ''): undefined {
     const last = this.faults.at(-1);
     // A line with one column per material is read once for each material, so skip repeats of the same fault.
     if (last?.line === line && last.fault === fault) return;
     this.faults.push({ line, fault, text: text.slice(0, 120).toWellFormed(), message: FAULTS[fault] });
   }
 
-  /** Asks once per file, or once per subject if there is one. */
+  /**
+   * Adds a question for the keeper, unless it has been asked already. A question is asked once per file, or once per
+   * `subject` if that is given.
+   */
   ask(question: Question, subject: string | number = ''): undefined {
     const key = `${question.about} ${subject}`;
     if (!this.asked.has(key)) this.questions.push({ ...question, message: QUESTIONS[question.about] });

@@ -11,9 +11,9 @@ import {
   saysCancelled,
   saysNo,
   saysSum,
-  stateOf,
-  unitIn,
-  unitOf,
+  parseStateWord,
+  findUnitInHeading,
+  parseUnitWord,
   WARNING_WORDS,
   withoutUnit,
   type Column,
@@ -39,7 +39,7 @@ export type TicketMeaning = (typeof TICKET_MEANINGS)[number];
 export interface Clues {
   /** Whether the catalogue has a material of this name. */
   readonly isMaterial: (name: string) => boolean;
-  /** The values that the keeper has given for all lines, so that they need no column. */
+  /** The fields for which the keeper has given one value for all lines, so that the file needs no column for them. */
   readonly supplied: readonly TicketMeaning[];
 }
 
@@ -68,15 +68,17 @@ interface Candidate {
   guess: Guess<TicketMeaning>;
 }
 
-const holdsDates = ({ seen }: Candidate): boolean => seen.mostly((cell) => parseDateCells(cell, ''));
-const holdsAmounts = ({ seen }: Candidate): boolean => seen.mostly(parseAmountCell);
+const holdsDates = ({ seen }: Candidate): boolean => seen.mostSamplesMatch((cell) => parseDateCells(cell, ''));
+const holdsAmounts = ({ seen }: Candidate): boolean => seen.mostSamplesMatch(parseAmountCell);
 const holdsNames = ({ seen }: Candidate): boolean =>
-  seen.mostly((cell) => /\p{L}{2}/u.test(cell) && !parseAmountCell(cell) && !parseDateCells(cell, '') && !unitOf(cell));
-const isCode = ({ seen }: Candidate): boolean =>
+  seen.mostSamplesMatch(
+    (cell) => /\p{L}{2}/u.test(cell) && !parseAmountCell(cell) && !parseDateCells(cell, '') && !parseUnitWord(cell),
+  );
+const hasCodeHeading = ({ seen }: Candidate): boolean =>
   /\b(no|nr|number|code|id|ref)$|nummer$/.test(headingWords(seen.heading).join(' '));
 const hasUnit = ({ unit, seen }: Candidate): boolean =>
-  unit !== '' || seen.mostly((cell) => parseAmountCell(cell)?.unit);
-const namesWeight = ({ seen }: Candidate): boolean => /weight|wt|gewicht|peso|poids/i.test(seen.heading);
+  unit !== '' || seen.mostSamplesMatch((cell) => parseAmountCell(cell)?.unit);
+const headingMentionsWeight = ({ seen }: Candidate): boolean => /weight|wt|gewicht|peso|poids/i.test(seen.heading);
 
 function holdsSerialNumbers({ seen, unit }: Candidate): boolean {
   if (unit !== '' || saysSum(seen.heading)) return false;
@@ -84,7 +86,7 @@ function holdsSerialNumbers({ seen, unit }: Candidate): boolean {
   const rises = samples.every(
     (cell, at) => at === 0 || cell.localeCompare(samples[at - 1] ?? '', 'en', { numeric: true }) > 0,
   );
-  return seen.isDistinct && rises && seen.mostly((cell) => /^[A-Z]{0,4}[-/]?\d{3,}$/i.test(cell));
+  return seen.isDistinct && rises && seen.mostSamplesMatch((cell) => /^[A-Z]{0,4}[-/]?\d{3,}$/i.test(cell));
 }
 
 /** Whether a cell's line should be imported. Undefined unless a known heading and a known word make that certain. */
@@ -98,18 +100,18 @@ function shouldImportLine(heading: string, cell: string): boolean | undefined {
 }
 
 /** The line's state according to this cell, if the cell contains a known word. */
-export function lineStateFromCell(heading: string, cell: string): ReturnType<typeof stateOf> {
+export function lineStateFromCell(heading: string, cell: string): ReturnType<typeof parseStateWord> {
   const known = recogniseHeading(heading)?.column;
   if (saysCancelled(cell) || (headingWords(heading).some(saysCancelled) && !saysNo(cell))) return 'cancelled';
   // In a direction column, O, A and S mean out, Ausgang and saída. In a status column they could mean anything.
-  return stateOf(known === 'direction' ? cell.replace(/^[oas]$/i, 'out') : cell);
+  return parseStateWord(known === 'direction' ? cell.replace(/^[oas]$/i, 'out') : cell);
 }
 
 function mightFilterLines({ seen, known, hint }: Candidate): boolean {
   if (seen.filled === 0) return false;
   if (seen.hasWarnings || known === 'direction' || known === 'status' || known === 'void') return true;
   if (!known && !hint && seen.holdsFlags) return true;
-  if (seen.samples.every((cell) => stateOf(cell) === 'incoming' || saysNo(cell)))
+  if (seen.samples.every((cell) => parseStateWord(cell) === 'incoming' || saysNo(cell)))
     return hint === 'filter' && seen.samples.length > 1;
   const isType = known === 'type' || (!hint && !known && /(typ[eo]?|\bart|kind)$/i.test(seen.heading));
   return hint === 'filter' || (isType && seen.varies);
@@ -128,7 +130,7 @@ class ColumnGuesser {
         seen,
         known,
         hint: known ? undefined : guessHeadingMeaning(seen.heading),
-        unit: unitIn(seen.heading),
+        unit: findUnitInHeading(seen.heading),
         guess: {},
       };
     });
@@ -136,44 +138,44 @@ class ColumnGuesser {
     this.clues = clues;
   }
 
-  guesses(): Guess<TicketMeaning>[] {
+  guessAllColumns(): Guess<TicketMeaning>[] {
     for (const meaning of TICKET_MEANINGS) this.guessByHeading(meaning);
     this.findDate();
-    this.findByHint('ticket', ({ seen }) => seen.mostly((cell) => /\d/.test(cell)));
+    this.findByHint('ticket', ({ seen }) => seen.mostSamplesMatch((cell) => /\d/.test(cell)));
     this.findByHint('source', holdsNames);
     this.findMaterial();
     this.findAmount();
-    for (const column of this.free)
+    for (const column of this.unassignedColumns)
       if (mightFilterLines(column) || this.showsDirection(column)) column.guess = { meaning: FILTER };
-    this.doubtUnknownColumns();
-    // Suggest these columns only if the keeper is being asked about others anyway.
+    this.askAboutUnknownColumns();
+    // Suggest a time or waste code column only if the keeper has to be asked about other columns anyway.
     if (this.columns.some(({ guess }) => guess.doubt)) {
-      this.propose(
+      this.suggestColumn(
         'time',
-        this.free.find(({ seen }) => seen.mostly(isTimeOfDay)),
+        this.unassignedColumns.find(({ seen }) => seen.mostSamplesMatch(isTimeOfDay)),
       );
-      this.propose(
+      this.suggestColumn(
         'wasteCode',
-        this.free.find(({ hint }) => hint === 'wasteCode'),
+        this.unassignedColumns.find(({ hint }) => hint === 'wasteCode'),
       );
     }
     return this.columns.map(({ guess }) => guess);
   }
 
   /** The non-empty columns that have no meaning yet. */
-  private get free(): Candidate[] {
+  private get unassignedColumns(): Candidate[] {
     return this.columns.filter(({ guess, seen }) => !guess.meaning && !guess.doubt && seen.filled > 0);
   }
 
-  private get unknown(): Candidate[] {
-    return this.free.filter(({ known, hint }) => !known && !hint);
+  private get unrecognisedColumns(): Candidate[] {
+    return this.unassignedColumns.filter(({ known, hint }) => !known && !hint);
   }
 
   private columnFor(meaning: TicketMeaning): Candidate | undefined {
     return this.columns.find(({ guess }) => guess.meaning === meaning || guess.doubt === meaning);
   }
 
-  private propose(meaning: TicketMeaning, column: Candidate | undefined): void {
+  private suggestColumn(meaning: TicketMeaning, column: Candidate | undefined): void {
     if (column && !this.columnFor(meaning)) column.guess = { meaning, doubt: meaning };
   }
 
@@ -188,7 +190,7 @@ class ColumnGuesser {
     const filled = alike.filter((column) => (meaning === 'date' ? holdsDates(column) : column.seen.filled > 0));
     // Prefer a column in kilograms, because tonnes are often rounded.
     const [first, ...others] = (filled.length > 0 ? filled : alike.slice(0, 1)).toSorted(
-      (a, b) => Number(unitOf(b.unit) === 'KGM') - Number(unitOf(a.unit) === 'KGM'),
+      (a, b) => Number(parseUnitWord(b.unit) === 'KGM') - Number(parseUnitWord(a.unit) === 'KGM'),
     );
     if (!first) return;
     const matters = ['date', 'material', 'net', 'gross', 'tare'].includes(meaning);
@@ -199,27 +201,27 @@ class ColumnGuesser {
 
   /** Whether two columns have the same value in every line, converting tonnes to kilograms if needed. */
   private haveSameValues(one: Candidate, other: Candidate): boolean {
-    const kilograms = ({ index, unit }: Candidate, cells: readonly string[]): number[] =>
+    const readKilograms = ({ index, unit }: Candidate, cells: readonly string[]): number[] =>
       Object.values(parseAmountCell(cells[index] ?? '')?.readings ?? {}).map((amount) =>
-        Number((Number(amount) * (/^(TNE|ton)$/.test(unitOf(unit) ?? '') ? 1000 : 1)).toFixed(6)),
+        Number((Number(amount) * (/^(TNE|ton)$/.test(parseUnitWord(unit) ?? '') ? 1000 : 1)).toFixed(6)),
       );
     return this.lines.every(
       (cells) =>
-        (cells[one.index] === cells[other.index] && unitOf(one.unit) === unitOf(other.unit)) ||
-        kilograms(one, cells).some((amount) => kilograms(other, cells).includes(amount)),
+        (cells[one.index] === cells[other.index] && parseUnitWord(one.unit) === parseUnitWord(other.unit)) ||
+        readKilograms(one, cells).some((amount) => readKilograms(other, cells).includes(amount)),
     );
   }
 
   private findDate(): void {
     const [date, time] = [this.columnFor('date'), this.columnFor('time')];
     if ((date && holdsDates(date)) || (!date && time && holdsDates(time))) return;
-    const dated = this.free.filter(holdsDates);
-    // A plain number counts as a date only if its heading suggests one.
+    const dated = this.unassignedColumns.filter(holdsDates);
+    // A column of five-digit numbers could be spreadsheet dates. Treat it as dates only if its heading suggests so.
     const found =
       dated.find(({ hint }) => hint === 'date') ??
-      dated.find((column) => !column.seen.mostly((cell) => /^\d{5}$/.test(cell)));
+      dated.find((column) => !column.seen.mostSamplesMatch((cell) => /^\d{5}$/.test(cell)));
     if (date && found) date.guess = {};
-    this.propose('date', found);
+    this.suggestColumn('date', found);
   }
 
   private findByHint(meaning: TicketMeaning & Hint, fits: (column: Candidate) => boolean): void {
@@ -227,22 +229,23 @@ class ColumnGuesser {
     if (held && held.seen.filled > 0 && !VAGUE.includes(held.known)) return;
     const isNamed = ({ hint, known }: Candidate): boolean =>
       hint === meaning || (held?.seen.filled === 0 && HEADINGS[meaning]?.some((word) => word === known) === true);
-    const hinted = this.free.filter((column) => isNamed(column) && fits(column));
-    const found = hinted.find((column) => meaning === 'ticket' || !isCode(column)) ?? (held ? undefined : hinted[0]);
+    const hinted = this.unassignedColumns.filter((column) => isNamed(column) && fits(column));
+    const found =
+      hinted.find((column) => meaning === 'ticket' || !hasCodeHeading(column)) ?? (held ? undefined : hinted[0]);
     if (held && found) held.guess = {};
-    this.propose(meaning, found);
+    this.suggestColumn(meaning, found);
   }
 
   private findMaterial(): void {
     const { isMaterial, supplied } = this.clues;
-    this.findByHint('material', (column) => column.unit === '' && (holdsNames(column) || isCode(column)));
+    this.findByHint('material', (column) => column.unit === '' && (holdsNames(column) || hasCodeHeading(column)));
     if (supplied.includes('material') || this.columnFor('material') || this.columnFor('wasteCode')) return;
-    this.propose(
+    this.suggestColumn(
       'material',
-      this.free.find(({ seen }) => seen.samples.some(isMaterial)),
+      this.unassignedColumns.find(({ seen }) => seen.samples.some(isMaterial)),
     );
     if (this.columnFor('material')) return;
-    const amounts = this.free.filter(
+    const amounts = this.unassignedColumns.filter(
       (column) => !column.known && holdsAmounts(column) && !saysSum(column.seen.heading),
     );
     const named = amounts.filter(({ seen }) => isMaterial(withoutUnit(seen.heading)));
@@ -254,7 +257,7 @@ class ColumnGuesser {
     for (const column of [...named, ...withUnits]) column.guess = { meaning: 'perMaterial', doubt: 'perMaterial' };
     this.markAsCandidates(
       'perMaterial',
-      this.unknown.filter((column) => amounts.includes(column)),
+      this.unrecognisedColumns.filter((column) => amounts.includes(column)),
     );
     for (const column of this.columns) if (column.guess.meaning === 'net') column.guess = {};
   }
@@ -262,31 +265,33 @@ class ColumnGuesser {
   private findAmount(): void {
     if (this.columnFor('perMaterial')) return;
     const net = this.columnFor('net');
-    const hinted = (hint: Hint): Candidate[] => this.free.filter((one) => one.hint === hint && holdsAmounts(one));
-    if (net?.guess.meaning) this.doubtNet(net);
+    const amountColumnsWithHint = (hint: Hint): Candidate[] =>
+      this.unassignedColumns.filter((one) => one.hint === hint && holdsAmounts(one));
+    if (net?.guess.meaning) this.askIfNetIsUncertain(net);
     else if (!net && !(this.columnFor('gross') && this.columnFor('tare'))) {
-      this.propose('gross', hinted('gross')[0]);
-      this.propose('tare', hinted('tare')[0]);
-      const measured = this.unknown.filter((column) => holdsAmounts(column) && hasUnit(column));
-      const found = [...hinted('net'), ...hinted('weight'), ...measured];
+      this.suggestColumn('gross', amountColumnsWithHint('gross')[0]);
+      this.suggestColumn('tare', amountColumnsWithHint('tare')[0]);
+      const measured = this.unrecognisedColumns.filter((column) => holdsAmounts(column) && hasUnit(column));
+      const found = [...amountColumnsWithHint('net'), ...amountColumnsWithHint('weight'), ...measured];
       if (found.length > 1) this.markAsCandidates('net', found);
-      else this.propose('net', found[0]);
+      else this.suggestColumn('net', found[0]);
     }
     const amount = this.columnFor('net') ?? this.columnFor('gross');
     if (amount && hasUnit(amount)) return;
-    const units = this.free.filter(
+    const units = this.unassignedColumns.filter(
       ({ seen, hint }) =>
-        hint !== 'other' && seen.mostly((cell) => unitOf(cell) && (cell.length > 1 || hint === 'unit')),
+        hint !== 'other' &&
+        seen.mostSamplesMatch((cell) => parseUnitWord(cell) && (cell.length > 1 || hint === 'unit')),
     );
-    this.propose('unit', units[0]);
+    this.suggestColumn('unit', units[0]);
   }
 
   /**
    * Asks the keeper if the net column is uncertain: "Net" and "Amount" may be money, and "Weight" may include the
    * vehicle.
    */
-  private doubtNet(net: Candidate): void {
-    const isWeight = hasUnit(net) || (net.known === 'net' && namesWeight(net));
+  private askIfNetIsUncertain(net: Candidate): void {
+    const isWeight = hasUnit(net) || (net.known === 'net' && headingMentionsWeight(net));
     const [gross, tare] = [this.columnFor('gross'), this.columnFor('tare')];
     // No need to ask, because each line is checked against gross minus tare.
     if (gross && tare && (isWeight || net.known === 'net')) return;
@@ -299,7 +304,7 @@ class ColumnGuesser {
       if (kind === undefined) return hasUnit(other) || net.known === 'net' || net.known === 'amount';
       return ['weight', 'quantity', 'gross', 'tare'].includes(kind);
     };
-    const rivals = this.free.filter(
+    const rivals = this.unassignedColumns.filter(
       (other) => holdsAmounts(other) && isRival(other) && !this.haveSameValues(net, other),
     );
     const mayBeOther = net.known !== 'net' && tare !== undefined && (gross === undefined || net.known === 'amount');
@@ -319,14 +324,17 @@ class ColumnGuesser {
   }
 
   /** If no column was found for the material, source or ticket number, asks about the columns with unknown headings. */
-  private doubtUnknownColumns(): void {
-    const lacks = (meaning: TicketMeaning): boolean =>
+  private askAboutUnknownColumns(): void {
+    const lacksColumnFor = (meaning: TicketMeaning): boolean =>
       !this.columnFor(meaning) && !this.clues.supplied.includes(meaning);
-    if (lacks('ticket')) this.markAsCandidates('ticket', this.unknown.filter(holdsSerialNumbers).slice(0, 1));
-    const names = this.unknown.filter((column) => holdsNames(column) || column.seen.heading === SUBHEADINGS);
-    if (lacks('material') && !this.columnFor('wasteCode') && !this.columnFor('perMaterial'))
+    if (lacksColumnFor('ticket'))
+      this.markAsCandidates('ticket', this.unrecognisedColumns.filter(holdsSerialNumbers).slice(0, 1));
+    const names = this.unrecognisedColumns.filter(
+      (column) => holdsNames(column) || column.seen.heading === SUBHEADINGS,
+    );
+    if (lacksColumnFor('material') && !this.columnFor('wasteCode') && !this.columnFor('perMaterial'))
       this.markAsCandidates('material', names);
-    else if (lacks('source')) this.markAsCandidates('source', names);
+    else if (lacksColumnFor('source')) this.markAsCandidates('source', names);
   }
 }
 
@@ -336,10 +344,11 @@ export function guessTicketTable(
   lines: readonly (readonly string[])[],
   clues: Clues,
 ): TableKind<TicketMeaning> {
-  const missing = (meanings: readonly Meaning<TicketMeaning>[]): TicketMeaning[] => {
-    const has = (meaning: TicketMeaning): boolean => meanings.includes(meaning);
-    const hasDate = has('date') || surveyed[meanings.indexOf('time')]?.mostly((cell) => parseDateCells('', cell));
-    const hasAmount = has('net') || has('perMaterial') || (has('gross') && has('tare'));
+  const listMissingMeanings = (meanings: readonly Meaning<TicketMeaning>[]): TicketMeaning[] => {
+    const hasMeaning = (meaning: TicketMeaning): boolean => meanings.includes(meaning);
+    const hasDate =
+      hasMeaning('date') || surveyed[meanings.indexOf('time')]?.mostSamplesMatch((cell) => parseDateCells('', cell));
+    const hasAmount = hasMeaning('net') || hasMeaning('perMaterial') || (hasMeaning('gross') && hasMeaning('tare'));
     return [...(hasDate ? [] : (['date'] as const)), ...(hasAmount ? [] : (['net'] as const))];
   };
   const hasLetterI = (heading: string): boolean =>
@@ -347,8 +356,8 @@ export function guessTicketTable(
   return {
     meanings: TICKET_MEANINGS,
     repeatable: ['perMaterial'],
-    guesses: new ColumnGuesser(surveyed, lines, clues).guesses(),
-    missing,
+    guesses: new ColumnGuesser(surveyed, lines, clues).guessAllColumns(),
+    missing: listMissingMeanings,
     // "E" means incoming (Eingang, entrada), unless the column also has "I", where it may mean export.
     counts: (heading, cell) => (/^e$/i.test(cell) && hasLetterI(heading) ? undefined : shouldImportLine(heading, cell)),
   };

@@ -6,18 +6,20 @@ import { EntryReader, type Entry } from './entries.ts';
 import type { Findings, Notation } from './findings.ts';
 import { readRows, type Knowledge, type Row } from './rows.ts';
 import { findWrongSums } from './sums.ts';
-import { nameKey, numberKey } from './vocabulary.ts';
+import { normaliseName, normaliseTicketNumber } from './vocabulary.ts';
 
 export interface Ticket extends Entry {
   /**
-   * Identical in every file that contains the ticket. Lot ids are derived from it, so its formula must never change.
+   * A key that is the same in every file that contains the ticket. Lot ids are derived from it, so its formula must
+   * never change.
    */
   readonly identity: string;
 }
 
-const materialKeyOf = ({ material, wasteCode }: Entry): string => nameKey(material || wasteCode);
+const materialKeyOf = ({ material, wasteCode }: Entry): string => normaliseName(material || wasteCode);
 const amountKeyOf = ({ quantity }: Entry): string => Object.values(inBaseUnit(quantity)).join(' ');
-const loadKeyOf = (entry: Entry): string => `${materialKeyOf(entry)}|${nameKey(entry.source)}|${amountKeyOf(entry)}`;
+const loadKeyOf = (entry: Entry): string =>
+  `${materialKeyOf(entry)}|${normaliseName(entry.source)}|${amountKeyOf(entry)}`;
 const timeKeyOf = ({ day, time }: Entry): string => `${day} ${time}`;
 
 /**
@@ -30,13 +32,13 @@ function applyCancellations(entries: readonly Entry[], findings: Findings): Entr
     .toSorted((a, b) => timeKeyOf(a).localeCompare(timeKeyOf(b)));
   if (incoming.length === entries.length) return [...entries];
   const [byNumber, byLoad] = [
-    Map.groupBy(incoming, ({ ticket }) => numberKey(ticket)),
+    Map.groupBy(incoming, ({ ticket }) => normaliseTicketNumber(ticket)),
     Map.groupBy(incoming, loadKeyOf),
   ];
   const removed = new Set<Entry>();
   const applied = new Set<Entry>();
   for (const entry of entries.filter(({ state }) => state !== 'incoming')) {
-    const numbered = entry.ticket === '' ? undefined : byNumber.get(numberKey(entry.ticket));
+    const numbered = entry.ticket === '' ? undefined : byNumber.get(normaliseTicketNumber(entry.ticket));
     const candidates =
       numbered ?? (entry.state === 'negative' && entry.ticket === '' ? byLoad.get(loadKeyOf(entry)) : undefined);
     const hasAmount = (other: Entry): boolean =>
@@ -45,21 +47,24 @@ function applyCancellations(entries: readonly Entry[], findings: Findings): Entr
     if (original) {
       removed.add(original);
       applied.add(entry);
-      findings.skip('cancelled', ...entry.lines);
-    } else if (numbered && entry.state === 'negative') findings.fault('conflict', entry.lines[0], entry.ticket);
+      findings.skipLines('cancelled', ...entry.lines);
+    } else if (numbered && entry.state === 'negative') findings.addFault('conflict', entry.lines[0], entry.ticket);
   }
   return entries
     .filter((entry) => !applied.has(entry))
     .map((entry) => (removed.has(entry) ? { ...entry, state: 'cancelled' } : entry));
 }
 
-/** Only numbered lines count as repeats, because unnumbered ones may be separate loads that look identical. */
+/**
+ * Drops lines that repeat an earlier one. Lines without a ticket number are kept, because they may be separate loads
+ * that look identical.
+ */
 function withoutRepeats(entries: readonly Entry[], findings: Findings): Entry[] {
   const seen = new Set<string>();
   return entries.filter((entry) => {
     if (entry.ticket === '') return true;
-    const key = `${numberKey(entry.ticket)}|${timeKeyOf(entry)}|${loadKeyOf(entry)}`;
-    return seen.has(key) ? findings.skip('repeated', ...entry.lines) : seen.add(key);
+    const key = `${normaliseTicketNumber(entry.ticket)}|${timeKeyOf(entry)}|${loadKeyOf(entry)}`;
+    return seen.has(key) ? findings.skipLines('repeated', ...entry.lines) : seen.add(key);
   });
 }
 
@@ -77,28 +82,28 @@ function inferWeightKind(
 
 function combineWeighings(weighings: readonly Entry[], findings: Findings): Entry | undefined {
   const [first, second, third] = weighings.toSorted((a, b) => timeKeyOf(a).localeCompare(timeKeyOf(b)));
-  if (!first || !second) return findings.skip('open', ...weighings.flatMap(({ lines }) => lines));
+  if (!first || !second) return findings.skipLines('open', ...weighings.flatMap(({ lines }) => lines));
   const materials = new Set(weighings.map(materialKeyOf).filter(Boolean));
   if (third || materials.size > 1 || !weighings.every(({ quantity }) => massOf(quantity))) {
-    return findings.fault('conflict', (third ?? second).lines[0], first.ticket);
+    return findings.addFault('conflict', (third ?? second).lines[0], first.ticket);
   }
   const lines = [...first.lines, ...second.lines] as const;
   const order = compare(first.quantity, second.quantity);
-  if (order <= 0) return findings.skip(order === 0 ? 'zero' : 'outgoing', ...lines);
+  if (order <= 0) return findings.skipLines(order === 0 ? 'zero' : 'outgoing', ...lines);
   const { material, wasteCode } = materialKeyOf(first) ? first : second;
   const quantity = subtract(first.quantity, second.quantity);
   const isEstimate = first.isEstimate || second.isEstimate;
   return { ...first, lines, material, wasteCode, source: first.source || second.source, quantity, isEstimate };
 }
 
-/** A ticket may list several materials, but each only once. */
+/** Reports a fault if a ticket lists the same material twice. Different materials on one ticket are fine. */
 function findConflicts(loads: readonly Entry[], findings: Findings): void {
   const numbered = loads.filter(({ ticket }) => ticket !== '');
   for (const [, second] of Map.groupBy(
     numbered,
-    (load) => `${numberKey(load.ticket)}|${load.day}|${materialKeyOf(load)}`,
+    (load) => `${normaliseTicketNumber(load.ticket)}|${load.day}|${materialKeyOf(load)}`,
   ).values()) {
-    if (second) findings.fault('conflict', second.lines[0], second.ticket);
+    if (second) findings.addFault('conflict', second.lines[0], second.ticket);
   }
 }
 
@@ -108,12 +113,15 @@ function findConflicts(loads: readonly Entry[], findings: Findings): void {
  */
 const withIdentity = (entry: Entry): Ticket => ({
   ...entry,
-  identity: entry.ticket === '' ? `${timeKeyOf(entry)}|${loadKeyOf(entry)}` : `${entry.day}|${numberKey(entry.ticket)}`,
+  identity:
+    entry.ticket === ''
+      ? `${timeKeyOf(entry)}|${loadKeyOf(entry)}`
+      : `${entry.day}|${normaliseTicketNumber(entry.ticket)}`,
 });
 
 /**
- * Cancelled and negative tickets are returned last, since an earlier file may have recorded them. Yields regularly so
- * that other requests can run.
+ * Reads the tickets in a file. Cancelled and negative tickets are included at the end, because an earlier file may have
+ * recorded the loads that they cancel. Yields regularly so that other requests can run.
  */
 export function* readTickets(
   csv: Buffer,
@@ -136,7 +144,7 @@ export function* readTickets(
     findings,
   );
   yield;
-  const groups = [...Map.groupBy(incoming, (entry) => numberKey(entry.ticket) || entry).values()];
+  const groups = [...Map.groupBy(incoming, (entry) => normaliseTicketNumber(entry.ticket) || entry).values()];
   const weights = notation.weights ?? inferWeightKind(rows[0], groups, findings);
   if (!weights) return [];
   const loads =

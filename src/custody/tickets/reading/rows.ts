@@ -10,8 +10,8 @@ import {
   guessHeadingMeaning,
   saysCancelled,
   saysSum,
-  stateOf,
-  unitIn,
+  parseStateWord,
+  findUnitInHeading,
   WARNING_WORDS,
   withoutUnit,
 } from './vocabulary.ts';
@@ -51,7 +51,7 @@ function parseHeading(text: string): Heading {
   const known = recogniseHeading(text)?.column;
   const kind = known ?? guessHeadingMeaning(text);
   return {
-    unit: unitIn(text),
+    unit: findUnitInHeading(text),
     isAnyNumber: known === 'number' || /^(#|(s|sl|sr|seq|serial|lfd)\b)/i.test(text),
     isAnyWeight: kind === 'weight' && !/net/i.test(text),
   };
@@ -75,38 +75,39 @@ class RowReader {
   /**
    * A line usually gives one row. With a column per material, it gives one row for each material that has an amount.
    */
-  rowsOf(line: Line): SumRow[] {
-    if (this.perMaterial.length === 0) return [this.rowOf(line)];
+  splitLineIntoRows(line: Line): SumRow[] {
+    if (this.perMaterial.length === 0) return [this.buildRow(line)];
     const filled = this.perMaterial.filter((index) => !/^[0.,]*$/.test(line.cells[index] ?? ''));
-    return (filled.length > 0 ? filled : this.perMaterial.slice(0, 1)).map((index) => this.rowOf(line, index));
+    return (filled.length > 0 ? filled : this.perMaterial.slice(0, 1)).map((index) => this.buildRow(line, index));
   }
 
-  private rowOf({ line, cells }: Line, materialColumn?: number): SumRow {
-    const indexOf = (meaning: TicketMeaning): number => {
+  private buildRow({ line, cells }: Line, materialColumn?: number): SumRow {
+    const columnIndexFor = (meaning: TicketMeaning): number => {
       if (materialColumn === undefined || !MEASURES.some((one) => one === meaning))
         return this.step.meanings.indexOf(meaning);
       return meaning === 'net' ? materialColumn : -1;
     };
-    const cell = (meaning: TicketMeaning): string => {
+    const readCell = (meaning: TicketMeaning): string => {
       if (materialColumn !== undefined && meaning === 'material')
         return withoutUnit(this.table.headings[materialColumn] ?? '');
       if (materialColumn !== undefined && meaning === 'net') return cells[materialColumn] || '0';
-      return cells[indexOf(meaning)] ?? '';
+      return cells[columnIndexFor(meaning)] ?? '';
     };
     const isStruck =
-      saysCancelled(cell('net')) || [cell('source'), cell('material')].some((text) => stateOf(text) === 'cancelled');
-    const state = isStruck ? 'cancelled' : this.stateOf(cells);
+      saysCancelled(readCell('net')) ||
+      [readCell('source'), readCell('material')].some((text) => parseStateWord(text) === 'cancelled');
+    const state = isStruck ? 'cancelled' : this.classifyLineState(cells);
     return {
       line,
       state,
       namesVehicles: this.namesVehicles,
-      cell,
-      heading: (meaning) => this.headings[indexOf(meaning)],
+      cell: readCell,
+      heading: (meaning) => this.headings[columnIndexFor(meaning)],
     };
   }
 
   /** A cancellation takes priority over other states, because it also removes an earlier line. */
-  private stateOf(cells: readonly string[]): Row['state'] {
+  private classifyLineState(cells: readonly string[]): Row['state'] {
     const states = this.step
       .objecting((index) => cells[index] ?? '')
       .map((index) => lineStateFromCell(this.table.headings[index] ?? '', cells[index] ?? ''));
@@ -141,16 +142,16 @@ function* readTableRows(
 ): Generator<void, void> {
   const reader = new RowReader(table, step);
   for (const line of table.lines) {
-    for (const row of reader.rowsOf(line)) {
+    for (const row of reader.splitLineIntoRows(line)) {
       const date = parseDateCells(row.cell('date'), row.cell('time'));
       const kind = classifyLine(line, row, date);
       if (kind === 'sum') sums.push(row);
-      if (kind !== 'load') findings.skip(kind, row.line);
+      if (kind !== 'load') findings.skipLines(kind, row.line);
       else if (line.written.slice(table.width).some(Boolean))
-        findings.fault('cells', row.line, line.written.filter(Boolean).join(' | '));
+        findings.addFault('cells', row.line, line.written.filter(Boolean).join(' | '));
       else if (date) rows.push({ ...row, date });
-      else if (row.state !== 'incoming') findings.skip(row.state, row.line);
-      else findings.fault('date', row.line, `${row.cell('date')} ${row.cell('time')}`.trim());
+      else if (row.state !== 'incoming') findings.skipLines(row.state, row.line);
+      else findings.addFault('date', row.line, `${row.cell('date')} ${row.cell('time')}`.trim());
     }
     yield;
   }
@@ -171,7 +172,7 @@ function* identifyColumns(
   const loads = dated.length * 2 > filled.length ? dated : filled;
   const surveyed = headings.map((heading) => new SurveyedColumn(heading, WARNING_WORDS));
   for (const cells of loads) {
-    for (const [index, column] of surveyed.entries()) column.take(cells[index] ?? '');
+    for (const [index, column] of surveyed.entries()) column.addCell(cells[index] ?? '');
     yield;
   }
   return resolveColumns(surveyed, guessTicketTable(surveyed, loads, knowledge), answers, knowledge.layouts);
@@ -191,7 +192,7 @@ export function* readRows(
   const found: Rows = { rows: [], sums: [] };
   const [first, ...others] = yield* readTables(csv, findings);
   if (!first || first.width < 2) {
-    if (findings.isClear) findings.fault('no-date-column', first?.line ?? 1, first?.headings.join());
+    if (findings.isClear) findings.addFault('no-date-column', first?.line ?? 1, first?.headings.join());
     return found;
   }
   if (first.lines.length === 0) return found;
@@ -210,13 +211,13 @@ export function* readRows(
   yield* readTableRows(first, step, found, findings);
   for (const table of others.filter(({ lines }) => lines.length > 0)) {
     if (isSummary(table)) {
-      findings.skip('sum', ...table.lines.map(({ line }) => line));
+      findings.skipLines('sum', ...table.lines.map(({ line }) => line));
       continue;
     }
     // The keeper's answers apply to the first table, so any other table must be readable without them.
     const own = yield* identifyColumns(table, {}, knowledge);
     if (own.isClear) yield* readTableRows(table, own, found, findings);
-    else findings.fault('headings', table.line, table.headings.join(', '));
+    else findings.addFault('headings', table.line, table.headings.join(', '));
   }
   return found;
 }

@@ -6,7 +6,8 @@ import { Findings, type Notation, type WrongSum } from './findings.ts';
 import type { Row, SumRow } from './rows.ts';
 
 /**
- * The most totals to check. Each is compared with the lines since every earlier total, to allow for nested subtotals.
+ * The most total lines to check in one file. The cost grows quadratically: to allow for nested subtotals, each total is
+ * tried against the lines after each earlier total.
  */
 const MOST_SUMS = 100;
 
@@ -14,8 +15,8 @@ const MOST_SUMS = 100;
 type Totals = Map<string, number>;
 
 /**
- * Adds a line to every total that a program might print: all lines, valid lines, in minus out, or one material or
- * source.
+ * Adds a line to every kind of total that a weighbridge program might print: all lines, incoming lines, lines that are
+ * not cancelled, incoming minus outgoing, and the lines of one material, source or state.
  */
 function addToTotals(totals: Totals, { state, cell }: Row, { amount, unit }: Quantity): void {
   const signed = parseAmountCell(cell('net') || cell('gross'))?.isNegative ? -Number(amount) : Number(amount);
@@ -57,12 +58,12 @@ export function* findWrongSums(
     // A total above the first load covers the whole file.
     const upTo = sum.line < (rows[0]?.line ?? 0) ? Infinity : sum.line;
     for (let row = rows[next]; row && row.line < upTo; row = rows[(next += 1)]) {
-      const net = reader.netOf(row);
+      const net = reader.readNetQuantity(row);
       if (net) addToTotals(totals, row, inBaseUnit(net));
       usualUnit = row.cell('unit');
       yield;
     }
-    const stated = reader.netOf({
+    const stated = reader.readNetQuantity({
       ...sum,
       cell: (meaning) => sum.cell(meaning) || (meaning === 'unit' ? usualUnit : ''),
     });
@@ -70,16 +71,18 @@ export function* findWrongSums(
     const { amount, unit } = inBaseUnit(stated);
     const lastDigit = inBaseUnit({ ...stated, amount: (10 ** -(stated.amount.split('.')[1]?.length ?? 0)).toFixed(9) });
     const tolerance = Math.min(Number(lastDigit.amount) / 2, Number(amount) / 200) + 1e-6;
-    const since = (start: Totals | undefined, part: string): number =>
+    const amountAddedSince = (start: Totals | undefined, part: string): number =>
       (totals.get(part) ?? 0) - (start?.get(part) ?? 0);
     const agrees = [...totals.keys()].some(
       (part) =>
         part.startsWith(unit) &&
-        [undefined, ...earlier].some((start) => Math.abs(Math.abs(since(start, part)) - Number(amount)) <= tolerance),
+        [undefined, ...earlier].some(
+          (start) => Math.abs(Math.abs(amountAddedSince(start, part)) - Number(amount)) <= tolerance,
+        ),
     );
     const ofMaterial = `${unit} of ${sum.cell('material')}`;
     const part = sum.cell('material') && totals.has(ofMaterial) ? ofMaterial : `${unit} all`;
-    const added = since(earlier.at(-1), part) || since(undefined, part);
+    const added = amountAddedSince(earlier.at(-1), part) || amountAddedSince(undefined, part);
     if (!agrees)
       wrong.push({ line: sum.line, stated: { amount, unit }, added: toRoundedQuantity(Math.abs(added), unit) });
     earlier.push(new Map(totals));

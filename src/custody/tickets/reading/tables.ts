@@ -5,7 +5,7 @@ import { MOST_LINES, ticketRejections } from '../rejections.ts';
 import { parseAmountCell } from './amounts.ts';
 import { parseDateCells } from './dates.ts';
 import type { Findings } from './findings.ts';
-import { recogniseHeading, saysSum, unitOf, WARNING_WORDS } from './vocabulary.ts';
+import { recogniseHeading, saysSum, parseUnitWord, WARNING_WORDS } from './vocabulary.ts';
 
 /** The heading of an extra column added to grouped reports. It holds the subheading that each line falls under. */
 export const SUBHEADINGS = '(subheadings)';
@@ -46,18 +46,18 @@ function parseCsvLines(csv: Buffer, findings: Findings) {
     .join('')
     .replace(/\r{1,2}\n|\r/g, '\n')
     .trimEnd();
-  if (whole.includes('\0')) return findings.fault('not-csv', 1);
+  if (whole.includes('\0')) return findings.addFault('not-csv', 1);
   if (whole.split('\n', MOST_LINES + 2).length > MOST_LINES + 1)
     throw ticketRejections.TicketFileTooLarge({ lines: MOST_LINES });
-  for (let line = 1; line <= above; line += 1) findings.skip('title', line);
+  for (let line = 1; line <= above; line += 1) findings.skipLines('title', line);
   const lines: WrittenLine[] = [];
   let line = above + 1;
-  const take = (cells: string[], read: { readonly lines: number }): null => {
+  const collectRecord = (cells: string[], read: { readonly lines: number }): null => {
     // A stray quotation mark can swallow the tickets that follow it.
-    const swallows = (cell: string): boolean =>
+    const containsFollowingLines = (cell: string): boolean =>
       cell.includes('\n') && cell.split(delimiter).length >= Math.max(cells.length, 3);
-    if (cells.some(swallows)) findings.fault('quotes', line);
-    else if (cells.length > MOST_COLUMNS) findings.fault('too-large', line);
+    if (cells.some(containsFollowingLines)) findings.addFault('quotes', line);
+    else if (cells.length > MOST_COLUMNS) findings.addFault('too-large', line);
     else lines.push({ line, written: cells.map(tidyCell) });
     line = above + read.lines + 1;
     return null;
@@ -68,20 +68,22 @@ function parseCsvLines(csv: Buffer, findings: Findings) {
       ltrim: delimiter !== '\t',
       relax_column_count: true,
       relax_quotes: true,
-      on_record: take,
+      on_record: collectRecord,
     });
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
-    return findings.fault('quotes', line);
+    return findings.addFault('quotes', line);
   }
   return { lines, title: title.map(tidyCell), hasHeadings };
 }
 
-const hasFigures = (cells: readonly string[]): boolean => cells.some((cell) => /\d\d|^\d/.test(cell));
+const containsNumbers = (cells: readonly string[]): boolean => cells.some((cell) => /\d\d|^\d/.test(cell));
 const isHeadingLine = (cells: readonly string[]): boolean =>
-  !hasFigures(cells) && cells.filter(recogniseHeading).length >= 2;
+  !containsNumbers(cells) && cells.filter(recogniseHeading).length >= 2;
 const isUnitLine = (cells: readonly string[]): boolean =>
-  !hasFigures(cells) && cells.some(unitOf) && cells.every((cell) => cell.length <= 5 || unitOf(cell));
+  !containsNumbers(cells) &&
+  cells.some(parseUnitWord) &&
+  cells.every((cell) => cell.length <= 5 || parseUnitWord(cell));
 
 /**
  * Joins a second heading line, such as units, to the first. Skips a column if that would make a known heading
@@ -94,7 +96,7 @@ const joinHeadingLines = (headings: readonly string[], below: readonly string[])
   });
 
 /** "Product: Slate" gives "Slate". Totals and page numbers are not subheadings. */
-function subheadingIn(cells: readonly string[]): string | undefined {
+function parseSubheading(cells: readonly string[]): string | undefined {
   const filled = cells.filter(Boolean);
   const isLoad = filled.length === 2 && filled.some((cell) => parseDateCells(cell, '')) && filled.some(parseAmountCell);
   if (filled.length === 0 || filled.length > 2 || isLoad || filled.some(saysSum)) return undefined;
@@ -113,9 +115,9 @@ function buildTable(
   title: readonly string[],
 ): Table {
   const width = headings.length;
-  let current = subheadingIn(title) ?? '';
+  let current = parseSubheading(title) ?? '';
   const groups = written.map(({ written: cells }) => {
-    const subheading = subheadingIn(cells);
+    const subheading = parseSubheading(cells);
     current = subheading ?? current;
     const isSum = cells.some(saysSum) || cells.filter(Boolean).every(parseAmountCell);
     return subheading !== undefined || isSum ? '' : current;
@@ -137,28 +139,28 @@ export function* readTables(csv: Buffer, findings: Findings): Generator<void, Ta
   let head = hasHeadings ? first.written : first.written.map(() => '');
   let table = { line: first.line, headings: head, lines: [] as WrittenLine[] };
   const tables = [table];
-  const begin = (line: number, headings: readonly string[]): void => {
+  const startTable = (line: number, headings: readonly string[]): void => {
     if (table.lines.length === 0) table.headings = headings;
     else if (headings.join() !== table.headings.join()) tables.push((table = { line, headings, lines: [] }));
   };
   for (const one of lines.slice(hasHeadings ? 1 : 0)) {
     const { line, written } = one;
-    const continuesHead = line === first.line + 1 && !hasFigures(written) && written.filter(Boolean).length > 2;
-    if (written.join().toLowerCase() === head.join().toLowerCase()) findings.skip('title', line);
-    else if (isUnitLine(written)) begin(line, joinHeadingLines(head, written));
+    const continuesHead = line === first.line + 1 && !containsNumbers(written) && written.filter(Boolean).length > 2;
+    if (written.join().toLowerCase() === head.join().toLowerCase()) findings.skipLines('title', line);
+    else if (isUnitLine(written)) startTable(line, joinHeadingLines(head, written));
     else if (continuesHead) {
-      findings.skip('title', line);
-      begin(line, joinHeadingLines(head, written));
+      findings.skipLines('title', line);
+      startTable(line, joinHeadingLines(head, written));
     } else if (isHeadingLine(written) && !written.some((cell) => cell.endsWith(':'))) {
-      findings.skip('title', line);
+      findings.skipLines('title', line);
       head = written;
-      begin(line, head);
+      startTable(line, head);
     } else table.lines.push(one);
     yield;
   }
   return tables.map((one, at) => {
     // A later table's own title, such as "Outgoing", is the last line of the table before it.
     const above = tables[at - 1]?.lines.findLast(({ written }) => written.some(Boolean))?.written ?? [];
-    return buildTable(one.line, one.headings, one.lines, subheadingIn(above) === undefined ? title : above);
+    return buildTable(one.line, one.headings, one.lines, parseSubheading(above) === undefined ? title : above);
   });
 }

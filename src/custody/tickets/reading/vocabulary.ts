@@ -1,8 +1,8 @@
 // The words that ticket files use for columns, units and states, in English, German, Portuguese and French.
-import { warningWordsPattern } from '#community';
+import { buildWarningWordsPattern } from '#community';
 import type { FileUnit } from './amounts.ts';
 
-const wordsIn = (text: string): string[] =>
+const toNormalisedWords = (text: string): string[] =>
   text
     .normalize('NFKD')
     .toLowerCase()
@@ -14,11 +14,12 @@ const wordsIn = (text: string): string[] =>
  * Normalises a name for comparison, ignoring case, accents and punctuation. Keeps the asterisk of a hazardous waste
  * code.
  */
-export const nameKey = (text: string): string => wordsIn(text).join(' ') + (text.includes('*') ? '*' : '');
+export const normaliseName = (text: string): string =>
+  toNormalisedWords(text).join(' ') + (text.includes('*') ? '*' : '');
 
 /** Normalises a ticket number, because spreadsheets drop leading zeros and add thousands separators. */
-export const numberKey = (ticket: string): string =>
-  nameKey(ticket.replace(/[.,]00?$|(?<=\d)[.,'’ ](?=\d{3}\b)/g, '')).replace(/^0+(?=\d)/, '');
+export const normaliseTicketNumber = (ticket: string): string =>
+  normaliseName(ticket.replace(/[.,]00?$|(?<=\d)[.,'’ ](?=\d{3}\b)/g, '')).replace(/^0+(?=\d)/, '');
 
 function createWordLookup<Meaning extends string>(
   entries: Record<Meaning, string>,
@@ -27,11 +28,14 @@ function createWordLookup<Meaning extends string>(
   const byWord = new Map(
     meanings.flatMap((meaning) => entries[meaning].split(/\s+/).map((word) => [word, meaning] as const)),
   );
-  return (text) => (text === '' ? undefined : byWord.get(wordsIn(text).join('')));
+  return (text) => (text === '' ? undefined : byWord.get(toNormalisedWords(text).join('')));
 }
 
-/** A "ton" may be metric, short or long, so the keeper is asked. */
-export const unitOf = createWordLookup<Exclude<FileUnit, 'STN' | 'LTN'> | 'ton'>({
+/**
+ * Looks up the unit that a word names. "ton" is kept separate, because it may be metric, short or long and the keeper
+ * has to be asked.
+ */
+export const parseUnitWord = createWordLookup<Exclude<FileUnit, 'STN' | 'LTN'> | 'ton'>({
   ton: 'ton tons tn',
   LBR: 'lb lbs pound pounds',
   KGM: 'kg kgs kgm kilo kilos kilogram kilograms kilogramm quilos',
@@ -42,7 +46,7 @@ export const unitOf = createWordLookup<Exclude<FileUnit, 'STN' | 'LTN'> | 'ton'>
   H87: 'pc pcs piece pieces h87 ea each items st stk stck stuck un unid unidades pecas',
 });
 
-const columnNamed = createWordLookup({
+const parseColumnWord = createWordLookup({
   ticket: `ticket ticketno ticketnr ticketnumber ticketid docket docketno beleg belegnr belegnummer wiegeschein wiegescheinnr
     wiegescheinnummer scheinnr wiegenr talao ntalao notalao guia bon nbon nticket noticket`,
   number: 'nr no n number nummer numero id',
@@ -73,38 +77,40 @@ const columnNamed = createWordLookup({
   remark:
     'remark remarks note notes comment comments bemerkung bemerkungen hinweis obs observacao observacoes remarque',
 });
-export type Column = NonNullable<ReturnType<typeof columnNamed>>;
+export type Column = NonNullable<ReturnType<typeof parseColumnWord>>;
 
 const MEASURES: readonly Column[] = ['gross', 'tare', 'net', 'weight', 'quantity', 'amount'];
 const FOREIGN_UNIT = /^(gal|gallons|oz|yd3|yds|yards|cy|cwt)$/;
 const MONEY = /[€£$%]/;
 
 /** A heading's words, without case and accents: `NetWeight` gives `net weight`. */
-export const headingWords = (text: string): string[] => wordsIn(text.replace(/(?<=[a-z])(?=[A-Z])/g, ' '));
+export const headingWords = (text: string): string[] => toNormalisedWords(text.replace(/(?<=[a-z])(?=[A-Z])/g, ' '));
 
 /** The unit named in a heading, or ''. A short unit such as "t" or "to" counts only as the last of several words. */
-export function unitIn(heading: string): string {
+export function findUnitInHeading(heading: string): string {
   const words = headingWords(heading);
-  const isPlaced = (word: string, at: number): boolean =>
+  const isInUnitPosition = (word: string, at: number): boolean =>
     /^(kg|lb|ton)/.test(word) || (at > 0 && at === words.length - 1) || (words.length === 1 && word.length > 2);
-  return words.findLast((word, at) => (unitOf(word) || FOREIGN_UNIT.test(word)) && isPlaced(word, at)) ?? '';
+  return (
+    words.findLast((word, at) => (parseUnitWord(word) || FOREIGN_UNIT.test(word)) && isInUnitPosition(word, at)) ?? ''
+  );
 }
 
 /** `Straw (kg)` gives `Straw`. */
 export function withoutUnit(heading: string): string {
   const ending = /(?:[ _,]+(?:in|em|en))?[ _,/([]+([\p{L}\d³]+)\.?[)\]]?$/u.exec(heading);
-  return ending && unitOf(ending[1] ?? '') ? heading.slice(0, ending.index) : heading;
+  return ending && parseUnitWord(ending[1] ?? '') ? heading.slice(0, ending.index) : heading;
 }
 
 /** Recognises a known heading, with an optional unit: `Netto (kg)`, `weight_kg`, `Menge in t`. */
 export function recogniseHeading(text: string): { readonly column: Column; readonly unit: string } | undefined {
   if (MONEY.test(text)) return undefined;
-  const column = columnNamed(text);
+  const column = parseColumnWord(text);
   if (column) return { column, unit: '' };
   const words = headingWords(text).filter((word) => !['in', 'em', 'en'].includes(word));
   const unit = words.pop() ?? '';
-  const measure = words.length === 0 && /^(kg|tonne[sn])$/.test(unit) ? 'weight' : columnNamed(words.join(''));
-  return measure && MEASURES.includes(measure) && (unitOf(unit) || FOREIGN_UNIT.test(unit))
+  const measure = words.length === 0 && /^(kg|tonne[sn])$/.test(unit) ? 'weight' : parseColumnWord(words.join(''));
+  return measure && MEASURES.includes(measure) && (parseUnitWord(unit) || FOREIGN_UNIT.test(unit))
     ? { column: measure, unit }
     : undefined;
 }
@@ -145,15 +151,18 @@ export function guessHeadingMeaning(heading: string): Hint | undefined {
   return (Object.keys(HINTS) as Hint[]).find((hint) => HINTS[hint].test(words));
 }
 
-/** Words suggesting that a line is not an intake. They only warn: a landfill's "sale" of disposal is an intake. */
-export const WARNING_WORDS = warningWordsPattern({
+/**
+ * Words suggesting that a line is not an intake. They only prompt a question, because they can mislead: a landfill
+ * calls an incoming load a "sale", since it sells disposal.
+ */
+export const WARNING_WORDS = buildWarningWordsPattern({
   anywhere: `void cancel deleted storn ungültig ungultig gelöscht an+ul estorno outbound outgoing outward d[ei]spatch rejected
     reversal reversed duplicate fehlwiegung uitgaand warenausgang auslieferung verkauf`,
   alone: `o out output abfuhr abgang uscita aus ausg[aä]nge? sa[ií]das? sorties? salidas? uit sales? sold sell venda vente export shipped shipment shipping outflow
     transfer return(?:ed)? refund credit gutschrift abholung expedição test open pending incomplete offen aberto pendente ouvert`,
 });
 
-export const stateOf = createWordLookup({
+export const parseStateWord = createWordLookup({
   incoming: `in i e inbound incoming inward received ein eingang anlieferung annahme entrada entree ok done closed complete completed
     valid paid invoiced fertig abgeschlossen gebucht erledigt fechado concluido valido termine valide`,
   outgoing: 'out outbound outgoing outward dispatch aus ausgang auslieferung saida sortie',
@@ -161,10 +170,12 @@ export const stateOf = createWordLookup({
   cancelled: 'void voided cancelled canceled deleted storno storniert ungultig anulado cancelado estorno annule',
 });
 
-export const saysCancelled = (remark: string): boolean => stateOf(wordsIn(remark)[0] ?? '') === 'cancelled';
+export const saysCancelled = (remark: string): boolean =>
+  parseStateWord(toNormalisedWords(remark)[0] ?? '') === 'cancelled';
 
-export const saysNo = (text: string): boolean => /^(|0|n|no|nein|nao|non|false|falsch|falso|faux)$/.test(nameKey(text));
+export const saysNo = (text: string): boolean =>
+  /^(|0|n|no|nein|nao|non|false|falsch|falso|faux)$/.test(normaliseName(text));
 
-export const saysSum = (text: string): boolean => wordsIn(text).some((word) => SUM.test(word));
+export const saysSum = (text: string): boolean => toNormalisedWords(text).some((word) => SUM.test(word));
 
 const SUM = /^((sub)?tota(ls?|is|ux)|sum|\w*summe|gesamt|insgesamt|ubertrag|soma|somme)$/;

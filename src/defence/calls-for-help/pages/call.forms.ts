@@ -1,16 +1,16 @@
 // The organisers' forms for a call for help.
 import { h } from 'preact';
 import { ChangeCallForHelp, EndCallForHelp, NeedAsked, OpenCallForHelp, RemovePledge } from '../call.commands.ts';
-import { callById, callsView, OCCASIONS, pledgesTo, type CallDetails } from '../index.ts';
+import { callById, callsView, OCCASIONS, listPledges, type CallDetails } from '../index.ts';
 import { assertMembersOnly } from '#governance';
 import { notFound } from '#http';
 import { after, defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { objectListKind } from '#web/command-form/rows.tsx';
 import type { Visit } from '#web/visit.ts';
-import { helperName } from './call.page.tsx';
-import { describeCause } from './occasions.ts';
-import { CallItems, callsFor } from './section.tsx';
+import { pledgerName } from './call.page.tsx';
+import { loadOccasionDetails } from './occasions.ts';
+import { CallLinkList, listCallsForSubject } from './section.tsx';
 import { describePledge } from './wording.ts';
 
 export async function requireCall(visit: Visit): Promise<CallDetails & { readonly href: string }> {
@@ -36,14 +36,15 @@ const openingForm = commandForm(OpenCallForHelp, {
     assertMembersOnly(visit.viewer);
     const { subject = '' } = visit.params;
     const occasion = OCCASIONS.find((one) => one === visit.params['occasion']);
-    const cause = (occasion && (await describeCause(visit, { occasion, subject }))) ?? notFound('subject', subject);
+    const cause =
+      (occasion && (await loadOccasionDetails(visit, { occasion, subject }))) ?? notFound('subject', subject);
     // Show any running calls, in case somebody else has just opened one.
-    const calls = (await callsFor(visit, subject)).filter(({ state }) => state !== 'ended');
+    const calls = (await listCallsForSubject(visit, subject)).filter(({ state }) => state !== 'ended');
     const running = h(
       'section',
       { class: 'lead' },
       h('h2', null, visit.words.callsForHelp.already),
-      CallItems({ visit, calls }),
+      CallLinkList({ visit, calls }),
     );
     return { ...cause, details: calls.length > 0 && running };
   },
@@ -65,7 +66,7 @@ const changingForm = commandForm(ChangeCallForHelp, {
     ...defined({ message: message ?? undefined }),
     where,
     until,
-    // Leave out the tallies, so that a new pledge does not count as a change to the call.
+    // Leave out the pledged amounts. Otherwise a pledge made during editing would look like a conflicting edit.
     needs: needs.map(({ need, kind, what, amount, unit }) => ({ need, kind, what, amount, ...defined({ unit }) })),
   }),
   sample: ({ needs }, visit) => sampleAppeal(visit, needs),
@@ -83,9 +84,9 @@ const removalForm = commandForm(RemovePledge, {
   section: 'defence',
   async subject(visit) {
     const call = await requireCall(visit);
-    const pledges = pledgesTo(await visit.read(callsView), call.key, visit.now);
+    const pledges = listPledges(await visit.read(callsView), call.key, visit.now);
     const pledge = pledges.find(({ key }) => key === visit.params['pledge']);
-    const named = pledge && `${helperName(visit, pledge)} · ${describePledge(visit, call, pledge)}`;
+    const named = pledge && `${pledgerName(visit, pledge)} · ${describePledge(visit, call, pledge)}`;
     return { title: call.title, href: call.href, details: h('p', { class: 'big' }, named) };
   },
   text: (words) => words.callsForHelp.removal,

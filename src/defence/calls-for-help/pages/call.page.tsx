@@ -9,7 +9,7 @@ import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Needs } from './needs.tsx';
+import { NeedList } from './needs.tsx';
 import type { CauseDetails } from './occasions.ts';
 import { OwnPledges, PledgeForm, PledgeErrorSummary, type OwnPledge } from './pledge.form.tsx';
 import { describePledge } from './wording.ts';
@@ -17,7 +17,7 @@ import { describePledge } from './wording.ts';
 interface BoardProps {
   readonly visit: Visit;
   readonly board: Board;
-  /** The path of the call's link. */
+  /** The path of the secret link that is shared with helpers. */
   readonly link: string;
   readonly own: readonly OwnPledge[];
   readonly from: Instant | undefined;
@@ -29,7 +29,7 @@ interface Parts {
   readonly form: ComponentChildren;
 }
 
-function Share({ visit, board, link }: BoardProps) {
+function ShareCallSection({ visit, board, link }: BoardProps) {
   const { share } = visit.words.callsForHelp;
   if (board.state === 'ended' || visit.isPast) return null;
   return (
@@ -39,7 +39,7 @@ function Share({ visit, board, link }: BoardProps) {
   );
 }
 
-function Layout({ above, below, form, ...props }: BoardProps & Parts) {
+function CallPageLayout({ above, below, form, ...props }: BoardProps & Parts) {
   const { visit, board, own } = props;
   const words = visit.words.callsForHelp;
   return (
@@ -48,7 +48,7 @@ function Layout({ above, below, form, ...props }: BoardProps & Parts) {
       <h1>
         <b>{board.title}</b>
       </h1>
-      <p class="big">{words.whereAndWhen({ where: board.where, until: visit.deadline(board.until) })}</p>
+      <p class="big">{words.whereAndWhen({ where: board.where, until: visit.formatDeadline(board.until) })}</p>
       {board.message !== null && <UserText class="message">{board.message}</UserText>}
       {board.state !== 'open' && <p class={`call-state ${board.state}`}>{words.states[board.state]}</p>}
       <PledgeErrorSummary visit={visit} />
@@ -56,28 +56,28 @@ function Layout({ above, below, form, ...props }: BoardProps & Parts) {
         <div>
           <OwnPledges visit={visit} board={board} own={own} />
           <Section class="all-needs" title={words.needed}>
-            <Needs visit={visit} board={board} />
+            <NeedList visit={visit} board={board} />
           </Section>
           {below}
         </div>
         <div>
           {form}
-          <Share {...props} />
+          <ShareCallSection {...props} />
         </div>
       </div>
     </div>
   );
 }
 
-/** Members see the same page as outsiders, plus a link to the members' page. */
-export function LinkPage(props: BoardProps) {
+/** The page that a call's shared link opens. Members see the same as outsiders, plus a link to the members' page. */
+export function PublicCallPage(props: BoardProps) {
   const { visit, link } = props;
   const members = visit.viewer.member && (
     <p class="when">
       <a href={visit.to(`/calls-for-help/${visit.params['call']}`)}>{visit.words.callsForHelp.membersPage}</a>
     </p>
   );
-  return <Layout {...props} above={members} form={<PledgeForm {...props} action={`${link}/pledges`} />} />;
+  return <CallPageLayout {...props} above={members} form={<PledgeForm {...props} action={`${link}/pledges`} />} />;
 }
 
 interface CallProps extends BoardProps {
@@ -86,8 +86,8 @@ interface CallProps extends BoardProps {
   readonly pledges: readonly PledgeRow[];
 }
 
-export const helperName = (visit: Visit, { by, name }: PledgeRow): string =>
-  (name === null ? undefined : visit.open(name)) ?? visit.nameFirst(by ?? '');
+export const pledgerName = (visit: Visit, { by, name }: PledgeRow): string =>
+  (name === null ? undefined : visit.open(name)) ?? visit.capitalisedName(by ?? '');
 
 function PledgeActions({ visit, board, pledge }: Pick<CallProps, 'visit' | 'board'> & { readonly pledge: PledgeRow }) {
   const { pledges: words } = visit.words.callsForHelp;
@@ -103,24 +103,26 @@ function PledgeActions({ visit, board, pledge }: Pick<CallProps, 'visit' | 'boar
   );
 }
 
-/** Pledges that have not yet arrived are listed first. */
-function Pledges({ visit, board, pledges, organises }: CallProps & { readonly organises: boolean }) {
+/** Lists a call's pledges, starting with those that have not yet arrived. */
+function PledgesSection({ visit, board, pledges, organises }: CallProps & { readonly organises: boolean }) {
   const { pledges: words, pledgeStates } = visit.words.callsForHelp;
-  const isHere = ({ state }: PledgeRow): number => Number(state === 'here');
-  const ordered = pledges.toSorted((a, b) => isHere(a) - isHere(b) || a.dueAt.localeCompare(b.dueAt));
+  const arrivalSortKey = ({ state }: PledgeRow): number => Number(state === 'here');
+  const ordered = pledges.toSorted((a, b) => arrivalSortKey(a) - arrivalSortKey(b) || a.dueAt.localeCompare(b.dueAt));
   return (
     <Section class="pledges no-print" id="pledges" title={words.title}>
       {pledges.length === 0 && <p class="soft">{words.none}</p>}
       <ul class="news">
         {ordered.map((pledge) => (
           <li>
-            <b>{helperName(visit, pledge)}</b> · {describePledge(visit, board, pledge)}
-            <span class={pledge.state}>{pledgeStates[pledge.state]({ when: visit.when(pledge.dueAt) })}</span>
+            <b>{pledgerName(visit, pledge)}</b> · {describePledge(visit, board, pledge)}
+            <span class={pledge.state}>
+              {pledgeStates[pledge.state]({ when: visit.formatDayAndTime(pledge.dueAt) })}
+            </span>
             {organises && <PledgeActions visit={visit} board={board} pledge={pledge} />}
           </li>
         ))}
       </ul>
-      {!organises && <p class="soft small">{words.whoCan({ name: visit.nameFirst(board.by) })}</p>}
+      {!organises && <p class="soft small">{words.whoCan({ name: visit.capitalisedName(board.by) })}</p>}
       {organises && board.endedAt === null && (
         <p class="acts quiet">
           <ButtonLink variant="secondary" href={`/calls-for-help/${board.key}/change`}>
@@ -146,5 +148,7 @@ export function CallPage(props: CallProps) {
     </p>
   );
   const form = <PledgeForm {...props} action={`/calls-for-help/${board.key}/pledges`} forOthers={organises} />;
-  return <Layout {...props} above={above} form={form} below={<Pledges {...props} organises={organises} />} />;
+  return (
+    <CallPageLayout {...props} above={above} form={form} below={<PledgesSection {...props} organises={organises} />} />
+  );
 }

@@ -2,7 +2,7 @@
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { MarkPledgeArrived } from '../call.commands.ts';
-import { callCode, callsView, listCalls, linkPath, pledgesTo, receiptOf } from '../index.ts';
+import { callLinkCode, callsView, listCalls, callLinkPath, listPledges, createPledgeReceipt } from '../index.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, Secrets, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
@@ -12,8 +12,8 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { requireCall } from './call.forms.ts';
 import { CallPage } from './call.page.tsx';
-import { ListPage } from './list.page.tsx';
-import { availableCauses, describeCause } from './occasions.ts';
+import { CallListPage } from './list.page.tsx';
+import { listAvailableOccasions, loadOccasionDetails } from './occasions.ts';
 import { isOwnPledge, readPledgeForm } from './pledge.form.tsx';
 
 @Controller('calls-for-help')
@@ -30,7 +30,7 @@ export class CallPages {
     assertMembersOnly(visit.viewer);
     const page = { after: visit.query['cursor'] || undefined, limit: 20 };
     const calls = listCalls(await visit.read(callsView), visit.now, page);
-    const main = ListPage({ visit, calls, causes: await availableCauses(visit) });
+    const main = CallListPage({ visit, calls, causes: await listAvailableOccasions(visit) });
     return this.pages.show(visit, { title: visit.words.callsForHelp.title, section: 'defence', main });
   }
 
@@ -38,16 +38,16 @@ export class CallPages {
   async one(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const board = await requireCall(visit);
-    const [link, cause] = [linkPath(this.secrets, board.key), await describeCause(visit, board)];
-    const pledges = pledgesTo(await visit.read(callsView), board.key, visit.now);
+    const [link, cause] = [callLinkPath(this.secrets, board.key), await loadOccasionDetails(visit, board)];
+    const pledges = listPledges(await visit.read(callsView), board.key, visit.now);
     const own = pledges
       .filter((pledge) => isOwnPledge(visit, pledge))
-      .map((pledge) => ({ pledge, path: `${link}/pledges/${receiptOf(this.secrets, pledge.key)}` }));
+      .map((pledge) => ({ pledge, path: `${link}/pledges/${createPledgeReceipt(this.secrets, pledge.key)}` }));
     return this.pages.show(visit, {
       title: board.title,
       section: 'defence',
       scripts: ['share'],
-      replay: await this.histories.replay(visit, board.key),
+      replay: await this.histories.loadReplayControls(visit, board.key),
       main: CallPage({ visit, board, link, cause, from: cause?.from, pledges, own }),
     });
   }
@@ -56,7 +56,7 @@ export class CallPages {
   @ForLinkedPersons()
   async pledge(@Visiting() visit: Visit, @Req() request: FastifyRequest, @Acting() acting: Acting): Promise<SeeOther> {
     const { key: call, href } = await requireCall(visit);
-    const command = await readPledgeForm(visit, request, { call, code: callCode(this.secrets, call) });
+    const command = await readPledgeForm(visit, request, { call, code: callLinkCode(this.secrets, call) });
     return this.forms.carryOut(command, acting, href);
   }
 

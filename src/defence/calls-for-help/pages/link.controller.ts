@@ -3,15 +3,15 @@ import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { WithdrawPledge } from '../call.commands.ts';
 import {
-  boardOf,
+  toPublicBoard,
   callByLink,
   callRejections,
   callsView,
-  linkPath,
+  callLinkPath,
   pledgeByReceipt,
   PLEDGES_AN_HOUR,
-  pledgesTo,
-  receiptOf,
+  listPledges,
+  createPledgeReceipt,
   type Link,
 } from '../index.ts';
 import { Acting, Command, cookieHeader, HourlyLimits, Public, Secrets, SeeOther, type Html } from '#http';
@@ -19,15 +19,15 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { LinkPage } from './call.page.tsx';
-import { describeCause } from './occasions.ts';
+import { PublicCallPage } from './call.page.tsx';
+import { loadOccasionDetails } from './occasions.ts';
 import { isOwnPledge, readPledgeForm } from './pledge.form.tsx';
 
 const COOKIE = 'pledges';
 const MOST_REMEMBERED = 20;
 const REMEMBERED_SECONDS = 90 * 86_400;
 
-const linkOf = ({ params: { call = '', code = '' } }: Visit): Link => ({ call, code });
+const readLinkParams = ({ params: { call = '', code = '' } }: Visit): Link => ({ call, code });
 
 const receiptsFromCookie = (visit: Visit): string[] =>
   (visit.cookie(COOKIE)?.match(/[0-9a-f.-]+/g) ?? []).slice(-MOST_REMEMBERED);
@@ -44,14 +44,14 @@ export class CallLinkPages {
   @Page('')
   async board(@Visiting() visit: Visit): Promise<Html> {
     const tables = await visit.read(callsView);
-    const seen = callByLink(tables, this.secrets, linkOf(visit), visit.now);
-    const [call, link, asked] = [seen.key, linkPath(this.secrets, seen.key), visit.params['receipt']];
+    const seen = callByLink(tables, this.secrets, readLinkParams(visit), visit.now);
+    const [call, link, asked] = [seen.key, callLinkPath(this.secrets, seen.key), visit.params['receipt']];
     const byAccount = visit.viewer.linked
-      ? pledgesTo(tables, call, visit.now).filter((one) => isOwnPledge(visit, one))
+      ? listPledges(tables, call, visit.now).filter((one) => isOwnPledge(visit, one))
       : [];
     const receipts = new Set([
       ...receiptsFromCookie(visit),
-      ...byAccount.map(({ key }) => receiptOf(this.secrets, key)),
+      ...byAccount.map(({ key }) => createPledgeReceipt(this.secrets, key)),
       ...(asked === undefined ? [] : [asked]),
     ]);
     const own = [...receipts].flatMap((receipt) => {
@@ -59,9 +59,10 @@ export class CallLinkPages {
       if (!pledge && receipt === asked) throw callRejections.NoSuchPledge();
       return pledge ? [{ pledge, path: `${link}/pledges/${receipt}` }] : [];
     });
-    // Show only the gathering's start time, which is public. Everything else about the occasion stays hidden.
-    const from = seen.occasion === 'gathering' ? (await describeCause(visit, seen))?.from : undefined;
-    const main = LinkPage({ visit, board: boardOf(seen), link, own, from });
+    // People with the link may not be members. They are told a gathering's start time, which is public, and nothing
+    // else about the incident, gathering or rally.
+    const from = seen.occasion === 'gathering' ? (await loadOccasionDetails(visit, seen))?.from : undefined;
+    const main = PublicCallPage({ visit, board: toPublicBoard(seen), link, own, from });
     return this.pages.show(visit, { title: seen.title, scripts: ['share'], main });
   }
 
@@ -74,13 +75,13 @@ export class CallLinkPages {
   @Public()
   async pledge(@Visiting() visit: Visit, @Req() request: FastifyRequest, @Acting() acting: Acting): Promise<SeeOther> {
     this.hourly.take('pledge', request, PLEDGES_AN_HOUR);
-    const command = await readPledgeForm(visit, request, linkOf(visit));
+    const command = await readPledgeForm(visit, request, readLinkParams(visit));
     const receipts = receiptsFromCookie(visit);
-    // Do not redirect to the pledge's own page: people share the URL they are on, and that one lets anybody withdraw
-    // the pledge.
+    // Redirect to the call's page, not the pledge's own page. People share the URL they are on, and the pledge's URL
+    // would let anybody withdraw the pledge.
     const { location } = await this.forms.carryOut(command, acting, ({ id }) => {
-      receipts.push(receiptOf(this.secrets, id as string));
-      return linkPath(this.secrets, command.call);
+      receipts.push(createPledgeReceipt(this.secrets, id as string));
+      return callLinkPath(this.secrets, command.call);
     });
     if (visit.viewer.linked) return new SeeOther(location);
     return new SeeOther(location, cookieHeader(request, COOKIE, receipts.join('_'), REMEMBERED_SECONDS));
@@ -94,7 +95,7 @@ export class CallLinkPages {
     @Visiting() { viewer }: Visit,
   ): Promise<SeeOther> {
     const { call, receipt } = command;
-    const next = viewer.member ? `/calls-for-help/${call}` : `${linkPath(this.secrets, call)}/pledges/${receipt}`;
+    const next = viewer.member ? `/calls-for-help/${call}` : `${callLinkPath(this.secrets, call)}/pledges/${receipt}`;
     return this.forms.carryOut(command, acting, next);
   }
 }

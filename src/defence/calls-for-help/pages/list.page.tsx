@@ -6,7 +6,7 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { newCallPath, type CauseDetails } from './occasions.ts';
-import { CallItems } from './section.tsx';
+import { CallLinkList } from './section.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -14,7 +14,7 @@ interface Props {
   readonly causes: readonly CauseDetails[];
 }
 
-function Causes({ visit, causes }: Props) {
+function OccasionsNeedingHelp({ visit, causes }: Props) {
   const { list, open } = visit.words.callsForHelp;
   return (
     <Section title={list.whatFor}>
@@ -38,7 +38,7 @@ function Causes({ visit, causes }: Props) {
   );
 }
 
-export function ListPage(props: Props) {
+export function CallListPage(props: Props) {
   const { visit, calls } = props;
   const { title, list } = visit.words.callsForHelp;
   return (
@@ -49,10 +49,10 @@ export function ListPage(props: Props) {
       <div class="two">
         <section>
           {calls.rows.length === 0 && <p class="soft">{list.none}</p>}
-          <CallItems visit={visit} calls={calls.rows} />
+          <CallLinkList visit={visit} calls={calls.rows} />
           <Pager visit={visit} next={calls.next} path="/calls-for-help" inline button />
         </section>
-        {!visit.isPast && <Causes {...props} />}
+        {!visit.isPast && <OccasionsNeedingHelp {...props} />}
       </div>
     </>
   );

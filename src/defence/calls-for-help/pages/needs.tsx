@@ -3,23 +3,23 @@ import type { Board, Tally } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 import { formatNeedAmount } from './wording.ts';
 
-function Bar({ amount, here, onItsWay }: Tally) {
-  const share = (part: number): string => `${Math.min(100, (100 * part) / amount).toFixed(1)}%`;
+function NeedProgressBar({ amount, here, onItsWay }: Tally) {
+  const barWidth = (part: number): string => `${Math.min(100, (100 * part) / amount).toFixed(1)}%`;
   return (
     <svg aria-hidden="true">
       <rect class="wanted" width="100%" height="100%" />
-      <rect class="coming" width={share(here + onItsWay)} height="100%" />
-      <rect class="f-verdigris" width={share(here)} height="100%" />
+      <rect class="coming" width={barWidth(here + onItsWay)} height="100%" />
+      <rect class="f-verdigris" width={barWidth(here)} height="100%" />
     </svg>
   );
 }
 
-export function Needs({ visit, board }: { readonly visit: Visit; readonly board: Board }) {
+export function NeedList({ visit, board }: { readonly visit: Visit; readonly board: Board }) {
   const { need: words } = visit.words.callsForHelp;
   return (
     <ul class="needs">
       {board.needs.map((need) => {
-        const amount = (part: number): string => formatNeedAmount(visit, need, part);
+        const formatAmount = (part: number): string => formatNeedAmount(visit, need, part);
         return (
           <li>
             <h3>{need.what}</h3>
@@ -29,14 +29,18 @@ export function Needs({ visit, board }: { readonly visit: Visit; readonly board:
                   <b class="enough">{words.enough}</b>
                 ) : (
                   <>
-                    <b>{amount(need.missing)}</b> {words.missing}
+                    <b>{formatAmount(need.missing)}</b> {words.missing}
                   </>
                 )}
               </p>
             )}
-            <Bar {...need} />
+            <NeedProgressBar {...need} />
             <p class="soft small">
-              {words.tally({ total: amount(need.amount), here: amount(need.here), coming: amount(need.onItsWay) })}
+              {words.tally({
+                total: formatAmount(need.amount),
+                here: formatAmount(need.here),
+                coming: formatAmount(need.onItsWay),
+              })}
             </p>
           </li>
         );

@@ -2,7 +2,7 @@
 import type { Occasion } from '../index.ts';
 import {
   gatheringById,
-  upcomingGatherings,
+  listUpcomingGatherings,
   gatheringsView,
   isUpcomingOrRunning,
   isOrganiser,
@@ -21,7 +21,7 @@ export interface Cause {
 export interface CauseDetails extends Cause {
   readonly title: string;
   readonly href: string;
-  /** The default place and deadline for a new call. */
+  /** The default place for a new call. `until` is its default deadline. */
   readonly where: string;
   readonly until: Instant;
   /** When helpers are first needed. Omitted if they are needed now. */
@@ -30,7 +30,10 @@ export interface CauseDetails extends Cause {
 
 export const newCallPath = ({ occasion, subject }: Cause): string => `/calls-for-help/new/${occasion}/${subject}`;
 
-export async function describeCause(visit: Visit, { occasion, subject }: Cause): Promise<CauseDetails | undefined> {
+export async function loadOccasionDetails(
+  visit: Visit,
+  { occasion, subject }: Cause,
+): Promise<CauseDetails | undefined> {
   const cause = { occasion, subject };
   if (occasion === 'incident') {
     const row = incidentById(await visit.read(incidentsView), visit.viewer, subject);
@@ -46,16 +49,20 @@ export async function describeCause(visit: Visit, { occasion, subject }: Cause):
   return row && { ...cause, href: '/rallies', title: row.title, where: row.place, until: row.until };
 }
 
-/** Every occasion for which the reader could open a call now. */
-export async function availableCauses(visit: Visit): Promise<CauseDetails[]> {
+/** Every incident, gathering and rally for which the reader could open a call now. */
+export async function listAvailableOccasions(visit: Visit): Promise<CauseDetails[]> {
   const { viewer, now } = visit;
   const incidents = listIncidents(await visit.read(incidentsView), viewer, { state: 'open' }).rows;
-  const gatherings = upcomingGatherings(await visit.read(gatheringsView), now);
+  const gatherings = listUpcomingGatherings(await visit.read(gatheringsView), now);
   const rallies = (await visit.read(mandatesView)).rally.list({ order: 'newest' }).rows;
-  const named = (occasion: Occasion, rows: readonly { readonly key: string }[]) =>
-    rows.map(({ key }) => describeCause(visit, { occasion, subject: key }));
+  const loadDetailsOfAll = (occasion: Occasion, rows: readonly { readonly key: string }[]) =>
+    rows.map(({ key }) => loadOccasionDetails(visit, { occasion, subject: key }));
   const organised = gatherings.filter((row) => isUpcomingOrRunning(row) && isOrganiser(viewer, row));
   const running = rallies.filter(({ until }) => now < until);
-  const causes = [...named('incident', incidents), ...named('gathering', organised), ...named('rally', running)];
+  const causes = [
+    ...loadDetailsOfAll('incident', incidents),
+    ...loadDetailsOfAll('gathering', organised),
+    ...loadDetailsOfAll('rally', running),
+  ];
   return (await Promise.all(causes)).filter((cause) => cause !== undefined);
 }

@@ -23,11 +23,11 @@ export function readPledgeForm(
 }
 
 const QUARTER = 900_000;
-/** The offered times, as quarter hours after the earliest one. */
+/** The arrival times that the form offers, counted in quarter hours after the earliest one. */
 const STEPS = [0, 1, 2, 3, 5, 7, 11, 15, 23, 31, 47, 63, 79];
 
 /** The arrival times to offer: on the quarter hour, from at least ten minutes ahead until the call ends. */
-function arrivalTimes({ now }: Visit, until: Instant): Instant[] {
+function listArrivalTimes({ now }: Visit, until: Instant): Instant[] {
   const first = Math.ceil(msOf(after(now, { minutes: 10 })) / QUARTER);
   return [...STEPS.map((step) => instantOf((first + step) * QUARTER)).filter((at) => at < until), until];
 }
@@ -38,7 +38,7 @@ interface Props {
   readonly action: string;
   /** When helpers are first needed. Undefined if they are needed now. */
   readonly from: Instant | undefined;
-  /** Organisers can enter a pledge for somebody who turns up or phones. */
+  /** Adds a name field, so that an organiser can enter a pledge for somebody who turns up or phones. */
   readonly forOthers?: boolean;
 }
 
@@ -46,10 +46,10 @@ interface Props {
 function ArrivalTimeField({ visit, board: { until }, from }: Props) {
   const { say, now } = visit;
   const field = { visit, name: 'dueAt', label: visit.words.callsForHelp.pledge.dueAt };
-  const times = arrivalTimes(visit, until);
+  const times = listArrivalTimes(visit, until);
   const start = from !== undefined && from > now && from <= until ? from : undefined;
   if (start === undefined && until <= after(now, { days: 1 })) {
-    const options = times.map((at) => [say.local(at), visit.when(at)] as const);
+    const options = times.map((at) => [say.local(at), visit.formatDayAndTime(at)] as const);
     return <Select {...field} options={options} value={(options[1] ?? options[0])?.[0]} />;
   }
   const value = say.local(start ?? times[1] ?? until);
@@ -66,7 +66,7 @@ export function PledgeForm(props: Props) {
   const { pledge: words, need: needWords } = visit.words.callsForHelp;
   if (board.state !== 'open' || visit.isPast) return null;
   const missing = board.needs.filter((need) => need.missing > 0);
-  const chosen = (need: number): boolean => {
+  const isNeedSelected = (need: number): boolean => {
     const typed = visit.refused?.typed.get('need');
     return typed === undefined ? missing.length === 1 : typed === String(need);
   };
@@ -76,7 +76,7 @@ export function PledgeForm(props: Props) {
       <FieldGroup visit={visit} name="need" label={words.need}>
         {missing.map((need) => (
           <label class="c">
-            <input type="radio" name="need" value={need.need} checked={chosen(need.need)} required />
+            <input type="radio" name="need" value={need.need} checked={isNeedSelected(need.need)} required />
             <span>{need.what}</span>
             <small>
               {formatNeedAmount(visit, need, need.missing)} {needWords.missing}
@@ -122,7 +122,7 @@ export function OwnPledges({ visit, board, own }: Pick<Props, 'visit' | 'board'>
         {own.map(({ pledge, path }) => (
           <li>
             <b>{describePledge(visit, board, pledge)}</b>
-            <span>{pledgeStates[pledge.state]({ when: visit.when(pledge.dueAt) })}</span>
+            <span>{pledgeStates[pledge.state]({ when: visit.formatDayAndTime(pledge.dueAt) })}</span>
             {['on-its-way', 'late'].includes(pledge.state) && board.state !== 'ended' && !visit.isPast && (
               <PostForm class="acts" action={`${path}/withdrawal`}>
                 <button class="btn line">{words.withdraw}</button>

@@ -5,11 +5,11 @@ import { maySee } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Needs } from './needs.tsx';
+import { NeedList } from './needs.tsx';
 import { newCallPath, type Cause } from './occasions.ts';
 import { describeCallStatus } from './wording.ts';
 
-export const CallItems = ({ visit, calls }: { readonly visit: Visit; readonly calls: readonly CallDetails[] }) =>
+export const CallLinkList = ({ visit, calls }: { readonly visit: Visit; readonly calls: readonly CallDetails[] }) =>
   calls.length === 0 ? null : (
     <ul class="news">
       {calls.map((call) => (
@@ -21,13 +21,16 @@ export const CallItems = ({ visit, calls }: { readonly visit: Visit; readonly ca
     </ul>
   );
 
-export const callsFor = async (visit: Visit, subject: string): Promise<readonly CallDetails[]> =>
+export const listCallsForSubject = async (visit: Visit, subject: string): Promise<readonly CallDetails[]> =>
   listCalls(await visit.read(callsView), visit.now, { subject, limit: 10 }).rows;
 
-export async function helpSection(visit: Visit, cause: Cause & { readonly mayCall: boolean }): Promise<VNode | null> {
+export async function renderCallsForHelpSection(
+  visit: Visit,
+  cause: Cause & { readonly mayCall: boolean },
+): Promise<VNode | null> {
   if (!maySee(visit.viewer, ['community'])) return null;
   const words = visit.words.callsForHelp;
-  const calls = await callsFor(visit, cause.subject);
+  const calls = await listCallsForSubject(visit, cause.subject);
   const running = calls.find(({ state }) => state !== 'ended');
   const mayCall = cause.mayCall && !running && !visit.isPast && visit.viewer.member;
   if (calls.length === 0 && !mayCall) return null;
@@ -35,13 +38,13 @@ export async function helpSection(visit: Visit, cause: Cause & { readonly mayCal
     <Section class="help" title={running?.title ?? words.section.title}>
       {running && (
         <>
-          <Needs visit={visit} board={running} />
+          <NeedList visit={visit} board={running} />
           <p class="acts">
             <ButtonLink href={visit.to(`/calls-for-help/${running.key}`)}>{words.section.go}</ButtonLink>
           </p>
         </>
       )}
-      <CallItems visit={visit} calls={calls.filter((call) => call !== running)} />
+      <CallLinkList visit={visit} calls={calls.filter((call) => call !== running)} />
       {mayCall && (
         <>
           <p>{words.section.about}</p>
@@ -57,7 +60,7 @@ export async function helpSection(visit: Visit, cause: Cause & { readonly mayCal
 }
 
 /** The button that opens a call for a rally. Only members see it on the public list of rallies. */
-export const CallForRally = ({ visit, rally }: { readonly visit: Visit; readonly rally: string }) =>
+export const RallyHelpButton = ({ visit, rally }: { readonly visit: Visit; readonly rally: string }) =>
   visit.viewer.member && !visit.isPast ? (
     <p class="acts">
       <ButtonLink variant="secondary" href={newCallPath({ occasion: 'rally', subject: rally })}>

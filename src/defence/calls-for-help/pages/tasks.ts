@@ -1,9 +1,9 @@
 // Tasks on the Today page for calls that still need something. A task disappears once the reader has pledged.
-import { callsView, pledgesTo, runningCalls, type CallDetails } from '../index.ts';
+import { callsView, listPledges, listRunningCalls, type CallDetails } from '../index.ts';
 import { after } from '#kernel';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
-import { describeCause } from './occasions.ts';
+import { loadOccasionDetails } from './occasions.ts';
 import { isOwnPledge } from './pledge.form.tsx';
 
 /** How long before a gathering its call appears on Today. Until then it is only on the gathering's page. */
@@ -13,9 +13,9 @@ export async function callTasks(visit: Visit): Promise<Task[]> {
   if (visit.isPast || !visit.viewer.member) return [];
   const { now, words } = visit;
   const tables = await visit.read(callsView);
-  async function taskFor(call: CallDetails): Promise<Task[]> {
-    if (call.state !== 'open' || pledgesTo(tables, call.key, now).some((one) => isOwnPledge(visit, one))) return [];
-    const { from = now } = (await describeCause(visit, call)) ?? {};
+  async function buildTasksForCall(call: CallDetails): Promise<Task[]> {
+    if (call.state !== 'open' || listPledges(tables, call.key, now).some((one) => isOwnPledge(visit, one))) return [];
+    const { from = now } = (await loadOccasionDetails(visit, call)) ?? {};
     if (from > after(now, LEAD_TIME)) return [];
     return [
       {
@@ -28,5 +28,5 @@ export async function callTasks(visit: Visit): Promise<Task[]> {
       },
     ];
   }
-  return (await Promise.all(runningCalls(tables, now).map(taskFor))).flat();
+  return (await Promise.all(listRunningCalls(tables, now).map(buildTasksForCall))).flat();
 }

@@ -10,7 +10,10 @@ export const formatNeedAmount = ({ say }: Visit, { unit }: Need, amount: number)
 export const describeNeed = (visit: Visit, need: Need, amount: number): string =>
   `${need.what}: ${formatNeedAmount(visit, need, amount)}`;
 
-/** Returns an empty string if the pledge's need has since been dropped, which can happen after a withdrawal. */
+/**
+ * Describes a pledge, such as `Ice: 200 kg`. Returns an empty string if the organiser has since removed that need,
+ * which is possible once the pledge is withdrawn.
+ */
 export function describePledge(visit: Visit, { needs }: Board, pledge: Pledge): string {
   const need = needs.find((one) => one.need === pledge.need);
   return need ? describeNeed(visit, need, pledge.amount) : '';

@@ -1,11 +1,11 @@
 // Defence pages: refused requests with the rules behind them, and sabotage reports with their witnesses. Visibility is
 // the same as in the API.
 import { Controller } from '@nestjs/common';
-import { heapsView, listThefts, materialCustodyView, requestableMaterials, type TheftRow } from '#custody';
+import { heapsView, listThefts, materialCustodyView, listRequestableMaterials, type TheftRow } from '#custody';
 import type { Sentence } from '#messages';
 import {
-  attemptCountsFor,
-  attemptCountsSince,
+  listVisibleAttemptCounts,
+  subtractAttemptCounts,
   corroborationKey,
   defenceLogView,
   findRecordedRefusal,
@@ -19,11 +19,15 @@ import { AddSabotageEvidence, CorroborateSabotage } from '../../sabotage/sabotag
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, Secrets, Views, type Html } from '#http';
 import { isPositive, maySee } from '#kernel';
-import { activeGroups, listReportedAttempts, siphoningView, summariseGroup } from '../../siphoning/index.ts';
+import { listActiveGroups, listReportedAttempts, siphoningView, summariseGroup } from '../../siphoning/index.ts';
 import { Trends } from '../../siphoning/trends.service.ts';
-import { casesOnRefusal } from '#history/cases/pages/on-subject.tsx';
-import { incidentHeadline, incidentLinkForReport, openIncidentsSection } from '../../incidents/pages/links.tsx';
-import { excerpt } from '#web/kit/excerpt.ts';
+import { renderRefusalCases } from '#history/cases/pages/on-subject.tsx';
+import {
+  buildIncidentHeadline,
+  incidentLinkForReport,
+  renderOpenIncidentsSection,
+} from '../../incidents/pages/links.tsx';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { linkTo, strong } from '#web/kit/phrase.tsx';
 import { materialInSentence, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
 import { Forms } from '#web/forms.ts';
@@ -34,11 +38,11 @@ import { createSummaryNames } from '../../siphoning/pages/summary-names.ts';
 import { Lookups } from '#web/today/lookups.ts';
 import { refusedShown } from '#web/today/outside.ts';
 import type { Visit } from '#web/visit.ts';
-import { OverviewPage, RefusedRequestsPage, type ReportRow } from './overview.page.tsx';
+import { DefenceOverviewPage, RefusedRequestsPage, type ReportRow } from './overview.page.tsx';
 import { describeBlockingRules } from './refusal.ts';
 import { RefusalPage } from './refusal.page.tsx';
-import { evidenceOf, whyCannotCorroborate } from '../../sabotage/pages/report.ts';
-import { ReportPage } from '../../sabotage/pages/report.page.tsx';
+import { listReportEvidence, whyCannotCorroborate } from '../../sabotage/pages/report.ts';
+import { SabotageReportPage } from '../../sabotage/pages/report.page.tsx';
 
 const WEEK = 7;
 const ROWS = 25;
@@ -78,7 +82,8 @@ export class DefencePages {
     ]);
     const [party, after] = [visit.query['party'] || undefined, visit.query['cursor'] || undefined];
     const isList = party !== undefined || after !== undefined;
-    // If the viewer acts for just one party, filter by it, so that hidden rows do not leave pages half empty.
+    // If a non-member represents just one party, filter the list by that party. Otherwise the rows that they may not
+    // see would leave pages half empty.
     const [own, ...others] = maySee(viewer, ['community']) ? [] : viewer.parties;
     const page = listRefusedRequests(defence, viewer, {
       party: party ?? (others.length === 0 ? own : undefined),
@@ -94,7 +99,7 @@ export class DefencePages {
     const frame = { title: words.frame.defence, section: 'defence' } as const;
     if (isList) return this.pages.show(visit, { ...frame, main: RefusedRequestsPage({ visit, refused, party }) });
 
-    const groups = activeGroups(siphoning, visit.people, viewer);
+    const groups = listActiveGroups(siphoning, visit.people, viewer);
     const trendOf = await this.trends.weeklyRefusals(visit.position, visit.say.now);
     const summaries = {
       names,
@@ -114,14 +119,14 @@ export class DefencePages {
       ...recentTheftHeadline(visit, taken.page.rows),
       ...(await this.buildHeadline(visit, defence, reports)),
     ];
-    const incidents = await openIncidentsSection(visit);
+    const incidents = await renderOpenIncidentsSection(visit);
     const seen = { headline, incidents, summaries, attempts, reports, taken, refused };
     const marks = reports.map(({ position, facility, reportedAt }) => ({
       at: position,
       title: facility,
       time: reportedAt,
     }));
-    return this.pages.show(visit, { ...frame, marks, main: OverviewPage({ visit, seen }) });
+    return this.pages.show(visit, { ...frame, marks, main: DefenceOverviewPage({ visit, seen }) });
   }
 
   @Page('refused-requests/:attempt')
@@ -143,7 +148,7 @@ export class DefencePages {
     const isMine = viewer.parties.includes(row.party);
     const catalogue = isMine ? custody.material.list({ limit: MOST_MATERIALS }).rows : [];
     const open = new Set(
-      requestableMaterials(
+      listRequestableMaterials(
         row.party,
         catalogue.map(({ key }) => key),
         governance,
@@ -159,14 +164,14 @@ export class DefencePages {
       stuff: materialInSentence(visit, custody, row.material),
       what: describeMaterialAmount(visit, custody, row),
       rules: describeBlockingRules(visit, onRecord, governance, before.tables),
-      cases: await casesOnRefusal(visit, row),
+      cases: await renderRefusalCases(visit, row),
     };
     const marks = [{ at: row.since, title: visit.words.defence.asked, time: row.at }];
     return this.pages.show(visit, {
       title: visit.words.defence.refusedTitle,
       section: 'defence',
       marks,
-      replay: await this.histories.replay(visit, row.key),
+      replay: await this.histories.loadReplayControls(visit, row.key),
       main: RefusalPage({ visit, seen }),
     });
   }
@@ -179,7 +184,7 @@ export class DefencePages {
     const report = findSabotageReport(defence, viewer, this.secrets, id, { limit: 100 }) ?? notFound('sabotage', id);
     const hasCorroborated =
       viewer.person !== undefined && defence.corroboration.get(corroborationKey(id, viewer.person)) !== undefined;
-    const evidence = maySee(viewer, ['community']) ? evidenceOf(defence, report) : [];
+    const evidence = maySee(viewer, ['community']) ? listReportEvidence(defence, report) : [];
     const marks = report.corroborators.rows.map(({ since, by, at }) => ({
       at: since,
       title: visit.name(by),
@@ -191,8 +196,8 @@ export class DefencePages {
       title: visit.words.defence.sabotageAt({ facility: visit.name(report.facility) }),
       section: 'defence',
       marks,
-      replay: await this.histories.replay(visit, id),
-      main: ReportPage({ visit, seen }),
+      replay: await this.histories.loadReplayControls(visit, id),
+      main: SabotageReportPage({ visit, seen }),
     });
   }
 
@@ -214,7 +219,7 @@ export class DefencePages {
       sabotage: row.key,
       position: row.since,
       facility: visit.name(row.facility),
-      statement: excerpt(row.statement ?? ''),
+      statement: shortenToExcerpt(row.statement ?? ''),
       reportedAt: row.reportedAt,
       isConfirmed: row.state === 'confirmed',
       missing: row.needed - row.corroborations,
@@ -242,7 +247,7 @@ export class DefencePages {
       say,
     } = visit;
     const [first] = await this.lookups.lastDays(visit, WEEK);
-    const refused = attemptCountsSince(attemptCountsFor(defence, viewer), first?.before ?? []).reduce(
+    const refused = subtractAttemptCounts(listVisibleAttemptCounts(defence, viewer), first?.before ?? []).reduce(
       (sum, { all }) => sum + all,
       0,
     );
@@ -251,7 +256,7 @@ export class DefencePages {
     const isOwn = !maySee(viewer, ['community']);
     const none = [isOwn ? words.noneOfYours : words.noneThisWeek];
     const stopped = isOwn ? 0 : await this.trends.deniedOffersSince(first?.begins ?? 0, visit.position);
-    const incident = await incidentHeadline(visit);
+    const incident = await buildIncidentHeadline(visit);
     const calm = stopped > 0 || incident.length > 0 ? [] : [none];
     return [
       ...incident,

@@ -5,7 +5,7 @@ import { newCasePath } from '#history/cases/pages/subject.ts';
 import { Pager } from '#web/kit/pager.tsx';
 import type { RuleLink } from '#web/kit/rules.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
-import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
+import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export type DeniedOfferItem = DeniedOfferRow & { readonly what: string; readonly rules: readonly RuleLink[] };
@@ -43,7 +43,7 @@ export function DeniedOffersPage({ visit, page }: { readonly visit: Visit; reado
                 {!visit.isPast && <a href={newCasePath({ refusal: key })}>{words.cases.dispute.refusal}</a>}
                 <a href={visit.to(`/case-files/refusal/${key}`)}>{words.caseFiles.link.download}</a>
               </p>
-              <QuoteThis visit={visit} kind="refusal" subject={key} />
+              <QuoteThisButton visit={visit} kind="refusal" subject={key} />
             </li>
           ))}
         </ul>

@@ -6,13 +6,13 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { TheftList, type TheftsPageProps } from '#custody/heaps/pages/thefts.page.tsx';
-import { summaryPath } from '../../siphoning/pages/summary-names.ts';
-import { LatestReports } from '../../siphoning/pages/reports.page.tsx';
-import { Summaries, type SummariesData } from '../../siphoning/pages/summaries.page.tsx';
+import { partySummaryPath } from '../../siphoning/pages/summary-names.ts';
+import { LatestReportedAttempts } from '../../siphoning/pages/reports.page.tsx';
+import { PartySummariesSection, type SummariesData } from '../../siphoning/pages/summaries.page.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { RefusedShown } from '#web/today/outside.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
-import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
+import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export interface ReportRow {
@@ -99,7 +99,7 @@ function RefusedRequestTable({ visit, refused, party }: RefusedProps) {
               <tr>
                 <th scope="row">
                   <a href={visit.to(`/refused-requests/${row.attempt}`)}>
-                    {row.material}, {visit.amount(row.quantity)}
+                    {row.material}, {visit.formatQuantity(row.quantity)}
                   </a>
                 </th>
                 <td>{visit.name(row.party)}</td>
@@ -118,7 +118,10 @@ function RefusedRequestTable({ visit, refused, party }: RefusedProps) {
   );
 }
 
-/** A page with only the refused requests, used for one party's list and for later pages. */
+/**
+ * A page with only the table of refused requests. It is shown when the list is filtered by party, or paged beyond the
+ * overview's latest rows.
+ */
 export function RefusedRequestsPage(props: RefusedProps) {
   const { visit, party, refused } = props;
   const { defence, frame, siphoning } = visit.words;
@@ -132,7 +135,7 @@ export function RefusedRequestsPage(props: RefusedProps) {
       </h1>
       {party !== undefined && refused.rows.length > 0 && (
         <p class="foot">
-          <a href={visit.to(summaryPath(party))}>{siphoning.fromParty}</a>
+          <a href={visit.to(partySummaryPath(party))}>{siphoning.fromParty}</a>
         </p>
       )}
       <section class="lead">
@@ -163,7 +166,7 @@ function DefenceLinks({ visit }: { readonly visit: Visit }) {
   );
 }
 
-export function OverviewPage({ visit, seen }: { readonly visit: Visit; readonly seen: OverviewSeen }) {
+export function DefenceOverviewPage({ visit, seen }: { readonly visit: Visit; readonly seen: OverviewSeen }) {
   const { defence, custody } = visit.words;
   const { headline, incidents, summaries, attempts, reports, taken, refused } = seen;
   const isInside = maySeeAllParties(visit.viewer);
@@ -179,9 +182,9 @@ export function OverviewPage({ visit, seen }: { readonly visit: Visit; readonly 
       {incidents}
       <DefenceLinks visit={visit} />
       <div class="two">
-        {(isInside || summaries.shown.length > 0) && <Summaries visit={visit} {...summaries} />}
+        {(isInside || summaries.shown.length > 0) && <PartySummariesSection visit={visit} {...summaries} />}
         <div>
-          {isInside && <LatestReports visit={visit} names={summaries.names} page={attempts} />}
+          {isInside && <LatestReportedAttempts visit={visit} names={summaries.names} page={attempts} />}
           {(visit.viewer.member || reports.length > 0) && <SabotageReportList visit={visit} reports={reports} />}
           {taken.page.rows.length > 0 && (
             <Section title={custody.heaps.thefts.title}>
@@ -192,7 +195,7 @@ export function OverviewPage({ visit, seen }: { readonly visit: Visit; readonly 
       </div>
       <Section id="refused" title={defence.refused}>
         <RefusedRequestTable visit={visit} refused={refused} />
-        <QuoteThis visit={visit} kind="total" subject="refusals" />
+        <QuoteThisButton visit={visit} kind="total" subject="refusals" />
       </Section>
       {visit.viewer.member && (
         <p>

@@ -1,19 +1,19 @@
 import type { VNode } from 'preact';
 import type { RefusedRequest } from '../index.ts';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
-import { excerpt } from '#web/kit/excerpt.ts';
-import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
+import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
-import { Roll } from '#web/kit/roll.tsx';
+import { RollBarWithCounts } from '#web/kit/roll.tsx';
 import { RequestMaterialLink } from '#custody/handovers/pages/ask-link.tsx';
-import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
+import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { RuleShown } from './refusal.ts';
 
 export interface RefusalSeen {
   readonly row: RefusedRequest;
-  /** The material's name, as used within a sentence. `what` adds the amount. */
+  /** The material's name, as used within a sentence. */
   readonly stuff: string;
   readonly what: string;
   readonly rules: readonly RuleShown[];
@@ -34,13 +34,15 @@ function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: Ru
       <h2>
         {defence.rule} <a href={visit.to(rule.to)}>{rule.title}</a>
       </h2>
-      {rule.prose !== '' && <p class="big quote">{visit.words.people.said({ text: excerpt(rule.prose, 320) })}</p>}
+      {rule.prose !== '' && (
+        <p class="big quote">{visit.words.people.said({ text: shortenToExcerpt(rule.prose, 320) })}</p>
+      )}
       {rule.says.map((one) => (
         <p>{one}</p>
       ))}
       {rule.vote && (
         <>
-          {rule.vote.bar && <Roll visit={visit} vote={rule.vote.bar} />}
+          {rule.vote.bar && <RollBarWithCounts visit={visit} vote={rule.vote.bar} />}
           <p>
             {defence.decidedOn({ day: say.day(rule.vote.decidedAt), days: rule.vote.days })}{' '}
             <a href={visit.to(rule.vote.to)}>{defence.checkCount}</a>
@@ -52,7 +54,13 @@ function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: Ru
 }
 
 /** Shows what the party could request instead, and how it can challenge the rule. */
-function Alternatives({ visit, instead }: { readonly visit: Visit; readonly instead: RefusalSeen['instead'] }) {
+function AlternativesToRefusedRequest({
+  visit,
+  instead,
+}: {
+  readonly visit: Visit;
+  readonly instead: RefusalSeen['instead'];
+}) {
   const {
     words: { defence },
   } = visit;
@@ -64,7 +72,7 @@ function Alternatives({ visit, instead }: { readonly visit: Visit; readonly inst
         <ul class="stuff">
           {instead.map(({ code, name }) => (
             <li>
-              <Swatch code={code} />
+              <MaterialSwatch code={code} />
               {name}
             </li>
           ))}
@@ -107,7 +115,7 @@ export function RefusalPage({ visit, seen }: { readonly visit: Visit; readonly s
         )}{' '}
         · <a href={visit.to(`/defence?party=${row.party}`)}>{defence.allOf({ party })}</a>
       </p>
-      <QuoteThis visit={visit} kind="refusal" subject={row.key} />
+      <QuoteThisButton visit={visit} kind="refusal" subject={row.key} />
       <div class={isMine ? 'two' : 'lead'}>
         <div>
           {rules.map((rule) => (
@@ -118,7 +126,7 @@ export function RefusalPage({ visit, seen }: { readonly visit: Visit; readonly s
         </div>
         {isMine && (
           <div>
-            <Alternatives visit={visit} instead={instead} />
+            <AlternativesToRefusedRequest visit={visit} instead={instead} />
           </div>
         )}
       </div>

@@ -15,7 +15,7 @@ export interface RuleShown {
   readonly prose: string;
   /** The wording of each clause that refused the request. */
   readonly says: readonly string[];
-  /** The vote that adopted the rule. Left out for a guardian's order. */
+  /** The vote that adopted the rule. Omitted if a guardian ordered it without a vote. */
   readonly vote?: {
     readonly to: string;
     readonly decidedAt: Instant;
@@ -53,7 +53,10 @@ function describeVote(
   };
 }
 
-/** `before` holds the governance tables just before the refusal, so that the rules are shown as they were then. */
+/**
+ * Describes the protocols and barriers that blocked a request.
+ * @param before the governance tables just before the refusal, so that each rule is shown as it was then
+ */
 export function describeBlockingRules(
   visit: Visit,
   refusal: RecordedRefusal,

@@ -16,7 +16,7 @@ export async function requireGathering(visit: Visit): Promise<GatheringDetails &
   return { ...gathering, href: `/gatherings/${id}` };
 }
 
-async function siteOptions(visit: Visit, search: string | undefined): Promise<Named[]> {
+async function listSiteOptions(visit: Visit, search: string | undefined): Promise<Named[]> {
   if (!visit.viewer.member) return [];
   const places = sortByName((await visit.read(materialCustodyView)).place.scan()).map(({ key, name }) => ({
     id: key,
@@ -27,7 +27,7 @@ async function siteOptions(visit: Visit, search: string | undefined): Promise<Na
 
 const sharedFormOptions = {
   section: 'today',
-  pickers: { site: siteOptions },
+  pickers: { site: listSiteOptions },
   lists: { programme: objectListKind(PlannedItem, ['title', 'startsAt', 'endsAt', 'where']) },
   sample: (_: unknown, { now }: Visit) => ({ title: '?', where: '?', startsAt: now, endsAt: after(now, { hours: 1 }) }),
 } as const;

@@ -1,4 +1,4 @@
-// The page of a gathering: announcements first, then what is on now and next.
+// The page of a gathering: announcements first, then the programme.
 import type { ComponentChildren } from 'preact';
 import { isUpcomingOrRunning, type GatheringDetails, type TimedItem } from '../index.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
@@ -19,7 +19,7 @@ interface Props {
   readonly material: ComponentChildren;
 }
 
-function Announcements({ visit, gathering, organises }: Props) {
+function AnnouncementBanners({ visit, gathering, organises }: Props) {
   const { announcing, states } = visit.words.gatherings;
   const { key, cancelledBecause, announcements } = gathering;
   if (cancelledBecause !== null)
@@ -31,7 +31,7 @@ function Announcements({ visit, gathering, organises }: Props) {
     );
   return (isUpcomingOrRunning(gathering) ? announcements : []).map(({ announcement, text, at }) => (
     <div class="announcement">
-      <p>{announcing.posted({ when: visit.when(at) })}</p>
+      <p>{announcing.posted({ when: visit.formatDayAndTime(at) })}</p>
       <UserText class="big">{text}</UserText>
       {organises && (
         <ActionButton
@@ -46,7 +46,7 @@ function Announcements({ visit, gathering, organises }: Props) {
   ));
 }
 
-function Items({ visit, items, isOn }: { visit: Visit; items: readonly TimedItem[]; isOn: boolean }) {
+function ProgrammeItemsByDay({ visit, items, isOn }: { visit: Visit; items: readonly TimedItem[]; isOn: boolean }) {
   const { say, words } = visit;
   const days = Map.groupBy(items, ({ startsAt }) => say.date(startsAt));
   return [...days].map(([day, ofDay]) => (
@@ -69,19 +69,19 @@ function Items({ visit, items, isOn }: { visit: Visit; items: readonly TimedItem
   ));
 }
 
-/** While the gathering is on, finished items are collapsed. */
-function Programme({ visit, gathering: { programme, state } }: Props) {
+/** The gathering's programme. While the gathering is running, finished items are collapsed. */
+function ProgrammeSection({ visit, gathering: { programme, state } }: Props) {
   const words = visit.words.gatherings;
   const isOn = state === 'on';
   const earlier = isOn ? programme.filter(({ timing }) => timing === 'over') : [];
   return (
     <Section title={words.programme}>
       {programme.length === 0 && <p class="soft">{words.noProgramme}</p>}
-      <Items visit={visit} items={programme.filter((item) => !earlier.includes(item))} isOn={isOn} />
+      <ProgrammeItemsByDay visit={visit} items={programme.filter((item) => !earlier.includes(item))} isOn={isOn} />
       {earlier.length > 0 && (
         <details>
           <summary>{words.earlier}</summary>
-          <Items visit={visit} items={earlier} isOn={isOn} />
+          <ProgrammeItemsByDay visit={visit} items={earlier} isOn={isOn} />
         </details>
       )}
     </Section>
@@ -128,7 +128,7 @@ export function GatheringPage(props: Props) {
         {where}
       </p>
       <ErrorSummary visit={visit} labels={{ text: words.announcing.label }} />
-      <Announcements {...props} />
+      <AnnouncementBanners {...props} />
       {description !== null && <UserText class="about">{description}</UserText>}
       {isToCome && (
         <p class="acts no-print">
@@ -144,7 +144,7 @@ export function GatheringPage(props: Props) {
       <div class="two">
         <div>
           {material}
-          <Programme {...props} />
+          <ProgrammeSection {...props} />
         </div>
         <div>
           {organises && <OrganiserTools {...props} />}
@@ -160,7 +160,7 @@ export function GatheringPage(props: Props) {
             </Section>
           )}
           {isToCome && visit.viewer.member && !organises && (
-            <p class="soft">{words.whoCan({ name: visit.nameFirst(by) })}</p>
+            <p class="soft">{words.whoCan({ name: visit.capitalisedName(by) })}</p>
           )}
         </div>
       </div>

@@ -2,20 +2,20 @@
 import { Controller } from '@nestjs/common';
 import { materialCustodyView } from '#custody';
 import { PostAnnouncement, TakeDownAnnouncement } from '../gathering.commands.ts';
-import { allGatherings, upcomingGatherings, gatheringsView, isUpcomingOrRunning, isOrganiser } from '../index.ts';
+import { listGatherings, listUpcomingGatherings, gatheringsView, isUpcomingOrRunning, isOrganiser } from '../index.ts';
 import { MaterialReports } from '../material.service.ts';
 import { Acting, Command, ForLinkedPersons, type Html, type SeeOther } from '#http';
 import { maySee } from '#kernel';
-import { helpSection } from '../../calls-for-help/pages/section.tsx';
+import { renderCallsForHelpSection } from '../../calls-for-help/pages/section.tsx';
 import { Forms } from '#web/forms.ts';
-import { livePageSection } from '#chronicle/live/pages/section.tsx';
+import { renderLivePageSection } from '#chronicle/live/pages/section.tsx';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { requireGathering } from './gathering.forms.ts';
 import { GatheringPage } from './gathering.page.tsx';
-import { ListPage } from './list.page.tsx';
+import { GatheringListPage } from './list.page.tsx';
 import { MaterialReportSection } from './material.tsx';
 
 @Controller('gatherings')
@@ -31,8 +31,8 @@ export class GatheringPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { now, query, words } = visit;
     const tables = await visit.read(gatheringsView);
-    const all = allGatherings(tables, now, { after: query['cursor'] || undefined });
-    const main = ListPage({ visit, ahead: upcomingGatherings(tables, now), all });
+    const all = listGatherings(tables, now, { after: query['cursor'] || undefined });
+    const main = GatheringListPage({ visit, ahead: listUpcomingGatherings(tables, now), all });
     return this.pages.show(visit, { title: words.gatherings.title, section: 'today', main });
   }
 
@@ -41,8 +41,8 @@ export class GatheringPages {
     const gathering = await requireGathering(visit);
     const { key, title, state } = gathering;
     const organises = isOrganiser(visit.viewer, gathering) && isUpcomingOrRunning(gathering) && !visit.isPast;
-    const help = await helpSection(visit, { occasion: 'gathering', subject: key, mayCall: organises });
-    const live = await livePageSection(visit, {
+    const help = await renderCallsForHelpSection(visit, { occasion: 'gathering', subject: key, mayCall: organises });
+    const live = await renderLivePageSection(visit, {
       occasion: 'gathering',
       page: key,
       isAhead: isUpcomingOrRunning(gathering),
@@ -60,7 +60,7 @@ export class GatheringPages {
       title,
       section: 'today',
       scripts: ['share'],
-      replay: await this.histories.replay(visit, key),
+      replay: await this.histories.loadReplayControls(visit, key),
       main: GatheringPage({ visit, gathering, organises, help: [live, help], material }),
     });
   }

@@ -1,6 +1,6 @@
 // The list of gatherings, and the gatherings section of the Today page.
 import type { VNode } from 'preact';
-import { upcomingGatherings, gatheringsView, type GatheringDetails } from '../index.ts';
+import { listUpcomingGatherings, gatheringsView, type GatheringDetails } from '../index.ts';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
@@ -15,7 +15,13 @@ export function formatGatheringTimes({ say }: Visit, { startsAt, endsAt }: Gathe
   return `${say.moment(startsAt)} – ${isOneDay ? say.end.time(endsAt) : say.end.moment(endsAt)}`;
 }
 
-function Items({ visit, gatherings }: { readonly visit: Visit; readonly gatherings: readonly GatheringDetails[] }) {
+function GatheringList({
+  visit,
+  gatherings,
+}: {
+  readonly visit: Visit;
+  readonly gatherings: readonly GatheringDetails[];
+}) {
   const { states } = visit.words.gatherings;
   return (
     <ul class="news gatherings">
@@ -33,12 +39,12 @@ function Items({ visit, gatherings }: { readonly visit: Visit; readonly gatherin
   );
 }
 
-export async function gatheringsOnToday(visit: Visit): Promise<VNode | null> {
-  const ahead = upcomingGatherings(await visit.read(gatheringsView), visit.now);
+export async function renderUpcomingGatheringsSection(visit: Visit): Promise<VNode | null> {
+  const ahead = listUpcomingGatherings(await visit.read(gatheringsView), visit.now);
   const { title, list } = visit.words.gatherings;
   return ahead.length === 0 ? null : (
     <Section title={title}>
-      <Items visit={visit} gatherings={ahead.slice(0, MOST_ON_TODAY)} />
+      <GatheringList visit={visit} gatherings={ahead.slice(0, MOST_ON_TODAY)} />
       <p class="foot">
         <a href={visit.to('/gatherings')}>{list.all}</a>
       </p>
@@ -52,7 +58,7 @@ interface Props {
   readonly all: Page<GatheringDetails>;
 }
 
-export function ListPage({ visit, ahead, all }: Props) {
+export function GatheringListPage({ visit, ahead, all }: Props) {
   const { title, list, plan } = visit.words.gatherings;
   const past = all.rows.filter(({ endsAt }) => endsAt <= visit.now);
   return (
@@ -69,11 +75,11 @@ export function ListPage({ visit, ahead, all }: Props) {
       )}
       <Section class="lead" title={list.ahead}>
         {ahead.length === 0 && <p class="soft">{list.none}</p>}
-        <Items visit={visit} gatherings={ahead} />
+        <GatheringList visit={visit} gatherings={ahead} />
       </Section>
       {past.length > 0 && (
         <Section class="lead" title={list.past}>
-          <Items visit={visit} gatherings={past} />
+          <GatheringList visit={visit} gatherings={past} />
         </Section>
       )}
       <Pager visit={visit} next={all.next} path="/gatherings" class="acts" button />

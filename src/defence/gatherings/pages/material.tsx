@@ -14,7 +14,7 @@ interface Props {
 
 export function MaterialReportSection({ visit, custody, site, report }: Props) {
   const { material: words } = visit.words.gatherings;
-  const part = (title: string, totals: readonly MaterialTotal[]) => (
+  const renderTotalsTable = (title: string, totals: readonly MaterialTotal[]) => (
     <>
       <h3>{title}</h3>
       {totals.length === 0 ? (
@@ -38,9 +38,9 @@ export function MaterialReportSection({ visit, custody, site, report }: Props) {
       <p class="soft">
         {site === null ? words.everywhere : words.at({ site: custody.place.get(site)?.name ?? visit.name(site) })}
       </p>
-      {part(words.cameIn, report.cameIn)}
-      {part(words.wentOut, report.wentOut)}
-      {part(words.refused, report.refused)}
+      {renderTotalsTable(words.cameIn, report.cameIn)}
+      {renderTotalsTable(words.wentOut, report.wentOut)}
+      {renderTotalsTable(words.refused, report.refused)}
       {report.refusals > 0 && (
         <p class="foot">
           <a href={visit.to('/defence')}>{words.refusals({ count: report.refusals })}</a>

@@ -6,10 +6,10 @@ import type { Visit } from '#web/visit.ts';
 /** The default emergency number. Mobile phones connect it to the emergency services in most countries. */
 export const DEFAULT_EMERGENCY_NUMBER = '112';
 
-/** The zero in `+49 (0)30` is not dialled. */
+/** Turns a phone number into a `tel:` link. Drops the `(0)` in numbers like `+49 (0)30`, because it is not dialled. */
 const toTelUrl = (number: string): string => `tel:${number.replace(/^(\+\d+\s*)\(0\)/, '$1').replace(/[^\d+]/g, '')}`;
 
-export function EmergencyCall({ visit, number }: { readonly visit: Visit; readonly number: string | null }) {
+export function EmergencyCallButton({ visit, number }: { readonly visit: Visit; readonly number: string | null }) {
   const { advice } = visit.words.incidents;
   return (
     <div class="emergency">
@@ -21,7 +21,7 @@ export function EmergencyCall({ visit, number }: { readonly visit: Visit; readon
   );
 }
 
-export const FireCall = ({ visit, number }: { readonly visit: Visit; readonly number: string | null }) => (
+export const FireBrigadeCallButton = ({ visit, number }: { readonly visit: Visit; readonly number: string | null }) => (
   <ButtonLink variant="secondary" wide href={toTelUrl(number ?? DEFAULT_EMERGENCY_NUMBER)}>
     {visit.words.incidents.advice.fire({ number: number ?? DEFAULT_EMERGENCY_NUMBER })}
   </ButtonLink>
@@ -33,7 +33,7 @@ interface Props {
   readonly plan?: PlanRow | undefined;
 }
 
-export function Advice({ visit, kind, plan }: Props) {
+export function FirstStepAdvice({ visit, kind, plan }: Props) {
   const { advice } = visit.words.incidents;
   const { firstStep = null, call = null, phone = null } = plan ?? {};
   return (

@@ -2,7 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { RaiseAlarm } from '../incident.commands.ts';
-import { emergencyNumber, incidentsView, type Alarm } from '../index.ts';
+import { findEmergencyNumber, incidentsView, type Alarm } from '../index.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -27,9 +27,9 @@ export class AlarmPages {
     if (visit.isPast) return new SeeOther(visit.to('/incidents'));
     const [sites, id] = [await readSites(visit), visit.params['site']];
     const site = id === undefined ? undefined : sites.one(id);
-    // A label for an unknown site must still lead to the alarm buttons.
+    // If a scanned QR label names an unknown site, show the general alarm page instead of an error.
     if (id !== undefined && !site && visit.viewer.member) return new SeeOther('/alarm');
-    const number = emergencyNumber(await visit.read(incidentsView));
+    const number = findEmergencyNumber(await visit.read(incidentsView));
     return this.pages.show(visit, {
       title: visit.words.incidents.raise,
       section: 'defence',

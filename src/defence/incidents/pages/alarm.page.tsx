@@ -1,9 +1,10 @@
-// The page that an alarm label opens, with five buttons. The alarm island reveals the parts that start hidden.
+// The page with the five alarm buttons, which a site's QR label opens. Some parts start hidden, and the page's script
+// reveals them after a tap.
 import { ALARM_KINDS, type AlarmKind } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Advice, EmergencyCall, FireCall } from './advice.tsx';
+import { FirstStepAdvice, EmergencyCallButton, FireBrigadeCallButton } from './advice.tsx';
 import type { AlarmSite } from './sites.ts';
 
 interface Props {
@@ -29,7 +30,7 @@ function AfterTapPanel({ visit, site, others, number }: Props) {
   return (
     <div class="tapped" hidden>
       <div data-advice="number">
-        <EmergencyCall visit={visit} number={number} />
+        <EmergencyCallButton visit={visit} number={number} />
       </div>
       <div class="yours" role="alert">
         <h2 data-state="sending">{words.sending}</h2>
@@ -43,15 +44,15 @@ function AfterTapPanel({ visit, site, others, number }: Props) {
       </div>
       {ALARM_KINDS.map((kind) => (
         <div data-advice={kind}>
-          <Advice visit={visit} kind={kind} />
-          {kind === 'heat' && <FireCall visit={visit} number={number} />}
+          <FirstStepAdvice visit={visit} kind={kind} />
+          {kind === 'heat' && <FireBrigadeCallButton visit={visit} number={number} />}
         </div>
       ))}
       {(site ? [site] : others).map(
         ({ ids, plan }) =>
           plan && (
             <div data-advice="plan" data-sites={ids.join(' ')}>
-              <Advice visit={visit} kind="other" plan={plan} />
+              <FirstStepAdvice visit={visit} kind="other" plan={plan} />
             </div>
           ),
       )}
@@ -64,7 +65,7 @@ function AfterTapPanel({ visit, site, others, number }: Props) {
   );
 }
 
-function Buttons({ visit, site }: Props) {
+function AlarmButtons({ visit, site }: Props) {
   return (
     <PostForm action={site ? `/alarm/${site.key}` : '/alarm'} class="tap">
       {ALARM_KINDS.map((kind) => (
@@ -88,7 +89,7 @@ export function AlarmPage(props: Props) {
         <h1>
           <b>{words.inDanger}</b>
         </h1>
-        <EmergencyCall visit={visit} number={number} />
+        <EmergencyCallButton visit={visit} number={number} />
         <p class="step">{words.membersOnly}</p>
         {visit.viewer.person === undefined && (
           <ButtonLink variant="secondary" wide href={visit.signInPath}>
@@ -119,7 +120,7 @@ export function AlarmPage(props: Props) {
         <b>{words.question}</b>
       </h1>
       <p>{words.oneTap}</p>
-      <Buttons {...props} />
+      <AlarmButtons {...props} />
     </div>
   );
 }

@@ -2,7 +2,7 @@
 import { assertMembersOnly } from '#governance';
 import { notFound } from '#http';
 import { CloseFalseAlarm, CloseIncident, SaveAlarmPlan, SetEmergencyNumber } from '../incident.commands.ts';
-import { emergencyNumber, incidentsView } from '../index.ts';
+import { findEmergencyNumber, incidentsView } from '../index.ts';
 import { defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { searchMembers } from '#web/kit/members.ts';
@@ -51,7 +51,7 @@ export const emergencyNumberForm = commandForm(SetEmergencyNumber, {
   section: 'defence',
   async subject(visit) {
     assertMembersOnly(visit.viewer);
-    const number = emergencyNumber(await visit.read(incidentsView)) ?? DEFAULT_EMERGENCY_NUMBER;
+    const number = findEmergencyNumber(await visit.read(incidentsView)) ?? DEFAULT_EMERGENCY_NUMBER;
     return { title: visit.words.incidents.plans.title, href: '/incidents/plans', number };
   },
   text: (words) => words.incidents.emergency,

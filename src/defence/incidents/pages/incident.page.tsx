@@ -4,12 +4,12 @@ import type { EvidenceRow } from '../../defence-log/index.ts';
 import type { AlarmRow, IncidentRow, NoteRow } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
-import { Attachment } from '#web/kit/file.tsx';
+import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Advice, EmergencyCall, FireCall } from './advice.tsx';
+import { FirstStepAdvice, EmergencyCallButton, FireBrigadeCallButton } from './advice.tsx';
 import type { AlarmSite } from './sites.ts';
 import { describeAlarmKinds } from './subject.ts';
 
@@ -23,22 +23,25 @@ interface Props {
   readonly fileOf: (hash: string) => EvidenceRow | undefined;
   readonly mayClose: boolean;
   readonly mayDismiss: boolean;
-  /** Slots filled by other features: who was reached by the alert, and sections for the wide and narrow columns. */
+  /**
+   * Rendered by the alerts feature: who has been reached. `wide` and `narrow` are other features' sections for the
+   * page's two columns.
+   */
   readonly reached: ComponentChildren;
   readonly wide: ComponentChildren;
   readonly narrow: ComponentChildren;
 }
 
-function FirstStep({ visit, row, site, number }: Props) {
+function FirstStepSection({ visit, row, site, number }: Props) {
   return (
     <Section class="night" title={visit.words.incidents.advice.title}>
-      <Advice visit={visit} kind={row.kinds.includes('hurt') ? 'hurt' : row.kind} plan={site?.plan} />
-      {row.kinds.includes('heat') && <FireCall visit={visit} number={number} />}
+      <FirstStepAdvice visit={visit} kind={row.kinds.includes('hurt') ? 'hurt' : row.kind} plan={site?.plan} />
+      {row.kinds.includes('heat') && <FireBrigadeCallButton visit={visit} number={number} />}
     </Section>
   );
 }
 
-function Outcome({ visit, row, site }: Props) {
+function IncidentOutcomeSection({ visit, row, site }: Props) {
   const { outcome: words } = visit.words.incidents;
   if (row.state === 'open') return null;
   const details: readonly (readonly [string, string | null])[] =
@@ -76,9 +79,9 @@ function AlarmEntry({ visit, alarm }: { readonly visit: Visit; readonly alarm: A
   return (
     <li>
       {sabotage === null ? (
-        <b>{words.raised({ name: visit.nameFirst(by), what: kinds[kind] })}</b>
+        <b>{words.raised({ name: visit.capitalisedName(by), what: kinds[kind] })}</b>
       ) : (
-        <a href={visit.to(`/sabotage/${sabotage}`)}>{words.reported({ name: visit.nameFirst(by) })}</a>
+        <a href={visit.to(`/sabotage/${sabotage}`)}>{words.reported({ name: visit.capitalisedName(by) })}</a>
       )}
       <span>
         {visit.say.dayAndTime(at)}. {tappedAt !== null && `${words.late({ when: visit.say.dayAndTime(tappedAt) })} `}
@@ -97,13 +100,13 @@ function NoteEntry({ visit, fileOf, note: { by, at, text, evidence } }: Props & 
         <EvidenceList visit={visit} files={evidence.flatMap((hash) => fileOf(hash) ?? [])} isCredited />
       )}
       <span>
-        {visit.nameFirst(by)}, {visit.say.dayAndTime(at)}
+        {visit.capitalisedName(by)}, {visit.say.dayAndTime(at)}
       </span>
     </li>
   );
 }
 
-function Timeline(props: Props) {
+function IncidentTimeline(props: Props) {
   const { visit, row, alarms, notes } = props;
   const { known: words } = visit.words.incidents;
   const entries = [...alarms, ...notes].toSorted((a, b) => a.since - b.since);
@@ -117,7 +120,7 @@ function Timeline(props: Props) {
       {!visit.isPast && visit.viewer.member && (row.state === 'open' || visit.refused) && (
         <PostForm action={`/incidents/${row.key}/notes`}>
           <Field visit={visit} name="text" label={row.location === null ? words.textAndPlace : words.text} rows={3} />
-          <Attachment visit={visit} label={words.photo} />
+          <EvidenceUploadField visit={visit} label={words.photo} />
           <div class="acts">
             <button class="btn line">{words.add}</button>
           </div>
@@ -127,7 +130,7 @@ function Timeline(props: Props) {
   );
 }
 
-function CloseActions({ visit, row, mayClose, mayDismiss }: Props) {
+function CloseIncidentButtons({ visit, row, mayClose, mayDismiss }: Props) {
   const { closing: words, close, falseAlarm } = visit.words.incidents;
   if (row.state !== 'open' || visit.isPast) return null;
   return (
@@ -155,7 +158,7 @@ export function IncidentPage(props: Props) {
   const isOpen = row.state === 'open';
   return (
     <div class="incident">
-      {isOpen && row.kinds.includes('hurt') && <EmergencyCall visit={visit} number={number} />}
+      {isOpen && row.kinds.includes('hurt') && <EmergencyCallButton visit={visit} number={number} />}
       <p class="when">
         <a href={visit.to('/incidents')}>{words.title}</a> ·{' '}
         {site && (
@@ -173,13 +176,13 @@ export function IncidentPage(props: Props) {
       <ErrorSummary visit={visit} labels={{ text: words.known.text, evidence: words.known.photo }} />
       <div class="two">
         <div>
-          {isOpen ? <FirstStep {...props} /> : <Outcome {...props} />}
+          {isOpen ? <FirstStepSection {...props} /> : <IncidentOutcomeSection {...props} />}
           {props.wide}
         </div>
         <div>
           {props.narrow}
-          <Timeline {...props} />
-          <CloseActions {...props} />
+          <IncidentTimeline {...props} />
+          <CloseIncidentButtons {...props} />
         </div>
       </div>
     </div>

@@ -5,20 +5,27 @@ import { defenceLogView } from '../../defence-log/index.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { AddIncidentNote, CloseFalseAlarm, CloseIncident } from '../incident.commands.ts';
-import { incidentAlarms, emergencyNumber, incidentsView, listIncidents, incidentNotes, planSiteIds } from '../index.ts';
+import {
+  listIncidentAlarms,
+  findEmergencyNumber,
+  incidentsView,
+  listIncidents,
+  listIncidentNotes,
+  alarmPlanLookupIds,
+} from '../index.ts';
 import { defined } from '#kernel';
 import { AlertReach } from '#personal/alerts/pages/reached.tsx';
-import { helpSection } from '../../calls-for-help/pages/section.tsx';
+import { renderCallsForHelpSection } from '../../calls-for-help/pages/section.tsx';
 import { Forms } from '#web/forms.ts';
-import { livePageSection } from '#chronicle/live/pages/section.tsx';
+import { renderLivePageSection } from '#chronicle/live/pages/section.tsx';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
-import { responseSections } from '../../response/pages/sections.tsx';
+import { renderResponseSections } from '../../response/pages/sections.tsx';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { IncidentPage } from './incident.page.tsx';
-import { ListPage } from './list.page.tsx';
-import { PlansPage } from './plans.page.tsx';
+import { IncidentListPage } from './list.page.tsx';
+import { AlarmPlansPage } from './plans.page.tsx';
 import { readSites } from './sites.ts';
 import { requireIncident } from './subject.ts';
 
@@ -38,7 +45,7 @@ export class IncidentPages {
     const { viewer, query, words } = visit;
     assertMembersOnly(viewer);
     const tables = await visit.read(incidentsView);
-    const main = ListPage({
+    const main = IncidentListPage({
       visit,
       open: listIncidents(tables, viewer, { state: 'open' }, { limit: MOST_OPEN }).rows,
       all: listIncidents(tables, viewer, {}, defined({ after: query['cursor'] || undefined })),
@@ -50,11 +57,11 @@ export class IncidentPages {
   async plans(@Visiting() visit: Visit): Promise<Html> {
     assertMembersOnly(visit.viewer);
     const [sites, id] = [await readSites(visit), visit.query['site']];
-    const main = PlansPage({
+    const main = AlarmPlansPage({
       visit,
       sites: id === undefined ? sites.all() : [sites.one(id) ?? notFound('place', id)],
       isOne: id !== undefined,
-      number: emergencyNumber(await visit.read(incidentsView)),
+      number: findEmergencyNumber(await visit.read(incidentsView)),
     });
     const { title } = visit.words.incidents.plans;
     return this.pages.show(visit, { title, section: 'defence', scripts: ['print', 'alarm-copy'], main });
@@ -66,29 +73,37 @@ export class IncidentPages {
     if (person === undefined) return new SeeOther(visit.signInPath);
     const { row, title } = await requireIncident(visit);
     const [tables, defence] = [await visit.read(incidentsView), await visit.read(defenceLogView)];
-    const may = async (command: object, sample: object): Promise<boolean> =>
+    const mayRunCommand = async (command: object, sample: object): Promise<boolean> =>
       row.state === 'open' &&
       !visit.isPast &&
-      !(await this.commands.refusalOf(Object.assign(command, { incident: row.key }, sample), person));
-    const { countdown, tasks, hold } = await responseSections(visit, row);
-    const help = await helpSection(visit, { occasion: 'incident', subject: row.key, mayCall: row.state === 'open' });
-    const live = await livePageSection(visit, { occasion: 'incident', page: row.key, isAhead: row.state === 'open' });
-    const [site] = planSiteIds(row);
+      !(await this.commands.previewRejection(Object.assign(command, { incident: row.key }, sample), person));
+    const { countdown, tasks, hold } = await renderResponseSections(visit, row);
+    const help = await renderCallsForHelpSection(visit, {
+      occasion: 'incident',
+      subject: row.key,
+      mayCall: row.state === 'open',
+    });
+    const live = await renderLivePageSection(visit, {
+      occasion: 'incident',
+      page: row.key,
+      isAhead: row.state === 'open',
+    });
+    const [site] = alarmPlanLookupIds(row);
     const main = IncidentPage({
       visit,
       row,
       site: site === undefined ? undefined : (await readSites(visit)).one(site),
-      number: emergencyNumber(tables),
-      alarms: incidentAlarms(tables, row),
-      notes: incidentNotes(tables, row, visit.open),
+      number: findEmergencyNumber(tables),
+      alarms: listIncidentAlarms(tables, row),
+      notes: listIncidentNotes(tables, row, visit.open),
       fileOf: (hash) => defence.evidence.get(hash),
-      mayClose: await may(new CloseIncident(), { cause: '?' }),
-      mayDismiss: await may(new CloseFalseAlarm(), { reason: '?' }),
+      mayClose: await mayRunCommand(new CloseIncident(), { cause: '?' }),
+      mayDismiss: await mayRunCommand(new CloseFalseAlarm(), { reason: '?' }),
       reached: AlertReach({ visit, alerts: await visit.read(alertsView), subject: row.key }),
       wide: [countdown, tasks],
       narrow: [hold, help, live],
     });
-    const replay = await this.histories.replay(visit, row.key);
+    const replay = await this.histories.loadReplayControls(visit, row.key);
     return this.pages.show(visit, { title, section: 'defence', scripts: ['countdown'], replay, main });
   }
 

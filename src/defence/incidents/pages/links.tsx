@@ -7,29 +7,29 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { linkTo } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { IncidentItems, RaiseButton } from './list.page.tsx';
+import { IncidentList, RaiseAlarmButton } from './list.page.tsx';
 import { incidentTitle } from './subject.ts';
 
 const MOST_SHOWN = 5;
 
 /** Picks one open incident for a headline, preferring one with an injury. */
-export async function incidentHeadline(visit: Visit): Promise<readonly Sentence[]> {
+export async function buildIncidentHeadline(visit: Visit): Promise<readonly Sentence[]> {
   if (!maySeeIncidents(visit.viewer)) return [];
   const { rows } = listIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' }, {});
   const row = rows.find(({ kinds }) => kinds.includes('hurt')) ?? rows[0];
   return row ? [[linkTo(visit.to(`/incidents/${row.key}`))(incidentTitle(visit, row), 'strong'), '.']] : [];
 }
 
-export async function openIncidentsSection(visit: Visit): Promise<ComponentChildren> {
+export async function renderOpenIncidentsSection(visit: Visit): Promise<ComponentChildren> {
   if (!maySeeIncidents(visit.viewer)) return null;
   const { incidents: words } = visit.words;
   const tables = await visit.read(incidentsView);
   const { rows } = listIncidents(tables, visit.viewer, { state: 'open' }, { limit: MOST_SHOWN });
   return (
     <Section class="lead" title={words.list.heading({ count: tables.incident.count({ state: 'open' }) })}>
-      <IncidentItems visit={visit} rows={rows} />
+      <IncidentList visit={visit} rows={rows} />
       <p class="acts">
-        <RaiseButton visit={visit} />
+        <RaiseAlarmButton visit={visit} />
         <a href={visit.to('/incidents')}>{words.list.all}</a>
       </p>
       <script type="module" src={assetPath('alarm-copy.island.js')} />

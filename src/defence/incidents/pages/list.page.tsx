@@ -2,13 +2,13 @@
 import type { IncidentRow } from '../index.ts';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { excerpt } from '#web/kit/excerpt.ts';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { incidentTitle } from './subject.ts';
 
-export function IncidentItems({ visit, rows }: { readonly visit: Visit; readonly rows: readonly IncidentRow[] }) {
+export function IncidentList({ visit, rows }: { readonly visit: Visit; readonly rows: readonly IncidentRow[] }) {
   const { states, list } = visit.words.incidents;
   return (
     <ul class="news">
@@ -19,7 +19,7 @@ export function IncidentItems({ visit, rows }: { readonly visit: Visit; readonly
           </a>
           <span>
             {list.raisedBy({ name: visit.name(row.by), when: visit.say.dayAndTime(row.openedAt) })}{' '}
-            {row.cause !== null && `${states[row.state]}: ${excerpt(row.cause, 140)}`}
+            {row.cause !== null && `${states[row.state]}: ${shortenToExcerpt(row.cause, 140)}`}
           </span>
         </li>
       ))}
@@ -27,7 +27,7 @@ export function IncidentItems({ visit, rows }: { readonly visit: Visit; readonly
   );
 }
 
-export function RaiseButton({ visit }: { readonly visit: Visit }) {
+export function RaiseAlarmButton({ visit }: { readonly visit: Visit }) {
   return visit.isPast ? null : (
     <ButtonLink class="raise" href="/alarm">
       {visit.words.incidents.raise}
@@ -41,7 +41,7 @@ interface Props {
   readonly all: Page<IncidentRow>;
 }
 
-export function ListPage({ visit, open, all }: Props) {
+export function IncidentListPage({ visit, open, all }: Props) {
   const { list: words, plans } = visit.words.incidents;
   const closed = all.rows.filter(({ state }) => state !== 'open');
   return (
@@ -50,18 +50,18 @@ export function ListPage({ visit, open, all }: Props) {
         <b>{words.heading({ count: open.length })}</b>
       </h1>
       <p class="acts">
-        <RaiseButton visit={visit} />
+        <RaiseAlarmButton visit={visit} />
       </p>
       <div class="two">
         <div>
           {open.length > 0 && (
             <Section title={words.open}>
-              <IncidentItems visit={visit} rows={open} />
+              <IncidentList visit={visit} rows={open} />
             </Section>
           )}
           <Section title={words.closed}>
             {closed.length === 0 && <p class="quote">{words.noneClosed}</p>}
-            <IncidentItems visit={visit} rows={closed} />
+            <IncidentList visit={visit} rows={closed} />
             <Pager visit={visit} next={all.next} path="/incidents" label={words.older} inline />
           </Section>
         </div>

@@ -1,7 +1,7 @@
 // The printable alarm labels, each shown with its site's alarm plan.
 import { ALARM_PLAN_ROLES } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { Qr } from '#web/kit/qr.tsx';
+import { QrCode } from '#web/kit/qr.tsx';
 import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { DEFAULT_EMERGENCY_NUMBER } from './advice.tsx';
@@ -18,12 +18,12 @@ interface Props {
 const mayEditPlans = ({ viewer, isPast }: Visit): boolean =>
   !isPast && ALARM_PLAN_ROLES.some((role) => viewer.roles.includes(role));
 
-function Label({ visit, number, name, path }: Props & { readonly name: string; readonly path: string }) {
+function PrintableAlarmLabel({ visit, number, name, path }: Props & { readonly name: string; readonly path: string }) {
   const { label } = visit.words.incidents;
   return (
     <div class="alarm-label">
       <h2>{label.heading}</h2>
-      <Qr text={visit.origin + path} label={label.code({ name })} isLasting />
+      <QrCode text={visit.origin + path} label={label.code({ name })} isLasting />
       <p>
         <b>{name}</b>
       </p>
@@ -32,7 +32,13 @@ function Label({ visit, number, name, path }: Props & { readonly name: string; r
   );
 }
 
-function SitePlan({ visit, site: { key, name, href, plan } }: { readonly visit: Visit; readonly site: AlarmSite }) {
+function AlarmPlanSummary({
+  visit,
+  site: { key, name, href, plan },
+}: {
+  readonly visit: Visit;
+  readonly site: AlarmSite;
+}) {
   const { plans: words, plan: form } = visit.words.incidents;
   const contacts = (plan?.contacts ?? []).map((person) => visit.name(person));
   const call = [plan?.call, plan?.phone].filter(Boolean).join(', ');
@@ -60,7 +66,7 @@ function SitePlan({ visit, site: { key, name, href, plan } }: { readonly visit: 
   );
 }
 
-export function PlansPage(props: Props) {
+export function AlarmPlansPage(props: Props) {
   const { visit, sites, isOne, number } = props;
   const { plans: words, title, emergency } = visit.words.incidents;
   return (
@@ -87,8 +93,8 @@ export function PlansPage(props: Props) {
       <div class="sheet">
         {sites.map((site) => (
           <section>
-            <SitePlan visit={visit} site={site} />
-            <Label {...props} name={site.name} path={`/alarm/${site.key}`} />
+            <AlarmPlanSummary visit={visit} site={site} />
+            <PrintableAlarmLabel {...props} name={site.name} path={`/alarm/${site.key}`} />
           </section>
         ))}
         {!isOne && (
@@ -100,7 +106,7 @@ export function PlansPage(props: Props) {
                 <a href={visit.to('/places')}>{words.places}</a>
               </p>
             </div>
-            <Label {...props} name={visit.community?.name ?? ''} path="/alarm" />
+            <PrintableAlarmLabel {...props} name={visit.community?.name ?? ''} path="/alarm" />
           </section>
         )}
       </div>

@@ -4,7 +4,7 @@ import { facilityById, materialCustodyView, productionView } from '#custody';
 import {
   incidentsView,
   findAlarmPlan,
-  planSiteIds,
+  alarmPlanLookupIds,
   maySeeIncidents,
   resolveSite,
   type PlanRow,
@@ -16,7 +16,7 @@ import type { Visit } from '#web/visit.ts';
 export interface AlarmSite {
   /** The facility's id, or the place's if there is no facility. */
   readonly key: string;
-  /** Every id that one of the site's labels may carry. */
+  /** Every id that a QR label for this site may carry: the facility's, its own place's, or both. */
   readonly ids: readonly string[];
   readonly name: string;
   readonly href: string;
@@ -26,7 +26,7 @@ export interface AlarmSite {
 export interface Sites {
   /** Returns undefined if the id is unknown or the reader is not a member. */
   one(id: string): AlarmSite | undefined;
-  /** Sorted by name. */
+  /** Lists every site, sorted by name. */
   all(): AlarmSite[];
 }
 
@@ -41,18 +41,18 @@ export async function readSites(visit: Visit): Promise<Sites> {
       return facility && { name: facility.name, place: facility.description?.place };
     },
   };
-  const one = (id: string): AlarmSite | undefined => {
+  const findSite = (id: string): AlarmSite | undefined => {
     const site = maySeeIncidents(viewer) ? resolveSite(id, lookup) : undefined;
     if (!site) return undefined;
     const { facility, place, location: name } = site;
-    const plan = findAlarmPlan(incidents, planSiteIds(site), visit.open);
+    const plan = findAlarmPlan(incidents, alarmPlanLookupIds(site), visit.open);
     if (facility === undefined) return { key: id, ids: [id], name, href: `/places/${id}`, plan };
     const ownPlace = place !== undefined && lookup.place(place)?.party === facility ? [place] : [];
     return { key: facility, ids: [facility, ...ownPlace], name, href: `/facilities/${facility}`, plan };
   };
-  const all = (): AlarmSite[] => {
+  const listSites = (): AlarmSite[] => {
     const rows = [...[...people.party.scan({ kind: 'facility' })].filter(isActiveParty), ...custody.place.scan()];
-    return sortByName(rows.flatMap(({ key }) => [one(key) ?? []].flat().filter((site) => site.key === key)));
+    return sortByName(rows.flatMap(({ key }) => [findSite(key) ?? []].flat().filter((site) => site.key === key)));
   };
-  return { one, all };
+  return { one: findSite, all: listSites };
 }

@@ -1,4 +1,4 @@
-// The reader's tasks that come from incidents.
+// One urgent task for each open incident that the reader may see.
 import { incidentsView, listIncidents } from '../index.ts';
 import type { ReadTasks } from '#web/tasks.ts';
 import { incidentTitle } from './subject.ts';

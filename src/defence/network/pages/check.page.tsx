@@ -8,7 +8,7 @@ import { refusalText } from '#web/frame/refused.tsx';
 import { Field, Select } from '#web/kit/form.tsx';
 import { listActiveParties } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
-import { lotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
+import { formatLotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
 import { explainRuleRefusal } from '#custody/enforcement/pages/refusal.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -24,7 +24,7 @@ interface Props {
   readonly checked: GateCheckDetails;
 }
 
-function reasonsFor({ visit, checked }: Props, { ground, to, refusal }: LotLeaving): readonly string[] {
+function explainGateAnswer({ visit, checked }: Props, { ground, to, refusal }: LotLeaving): readonly string[] {
   const { grounds } = visit.words.network.check;
   if (refusal) {
     const rejection = Rejection.fromJSON(refusal);
@@ -43,14 +43,14 @@ function reasonsFor({ visit, checked }: Props, { ground, to, refusal }: LotLeavi
   ];
 }
 
-function Lot({ leaving, ...props }: Props & { readonly leaving: LotLeaving }) {
+function CheckedLotItem({ leaving, ...props }: Props & { readonly leaving: LotLeaving }) {
   const { visit, checked } = props;
   const row = findLotUnchecked(checked.custody, leaving.lot);
   return (
     <li>
-      <a href={visit.to(`/lots/${leaving.lot}`)}>{lotName(visit, leaving.lot)}</a>
+      <a href={visit.to(`/lots/${leaving.lot}`)}>{formatLotName(visit, leaving.lot)}</a>
       {row && `: ${describeMaterialAmount(visit, checked.custody, row)}`}
-      {reasonsFor(props, leaving).map((reason) => (
+      {explainGateAnswer(props, leaving).map((reason) => (
         <p>{reason}</p>
       ))}
     </li>
@@ -84,7 +84,7 @@ function RecipientForm({ visit, checked }: Props) {
   );
 }
 
-function Answer(props: Props) {
+function GateAnswer(props: Props) {
   const { visit, checked } = props;
   const { check } = visit.words.network;
   const { answer, container, containerName, lots } = checked;
@@ -105,7 +105,7 @@ function Answer(props: Props) {
         {lots.length === 0 && <p>{check.emptyContainer}</p>}
         <ul class="news">
           {deciding.map((leaving) => (
-            <Lot {...props} leaving={leaving} />
+            <CheckedLotItem {...props} leaving={leaving} />
           ))}
         </ul>
         <RecipientForm {...props} />
@@ -114,7 +114,7 @@ function Answer(props: Props) {
   );
 }
 
-export function CheckPage({
+export function GateCheckPage({
   visit,
   result,
 }: {
@@ -138,7 +138,7 @@ export function CheckPage({
           <b>{refusalText(visit, result)}</b>
         </p>
       )}
-      {result && !isRefused && <Answer visit={visit} checked={result} />}
+      {result && !isRefused && <GateAnswer visit={visit} checked={result} />}
       <button class="btn tall" id="scan" type="button" hidden>
         {result ? check.scanNext : check.scan}
       </button>

@@ -5,7 +5,7 @@ import { PostForm, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { NetworkPageData } from './page-data.ts';
 
-export function Gates({ seen: { visit, all } }: { readonly seen: NetworkPageData }) {
+export function GatesSection({ seen: { visit, all } }: { readonly seen: NetworkPageData }) {
   const { gates: words, check } = visit.words.network;
   const { viewer, isPast } = visit;
   const { gates = [], others = [] } = Object.groupBy(all.values(), ({ gate }) => (gate ? 'gates' : 'others'));

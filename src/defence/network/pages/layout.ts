@@ -11,7 +11,7 @@ export interface Point {
 export interface Frame {
   readonly name: 'wide' | 'tall';
   readonly size: Point;
-  /** Half the width and height of the wall around the places. */
+  /** The map draws a wall around all the places. These are half its width and half its height. */
   readonly wall: Point;
   /** The space that a place and its name need. */
   readonly room: Point;
@@ -33,8 +33,11 @@ export interface Link {
   readonly loads: number;
 }
 
-/** A wide frame for desktops and a tall one for phones, where the names in the wide one would be too small to read. */
-export function framesFor(places: number): readonly Frame[] {
+/**
+ * Two map sizes: a wide one for desktops and a tall one for phones. On a phone, the names on the wide map would be too
+ * small to read.
+ */
+export function buildMapFrames(places: number): readonly Frame[] {
   const [wide, tall] = [Math.max(400, 340 + 14 * places), Math.max(380, 190 + 36 * places)];
   return [
     {
@@ -55,8 +58,8 @@ export function framesFor(places: number): readonly Frame[] {
 }
 
 /**
- * The wall's distance from the centre at an angle, relative to its half axes. The shape is a slightly uneven rounded
- * square.
+ * The distance from the map's centre to the wall drawn around the places, at an angle. 1 means half the wall's width or
+ * height. The wall is a slightly uneven rounded square.
  */
 const wallRadius = (angle: number): number =>
   (Math.abs(Math.cos(angle)) ** 3 + Math.abs(Math.sin(angle)) ** 3) ** (-1 / 3) *
@@ -76,7 +79,7 @@ interface Body {
   fy?: number;
 }
 
-function keepInside(bodies: readonly Body[], wall: Point): void {
+function clampInsideWall(bodies: readonly Body[], wall: Point): void {
   for (const body of bodies) {
     const [x, y] = [(body.x ?? 0) / wall.x, (body.y ?? 0) / wall.y];
     const excess = Math.hypot(x, y) / wallRadius(Math.atan2(y, x));
@@ -85,8 +88,8 @@ function keepInside(bodies: readonly Body[], wall: Point): void {
 }
 
 /**
- * Runs the force simulation. A route's pull grows only when its loads double, so one more load rarely changes the
- * layout.
+ * Runs the force simulation that positions the places. A route pulls its two places closer only each time its number of
+ * loads doubles, so one more load rarely changes the layout.
  */
 function runSimulation(places: readonly NetworkPlace[], bodies: Body[], wall: Point, room: number): void {
   const drawn = new Set(places.map(({ key }) => key));
@@ -96,19 +99,19 @@ function runSimulation(places: readonly NetworkPlace[], bodies: Body[], wall: Po
       .map(({ other, loads }) => ({ source: key, target: other, pull: 0.012 * (1 + Math.floor(Math.log2(loads))) }))
       .toSorted((a, b) => a.target.localeCompare(b.target)),
   );
-  // Places without routes drift to the wall, leaving more room for the others.
+  // Places without routes are pushed to the edge of the map, which leaves more room for the others.
   const joined = new Set(links.flatMap(({ source, target }) => [source, target]));
   const radius = Math.max(room / 2, 0.9 * Math.sqrt((wall.x * wall.y) / Math.max(joined.size, 4)));
-  const inwards = ({ id }: Body): number => (joined.has(id) ? 0.02 : -0.15);
+  const centringStrength = ({ id }: Body): number => (joined.has(id) ? 0.02 : -0.15);
   const routes = forceLink<Body, (typeof links)[number]>(links).id(({ id }) => id);
   const alone = bodies.filter(({ id }) => !joined.has(id));
   for (const [i, body] of alone.entries())
     Object.assign(body, pointOnWall(wall, 0.9 + (2 * Math.PI * i) / alone.length));
   const simulation = forceSimulation(bodies).stop().alphaDecay(0.04);
-  const run = (ticks: number): void => {
+  const runTicks = (ticks: number): void => {
     for (let tick = 0; tick < ticks; tick++) {
       simulation.tick();
-      keepInside(bodies, wall);
+      clampInsideWall(bodies, wall);
     }
   };
   simulation
@@ -118,16 +121,16 @@ function runSimulation(places: readonly NetworkPlace[], bodies: Body[], wall: Po
     )
     .force('apart', forceManyBody().strength(-radius * 5))
     .force('room', forceCollide<Body>(({ id }) => (joined.has(id) ? radius : room / 2)).strength(0.4))
-    .force('x', forceX<Body>().strength(inwards))
-    .force('y', forceY<Body>().strength(inwards));
-  run(80);
+    .force('x', forceX<Body>().strength(centringStrength))
+    .force('y', forceY<Body>().strength(centringStrength));
+  runTicks(80);
   // Finish with only the collision force, so that no names overlap.
   for (const name of ['routes', 'apart', 'x', 'y']) simulation.force(name, null);
   simulation.force('room', forceCollide(room * 0.57));
-  run(60);
+  runTicks(60);
 }
 
-export function layOut(places: readonly NetworkPlace[], { wall, room, firstGate }: Frame): Placed[] {
+export function layOutPlaces(places: readonly NetworkPlace[], { wall, room, firstGate }: Frame): Placed[] {
   const gates = places.filter(({ gate }) => gate);
   const angles = new Map(gates.map(({ key }, i) => [key, firstGate + (2 * Math.PI * i) / gates.length]));
   // Names are wider than they are tall, so simulate on a horizontally squeezed map where each place fits in a circle.
@@ -148,8 +151,8 @@ export function layOut(places: readonly NetworkPlace[], { wall, room, firstGate 
   });
 }
 
-/** Each route between two places on the map, once. */
-export const linksOf = (placed: readonly Placed[]): Link[] =>
+/** Lists the routes between the places on the map, each only once. */
+export const listMapLinks = (placed: readonly Placed[]): Link[] =>
   placed.flatMap((from, index) =>
     placed.slice(index + 1).flatMap((to) => {
       const loads = from.place.routes.find(({ other }) => other === to.place.key)?.loads;

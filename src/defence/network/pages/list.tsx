@@ -4,16 +4,16 @@ import { LedgerPager } from '#custody/ledger/pages/links.tsx';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { barrierCoverage, isChosen, toggleSelectionUrl, type NetworkPageData } from './page-data.ts';
+import { barrierCoverage, isPlaceSelected, toggleSelectionUrl, type NetworkPageData } from './page-data.ts';
 
 const MOST_NAMED = 3;
 
-function Place({ seen, place }: { readonly seen: NetworkPageData; readonly place: NetworkPlace }) {
+function PlaceListItem({ seen, place }: { readonly seen: NetworkPageData; readonly place: NetworkPlace }) {
   const { visit, custody, all } = seen;
   const { say, words } = visit;
   const { list, map } = words.network;
   const { key, name, gate, stored, routes } = place;
-  const some = (names: readonly string[]): string =>
+  const formatShortList = (names: readonly string[]): string =>
     say.list(
       names.length > MOST_NAMED + 1
         ? [...names.slice(0, MOST_NAMED), list.more({ count: say.number(names.length - MOST_NAMED) })]
@@ -21,7 +21,7 @@ function Place({ seen, place }: { readonly seen: NetworkPageData; readonly place
     );
   const materials = stored.map(({ material }) => materialInSentence(visit, custody, material));
   const others = routes.map(({ other, loads }) => `${all.get(other)?.name} (${say.number(loads)})`);
-  const [chosen, cover] = [isChosen(seen, key), barrierCoverage(place)];
+  const [chosen, cover] = [isPlaceSelected(seen, key), barrierCoverage(place)];
   return (
     <li id={`place-${key}`}>
       <div>
@@ -37,8 +37,8 @@ function Place({ seen, place }: { readonly seen: NetworkPageData; readonly place
         {chosen ? list.leaveOut : list.choose}
       </ButtonLink>
       <p>
-        <span>{stored.length > 0 ? list.stores({ materials: some(materials) }) : list.empty}</span>
-        {routes.length > 0 && <span>{list.routes({ places: some(others) })}</span>}
+        <span>{stored.length > 0 ? list.stores({ materials: formatShortList(materials) }) : list.empty}</span>
+        {routes.length > 0 && <span>{list.routes({ places: formatShortList(others) })}</span>}
       </p>
     </li>
   );
@@ -51,7 +51,7 @@ export function PlaceList({ seen }: { readonly seen: NetworkPageData }) {
     <Section id="list" title={list.title}>
       <ul class="news net-list">
         {listed.rows.map((place) => (
-          <Place seen={seen} place={place} />
+          <PlaceListItem seen={seen} place={place} />
         ))}
       </ul>
       <LedgerPager visit={visit} page={listed} />

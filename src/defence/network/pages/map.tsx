@@ -1,7 +1,8 @@
-// Draws the map: places inside a wall, joined by a thread for each load. Clicking a place selects it.
-import { framesFor, layOut, linksOf, type Frame, type Placed } from './layout.ts';
-import { barrierCoverage, isChosen, toggleSelectionUrl, type NetworkPageData } from './page-data.ts';
-import { threadPaths, tuftPath, wallPath, roadPath } from './threads.ts';
+// Draws the map: the places inside a wall, with a thin line (a thread) for each load moved between two of them.
+// Clicking a place selects it.
+import { buildMapFrames, layOutPlaces, listMapLinks, type Frame, type Placed } from './layout.ts';
+import { barrierCoverage, isPlaceSelected, toggleSelectionUrl, type NetworkPageData } from './page-data.ts';
+import { drawRouteLines, drawRadiatingLines, drawWall, drawRoadsToGate } from './threads.ts';
 
 const MOST_THREADS = 300;
 const LETTERS = 15;
@@ -22,13 +23,13 @@ function wrapName(name: string): string[] {
   });
 }
 
-const radiusOf = ({ place }: Placed): number => Math.min(13, 5 + Math.floor(Math.log2(1 + place.loads)));
+const markerRadius = ({ place }: Placed): number => Math.min(13, 5 + Math.floor(Math.log2(1 + place.loads)));
 
 function PlaceMarker({ seen, placed }: { readonly seen: NetworkPageData; readonly placed: Placed }) {
   const { place, outwards } = placed;
   const { map, list } = seen.visit.words.network;
-  const [x, y, radius] = [Math.round(placed.x), Math.round(placed.y), radiusOf(placed)];
-  const [chosen, cover, lines] = [isChosen(seen, place.key), barrierCoverage(place), wrapName(place.name)];
+  const [x, y, radius] = [Math.round(placed.x), Math.round(placed.y), markerRadius(placed)];
+  const [chosen, cover, lines] = [isPlaceSelected(seen, place.key), barrierCoverage(place), wrapName(place.name)];
   const top = placed.label.y - (outwards === undefined ? 0 : ((lines.length - 1) * LINE) / 2 - 5);
   const notes = [place.gate && list.gate, cover && list.covered[cover]].filter(Boolean).join(', ');
   const name = notes ? `${place.name} (${notes})` : place.name;
@@ -62,7 +63,7 @@ function PlaceMarker({ seen, placed }: { readonly seen: NetworkPageData; readonl
   );
 }
 
-function Picture({
+function NetworkMapSvg({
   seen,
   frame,
   perThread,
@@ -72,7 +73,7 @@ function Picture({
   readonly perThread: number;
 }) {
   const { x: width, y: height } = frame.size;
-  const placed = layOut(seen.drawn, frame);
+  const placed = layOutPlaces(seen.drawn, frame);
   const classes = `net-map on-${frame.name}${seen.barriers.length > 0 ? ' closed' : ''}`;
   return (
     <svg
@@ -84,14 +85,19 @@ function Picture({
       <g aria-hidden="true">
         {placed.map(
           (one) =>
-            one.outwards !== undefined && <path class="road" d={roadPath(one, one.place.key, one.outwards, frame)} />,
+            one.outwards !== undefined && (
+              <path class="road" d={drawRoadsToGate(one, one.place.key, one.outwards, frame)} />
+            ),
         )}
-        <path class="rim" d={wallPath(frame)} />
+        <path class="rim" d={drawWall(frame)} />
         {placed.map(
-          (one) => !one.place.gate && <path class="hair" d={tuftPath(one, one.place.key, radiusOf(one) * 1.6 + 6)} />,
+          (one) =>
+            !one.place.gate && (
+              <path class="hair" d={drawRadiatingLines(one, one.place.key, markerRadius(one) * 1.6 + 6)} />
+            ),
         )}
-        {linksOf(placed).map((link) => (
-          <path class="thread" d={threadPaths(link, Math.ceil(link.loads / perThread)).join('')} />
+        {listMapLinks(placed).map((link) => (
+          <path class="thread" d={drawRouteLines(link, Math.ceil(link.loads / perThread)).join('')} />
         ))}
       </g>
       {placed.map((one) => (
@@ -120,8 +126,8 @@ export function NetworkMap({ seen }: { readonly seen: NetworkPageData }) {
       <a class="skip" href="#list">
         {map.skip}
       </a>
-      {framesFor(drawn.length).map((frame) => (
-        <Picture seen={seen} frame={frame} perThread={perThread} />
+      {buildMapFrames(drawn.length).map((frame) => (
+        <NetworkMapSvg seen={seen} frame={frame} perThread={perThread} />
       ))}
       <p class="soft">
         {sentences.filter(Boolean).join(' ')} {seen.chosen.length > 0 && <a href="#protect">{list.toBarrier}</a>}

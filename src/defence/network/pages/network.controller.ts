@@ -10,7 +10,7 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { CheckPage, type GateCheckDetails } from './check.page.tsx';
+import { GateCheckPage, type GateCheckDetails } from './check.page.tsx';
 import { NetworkPage } from './network.page.tsx';
 import { loadNetworkPage } from './page-data.ts';
 
@@ -45,17 +45,17 @@ export class NetworkPages {
   async gate(@Visiting() visit: Visit): Promise<Html> {
     assertMembersOnly(visit.viewer);
     const label = visit.query['label']?.trim();
-    const result = label ? await this.check(visit, label).catch(catchClientError) : undefined;
+    const result = label ? await this.checkLabel(visit, label).catch(catchClientError) : undefined;
     return this.pages.show(visit, {
       title: visit.words.network.check.title,
       section: 'defence',
-      main: CheckPage({ visit, result }),
+      main: GateCheckPage({ visit, result }),
       scripts: ['gate'],
       ...(result instanceof Rejection && { status: result.status }),
     });
   }
 
-  private async check(visit: Visit, label: string): Promise<GateCheckDetails> {
+  private async checkLabel(visit: Visit, label: string): Promise<GateCheckDetails> {
     const { position, now, viewer, query } = visit;
     const [custody, containers, governance, mandates] = await Promise.all([
       visit.read(materialCustodyView),

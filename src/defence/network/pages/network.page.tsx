@@ -5,7 +5,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
-import { Gates } from './gates.tsx';
+import { GatesSection } from './gates.tsx';
 import { PlaceList } from './list.tsx';
 import { NetworkMap } from './map.tsx';
 import type { NetworkPageData } from './page-data.ts';
@@ -22,14 +22,14 @@ function ActiveBarriers({ seen }: Props) {
         <a href={visit.to(`/barriers/${barrier.key}`)}>{barrier.title}</a>
       </h2>
       <p>
-        <b>{visit.words.guardians.barriers.stands({ until: visit.deadline(barrier.until) })}</b>{' '}
+        <b>{visit.words.guardians.barriers.stands({ until: visit.formatDeadline(barrier.until) })}</b>{' '}
         {describeBarrierScope(seen, barrier)}
       </p>
     </section>
   ));
 }
 
-function ProposeBarrier({ seen: { visit, custody, chosen } }: Props) {
+function ProposeBarrierSection({ seen: { visit, custody, chosen } }: Props) {
   const { say, words } = visit;
   const { protect } = words.network;
   const places = say.list(chosen.map(({ name }) => name));
@@ -60,7 +60,7 @@ function ProposeBarrier({ seen: { visit, custody, chosen } }: Props) {
   );
 }
 
-function NoPlaces({ seen }: Props) {
+function EmptyNetworkPage({ seen }: Props) {
   const { visit } = seen;
   const { network, custody } = visit.words;
   return (
@@ -82,7 +82,7 @@ function NoPlaces({ seen }: Props) {
 export function NetworkPage({ seen }: Props) {
   const { visit, all, barriers } = seen;
   const { network } = visit.words;
-  if (all.size === 0) return <NoPlaces seen={seen} />;
+  if (all.size === 0) return <EmptyNetworkPage seen={seen} />;
   const loads = [...all.values()].reduce((sum, place) => sum + place.loads, 0) / 2;
   return (
     <>
@@ -96,8 +96,8 @@ export function NetworkPage({ seen }: Props) {
       <div class="two net-below">
         <div>
           <ActiveBarriers seen={seen} />
-          <ProposeBarrier seen={seen} />
-          <Gates seen={seen} />
+          <ProposeBarrierSection seen={seen} />
+          <GatesSection seen={seen} />
         </div>
         <PlaceList seen={seen} />
       </div>

@@ -49,7 +49,7 @@ export async function loadNetworkPage(visit: Visit): Promise<NetworkPageData> {
   const rows = [...tables.place.scan()];
   const all = new Map(sortByName(rows).map((row) => [row.key, row]));
   const read = new Map<string, NetworkPlace>();
-  const inFull = (row: NetworkPlaceRow): NetworkPlace => {
+  const loadPlaceDetails = (row: NetworkPlaceRow): NetworkPlace => {
     const place = read.get(row.key) ?? toNetworkPlace(tables, row, barriers);
     read.set(row.key, place);
     return place;
@@ -60,20 +60,21 @@ export async function loadNetworkPage(visit: Visit): Promise<NetworkPageData> {
     custody,
     all,
     barriers,
-    drawn: placesToDraw(rows).map(inFull),
-    listed: { ...page, rows: page.rows.map(inFull) },
+    drawn: placesToDraw(rows).map(loadPlaceDetails),
+    listed: { ...page, rows: page.rows.map(loadPlaceDetails) },
     chosen: parseQueryList(visit.query['places'])
       .flatMap((id) => all.get(id) ?? [])
-      .map(inFull),
+      .map(loadPlaceDetails),
   };
 }
 
-export const isChosen = ({ chosen }: NetworkPageData, id: string): boolean => chosen.some(({ key }) => key === id);
+export const isPlaceSelected = ({ chosen }: NetworkPageData, id: string): boolean =>
+  chosen.some(({ key }) => key === id);
 
 /** The URL of the same page with one place selected or deselected. */
 export function toggleSelectionUrl(seen: NetworkPageData, id: string): string {
   const others = seen.chosen.map(({ key }) => key).filter((key) => key !== id);
-  const places = isChosen(seen, id) ? others : [...others, id];
+  const places = isPlaceSelected(seen, id) ? others : [...others, id];
   return buildHref(seen.visit, '/network', { places: places.join() || undefined, cursor: seen.visit.query['cursor'] });
 }
 

@@ -10,10 +10,10 @@ interface Props {
   readonly row: CountdownRow;
 }
 
-/** The countdown island keeps the hours and minutes up to date in the browser. */
+/** Shows the time left. A script in the browser keeps the hours and minutes up to date. */
 function TimeLeft({ visit, incident, row }: Props) {
   const { countdown: words } = visit.words.response;
-  const left = visit.until(row.endsAt);
+  const left = visit.msUntil(row.endsAt);
   const minutes = Math.ceil(left / 60_000);
   const spent = Math.max(0, 100 - (100 * left) / (msOf(row.endsAt) - msOf(incident.openedAt))).toFixed(1);
   return (
@@ -31,11 +31,11 @@ function TimeLeft({ visit, incident, row }: Props) {
       </svg>
       <ol>
         <li>
-          <b>{visit.when(incident.openedAt)}</b>
+          <b>{visit.formatDayAndTime(incident.openedAt)}</b>
           {words.alarm}
         </li>
         <li>
-          <b>{visit.deadline(row.endsAt)}</b>
+          <b>{visit.formatDeadline(row.endsAt)}</b>
           {row.loss}
         </li>
       </ol>
@@ -54,7 +54,11 @@ export function Countdown(props: Props) {
   return (
     <section id="countdown" class="countdown">
       <h2 class={isRunning ? 'unseen' : undefined}>{isRunning ? words.title : ending}</h2>
-      {isRunning ? <TimeLeft {...props} /> : <p>{words.was({ end: visit.deadline(row.endsAt), loss: row.loss })}</p>}
+      {isRunning ? (
+        <TimeLeft {...props} />
+      ) : (
+        <p>{words.was({ end: visit.formatDeadline(row.endsAt), loss: row.loss })}</p>
+      )}
       {incident.state === 'open' && !visit.isPast && (
         <p class="foot">
           <a href={`${path}/set`}>{isRunning ? words.change : words.another}</a>

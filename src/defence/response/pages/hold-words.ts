@@ -5,7 +5,7 @@ import type { Instant } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
 interface HoldDetails {
-  /** Not set if the hold was renewed by a vote. */
+  /** The id of the person who ordered the hold. Not set if the hold was renewed by a vote. */
   readonly by?: string | null;
   readonly location: string;
   readonly until: Instant;
@@ -15,7 +15,7 @@ export function describeHold(visit: Visit, { by, location, until }: HoldDetails)
   const { orderedBy, voted } = visit.words.holds;
   const end = visit.say.end.moment(until);
   return by
-    ? orderedBy({ name: visit.nameFirst(by), place: location, until: end })
+    ? orderedBy({ name: visit.capitalisedName(by), place: location, until: end })
     : voted({ place: location, until: end });
 }
 
@@ -23,7 +23,10 @@ export function describeHold(visit: Visit, { by, location, until }: HoldDetails)
 export const describeHoldRefusal = (visit: Visit, details: object): string =>
   `${describeHold(visit, details as HoldDetails)} ${visit.words.holds.onlyMoved} ${visit.words.holds.askSteward}`;
 
-/** Names the location that a proposal to renew a hold covers. Proposals are public, so only members get this. */
+/**
+ * For a proposal to renew a hold, says which location the hold covers. Proposals are public but the location is not, so
+ * non-members get nothing.
+ */
 export async function describeHoldLocation(visit: Visit, measure: Measure): Promise<readonly string[]> {
   if (measure.kind !== 'repeat-hold' || !visit.viewer.member) return [];
   const hold = (await visit.read(holdsView)).hold.get(measure.hold);

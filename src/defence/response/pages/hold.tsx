@@ -1,12 +1,12 @@
 // The hold section of an incident's page: the lots on hold, or links for ordering or renewing a hold.
 import type { ComponentChildren, VNode } from 'preact';
-import { isHoldActive, isSameSite, needsVoteUntil } from '#community';
+import { isHoldActive, isSameSite, repeatNeedsVoteUntil } from '#community';
 import { holdsView, lotsOnHold, materialCustodyView, recentHolds, type HoldRow, type LotRow } from '#custody';
 import type { IncidentRow } from '../../incidents/index.ts';
 import { quantityOf } from '#kernel';
 import { newProposalPath } from '#governance/enactment/pages/guardian.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeHold } from './hold-words.ts';
@@ -25,17 +25,17 @@ const HoldPanel = ({ title, children }: { readonly title: string; readonly child
 );
 
 /** @param isElsewhere whether to show each lot's location */
-function Lots({ visit, lots, isElsewhere }: { visit: Visit; lots: readonly LotRow[]; isElsewhere?: boolean }) {
+function HeldLotList({ visit, lots, isElsewhere }: { visit: Visit; lots: readonly LotRow[]; isElsewhere?: boolean }) {
   const more = lots.length - MOST_LISTED;
   return (
     <ul>
       {lots.slice(0, MOST_LISTED).map((lot) => (
         <li>
-          <Swatch code={lot.material} />
+          <MaterialSwatch code={lot.material} />
           <span>
             <a href={visit.to(`/lots/${lot.key}`)}>{visit.materialName(lot.material) ?? lot.material}</a>
             <span class="hint">
-              {visit.amount(quantityOf(lot))}
+              {visit.formatQuantity(quantityOf(lot))}
               {isElsewhere && ` · ${lot.location}`}
             </span>
           </span>
@@ -48,10 +48,10 @@ function Lots({ visit, lots, isElsewhere }: { visit: Visit; lots: readonly LotRo
 
 function RenewHoldLink({ visit, hold }: Props) {
   const { holds: words } = visit.words;
-  if (visit.isPast || !visit.community?.rules.holds || visit.now >= needsVoteUntil(hold)) return null;
+  if (visit.isPast || !visit.community?.rules.holds || visit.now >= repeatNeedsVoteUntil(hold)) return null;
   return (
     <p class="quiet">
-      {words.needsVote({ day: visit.say.end.day(needsVoteUntil(hold)) })}{' '}
+      {words.needsVote({ day: visit.say.end.day(repeatNeedsVoteUntil(hold)) })}{' '}
       <a href={newProposalPath({ kind: 'repeat-hold', hold: hold.key })}>{words.propose}</a>
     </p>
   );
@@ -66,12 +66,12 @@ function ActiveHold({ visit, hold, there, moved }: Props & ReturnType<typeof lot
       <p class="soft">
         {describeHold(visit, hold)} {words.onlyMoved}
       </p>
-      {there.length > 0 && <Lots visit={visit} lots={there} />}
+      {there.length > 0 && <HeldLotList visit={visit} lots={there} />}
       {there.length > MOST_LISTED && hold.place !== null && (
         <a href={visit.to(`/places/${hold.place}`)}>{words.seePlace}</a>
       )}
       {moved.length > 0 && <h3>{words.moved}</h3>}
-      {moved.length > 0 && <Lots visit={visit} lots={moved} isElsewhere />}
+      {moved.length > 0 && <HeldLotList visit={visit} lots={moved} isElsewhere />}
       {!visit.isPast && (
         <div class="acts">
           {isSteward ? (
@@ -93,7 +93,8 @@ function EndedHold({ visit, hold }: Props) {
   return (
     <HoldPanel title={words.ended}>
       <p class="soft">
-        {describeHold(visit, hold)} {hold.liftedBy !== null && words.liftedBy({ name: visit.nameFirst(hold.liftedBy) })}
+        {describeHold(visit, hold)}{' '}
+        {hold.liftedBy !== null && words.liftedBy({ name: visit.capitalisedName(hold.liftedBy) })}
       </p>
       <RenewHoldLink visit={visit} hold={hold} />
     </HoldPanel>
@@ -137,7 +138,7 @@ function OrderHoldSection({ visit, incident }: { readonly visit: Visit; readonly
   );
 }
 
-export async function holdSection(visit: Visit, incident: IncidentRow): Promise<VNode | null> {
+export async function renderHoldSection(visit: Visit, incident: IncidentRow): Promise<VNode | null> {
   const tables = await visit.read(holdsView);
   const isOpen = incident.state === 'open';
   // A recent hold from an earlier incident at the same site blocks a new one, so show that hold instead.

@@ -1,14 +1,14 @@
 // The hold notice on a lot's page: who ordered the hold, and which actions are still allowed.
-import { holdOfLot, holdsView, viewerActsFor, type LotRow } from '#custody';
+import { findActiveHoldOnLot, holdsView, viewerActsFor, type LotRow } from '#custody';
 import type { Link, LotParts } from '#custody/lots/pages/custody-pages.ts';
 import { changePath } from '#custody/heaps/pages/change.form.ts';
 import { possibleChanges } from '#custody/heaps/pages/possible-changes.ts';
 import type { Visit } from '#web/visit.ts';
 import { describeHold } from './hold-words.ts';
 
-/** Returns undefined if the lot is not on hold. */
-export async function holdOnLot(visit: Visit, lot: LotRow): Promise<LotParts | undefined> {
-  const hold = holdOfLot(await visit.read(holdsView), lot, visit.now);
+/** Builds the hold notice and action links for a lot's page. Returns undefined if the lot is not on hold. */
+export async function buildLotHoldNotice(visit: Visit, lot: LotRow): Promise<LotParts | undefined> {
+  const hold = findActiveHoldOnLot(await visit.read(holdsView), lot, visit.now);
   if (!hold || lot.mergedInto !== null) return undefined;
   const { holds: words } = visit.words;
   const isHolder = viewerActsFor(visit, lot.custodian, 'transfers');

@@ -1,6 +1,7 @@
-// An incident's task list. Common actions take one tap; if one is rejected, its full form is shown.
+// An incident's task list. Common actions take one tap. If the service rejects such a tap, the user gets that action's
+// full form.
 import type { IncidentRow } from '../../incidents/index.ts';
-import { taskReports, incidentTasks, type ResponseTables, type TaskRow } from '../index.ts';
+import { listTaskReports, listIncidentTasks, type ResponseTables, type TaskRow } from '../index.ts';
 import type { Instant } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
@@ -19,13 +20,14 @@ interface Props {
 
 /** Omits the date if it is today. */
 const formatShortTime = (visit: Visit, at: Instant): string =>
-  visit.say.daysFromNow(at) === 0 ? visit.say.time(at) : visit.when(at);
+  visit.say.daysFromNow(at) === 0 ? visit.say.time(at) : visit.formatDayAndTime(at);
 
-export function taskStatus(visit: Visit, { state, by, reportBy, changedAt }: TaskRow): string {
+export function describeTaskStatus(visit: Visit, { state, by, reportBy, changedAt }: TaskRow): string {
   const { status } = visit.words.response;
   if (by === null) return status.open;
-  if (reportBy === null) return status.done({ name: visit.nameFirst(by), when: formatShortTime(visit, changedAt) });
-  const [name, due] = [visit.nameFirst(by), formatShortTime(visit, reportBy)];
+  if (reportBy === null)
+    return status.done({ name: visit.capitalisedName(by), when: formatShortTime(visit, changedAt) });
+  const [name, due] = [visit.capitalisedName(by), formatShortTime(visit, reportBy)];
   if (by === visit.viewer.person) return state === 'taken' ? status.yours({ due }) : status.yoursOverdue({ due });
   return state === 'taken' ? status.taken({ name, due }) : status.overdue({ name, due });
 }
@@ -87,7 +89,7 @@ function AddTaskForm({ visit, incident }: { readonly visit: Visit; readonly inci
 export function TaskList({ visit, tables, incident }: { visit: Visit; tables: ResponseTables; incident: IncidentRow }) {
   const { response: words } = visit.words;
   const isLive = incident.state === 'open' && !visit.isPast;
-  const tasks = incidentTasks(tables, incident).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
+  const tasks = listIncidentTasks(tables, incident).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   if (!isLive && tasks.length === 0) return null;
   return (
     <Section id="tasks" class="who-does-what" title={words.title}>
@@ -97,11 +99,13 @@ export function TaskList({ visit, tables, incident }: { visit: Visit; tables: Re
           <li id={`task-${task.key}`} class={`is-${task.state}${isLive && task.state === 'open' ? ' yours' : ''}`}>
             <b id={`title-${task.key}`}>{task.title}</b>
             <span>
-              {incident.state !== 'open' && task.state !== 'done' ? words.status.unfinished : taskStatus(visit, task)}
+              {incident.state !== 'open' && task.state !== 'done'
+                ? words.status.unfinished
+                : describeTaskStatus(visit, task)}
             </span>
-            {taskReports(tables, task, visit.open).map(({ by, at, text }) => (
+            {listTaskReports(tables, task, visit.open).map(({ by, at, text }) => (
               <UserText class="small">
-                {visit.nameFirst(by)}, {formatShortTime(visit, at)}:{' '}
+                {visit.capitalisedName(by)}, {formatShortTime(visit, at)}:{' '}
                 {text === null ? words.erased : visit.words.materials.quoted({ text })}
               </UserText>
             ))}

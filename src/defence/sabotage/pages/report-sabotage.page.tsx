@@ -1,4 +1,4 @@
-import { Attachment } from '#web/kit/file.tsx';
+import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
@@ -40,7 +40,7 @@ export function ReportSabotagePage({
               options={[['', words.choose], ...facilities.map(({ id, name }) => [id, name] as const)]}
             />
             <Field visit={visit} name="statement" label={words.what} hint={words.whatHint} rows={4} required />
-            <Attachment visit={visit} label={words.photo} />
+            <EvidenceUploadField visit={visit} label={words.photo} />
             <div class="acts">
               <button class="btn">{words.act}</button>
             </div>

@@ -3,10 +3,10 @@ import type { EvidenceRow, SabotageReport } from '../../defence-log/index.ts';
 import { sessionKindsCallableBy } from '#governance';
 import { RaiseBarrierLinks } from '#governance/sessions/pages/mandates/barriers.page.tsx';
 import { mayPropose } from '#governance/enactment/pages/guardian.ts';
-import { ProposeRally } from '#governance/sessions/pages/mandates/mandates.page.tsx';
+import { ProposeRallyLink } from '#governance/sessions/pages/mandates/mandates.page.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
-import { Attachment } from '#web/kit/file.tsx';
+import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -22,8 +22,8 @@ export interface ReportSeen {
   readonly incident?: ComponentChildren;
 }
 
-/** Only members see the evidence files. The reporter and the witnesses can add more. */
-function Evidence({
+/** The report's evidence files, which only members see. The reporter and the witnesses can add more. */
+function SabotageEvidenceSection({
   visit,
   seen: { report, evidence, noWitness },
 }: {
@@ -38,7 +38,7 @@ function Evidence({
       <EvidenceList visit={visit} files={evidence} />
       {mayAdd ? (
         <PostForm action={`/sabotage/${report.key}/evidence`}>
-          <Attachment visit={visit} label={defence.adding.label} required />
+          <EvidenceUploadField visit={visit} label={defence.adding.label} required />
           <div class="acts">
             <button class="btn line">{defence.adding.act}</button>
           </div>
@@ -50,7 +50,7 @@ function Evidence({
   );
 }
 
-function Witnesses({ visit, report }: { readonly visit: Visit; readonly report: SabotageReport }) {
+function WitnessesSection({ visit, report }: { readonly visit: Visit; readonly report: SabotageReport }) {
   const {
     words: { defence },
     say,
@@ -93,7 +93,7 @@ function CorroborationForm({
   const {
     words: { defence },
   } = visit;
-  // The page's heading already says that the report is confirmed.
+  // Show nothing when viewing the past, or if the report is confirmed: the page's heading already says so.
   if (noWitness === 'past' || noWitness === 'confirmed') return null;
   if (noWitness !== undefined)
     return (
@@ -112,8 +112,11 @@ function CorroborationForm({
   );
 }
 
-/** What the community can do about sabotage that has been confirmed. */
-function NextSteps({ visit }: { readonly visit: Visit }) {
+/**
+ * Links to what the community can do about confirmed sabotage: raise a barrier, call a rally or hold an emergency
+ * session.
+ */
+function SabotageNextSteps({ visit }: { readonly visit: Visit }) {
   const { viewer, community, words } = visit;
   if (!community || !mayPropose(visit)) return null;
   const { next } = words.defence;
@@ -122,7 +125,7 @@ function NextSteps({ visit }: { readonly visit: Visit }) {
       <p>{next.ways}</p>
       <div class="acts">
         <RaiseBarrierLinks visit={visit} />
-        <ProposeRally visit={visit} />
+        <ProposeRallyLink visit={visit} />
       </div>
       <hr />
       <p>{community.rules.emergency ? next.emergency : next.noEmergency}</p>
@@ -137,7 +140,7 @@ function NextSteps({ visit }: { readonly visit: Visit }) {
   );
 }
 
-export function ReportPage({ visit, seen }: { readonly visit: Visit; readonly seen: ReportSeen }) {
+export function SabotageReportPage({ visit, seen }: { readonly visit: Visit; readonly seen: ReportSeen }) {
   const {
     words: { defence },
     say,
@@ -167,11 +170,11 @@ export function ReportPage({ visit, seen }: { readonly visit: Visit; readonly se
       <div class="two">
         <div>
           <CorroborationForm visit={visit} report={report} noWitness={noWitness} />
-          {report.state === 'confirmed' && <NextSteps visit={visit} />}
-          <Evidence visit={visit} seen={seen} />
+          {report.state === 'confirmed' && <SabotageNextSteps visit={visit} />}
+          <SabotageEvidenceSection visit={visit} seen={seen} />
         </div>
         <div>
-          <Witnesses visit={visit} report={report} />
+          <WitnessesSection visit={visit} report={report} />
         </div>
       </div>
     </>

@@ -3,8 +3,12 @@ import type { DefenceTables, EvidenceRow, SabotageReport } from '../../defence-l
 import type { Visit } from '#web/visit.ts';
 
 /**
- * Why the viewer cannot corroborate: they made the report, already corroborated it, are not a member, or are viewing
- * the past, or it is already confirmed.
+ * Why the viewer cannot corroborate a report:
+ * - `reporter`: they made the report
+ * - `witness`: they have already corroborated it
+ * - `confirmed`: it is already confirmed
+ * - `stranger`: they are not a member
+ * - `past`: they are viewing a past moment
  */
 export type CorroborationObstacle = 'reporter' | 'witness' | 'confirmed' | 'stranger' | 'past';
 
@@ -21,7 +25,7 @@ export function whyCannotCorroborate(
 }
 
 /** The report's evidence files, in the order that it lists them. */
-export const evidenceOf = (
+export const listReportEvidence = (
   { evidence }: Pick<DefenceTables, 'evidence'>,
   { evidence: hashes }: SabotageReport,
 ): readonly EvidenceRow[] => (hashes as readonly string[]).flatMap((hash) => evidence.get(hash) ?? []);

@@ -1,8 +1,8 @@
 // The reader's tasks that come from sabotage reports.
-import { taskListMapper, type ReadTasks } from '#web/tasks.ts';
+import { createTaskListMapper, type ReadTasks } from '#web/tasks.ts';
 
 export const sabotageTasks: ReadTasks = (visit, waiting) =>
-  taskListMapper(visit, waiting)('sabotage', 'high', ({ sabotage, facility, corroborations, needed }) => ({
+  createTaskListMapper(visit, waiting)('sabotage', 'high', ({ sabotage, facility, corroborations, needed }) => ({
     href: `/sabotage/${sabotage}`,
     title: visit.words.today.waits.sabotage.title({ facility: visit.name(facility), missing: needed - corroborations }),
   }));

@@ -4,13 +4,13 @@ import type { Entry, PatternWithEntries, ReportedAttempt } from '../index.ts';
 import { WaysToRaiseBarrier } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
 import { draftAsQuery, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { entryPath, type SummaryNames } from './summary-names.ts';
-import { LatestReports } from './reports.page.tsx';
-import { Trend, type SummaryWithTrend } from './summaries.page.tsx';
+import { LatestReportedAttempts } from './reports.page.tsx';
+import { WeeklyRefusalsChart, type SummaryWithTrend } from './summaries.page.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -18,14 +18,14 @@ interface Props {
   readonly summary: SummaryWithTrend;
   readonly patterns: readonly PatternWithEntries[];
   readonly handovers: readonly (Entry & { readonly material: string })[];
-  /** Undefined for readers outside the community. */
+  /** Members' reports of attempts by this party. Undefined for readers outside the community. */
   readonly reports: Page<ReportedAttempt> | undefined;
 }
 
-function Materials({ visit, names, summary: { materials, party, affiliates, refused } }: Props) {
+function PartyMaterialsSection({ visit, names, summary: { materials, party, affiliates, refused } }: Props) {
   const { say, words } = visit;
   const { siphoning } = words;
-  const times = (n: number): string => siphoning.times({ count: n, formatted: say.number(n) });
+  const formatOccurrences = (n: number): string => siphoning.times({ count: n, formatted: say.number(n) });
   return (
     <Section title={siphoning.byMaterial}>
       {materials.length === 0 && <p class="soft">{siphoning.noDealings}</p>}
@@ -34,23 +34,23 @@ function Materials({ visit, names, summary: { materials, party, affiliates, refu
         {materials.map((one) => (
           <li>
             <h3 class="with-swatch">
-              <Swatch code={one.material} />
+              <MaterialSwatch code={one.material} />
               {visit.materialName(one.material) ?? one.material}
             </h3>
             <dl>
               <dt>{siphoning.asked}</dt>
-              <dd>{one.asked === 0 ? siphoning.never : times(one.asked)}</dd>
+              <dd>{one.asked === 0 ? siphoning.never : formatOccurrences(one.asked)}</dd>
               <dt>{siphoning.refused}</dt>
               <dd>
                 {one.refused === 0 && siphoning.never}
                 {one.refusedBy.map(({ rule, refused: n }) => (
                   <span class="own-line">
-                    <Phrase of={siphoning.timesByRule({ times: times(n), rule: names.rule(rule) })} />
+                    <Phrase of={siphoning.timesByRule({ times: formatOccurrences(n), rule: names.rule(rule) })} />
                   </span>
                 ))}
               </dd>
               <dt>{siphoning.received}</dt>
-              <dd>{say.list(one.received.map((amount) => visit.amount(amount))) || siphoning.nothing}</dd>
+              <dd>{say.list(one.received.map((amount) => visit.formatQuantity(amount))) || siphoning.nothing}</dd>
             </dl>
           </li>
         ))}
@@ -66,7 +66,7 @@ function Materials({ visit, names, summary: { materials, party, affiliates, refu
   );
 }
 
-function Patterns({ visit, names, patterns }: Props) {
+function SuspiciousPatternsSection({ visit, names, patterns }: Props) {
   const { patterns: words } = visit.words.siphoning;
   return (
     <Section id="patterns" class="observed" title={words.title}>
@@ -95,7 +95,7 @@ function Patterns({ visit, names, patterns }: Props) {
   );
 }
 
-function Handovers({ visit, names, handovers }: Props) {
+function HandoversSection({ visit, names, handovers }: Props) {
   return (
     <Section title={visit.words.siphoning.handovers}>
       <ul class="news">
@@ -113,18 +113,19 @@ function Handovers({ visit, names, handovers }: Props) {
 }
 
 /**
- * The materials that were refused or reported. If there are none, all those that the party has requested or received.
+ * The materials to preselect in a proposal against this party: those that it was refused or that members reported it
+ * for. If there are none, uses all the materials that it has requested or received.
  */
-function materialsAtStake({ summary: { materials }, reports }: Props): string[] {
+function pickMaterialsToProtect({ summary: { materials }, reports }: Props): string[] {
   const refused = materials.filter((one) => one.refused > 0).map(({ material }) => material);
   const wanted = new Set([...refused, ...(reports?.rows ?? []).flatMap(({ material }) => material ?? [])]);
   return wanted.size > 0 ? [...wanted] : materials.map(({ material }) => material);
 }
 
-function Responses(props: Props) {
+function ProposeProtectionSection(props: Props) {
   const { visit, summary } = props;
   const { respond } = visit.words.siphoning;
-  const draft = { materials: materialsAtStake(props), parties: [summary.party, ...summary.affiliates] };
+  const draft = { materials: pickMaterialsToProtect(props), parties: [summary.party, ...summary.affiliates] };
   return (
     <Section class="respond" title={visit.words.defence.next.title}>
       <p>{respond.rule}</p>
@@ -163,19 +164,19 @@ export function PartySummaryPage(props: Props) {
             asked: say.number(asked),
           })}
       </p>
-      {refused > 0 && <Trend visit={visit} weeks={trend} />}
+      {refused > 0 && <WeeklyRefusalsChart visit={visit} weeks={trend} />}
       <p class="foot">
         <a href={visit.to(`/parties/${party}`)}>{words.siphoning.toParty}</a>
       </p>
       <div class="two">
         <div>
-          {patterns.length > 0 && <Patterns {...props} />}
-          <Materials {...props} />
+          {patterns.length > 0 && <SuspiciousPatternsSection {...props} />}
+          <PartyMaterialsSection {...props} />
         </div>
         <div>
-          {mayPropose(visit) && <Responses {...props} />}
-          {reports && <LatestReports visit={visit} names={names} page={reports} party={party} />}
-          {handovers.length > 0 && <Handovers {...props} />}
+          {mayPropose(visit) && <ProposeProtectionSection {...props} />}
+          {reports && <LatestReportedAttempts visit={visit} names={names} page={reports} party={party} />}
+          {handovers.length > 0 && <HandoversSection {...props} />}
         </div>
       </div>
     </>

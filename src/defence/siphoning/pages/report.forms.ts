@@ -1,11 +1,12 @@
-// The forms for reporting an attempt made at the gate or by phone, and for withdrawing that report.
+// The forms for reporting that an outsider tried to get material at the gate or by phone, and for withdrawing that
+// report.
 import { materialCustodyView } from '#custody';
 import { defined } from '#kernel';
 import { ReportAttempt, WithdrawAttemptReport } from '../report.commands.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { filterByName } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
-import { summaryPath } from './summary-names.ts';
+import { partySummaryPath } from './summary-names.ts';
 
 const toOptions = (rows: Iterable<{ readonly key: string; readonly name: string }>, search: string | undefined) =>
   filterByName(
@@ -29,7 +30,7 @@ export const reportForm = commandForm(ReportAttempt, {
   },
   initial: (_, { query }) => ({ channel: 'gate', ...defined({ party: query['party'] }) }) as const,
   sample: () => ({ channel: 'gate', statement: '…' }) as const,
-  next: ({ party }) => (party === undefined ? '/reported-attempts' : `${summaryPath(party)}#reports`),
+  next: ({ party }) => (party === undefined ? '/reported-attempts' : `${partySummaryPath(party)}#reports`),
 });
 
 export const withdrawalForm = commandForm(WithdrawAttemptReport, {

@@ -1,13 +1,13 @@
-// Lists the attempts that members reported. Each is shown as that member's claim, not as fact.
+// Lists members' reports of outsiders who tried to get material. Each is shown as that member's claim, not as fact.
 import type { Page } from '#runtime';
 import type { Channel, ReportedAttempt } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { excerpt } from '#web/kit/excerpt.ts';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { summaryPath, type SummaryNames } from './summary-names.ts';
+import { partySummaryPath, type SummaryNames } from './summary-names.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -17,7 +17,7 @@ interface Props {
   readonly party?: string;
 }
 
-export function RecordButton({ visit, party }: Omit<Props, 'names' | 'page'>) {
+export function ReportAttemptButton({ visit, party }: Omit<Props, 'names' | 'page'>) {
   if (!visit.viewer.member || visit.isPast) return null;
   return (
     <div class="acts">
@@ -35,11 +35,15 @@ function ReportList({ visit, names, page, isBrief = false }: Props & { readonly 
     <ul class="news">
       {page.rows.map(({ key, party, material, channel, statement, reporter, occurredAt }) => (
         <li>
-          {party === null ? <b>{reports.unknown}</b> : <a href={visit.to(summaryPath(party))}>{visit.name(party)}</a>}
+          {party === null ? (
+            <b>{reports.unknown}</b>
+          ) : (
+            <a href={visit.to(partySummaryPath(party))}>{visit.name(party)}</a>
+          )}
           <UserText>
             {statement === null
               ? words.disputes.erased
-              : words.people.said({ text: isBrief ? excerpt(statement) : statement })}
+              : words.people.said({ text: isBrief ? shortenToExcerpt(statement) : statement })}
           </UserText>
           <span class="small">
             {[
@@ -60,14 +64,14 @@ function ReportList({ visit, names, page, isBrief = false }: Props & { readonly 
   );
 }
 
-/** The latest reports, beside the summaries or on a party's page. */
-export function LatestReports(props: Props) {
+/** The latest attempts that members reported. Shown on the defence page and on a party's page. */
+export function LatestReportedAttempts(props: Props) {
   const { visit, page, party } = props;
   const { reports } = visit.words.siphoning;
   return (
     <Section id="reports" title={reports.title}>
       <p class="soft">{reports.about}</p>
-      {party !== undefined && <RecordButton {...props} />}
+      {party !== undefined && <ReportAttemptButton {...props} />}
       {page.rows.length === 0 && <p>{reports.none}</p>}
       <ReportList {...props} isBrief={party === undefined} />
       {page.rows.length > 0 && <a href={visit.to('/reported-attempts')}>{reports.all}</a>}
@@ -75,7 +79,7 @@ export function LatestReports(props: Props) {
   );
 }
 
-export function ReportsPage(props: Props) {
+export function ReportedAttemptsPage(props: Props) {
   const { visit, page } = props;
   const { frame, siphoning } = visit.words;
   return (
@@ -87,7 +91,7 @@ export function ReportsPage(props: Props) {
         <b>{siphoning.reports.title}</b>
       </h1>
       <p>{siphoning.reports.about}</p>
-      <RecordButton {...props} />
+      <ReportAttemptButton {...props} />
       <section class="lead">
         {page.rows.length === 0 && <p class="soft">{siphoning.reports.none}</p>}
         <ReportList {...props} />

@@ -5,7 +5,7 @@ import { assertMembersOnly, protocolStatusView } from '#governance';
 import { notFound, SeeOther, type Html } from '#http';
 import {
   findGroup,
-  handoversTo,
+  listLatestHandovers,
   listReportedAttempts,
   maySeeAllParties,
   siphoningView,
@@ -19,12 +19,12 @@ import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { createSummaryNames } from './summary-names.ts';
 import { PartySummaryPage } from './party.page.tsx';
-import { ReportsPage } from './reports.page.tsx';
+import { ReportedAttemptsPage } from './reports.page.tsx';
 
 const LATEST = 5;
 const ROWS = 25;
 
-const namesFor = async (visit: Visit) =>
+const loadSummaryNames = async (visit: Visit) =>
   createSummaryNames(visit, await visit.read(materialCustodyView), await visit.read(protocolStatusView));
 
 @Controller()
@@ -40,7 +40,8 @@ export class SiphoningPages {
     const { viewer, people } = visit;
     if (viewer.parties.length === 0) assertMembersOnly(viewer);
     const id = visit.params['party'] ?? '';
-    // A rule can also refuse one of our own facilities, but only outside parties have a summary.
+    // Only outside parties have a summary page. Our own facilities can be refused material too, so redirect those to
+    // their ordinary page.
     if (people.party.get(id)?.kind === 'facility') return new SeeOther(visit.to(`/parties/${id}`));
     const tables = await visit.read(siphoningView);
     const group = findGroup(tables, people, viewer, id) ?? notFound('party', id);
@@ -52,13 +53,13 @@ export class SiphoningPages {
     return this.pages.show(visit, {
       title: visit.name(summary.party),
       section: 'defence',
-      replay: await this.histories.replay(visit, summary.party),
+      replay: await this.histories.loadReplayControls(visit, summary.party),
       main: PartySummaryPage({
         visit,
         summary,
-        names: await namesFor(visit),
+        names: await loadSummaryNames(visit),
         patterns: summary.patterns.map((pattern) => withPatternEntries(tables, pattern)),
-        handovers: handoversTo(tables, group, LATEST),
+        handovers: listLatestHandovers(tables, group, LATEST),
         reports: maySeeAllParties(viewer) ? { rows: reports.slice(0, LATEST) } : undefined,
       }),
     });
@@ -73,7 +74,7 @@ export class SiphoningPages {
     return this.pages.show(visit, {
       title: visit.words.siphoning.reports.title,
       section: 'defence',
-      main: ReportsPage({ visit, page, names: await namesFor(visit) }),
+      main: ReportedAttemptsPage({ visit, page, names: await loadSummaryNames(visit) }),
     });
   }
 }

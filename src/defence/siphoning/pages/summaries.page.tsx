@@ -4,15 +4,15 @@ import { maySeeAllParties, type Group, type MaterialSummary, type Summary } from
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { summaryPath, type SummaryNames } from './summary-names.ts';
-import { RecordButton } from './reports.page.tsx';
+import { partySummaryPath, type SummaryNames } from './summary-names.ts';
+import { ReportAttemptButton } from './reports.page.tsx';
 
 export type SummaryWithTrend = Summary & { readonly trend: readonly number[] };
 
 export interface SummariesData {
   readonly names: SummaryNames;
   readonly shown: readonly SummaryWithTrend[];
-  /** The remaining parties, which are listed as links only. */
+  /** The parties that did not fit among the full summaries. They are listed as links only. */
   readonly others: readonly Group[];
 }
 
@@ -20,14 +20,14 @@ export interface SummariesData {
 const MOST_LISTED = 3;
 const [BAR, GAP, HEIGHT] = [14, 3, 40];
 
-const total = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+const sumOf = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-export function Trend({ visit, weeks }: { readonly visit: Visit; readonly weeks: readonly number[] }) {
+export function WeeklyRefusalsChart({ visit, weeks }: { readonly visit: Visit; readonly weeks: readonly number[] }) {
   const { trend, noTrend } = visit.words.siphoning;
   const most = Math.max(...weeks);
   if (most === 0) return <span>{noTrend}</span>;
   const half = weeks.length / 2;
-  const [before, lately] = [total(weeks.slice(0, half)), total(weeks.slice(half))];
+  const [before, lately] = [sumOf(weeks.slice(0, half)), sumOf(weeks.slice(half))];
   return (
     <span class="trend">
       <svg width={weeks.length * (BAR + GAP) - GAP} height={HEIGHT} aria-hidden="true">
@@ -59,7 +59,7 @@ function groupByRule(materials: readonly MaterialSummary[]) {
   return [...Map.groupBy(refusals, ({ rule }) => rule)]
     .map(([rule, alike]) => ({
       rule,
-      refused: total(alike.map(({ refused }) => refused)),
+      refused: sumOf(alike.map(({ refused }) => refused)),
       materials: alike.map(({ material }) => material),
     }))
     .toSorted((a, b) => b.refused - a.refused);
@@ -71,12 +71,12 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
   const { party, affiliates, materials, patterns, reports, refused, trend } = summary;
   const asked = materials.filter((one) => one.asked > 0).toSorted((a, b) => b.asked - a.asked);
   const got = materials.flatMap(({ material, received }) => received.map((amount) => names.what(amount, material)));
-  const counted = (text: string, n: number): string =>
+  const withOccurrenceCount = (text: string, n: number): string =>
     `${text} (${siphoning.times({ count: n, formatted: say.number(n) })})`;
   return (
     <li>
       <h3>
-        <a href={visit.to(summaryPath(party))}>{visit.name(party)}</a>
+        <a href={visit.to(partySummaryPath(party))}>{visit.name(party)}</a>
       </h3>
       {affiliates.length > 0 && (
         <p class="soft">{siphoning.togetherWith({ affiliates: say.list(affiliates.map((one) => visit.name(one))) })}</p>
@@ -86,7 +86,10 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
           <>
             <dt>{siphoning.asked}</dt>
             <dd>
-              <TruncatedList visit={visit} items={asked.map((one) => counted(names.stuff(one.material), one.asked))} />
+              <TruncatedList
+                visit={visit}
+                items={asked.map((one) => withOccurrenceCount(names.stuff(one.material), one.asked))}
+              />
             </dd>
           </>
         )}
@@ -113,7 +116,7 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
           <>
             <dt>{siphoning.trendTitle}</dt>
             <dd>
-              <Trend visit={visit} weeks={trend} />
+              <WeeklyRefusalsChart visit={visit} weeks={trend} />
             </dd>
           </>
         )}
@@ -121,7 +124,7 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
           <>
             <dt>{siphoning.reports.short}</dt>
             <dd>
-              <a href={`${visit.to(summaryPath(party))}#reports`}>{siphoning.reports.count({ count: reports })}</a>
+              <a href={`${visit.to(partySummaryPath(party))}#reports`}>{siphoning.reports.count({ count: reports })}</a>
             </dd>
           </>
         )}
@@ -132,7 +135,7 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
               {patterns.slice(0, MOST_LISTED).map((pattern) => (
                 <span class="own-line">{names.pattern(pattern)}</span>
               ))}
-              <a href={`${visit.to(summaryPath(party))}#patterns`}>
+              <a href={`${visit.to(partySummaryPath(party))}#patterns`}>
                 {siphoning.patterns.see({ count: patterns.length })}
               </a>
             </dd>
@@ -143,12 +146,12 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
   );
 }
 
-export function Summaries({ visit, names, shown, others }: SummariesData & { readonly visit: Visit }) {
+export function PartySummariesSection({ visit, names, shown, others }: SummariesData & { readonly visit: Visit }) {
   const { siphoning } = visit.words;
   return (
     <Section title={maySeeAllParties(visit.viewer) ? siphoning.title : siphoning.ownTitle}>
       {shown.length === 0 && <p class="soft">{siphoning.none}</p>}
-      <RecordButton visit={visit} />
+      <ReportAttemptButton visit={visit} />
       <ul class="summaries">
         {shown.map((summary) => (
           <PartySummary visit={visit} names={names} summary={summary} />
@@ -159,7 +162,7 @@ export function Summaries({ visit, names, shown, others }: SummariesData & { rea
           <summary>{siphoning.others({ count: others.length })}</summary>
           <p class="foot">
             {others.map(([party]) => (
-              <a href={visit.to(summaryPath(party))}>{visit.name(party)}</a>
+              <a href={visit.to(partySummaryPath(party))}>{visit.name(party)}</a>
             ))}
           </p>
         </details>

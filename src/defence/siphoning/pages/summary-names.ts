@@ -8,7 +8,7 @@ import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { Remembered } from '#web/today/remembered.ts';
 import type { Visit } from '#web/visit.ts';
 
-export const summaryPath = (party: string): string => `/defence/parties/${party}`;
+export const partySummaryPath = (party: string): string => `/defence/parties/${party}`;
 
 const PATHS = { request: '/requests', refusal: '/refused-requests', handover: '/transfers' } as const;
 
@@ -22,11 +22,12 @@ export type SummaryNames = ReturnType<typeof createSummaryNames>;
 export function createSummaryNames(visit: Visit, custody: CustodyTables, governance: GovernanceTables) {
   const materials = new Remembered<string>(CACHE_SIZE);
   const rules = new Remembered<{ readonly text: string; readonly to?: string }>(CACHE_SIZE);
-  const stuff = (code: string): string => materials.get(code, () => materialInSentence(visit, custody, code));
+  const materialNameInSentence = (code: string): string =>
+    materials.get(code, () => materialInSentence(visit, custody, code));
   return {
-    stuff,
+    stuff: materialNameInSentence,
     what: (quantity: Quantity, code: string): string =>
-      visit.words.materials.of({ amount: visit.amount(quantity), material: stuff(code) }),
+      visit.words.materials.of({ amount: visit.formatQuantity(quantity), material: materialNameInSentence(code) }),
     rule: (by: string) =>
       rules.get(by, () => {
         const rule = findRuleLink(governance, by);
@@ -36,7 +37,7 @@ export function createSummaryNames(visit: Visit, custody: CustodyTables, governa
       visit.words.siphoning.patterns.told[kind]({
         party: visit.name(party),
         later: later === party ? undefined : visit.name(later),
-        material: stuff(material),
+        material: materialNameInSentence(material),
         days: FOLLOW_UP_DAYS,
       }),
   };

@@ -1,4 +1,5 @@
-// Acknowledges an append once the cluster has stored it and this replica's local copy has found it to be in effect.
+// Acknowledges an append once the cluster has stored it, and this replica's local copy has received it and confirmed
+// that its guards hold.
 import type { Clock } from '#kernel';
 import type { EncodedAppend } from '../append-encoding.ts';
 import { CommandAlreadyAppended, LogUnavailable, RevisionConflict } from '../errors.ts';
@@ -48,13 +49,13 @@ export class Acknowledger {
    * @throws the same errors as EventLog.append
    */
   async append(request: AppendRequest, encoded: EncodedAppend, until: number): Promise<Appended> {
-    const before = this.isArriving(encoded) ? undefined : this.findEarlierResult(request, encoded);
+    const before = this.isPartlyCopied(encoded) ? undefined : this.findEarlierResult(request, encoded);
     if (before) return before;
     const at = this.clock.monotonic();
     const outcome = await this.sendAndAwaitOutcome(encoded, until);
     if (outcome !== 'numbered') return this.handleRefusal(request, encoded, outcome, until);
     const appended = this.findEarlierResult(request, encoded);
-    if (!appended) throw this.voidConflict(request);
+    if (!appended) throw this.conflictForVoidAppend(request);
     this.onAcknowledged(at);
     return appended;
   }
@@ -64,8 +65,11 @@ export class Acknowledger {
     for (const reject of this.abandoning) reject(new LogUnavailable(reason, 'unknown'));
   }
 
-  /** The cluster delivers events one by one, so a resend may find only the first events of its own append in the copy. */
-  private isArriving({ commandId, attempt, stream, expected, types }: EncodedAppend): boolean {
+  /**
+   * Whether only the first few events of this append have reached the local copy so far. A resend can find that,
+   * because the cluster delivers events one by one.
+   */
+  private isPartlyCopied({ commandId, attempt, stream, expected, types }: EncodedAppend): boolean {
     const copied = this.copy.reader.findCommand(commandId)?.events.filter((event) => event.attempt === attempt) ?? [];
     const [first] = copied;
     return (
@@ -74,8 +78,8 @@ export class Acknowledger {
   }
 
   /**
-   * Waits until the cluster refuses the append or the append reaches the local copy. The latter works even if the
-   * cluster's reply is lost.
+   * Sends the append, and waits until the cluster refuses it or its events reach the local copy. Watching the local
+   * copy works even if the cluster's reply is lost.
    */
   private async sendAndAwaitOutcome(encoded: EncodedAppend, until: number): Promise<'numbered' | Refusal> {
     const { promise, resolve, reject } = Promise.withResolvers<'numbered' | Refusal>();
@@ -122,15 +126,15 @@ export class Acknowledger {
       }
       return { firstPosition: first.position, lastPosition: last.position, revision: last.revision, time: last.time };
     }
-    if (found.some((event) => event.attempt === request.attempt)) throw this.voidConflict(request);
+    if (found.some((event) => event.attempt === request.attempt)) throw this.conflictForVoidAppend(request);
     return undefined;
   }
 
   /** Reports a void append as a conflict on the guard that failed, so that the executor decides again. */
-  private voidConflict(request: AppendRequest): RevisionConflict {
+  private conflictForVoidAppend(request: AppendRequest): RevisionConflict {
     return (
       findBrokenGuard(this.copy.reader, request) ??
-      new RevisionConflict(request.stream, request.expected, this.headOf(request.stream), 'stream')
+      new RevisionConflict(request.stream, request.expected, this.lastRevisionOf(request.stream), 'stream')
     );
   }
 
@@ -143,20 +147,20 @@ export class Acknowledger {
   ): Promise<Appended> {
     const { stream, expected } = request;
     const actual = refusal.kind === 'conflict' ? toRevisionNumber(refusal.actual) : -1;
-    const head = (): number => toRevisionNumber(this.headOf(stream));
-    if (refusal.kind === 'deleted' || (actual < toRevisionNumber(expected) && actual < head())) {
+    const localRevision = (): number => toRevisionNumber(this.lastRevisionOf(stream));
+    if (refusal.kind === 'deleted' || (actual < toRevisionNumber(expected) && actual < localRevision())) {
       this.onShorter();
       throw new LogUnavailable(`stream ${stream} is deleted or shorter in the cluster than in the local copy`, 'none');
     }
-    if (!(await this.progress.when(() => head() >= actual, until))) {
+    if (!(await this.progress.waitUntil(() => localRevision() >= actual, until))) {
       throw new LogUnavailable('the stream has moved on, but the local copy has not got there in time', 'none');
     }
     const before = this.findEarlierResult(request, encoded);
     if (before) return before;
-    throw new RevisionConflict(stream, expected, this.headOf(stream), 'stream');
+    throw new RevisionConflict(stream, expected, this.lastRevisionOf(stream), 'stream');
   }
 
-  private headOf(stream: string): number | 'none' {
+  private lastRevisionOf(stream: string): number | 'none' {
     return this.copy.reader.streamHead(stream)?.revision ?? 'none';
   }
 }
@@ -170,5 +174,4 @@ const hasSameContent = (found: readonly StoredEvent[], { types, datas, metadatas
       JSON.stringify(event.metadata) === metadatas[i],
   );
 
-/** Maps 'none' to -1. */
 const toRevisionNumber = (revision: number | 'none'): number => (revision === 'none' ? -1 : revision);

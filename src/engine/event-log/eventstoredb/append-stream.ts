@@ -1,7 +1,7 @@
-// Sends appends over one long-lived gRPC call, which is the cluster's fastest way. Each append gets its own reply, and
-// is of unknown outcome if the call ends first.
-// The client library has such a call too, but it tracks pending appends in module state and has no timeout, so one
-// failing server would fail or hang the appends of every client in the process.
+// Sends appends over one long-lived gRPC call, which is the fastest way to write to the cluster. Each append gets its
+// own reply. If the call ends before the reply arrives, the append's outcome is unknown.
+// The client library has a batch call too, but it tracks pending appends in module state and has no timeout. One
+// failing server would therefore fail or hang the appends of every client in the process.
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import shared from '@eventstore/db-client/generated/shared_pb.js';
 import streams from '@eventstore/db-client/generated/streams_pb.js';
@@ -69,18 +69,18 @@ export class AppendStream {
 
   private open(): Promise<OpenCall> {
     const pending = new Map<string, Pending>();
-    const ended = (error: Error): void => {
+    const failPendingAppends = (error: Error): void => {
       // An old call may end when a newer one is open already.
       if (this.opening === opening) this.opening = undefined;
       for (const { reject } of pending.values()) reject(error);
     };
     const opening = openBatchAppend(this.client).then((call) => {
       call.on('data', (answer: BatchAppendResp) => resolvePendingAppend(pending, answer));
-      call.on('error', ended);
-      call.on('end', () => ended(new LogError('the cluster ended the call')));
+      call.on('error', failPendingAppends);
+      call.on('end', () => failPendingAppends(new LogError('the cluster ended the call')));
       return { call, pending };
     });
-    opening.catch(ended);
+    opening.catch(failPendingAppends);
     return opening;
   }
 }

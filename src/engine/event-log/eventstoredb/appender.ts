@@ -17,8 +17,8 @@ import type { AppendStream, Answer, StreamedAppend } from './append-stream.ts';
 import { toClientEvent, toWireEvents, type StreamNaming, type WireEvent } from './wire.ts';
 
 /**
- * Timeouts for an append on the shared call and on a call of its own, in ms. After a timeout it is resent with the same
- * ids.
+ * The timeout for an append on the shared gRPC call, in ms. After a timeout, the append is resent with the same ids in
+ * a call of its own.
  */
 const SHARED_LIMIT = 2_000;
 const OWN_LIMIT = 3_000;
@@ -56,7 +56,7 @@ export class Appender {
   send(request: EncodedAppend, until: number, cancelled: AbortSignal): Promise<SendResult> {
     const events = toWireEvents(request, this.clock);
     return this.sendEvents(
-      { stream: this.naming.wireOf(request.stream), expected: request.expected, events },
+      { stream: this.naming.toClusterName(request.stream), expected: request.expected, events },
       until,
       cancelled,
     );

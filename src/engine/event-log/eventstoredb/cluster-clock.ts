@@ -7,12 +7,12 @@ import { collectEvents, withTimeout } from './connection.ts';
 
 /** How far the two clocks may differ, in ms. The same tolerance applies to jumps of the wall clock. */
 const TOLERANCE = 2_000;
-/** The delay between checks, and before retrying a failed check, in ms. */
+/** The delay between clock checks, in ms. */
 const INTERVAL = 60_000;
 const AGAIN = 500;
 /** The timeout for a check, in ms. */
 const LOOK_LIMIT = 3_000;
-/** How many of the checks' probe events the cluster keeps. */
+/** How many probe events the cluster keeps. Each clock check writes one. */
 const KEPT = 100;
 
 export class ClusterClock {
@@ -45,7 +45,7 @@ export class ClusterClock {
   }
 
   /** Whether the clocks have been compared at least once. */
-  get seen(): boolean {
+  get hasCompared(): boolean {
     return this.ahead !== undefined;
   }
 
@@ -71,8 +71,8 @@ export class ClusterClock {
   }
 
   /**
-   * The least amount by which this machine's clock is ahead (negative if behind), in ms. The cluster stamps a probe
-   * event at some point between our request and its reply.
+   * Measures how far this machine's clock is ahead of the cluster's (negative if behind), in ms. The cluster timestamps
+   * a probe event somewhere between our request and its reply, so the result is the smallest skew that fits.
    */
   private async measureSkew(): Promise<number> {
     // A simulated clock defines the log's time, so the cluster's clock does not matter.

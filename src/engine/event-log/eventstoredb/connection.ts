@@ -4,10 +4,13 @@ import type { AllStreamResolvedEvent, ResolvedEvent, StreamingRead } from '@even
 import grpc from '@eventstore/db-client/generated/streams_grpc_pb.js';
 import { LogError } from '../errors.ts';
 
-/** The connection string sets credentials and TLS. It never appears in an error, because it may hold a password. */
+/**
+ * Creates a client from a connection string, which also sets credentials and TLS. Errors never quote the string,
+ * because it may hold a password.
+ */
 export function connect(connectionString: string): EventStoreDBClient {
   try {
-    return PatchedClient.configured(EventStoreDBClient.connectionString(connectionString));
+    return PatchedClient.disableBatching(EventStoreDBClient.connectionString(connectionString));
   } catch {
     throw new LogError(
       'the connection string is not of the form esdb://[user:password@]host:port[,host:port][?key=value]',
@@ -30,7 +33,7 @@ const CLOSING = 1_000;
 /** A subclass whose only purpose is to reach the client's protected members. */
 class PatchedClient extends EventStoreDBClient {
   /** Makes the client send each append in its own call, avoiding its module-level batch state (see `AppendStream`). */
-  static configured(client: EventStoreDBClient): EventStoreDBClient {
+  static disableBatching(client: EventStoreDBClient): EventStoreDBClient {
     const own = client as PatchedClient;
     own.supports = () => Promise.resolve(false);
     // The client does not await its own error handler. If that finds no node, as during a leader election, the

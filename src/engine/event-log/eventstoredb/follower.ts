@@ -36,7 +36,7 @@ export class Follower {
   private readonly stopping = new AbortController();
   private running: Promise<void> | undefined;
   private endSubscription: ((reason?: Error) => void) | undefined;
-  /** The position up to which the subscription has delivered or skipped every event. */
+  /** The position in $all up to which the subscription has delivered or filtered out every event. */
   private passed = -1n;
 
   /** @param onProgress called whenever the local copy or the follower's position advances */
@@ -96,13 +96,13 @@ export class Follower {
   private async followOnce(onConfirmed: () => void): Promise<void> {
     const from = this.copy.sourcePosition();
     const handing = new Handover(this.client, this.naming, this.copy, this.onProgress, (position) =>
-      this.pass(position),
+      this.notePassedPosition(position),
     );
     const subscription = this.client.subscribeToAll({
       fromPosition: from === undefined ? START : toClusterPosition(from),
       filter: streamNameFilter({
         prefixes: [this.naming.prefix, this.naming.metadataPrefix],
-        checkpointReached: async (_, { commit }) => handing.pass(commit),
+        checkpointReached: async (_, { commit }) => handing.noteCheckpoint(commit),
       }),
     });
     let last = from === undefined ? -1n : BigInt(from);
@@ -116,7 +116,7 @@ export class Follower {
       subscription.on('data', (resolved: AllStreamResolvedEvent) => {
         try {
           last = requireLaterPosition(last, resolved);
-          if (!handing.take(resolved)) reject(new BufferFull('the local copy does not keep up'));
+          if (!handing.bufferEvent(resolved)) reject(new BufferFull('the local copy does not keep up'));
         } catch (error) {
           reject(error as Error);
         }
@@ -139,7 +139,7 @@ export class Follower {
     this.interruption = { reason, since: this.interruption?.since ?? this.clock.monotonic() };
   }
 
-  private pass(position: bigint): void {
+  private notePassedPosition(position: bigint): void {
     if (position > this.passed) this.passed = position;
     this.onProgress();
   }

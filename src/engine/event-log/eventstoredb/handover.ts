@@ -7,7 +7,7 @@ import { toFollowedEvent, type StreamNaming } from './wire.ts';
 
 /** With this many events buffered, the subscription must stop until the local copy has stored them. */
 const BUFFER_LIMIT = 20_000;
-/** The batch size for writes to the local copy, and how many writes may be in flight. */
+/** The batch size for writes to the local copy. */
 const BATCH = 1_024;
 const OVERLAP = 3;
 
@@ -29,7 +29,7 @@ export class Handover {
   private checking = false;
   private scheduled = false;
   private over = false;
-  /** How many items have been received, and how many processed. */
+  /** How many items have been put in the buffer so far. `done` counts those that have been processed. */
   private taken = 0;
   private done = 0;
   /** The latest subscription checkpoint, and how many items were received before it. */
@@ -61,24 +61,24 @@ export class Handover {
     };
   }
 
-  /** Buffers an event. @returns false if the buffer is now full @throws LogDiverged */
-  take({ event }: AllStreamResolvedEvent): boolean {
+  /** Buffers an event, and returns false if the buffer is now full. @throws LogDiverged */
+  bufferEvent({ event }: AllStreamResolvedEvent): boolean {
     if (!event || this.over) return true;
-    const changed = this.naming.describedBy(event.streamId);
-    const stream = this.naming.streamOf(event.streamId);
-    if (changed !== undefined) this.put(() => assertNoRetention(this.client, changed));
+    const changed = this.naming.streamDescribedBy(event.streamId);
+    const stream = this.naming.fromClusterName(event.streamId);
+    if (changed !== undefined) this.enqueue(() => assertNoRetention(this.client, changed));
     else if (stream !== undefined) {
       assertNotTombstone(event);
       const followed = toFollowedEvent(event, stream, event.position!);
       if (stream === LOG_OPENED_STREAM && followed.wasVoid !== undefined)
-        this.put(() => assertRestoreFinished(this.client, this.naming));
-      this.put(followed);
+        this.enqueue(() => assertRestoreFinished(this.client, this.naming));
+      this.enqueue(followed);
     }
     return this.waiting.length < BUFFER_LIMIT;
   }
 
   /** Notes a checkpoint: the subscription has scanned everything up to this position. */
-  pass(position: bigint): void {
+  noteCheckpoint(position: bigint): void {
     this.checkpoint = { position, after: this.taken };
     this.reportCheckpointIfReached();
   }
@@ -86,7 +86,7 @@ export class Handover {
   /** Waits until all buffered events are stored, or until an error occurs. */
   async finish(): Promise<void> {
     while (!this.over && (this.waiting.length > 0 || this.running.size > 0)) {
-      this.handOver();
+      this.drainBuffer();
       await Promise.race(this.running);
     }
     this.over = true;
@@ -94,7 +94,7 @@ export class Handover {
     await Promise.all(this.running);
   }
 
-  private put(item: FollowedEvent | Check): void {
+  private enqueue(item: FollowedEvent | Check): void {
     this.taken++;
     this.waiting.push(item);
     if (this.scheduled) return;
@@ -102,11 +102,11 @@ export class Handover {
     // Events that arrive in the same tick are written as one batch.
     setImmediate(() => {
       this.scheduled = false;
-      this.handOver();
+      this.drainBuffer();
     });
   }
 
-  private handOver(): void {
+  private drainBuffer(): void {
     while (!this.over && !this.checking && this.waiting.length > 0 && this.running.size < OVERLAP) {
       const first = this.waiting[0]!;
       if (isCheck(first)) {
@@ -130,7 +130,7 @@ export class Handover {
         this.done += items;
         this.reportCheckpointIfReached();
         this.onNumbered();
-        this.handOver();
+        this.drainBuffer();
       },
       (error: Error) => {
         this.running.delete(settled);

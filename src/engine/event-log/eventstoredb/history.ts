@@ -1,5 +1,5 @@
-// Checks that the cluster and the local copy have the same history: by the last copied event, by retention settings, or
-// in full.
+// Checks that the cluster and the local copy have the same history. The quick checks look at the last copied event and
+// at retention settings. The full check compares every event.
 import { FORWARDS, StreamDeletedError, StreamNotFoundError } from '@eventstore/db-client';
 import type { AllStreamResolvedEvent, EventStoreDBClient, RecordedEvent } from '@eventstore/db-client';
 import { eventIdOf } from '#kernel';
@@ -43,23 +43,24 @@ export async function verifyLastCopied(
   const head = copy.reader.head().position;
   const last = head > 0 ? copy.reader.readAll(head - 1, 1)[0] : undefined;
   if (!last) return;
-  const stream = naming.wireOf(last.stream);
-  const gone = (what: string): LogDiverged =>
+  const stream = naming.toClusterName(last.stream);
+  const divergedError = (what: string): LogDiverged =>
     new LogDiverged(
       `the cluster holds another history than the local copy: event ${last.revision} of stream ${stream} ${what}`,
     );
-  const found = await readOne(client, stream, last.revision, gone);
-  if (!found) throw gone('is missing');
-  if (!hasExpectedId(found, last)) throw gone('is another one');
+  const found = await readEventAtRevision(client, stream, last.revision, divergedError);
+  if (!found) throw divergedError('is missing');
+  if (!hasExpectedId(found, last)) throw divergedError('is another one');
   const source = copy.sourcePosition();
-  if (found.position !== undefined && found.position.commit.toString() !== source) throw gone('is at another position');
+  if (found.position !== undefined && found.position.commit.toString() !== source)
+    throw divergedError('is at another position');
 }
 
-/** Void events are exempt, because a wrong id may be the very reason why they are void. */
+/** Void events always pass this check, because an event may be void precisely because its id is wrong. */
 const hasExpectedId = ({ id }: RecordedEvent, copied: StoredEvent): boolean =>
   copied.void || id === eventIdOf(copied.commandId, copied.attempt, copied.index);
 
-async function readOne(
+async function readEventAtRevision(
   client: EventStoreDBClient,
   stream: string,
   revision: number,
@@ -81,8 +82,9 @@ export function assertNotTombstone(event: RecordedEvent): void {
 }
 
 /**
- * Reads a stream's current retention settings, since an earlier setting may have been undone.
- * @throws LogDiverged if the cluster hides or will remove some of its events, or the client's errors
+ * Checks that the cluster is set to keep all of a stream's events. Only the latest settings count, because an earlier
+ * one may have been undone.
+ * @throws LogDiverged if the cluster hides or will remove some of the events, or the client's errors
  */
 export async function assertNoRetention(client: EventStoreDBClient, stream: string): Promise<void> {
   const read = client.readStream(`$$${stream}`, { fromRevision: 'end', direction: 'backwards', maxCount: 1 });
@@ -154,16 +156,16 @@ async function* readNamespaceEvents(
   client: EventStoreDBClient,
   naming: StreamNaming,
 ): AsyncGenerator<[RecordedEvent, string]> {
-  for await (const page of pagesOfAll(client)) {
+  for await (const page of readAllInPages(client)) {
     for (const { event } of page) {
-      const stream = event && naming.streamOf(event.streamId);
+      const stream = event && naming.fromClusterName(event.streamId);
       if (event && stream !== undefined) yield [event, stream];
     }
   }
 }
 
 /** Reads $all in pages, from its start or from after a position. */
-export async function* pagesOfAll(
+export async function* readAllInPages(
   client: EventStoreDBClient,
   after?: string,
 ): AsyncGenerator<AllStreamResolvedEvent[]> {
@@ -184,13 +186,13 @@ export async function* pagesOfAll(
 
 function describeDifference(copied: StoredEvent, event: RecordedEvent, stream: string): string | undefined {
   if (event.type === STREAM_DELETED) return `stream ${stream} is tombstoned in the cluster`;
-  const other = (name: string, theirs: unknown): string => `${name} is ${String(theirs)} in the cluster`;
-  if (stream !== copied.stream) return other('stream', stream);
-  if (Number(event.revision) !== copied.revision) return other('revision', event.revision);
-  if (!hasExpectedId(event, copied)) return other('event id', event.id);
+  const describeMismatch = (name: string, theirs: unknown): string => `${name} is ${String(theirs)} in the cluster`;
+  if (stream !== copied.stream) return describeMismatch('stream', stream);
+  if (Number(event.revision) !== copied.revision) return describeMismatch('revision', event.revision);
+  if (!hasExpectedId(event, copied)) return describeMismatch('event id', event.id);
   const followed = toFollowedEvent(event, stream, toClusterPosition('0'));
-  if (followed.type !== copied.type) return other('type', followed.type);
-  if (followed.recordedAt !== copied.recordedAt) return other('recorded time', followed.recordedAt);
+  if (followed.type !== copied.type) return describeMismatch('type', followed.type);
+  if (followed.recordedAt !== copied.recordedAt) return describeMismatch('recorded time', followed.recordedAt);
   if (JSON.stringify(followed.data) !== JSON.stringify(copied.data)) return 'its data are others in the cluster';
   if (JSON.stringify(followed.metadata) !== JSON.stringify(copied.metadata))
     return 'its metadata are others in the cluster';

@@ -17,8 +17,8 @@ export interface EventStoreDbOptions {
   /** `esdb://[user:password@]host:port[,host:port]?tls=true…`, which also sets credentials and TLS. */
   readonly connectionString: string;
   /**
-   * The local copy's directory, created if missing. It may be deleted while the log is closed, and is then copied
-   * again.
+   * The directory for the local copy, created if it is missing. It is safe to delete while the log is closed: the
+   * events are then copied from the cluster again.
    */
   readonly directory: string;
   /** The prefix of our streams in the cluster, without the dot. */
@@ -34,7 +34,10 @@ export interface EventStoreDbOptions {
 
 const LIMIT = 10_000;
 
-/** Timeouts for the cluster use real time, even with a simulated clock. */
+/**
+ * Returns a clock whose monotonic time is real even if the clock is simulated, because network timeouts must use real
+ * time.
+ */
 const withRealTimeouts = (clock: Clock): Clock =>
   clock.kind === 'simulated'
     ? { kind: clock.kind, now: () => clock.now(), monotonic: () => systemClock.monotonic() }
@@ -61,7 +64,7 @@ export async function openEventStoreDbLog(options: EventStoreDbOptions): Promise
   const log = new EventStoreDbLog(client, naming, copy, withRealTimeouts(clock), { maxLag, patience });
   try {
     // If the log was already opened, by any replica, the cluster treats this append as a resend.
-    if (log.head().position === 0) await log.begin(createOpeningAppend(namespace, clock.kind));
+    if (log.head().position === 0) await log.writeOpeningEvent(createOpeningAppend(namespace, clock.kind));
     assertSameClockKind(log, clock);
     return log;
   } catch (error) {

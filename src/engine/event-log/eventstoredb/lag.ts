@@ -12,8 +12,8 @@ const INTERVAL = 500;
 /** The timeout for a poll, in ms. */
 const LOOK_LIMIT = 3_000;
 /**
- * How many recent events to inspect if other applications share the cluster. It exceeds what a filtered subscription
- * skips without a checkpoint.
+ * How many recent events to search for one of ours when other applications share the cluster. This is more than a
+ * filtered subscription skips between two checkpoints.
  */
 const BACK = 64;
 /** A subscription that stays behind the cluster for this long is restarted, in ms. */
@@ -88,13 +88,19 @@ export class Lag {
     return position > 0 ? Math.max(0, this.clock.now() - time) : this.clock.monotonic() - this.openedAt;
   }
 
-  /** Notes that the copy holds everything up to an event that was appended after `at`, a monotonic time. */
-  confirm(at: number): void {
+  /**
+   * Records that the local copy was up to date at the monotonic time `at`, because an event that was sent at that time
+   * has now reached it.
+   */
+  confirmUpToDateAt(at: number): void {
     if (this.confirmedAt !== undefined && at > this.confirmedAt) this.confirmedAt = at;
   }
 
-  /** Polls the cluster's last position, starting after this call. Calls made during a poll share the next one. */
-  sight(): Promise<HeadSample> {
+  /**
+   * Reads the cluster's last position with a request that starts after this call, so the result is never stale. Calls
+   * made while a request is running share the next one.
+   */
+  fetchFreshHead(): Promise<HeadSample> {
     this.next ??= this.seeing.then(() => {
       this.next = undefined;
       const seen = this.sampleHead();
@@ -105,7 +111,7 @@ export class Lag {
   }
 
   /** Checks whether the copy has reached the polled position. Called whenever the follower advances. */
-  check(): void {
+  checkCaughtUp(): void {
     const { awaited } = this;
     if (!awaited?.reached()) return;
     this.awaited = undefined;
@@ -117,8 +123,8 @@ export class Lag {
   private async poll(): Promise<void> {
     try {
       this.awaited ??= await this.sampleHead();
-      this.check();
-      this.restartStalled();
+      this.checkCaughtUp();
+      this.restartSubscriptionIfStalled();
     } catch {
       // If the cluster does not reply, the lag keeps growing, as it should.
     }
@@ -132,22 +138,23 @@ export class Lag {
   private async sampleHead(): Promise<HeadSample> {
     const at = this.clock.monotonic();
     const [last] = await this.readLatest(1);
-    const end = positionIn(last) ?? -1n;
+    const end = commitPositionOf(last) ?? -1n;
     if (end === this.confirmedEnd || end <= this.follower.progress) return { at, end, reached: () => true };
     const event = last?.event;
-    if (event && this.naming.streamOf(event.streamId) !== undefined) return { at, end, reached: this.hasCopied(end) };
+    if (event && this.naming.fromClusterName(event.streamId) !== undefined)
+      return { at, end, reached: this.copyHasReached(end) };
     // The last event is another application's, which the subscription skips silently. Look for our own latest event
     // instead.
     const recent = await this.readLatest(BACK);
     const mine = recent.find(
-      (resolved) => resolved.event && this.naming.streamOf(resolved.event.streamId) !== undefined,
+      (resolved) => resolved.event && this.naming.fromClusterName(resolved.event.streamId) !== undefined,
     );
-    if (mine) return { at, end, reached: this.hasCopied(positionIn(mine)!) };
-    const oldest = recent.length < BACK ? -1n : positionIn(recent.at(-1))!;
+    if (mine) return { at, end, reached: this.copyHasReached(commitPositionOf(mine)!) };
+    const oldest = recent.length < BACK ? -1n : commitPositionOf(recent.at(-1))!;
     return { at, end, reached: () => this.follower.progress >= oldest };
   }
 
-  private hasCopied(position: bigint): () => boolean {
+  private copyHasReached(position: bigint): () => boolean {
     return () => BigInt(this.copy.sourcePosition() ?? -1) >= position;
   }
 
@@ -155,12 +162,12 @@ export class Lag {
     return collectEvents(this.client.readAll({ direction: BACKWARDS, fromPosition: END, maxCount }), LOOK_LIMIT);
   }
 
-  private restartStalled(): void {
+  private restartSubscriptionIfStalled(): void {
     if (!this.awaited || this.follower.interruption || this.clock.monotonic() - this.awaited.at < STALLED) return;
     this.follower.resubscribe(new LogUnavailable('the subscription delivers nothing', 'none'));
     this.awaited = undefined;
   }
 }
 
-const positionIn = (resolved: AllStreamResolvedEvent | undefined): bigint | undefined =>
+const commitPositionOf = (resolved: AllStreamResolvedEvent | undefined): bigint | undefined =>
   resolved?.event?.position?.commit ?? resolved?.commitPosition;

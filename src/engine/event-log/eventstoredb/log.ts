@@ -73,12 +73,14 @@ export class EventStoreDbLog implements EventLog {
     this.location = copy.location;
     this.progress = new Progress(clock);
     this.follower = new Follower(client, naming, copy, clock, () => this.handleFollowerProgress());
-    this.lag = new Lag(client, naming, copy, this.follower, clock, () => this.progress.made());
-    const shorter = (): void =>
+    this.lag = new Lag(client, naming, copy, this.follower, clock, () => this.progress.notifyAdvanced());
+    const resubscribeToShorterLog = (): void =>
       this.follower.resubscribe(new LogUnavailable('the cluster is behind the local copy', 'none'));
     const appender = new Appender(client, new AppendStream(client), naming, clock);
-    this.acknowledger = new Acknowledger(copy, appender, this.progress, clock, shorter, (at) => this.lag.confirm(at));
-    this.clusterClock = new ClusterClock(client, naming.namespace, clock, () => this.progress.made());
+    this.acknowledger = new Acknowledger(copy, appender, this.progress, clock, resubscribeToShorterLog, (at) =>
+      this.lag.confirmUpToDateAt(at),
+    );
+    this.clusterClock = new ClusterClock(client, naming.namespace, clock, () => this.progress.notifyAdvanced());
     this.follower.start();
     this.lag.start();
     this.clusterClock.start();
@@ -97,30 +99,30 @@ export class EventStoreDbLog implements EventLog {
    * Writes the log's first event unless another replica has, and waits until the local copy has it.
    * @throws LogDiverged, or LogUnavailable if the cluster does not respond
    */
-  async begin(opening: AppendRequest): Promise<void> {
+  async writeOpeningEvent(opening: AppendRequest): Promise<void> {
     const until = this.clock.monotonic() + this.limits.patience;
     await this.acknowledger.append(opening, encodeAppend(opening), until).catch((error: unknown) => {
       // Another replica may have written the first event, so keep waiting, unless the cluster refused us outright.
       if (!(error instanceof LogError) || (error instanceof LogUnavailable && error.outcome === 'none')) throw error;
     });
-    if (await this.progress.when(() => this.head().position > 0, until)) return;
+    if (await this.progress.waitUntil(() => this.head().position > 0, until)) return;
     if (this.follower.diverged) throw this.follower.diverged;
     throw new LogUnavailable(`the log cannot be opened: ${this.status().reason ?? 'no answer'}`, 'none');
   }
 
   catchUp(): Promise<void> {
-    const reached = this.reachEnd();
+    const reached = this.waitForClusterHead();
     reached.catch(this.outcomes.failed);
     return reached;
   }
 
-  private async reachEnd(): Promise<void> {
+  private async waitForClusterHead(): Promise<void> {
     this.assertClocksAgree();
     const until = this.clock.monotonic() + this.limits.patience;
-    const sight = await this.lag.sight().catch((error: unknown) => {
+    const sight = await this.lag.fetchFreshHead().catch((error: unknown) => {
       throw new LogUnavailable(`the cluster's end cannot be seen: ${describeClientError(error)}`, 'none');
     });
-    if (!(await this.progress.when(sight.reached, until)))
+    if (!(await this.progress.waitUntil(sight.reached, until)))
       throw new LogUnavailable('the local copy does not reach the cluster’s end', 'none');
   }
 
@@ -192,11 +194,11 @@ export class EventStoreDbLog implements EventLog {
   }
 
   shutdown(): Promise<void> {
-    this.closing ??= this.shutDown();
+    this.closing ??= this.finishAppendsAndClose();
     return this.closing;
   }
 
-  private async shutDown(): Promise<void> {
+  private async finishAppendsAndClose(): Promise<void> {
     await Promise.allSettled(this.appends);
     await Promise.all([this.lag.stop(), this.clusterClock.stop(), this.follower.stop()]);
     this.stopFollowing('the log is closed');
@@ -208,8 +210,8 @@ export class EventStoreDbLog implements EventLog {
     const encoded = encodeAppend(request);
     if (this.closing) throw new LogUnavailable('the log is closed', 'none');
     const until = this.clock.monotonic() + this.limits.patience;
-    const isReady = (): boolean => this.lag.caughtUp && this.clusterClock.seen;
-    if (!isReady()) await this.progress.when(isReady, until);
+    const isReady = (): boolean => this.lag.caughtUp && this.clusterClock.hasCompared;
+    if (!isReady()) await this.progress.waitUntil(isReady, until);
     this.assertCanAppend();
     return this.acknowledger.append(request, encoded, until);
   }
@@ -220,12 +222,13 @@ export class EventStoreDbLog implements EventLog {
     const behind = !this.lag.caughtUp || lag > this.limits.maxLag;
     if (behind || reason === MAY_NOT_READ || state === 'diverged' || this.copy.status().state !== 'ok')
       throw new LogUnavailable(reason, 'none');
-    if (!this.clusterClock.seen) throw new LogUnavailable('the cluster’s clock has not been seen yet', 'none');
+    if (!this.clusterClock.hasCompared) throw new LogUnavailable('the cluster’s clock has not been seen yet', 'none');
     this.assertClocksAgree();
   }
 
   /**
-   * With a wrong clock, deadlines would fire early and timely ballots would be refused. @throws LogUnavailable 'none'
+   * If this machine's clock were wrong, deadlines would fire early and ballots cast in time would be refused.
+   * @throws LogUnavailable 'none'
    */
   private assertClocksAgree(): void {
     const { parted } = this.clusterClock;
@@ -233,9 +236,9 @@ export class EventStoreDbLog implements EventLog {
   }
 
   private handleFollowerProgress(): void {
-    this.lag.check();
+    this.lag.checkCaughtUp();
     if (this.follower.diverged) this.stopFollowing(this.follower.diverged.message);
-    else this.progress.made();
+    else this.progress.notifyAdvanced();
   }
 
   private stopFollowing(reason: string): void {

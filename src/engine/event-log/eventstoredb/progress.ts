@@ -13,32 +13,32 @@ export class Progress {
   /**
    * Resolves to true once the condition holds, or to false at the monotonic deadline `until` or when following stops.
    */
-  when(condition: () => boolean, until: number): Promise<boolean> {
+  waitUntil(condition: () => boolean, until: number): Promise<boolean> {
     if (condition()) return Promise.resolve(true);
     if (this.over) return Promise.resolve(false);
     return new Promise((resolve) => {
       const finish = (held: boolean): void => {
         clearTimeout(timer);
-        this.waiting.delete(look);
+        this.waiting.delete(recheck);
         resolve(held);
       };
-      const look = (): void => {
+      const recheck = (): void => {
         if (condition()) finish(true);
         else if (this.over) finish(false);
       };
       const timer = setTimeout(() => finish(condition()), Math.max(0, until - this.clock.monotonic()));
-      this.waiting.add(look);
+      this.waiting.add(recheck);
     });
   }
 
   /** Call this when the local copy has advanced. */
-  made(): void {
+  notifyAdvanced(): void {
     for (const look of this.waiting) look();
   }
 
   /** Call this when following has stopped for good. */
   end(): void {
     this.over = true;
-    this.made();
+    this.notifyAdvanced();
   }
 }

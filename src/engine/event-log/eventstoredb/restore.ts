@@ -5,16 +5,16 @@ import type { EventStoreDBClient } from '@eventstore/db-client';
 import { randomUUID } from 'node:crypto';
 import { systemClock } from '#kernel';
 import { LogDiverged, LogUnavailable, NamespaceTaken } from '../errors.ts';
-import { restoreInto, type RestoreOptions } from '../sqlite/backup.ts';
+import { restoreThroughDraft, type RestoreOptions } from '../sqlite/backup.ts';
 import type { ChainedRow } from '../sqlite/chain.ts';
-import { openChecked } from '../sqlite/file-check.ts';
+import { openCheckedReader } from '../sqlite/file-check.ts';
 import { openLocalCopy, type FollowedEvent, type LocalCopy } from '../sqlite/local-copy.ts';
 import type { SqliteLogReader } from '../sqlite/reader.ts';
 import { verifyLog, type Verification, type VerificationProgress } from '../sqlite/verify.ts';
 import { AppendStream, type StreamedAppend } from './append-stream.ts';
 import { Appender, describeClientError, type SendResult } from './appender.ts';
 import { connect, disconnect } from './connection.ts';
-import { isRestoreFinished, pagesOfAll, assertNoRetention, assertNotTombstone } from './history.ts';
+import { isRestoreFinished, readAllInPages, assertNoRetention, assertNotTombstone } from './history.ts';
 import { toFollowedEvent, StreamNaming, toRestoredEvent } from './wire.ts';
 
 /** How long to retry one append, in ms. A cluster replaces a hung leader in less time. */
@@ -23,7 +23,10 @@ const APPEND_TIMEOUT_MS = 30_000;
 const PAGE = 500;
 
 export interface ClusterRestoreOptions extends RestoreOptions {
-  /** Called when a step starts after position `from`. Returns the progress callback for that step. */
+  /**
+   * Called when a step starts, with the position that the step resumes after. Returns the progress callback for that
+   * step.
+   */
   readonly onStep?: (step: 'writing' | 'comparing', from: number) => (progress: VerificationProgress) => void;
 }
 
@@ -46,13 +49,13 @@ export function restoreToCluster(
   connectionString: string,
   options: ClusterRestoreOptions = {},
 ): Promise<ClusterRestore> {
-  return restoreInto(directory, from, options, async (draft, prepare) => {
+  return restoreThroughDraft(directory, from, options, async (draft, prepare) => {
     const verified = await verifyLog(from, options.onProgress);
     const client = connect(connectionString);
     let backup: SqliteLogReader | undefined;
     let copy: LocalCopy | undefined;
     try {
-      backup = openChecked(from);
+      backup = openCheckedReader(from);
       copy = await openLocalCopy({ directory: draft, namespace: backup.namespace });
       const written = await new Restore(client, backup, copy, options.onStep).run(prepare);
       return { ...verified, written, held: copy.reader.head().position };
@@ -89,7 +92,7 @@ class Restore {
 
   /** @returns how many events it wrote */
   async run(prepare: () => Promise<void>): Promise<number> {
-    const held = await this.compare(() => this.namespaceTakenError('holds another history than the backup'));
+    const held = await this.copyAndCompare(() => this.namespaceTakenError('holds another history than the backup'));
     const isFinished = await isRestoreFinished(this.client, this.naming).catch(throwUnreadable);
     const isOpen = !isFinished && (held === 0 || this.isRestored);
     if (!isOpen && held < this.total)
@@ -100,30 +103,35 @@ class Restore {
       );
     await prepare();
     if (!isOpen) return 0;
-    await this.write(held);
-    await this.finish();
+    await this.writeRemainingEvents(held);
+    await this.verifyAndMarkFinished();
     return this.total - held;
   }
 
-  private async write(held: number): Promise<void> {
+  private async writeRemainingEvents(held: number): Promise<void> {
     const onProgress = held < this.total ? this.onStep?.('writing', held) : undefined;
     for (const rows of groupIntoAppends(this.backup, held)) {
       const { stream, revision, position } = rows[0]!;
       const expected = revision === 0 ? 'none' : revision - 1;
-      const sent = await this.send({ stream: this.naming.wireOf(stream), expected, events: rows.map(toRestoredEvent) });
+      const sent = await this.send({
+        stream: this.naming.toClusterName(stream),
+        expected,
+        events: rows.map(toRestoredEvent),
+      });
       if (sent.kind !== 'written')
         throw this.namespaceTakenError(`has a stream ${stream} that was deleted or written by somebody else`);
       // Every log's first event has the same id, so the cluster also reports "written" if a service or another restore
       // got there first.
-      if (position === 1) await this.compare(() => this.namespaceTakenError('was opened by somebody else just now'));
+      if (position === 1)
+        await this.copyAndCompare(() => this.namespaceTakenError('was opened by somebody else just now'));
       onProgress?.({ position: position + rows.length - 1, of: this.total });
     }
   }
 
-  private async finish(): Promise<void> {
-    const differs = (): Error =>
+  private async verifyAndMarkFinished(): Promise<void> {
+    const divergedError = (): Error =>
       new LogDiverged('what was read back from the cluster differs from the backup, so no service will start on it');
-    const held = await this.compare(differs);
+    const held = await this.copyAndCompare(divergedError);
     if (held < this.total)
       throw restoreInterruptedError(`the cluster shows only ${held} of ${this.total} events so far`);
     const data = JSON.stringify({ position: this.total, chain: this.backup.head().chain });
@@ -134,13 +142,14 @@ class Restore {
   }
 
   /**
-   * Copies the namespace's new events, and checks that the copy's hash chain matches the backup's so far. @returns the
-   * copy's head
+   * Copies the namespace's new events into the local copy, and checks that the copy's hash chain still matches the
+   * backup's.
+   * @returns the copy's last position
    */
-  private async compare(differs: () => Error): Promise<number> {
+  private async copyAndCompare(differs: () => Error): Promise<number> {
     let { position } = this.copy.reader.head();
     const onProgress = this.onStep?.('comparing', position);
-    for await (const events of this.newEvents()) {
+    for await (const events of this.readNewEvents()) {
       if (events.length > 0) position = (await this.copy.follow(events)).lastPosition;
       const common = Math.min(position, this.total);
       if (this.copy.reader.chainAt(common) !== this.backup.chainAt(common)) throw differs();
@@ -150,16 +159,16 @@ class Restore {
   }
 
   /** Reads the namespace's new events, with the same checks that a replica makes. */
-  private async *newEvents(): AsyncGenerator<FollowedEvent[]> {
+  private async *readNewEvents(): AsyncGenerator<FollowedEvent[]> {
     try {
-      for await (const page of pagesOfAll(this.client, this.seen)) {
+      for await (const page of readAllInPages(this.client, this.seen)) {
         const events: FollowedEvent[] = [];
         for (const { event } of page) {
           if (!event?.position) continue;
           this.seen = event.position.commit.toString();
-          const changed = this.naming.describedBy(event.streamId);
+          const changed = this.naming.streamDescribedBy(event.streamId);
           if (changed !== undefined) await assertNoRetention(this.client, changed);
-          const stream = this.naming.streamOf(event.streamId);
+          const stream = this.naming.fromClusterName(event.streamId);
           if (stream === undefined) continue;
           assertNotTombstone(event);
           events.push(toFollowedEvent(event, stream, event.position));
@@ -196,8 +205,8 @@ function throwUnreadable(error: unknown): never {
 }
 
 /**
- * Groups the rows after a position into their original appends. That way each fits the cluster's size limit, and an
- * append that was interrupted is resent identically, which the cluster recognises.
+ * Groups the backup's rows after position `after` into their original appends. Each group then fits the cluster's size
+ * limit. An interrupted append is also resent unchanged, so the cluster recognises it as a resend.
  */
 function* groupIntoAppends(backup: SqliteLogReader, after: number): Generator<ChainedRow[]> {
   let append: ChainedRow[] = [];

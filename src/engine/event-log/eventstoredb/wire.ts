@@ -21,7 +21,10 @@ interface WireMetadata extends EventMetadata {
   readonly restored?: Restored;
 }
 
-/** Replaces `command` on a restored event, so that older versions stop at the event instead of misreading it. */
+/**
+ * Metadata of an event that was restored from a backup. Such an event has no top-level `command`, so older versions of
+ * Biolithic stop at it instead of misreading it.
+ */
 interface Restored {
   readonly command: string;
   /** When the original log accepted the event, in ms. */
@@ -32,14 +35,14 @@ interface Restored {
 const NAMESPACE = /^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$/;
 
 /**
- * Maps stream names to and from the cluster's. A namespace has no dot and its prefix ends in one, so prefixes never
- * overlap.
+ * Adds the namespace prefix to stream names for the cluster, and strips it again. A namespace cannot contain a dot and
+ * its prefix ends in one, so two namespaces never overlap.
  */
 export class StreamNaming {
   readonly namespace: string;
   /** The prefix of our streams. */
   readonly prefix: string;
-  /** The prefix of their metadata streams. */
+  /** The prefix of the metadata streams that the cluster keeps for our streams. */
   readonly metadataPrefix: string;
   /** A marker stream outside the prefix. It gets one event when a restore has been verified. */
   readonly restored: string;
@@ -53,17 +56,17 @@ export class StreamNaming {
     this.restored = `${namespace}-restored`;
   }
 
-  wireOf(stream: string): string {
+  toClusterName(stream: string): string {
     return this.prefix + stream;
   }
 
   /** Strips the prefix. Returns undefined for other applications' streams and the server's own. */
-  streamOf(wire: string): string | undefined {
+  fromClusterName(wire: string): string | undefined {
     return wire.startsWith(this.prefix) ? wire.slice(this.prefix.length) : undefined;
   }
 
   /** If this is the metadata stream of one of our streams, returns that stream's name in the cluster. */
-  describedBy(wire: string): string | undefined {
+  streamDescribedBy(wire: string): string | undefined {
     return wire.startsWith(this.metadataPrefix) ? wire.slice('$$'.length) : undefined;
   }
 }
@@ -85,8 +88,8 @@ export function toWireEvents(
   clock: Clock,
 ): WireEvent[] {
   const simulated = clock.kind === 'simulated' ? `,"simulatedAt":${clock.now()}` : '';
-  // Older versions would ignore touches and decide wrongly. Writing `touching` instead of `command` makes them stop at
-  // this event.
+  // Older versions of Biolithic would ignore `touches` and make wrong decisions. So an append with touches stores its
+  // command id under `touching` instead of `command`, which makes those versions stop at it.
   const common = `"${touched.length > 0 ? 'touching' : 'command'}":"${commandId}","attempt":${attempt}${simulated}`;
   const guarded = guards.length > 0 ? `,"guards":${JSON.stringify(guards)}` : '';
   return datas.map((data, index) => ({

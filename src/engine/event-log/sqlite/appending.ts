@@ -2,14 +2,17 @@
 import type { LogRows } from './rows.ts';
 import type { AppendOperation, FlatGuard, Reply } from './protocol.ts';
 
-/** The reply for a command that is already in the log: the original result for a resend, otherwise 'already'. */
+/**
+ * Returns the reply for a command that is already in the log, or undefined if the append may go ahead. An identical
+ * resend gets its original result. A different request gets 'already'.
+ */
 export function findReplyToResend(log: LogRows, request: AppendOperation): Reply | undefined {
   const found = log.appendsOf(request.commandId);
   if (found.length === 0) return undefined;
   const same = found.find(({ attempt }) => attempt === request.attempt);
   if (found.every((earlier) => earlier.void)) {
-    // Void attempts exist only in a log that came from a cluster. Their numbers cannot be reused, but a new attempt may
-    // succeed.
+    // Only a log that came from a cluster has void attempts. A void attempt's number cannot be reused, but the command
+    // may be tried again with a new number.
     const { stream, expected } = request;
     return same && { kind: 'conflict', of: 'stream', stream, expected, actual: log.headOf(stream)?.revision ?? -1 };
   }
@@ -36,7 +39,10 @@ export function findGuardConflict(log: LogRows, own: string, guards: readonly Fl
   return unseen === 0 ? undefined : { kind: 'conflict', of: 'touch', stream: own, expected: 0, actual: unseen };
 }
 
-/** Checks for a resend first, so that a resend does not conflict with its own events. */
+/**
+ * Checks an append and writes its events. Resends are detected first, so that a resend does not conflict with its own
+ * earlier events.
+ */
 export function append(log: LogRows, request: AppendOperation): Reply {
   const answered = findReplyToResend(log, request);
   if (answered) return answered;

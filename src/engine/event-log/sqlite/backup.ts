@@ -3,9 +3,9 @@ import { closeSync, existsSync, linkSync, mkdirSync, openSync, readdirSync, rmSy
 import { dirname, join } from 'node:path';
 import { backup, DatabaseSync } from 'node:sqlite';
 import { LogError } from '../errors.ts';
-import { openChecked } from './file-check.ts';
+import { openCheckedReader } from './file-check.ts';
 import { lockDirectory } from './lock.ts';
-import { logFileIn, putInPlace, restoreDraftIn, syncToDisk } from './log-file.ts';
+import { logFileIn, renameDurably, restoreDraftIn, syncToDisk } from './log-file.ts';
 import { openForReading } from './schema.ts';
 import { verifyLog, type Verification, type VerificationProgress } from './verify.ts';
 
@@ -35,7 +35,7 @@ export async function backupLog(
   const isDirectory = existsSync(target) && statSync(target).isDirectory();
   if (existsSync(target) && !isDirectory) throw new TargetExists(target);
   const making = isDirectory ? join(target, `.backup-${process.pid}`) : `${target}.part`;
-  openChecked(file).close();
+  openCheckedReader(file).close();
   rmSync(making, { force: true });
   closeSync(openSync(making, 'wx', 0o600));
   try {
@@ -85,17 +85,17 @@ export interface RestoreOptions {
 }
 
 /**
- * Restores a backup, even of a replica's copy, into a data directory that has no log. Views and copies that were ahead
- * of the backup notice by the chain hash, and are rebuilt.
+ * Restores a backup into a data directory that has no log. The backup may also be of a replica's local copy. Views and
+ * copies that were ahead of the backup detect that from the chain hash, and are rebuilt.
  * @throws TargetExists if the directory has a log
  * @throws LogLocked, or LogFileRejected if the backup is damaged or has another namespace
  */
 export function restoreLog(from: string, directory: string, options: RestoreOptions = {}): Promise<Verification> {
-  return restoreInto(directory, from, options, async (draft, prepare) => {
+  return restoreThroughDraft(directory, from, options, async (draft, prepare) => {
     const file = logFileIn(draft);
     closeSync(openSync(file, 'wx', 0o600));
     await copyPages(from, file);
-    makeIndependent(file);
+    convertCopyToLog(file);
     const verified = await verifyLog(file, options.onProgress);
     await prepare();
     return verified;
@@ -103,7 +103,7 @@ export function restoreLog(from: string, directory: string, options: RestoreOpti
 }
 
 /** Turns a replica's copy into a standalone log, without changing its events. */
-function makeIndependent(file: string): void {
+function convertCopyToLog(file: string): void {
   const db = new DatabaseSync(file);
   try {
     db.exec(`UPDATE log SET value = 'log' WHERE key = 'kind'; DELETE FROM log WHERE key = 'source-position'`);
@@ -116,7 +116,7 @@ function makeIndependent(file: string): void {
  * Calls `make` to write a log file in a draft directory, then moves the file into place. While the draft exists, even
  * after a crash, no service can start. If the restore fails before `prepare` is called, the draft is removed.
  */
-export async function restoreInto<T>(
+export async function restoreThroughDraft<T>(
   directory: string,
   from: string,
   { namespace, prepare }: RestoreOptions,
@@ -128,7 +128,7 @@ export async function restoreInto<T>(
   let isUnfinished = existsSync(draft);
   try {
     for (const taken of [file, `${file}-wal`]) if (existsSync(taken)) throw new TargetExists(taken);
-    openChecked(from, namespace === undefined ? {} : { namespace }).close();
+    openCheckedReader(from, namespace === undefined ? {} : { namespace }).close();
     mkdirSync(draft, { recursive: true, mode: 0o700 });
     syncToDisk(directory);
     for (const leftover of readdirSync(draft)) rmSync(join(draft, leftover));
@@ -136,7 +136,7 @@ export async function restoreInto<T>(
       isUnfinished = true;
       await prepare?.();
     });
-    putInPlace(logFileIn(draft), file);
+    renameDurably(logFileIn(draft), file);
     isUnfinished = false;
     return made;
   } finally {

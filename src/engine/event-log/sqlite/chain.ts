@@ -52,8 +52,8 @@ export function computeChainHash(previous: Uint8Array, row: ChainedRow): Buffer 
 }
 
 /**
- * Checks that the rows continue the chain from `previous`, the hash at position `after`. Returns the last hash. @throws
- * LogFileRejected
+ * Checks that the rows continue the hash chain from `previous`, the hash at position `after`. Returns the last hash.
+ * @throws LogFileRejected
  */
 export function assertChained(
   file: string,

@@ -1,10 +1,10 @@
 // The worker thread that verifies the whole log file in the background, slowly enough not to affect the service.
 import { setTimeout as pause } from 'node:timers/promises';
 import { parentPort, workerData } from 'node:worker_threads';
-import { toLogFileError, openChecked } from './file-check.ts';
+import { toLogFileError, openCheckedReader } from './file-check.ts';
 import { verifyInPages } from './verify.ts';
 
-/** The worker rests this many times as long as it works. */
+/** After each page, the worker pauses for this multiple of the time that the page took. */
 const REST = 9;
 
 let stopped = false;
@@ -15,7 +15,7 @@ parentPort?.once('message', () => {
 const { file } = workerData as { file: string };
 
 async function verifyInBackground(): Promise<void> {
-  const reader = openChecked(file);
+  const reader = openCheckedReader(file);
   let began = performance.now();
   try {
     for await (const _ of verifyInPages(reader)) {

@@ -58,8 +58,8 @@ function readHeader(file: string): { header: Buffer; size: number } {
 }
 
 /**
- * A crash during a checkpoint leaves a short file. That is harmless if the write-ahead log still holds every missing
- * page.
+ * Whether the write-ahead log holds all the pages from `from` to `to`. A crash during a checkpoint can leave the main
+ * file too short, which is harmless if it does.
  */
 function walContainsPages(wal: string, pageSize: number, from: number, to: number): boolean {
   // Check the count before listing the pages, because a damaged header may claim billions.
@@ -82,7 +82,10 @@ function walContainsPages(wal: string, pageSize: number, from: number, to: numbe
  * SQLite, so the file may already be open in this process. The caller closes the reader.
  * @throws LogFileRejected
  */
-export function openChecked(file: string, expected: { kind?: LogFileKind; namespace?: string } = {}): SqliteLogReader {
+export function openCheckedReader(
+  file: string,
+  expected: { kind?: LogFileKind; namespace?: string } = {},
+): SqliteLogReader {
   let reader: SqliteLogReader | undefined;
   try {
     assertApplicationAndVersion(file);

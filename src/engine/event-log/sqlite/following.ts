@@ -10,12 +10,14 @@ import type { LogRows } from './rows.ts';
 export const isLater = (a: string, b: string): boolean => (a.length === b.length ? a > b : a.length > b.length);
 
 /**
- * Stores the rows that come after the saved source position. Stops with 'diverged' at the first row that does not fit,
- * which means that its stream was truncated or rewritten, or that this is another log. Returns 'unavailable' and stores
- * nothing if an earlier batch failed, because that would leave a permanent gap.
+ * Stores the cluster events that the copy does not have yet.
+ * Returns 'diverged' at the first event that does not continue its stream: the stream was truncated or rewritten, or
+ * this is another log.
+ * Returns 'unavailable' and stores nothing if an earlier batch failed, because storing this one would leave a permanent
+ * gap.
  */
 export function storeFollowedRows(log: LogRows, { after, rows }: FollowOperation): Reply {
-  let source = log.setting('source-position') ?? '';
+  let source = log.readSetting('source-position') ?? '';
   if (isLater(after, source))
     return { kind: 'unavailable', outcome: 'none', reason: 'what comes before was not written' };
   let broken: string | undefined;
@@ -26,7 +28,7 @@ export function storeFollowedRows(log: LogRows, { after, rows }: FollowOperation
     storeRow(log, row);
     source = row.sourcePosition;
   }
-  if (source !== '') log.set('source-position', source);
+  if (source !== '') log.writeSetting('source-position', source);
   return broken === undefined
     ? { kind: 'followed', last: log.end.position, source }
     : { kind: 'diverged', reason: broken };
@@ -41,16 +43,18 @@ function describeDivergence(log: LogRows, row: FollowedRow): string | undefined 
 }
 
 function storeRow(log: LogRows, row: FollowedRow): void {
-  const ongoing = row.index > 0 ? log.openAppend(row) : undefined;
-  const isVoid = row.wasVoid ?? (ongoing ? ongoing.void || !hasOwnId(row) : row.index > 0 || !isInEffect(log, row));
+  const ongoing = row.index > 0 ? log.findAppendContinuedBy(row) : undefined;
+  const isVoid =
+    row.wasVoid ?? (ongoing ? ongoing.void || !hasExpectedEventId(row) : row.index > 0 || !isInEffect(log, row));
   log.add({ ...row, void: isVoid }, ongoing === undefined);
 }
 
-const hasOwnId = (row: FollowedRow): boolean => row.eventId === eventIdOf(row.commandId, row.attempt, row.index);
+const hasExpectedEventId = (row: FollowedRow): boolean =>
+  row.eventId === eventIdOf(row.commandId, row.attempt, row.index);
 
 /** The first event of an append determines whether the whole append is in effect. */
 function isInEffect(log: LogRows, row: FollowedRow): boolean {
-  if (!hasOwnId(row)) return false;
+  if (!hasExpectedEventId(row)) return false;
   if (log.appendsOf(row.commandId).some((earlier) => !earlier.void || earlier.attempt === row.attempt)) return false;
   return findGuardConflict(log, row.stream, row.guards) === undefined;
 }

@@ -16,10 +16,10 @@ import { writeFollow, type Reply } from './protocol.ts';
 
 /** An event as received from the cluster. */
 export interface FollowedEvent {
-  /** Without the namespace. */
+  /** The stream's name, without the namespace prefix. */
   readonly stream: string;
   readonly revision: number;
-  /** Wire name. */
+  /** The event type's versioned name, as it is stored. */
   readonly type: string;
   readonly data: unknown;
   readonly metadata: EventMetadata;
@@ -33,7 +33,10 @@ export interface FollowedEvent {
   readonly guards: readonly Guard[];
   /** The event's position in the cluster, as a decimal string. Strictly increasing. */
   readonly sourcePosition: string;
-  /** Set on a restored event. A backup records whether an event was void, but not its guards. */
+  /**
+   * Whether the event was void in the backup that it was restored from. This cannot be worked out again, because
+   * backups do not keep guards. Absent on other events.
+   */
   readonly wasVoid?: boolean;
 }
 
@@ -44,7 +47,7 @@ export interface Verdict {
   readonly lastPosition: number;
   /** Revision of the append's last event. */
   readonly revision: number;
-  /** Log time of the append's last event, ms. */
+  /** The log time of the append's last event, in ms. */
   readonly time: number;
   /** A void append keeps its positions but has no effect. The command must be decided again as a new attempt. */
   readonly void: boolean;
@@ -77,8 +80,9 @@ export interface LocalCopy {
    */
   follow(events: readonly FollowedEvent[]): Promise<{ readonly lastPosition: number }>;
   /**
-   * Waits until all `count` events of an append are stored, which may already be so. If it is stored twice, the first
-   * counts. After `cancel` the promise never settles. After `shutdown` it rejects with LogUnavailable ('unknown').
+   * Waits until all `count` events of an append are stored. They may be stored already. If the append was stored twice,
+   * the first one is reported.
+   * After `cancel`, the promise never settles. After `shutdown`, it rejects with LogUnavailable ('unknown').
    */
   whenNumbered(
     commandId: string,
@@ -125,7 +129,7 @@ class SqliteLocalCopy implements LocalCopy {
     this.namespace = namespace;
     this.location = { file: log.file };
     this.reader = log.reader;
-    this.source = log.reader.setting('source-position');
+    this.source = log.reader.readSetting('source-position');
     this.handed = this.source ?? '';
   }
 
@@ -140,7 +144,7 @@ class SqliteLocalCopy implements LocalCopy {
       data: JSON.stringify(event.data),
       metadata: JSON.stringify(event.metadata),
     }));
-    const reply = await this.handOver(
+    const reply = await this.sendToWriter(
       rows,
       events.flatMap(({ stream, metadata }) => [stream, ...(metadata.touches ?? [])]),
     );
@@ -151,11 +155,11 @@ class SqliteLocalCopy implements LocalCopy {
     if (reply.kind !== 'followed') throw new Error(`the writer answered followed events with '${reply.kind}'`);
     if (reply.source !== '') this.source = reply.source;
     if (this.waiting.size > 0)
-      for (const event of events) this.settle(attemptKeyOf(event.commandId, event.attempt), event.index + 1);
+      for (const event of events) this.resolveWaiters(attemptKeyOf(event.commandId, event.attempt), event.index + 1);
     return { lastPosition: reply.last };
   }
 
-  private async handOver(rows: Parameters<typeof writeFollow>[2], streams: readonly string[]): Promise<Reply> {
+  private async sendToWriter(rows: Parameters<typeof writeFollow>[2], streams: readonly string[]): Promise<Reply> {
     const [first, last] = [rows[0]?.sourcePosition ?? this.handed, rows.at(-1)?.sourcePosition ?? this.handed];
     // A batch that repeats earlier events cannot leave a gap, so it need not depend on writes that are still in flight.
     const after = isLater(this.handed, first) ? (this.source ?? '') : this.handed;
@@ -180,8 +184,8 @@ class SqliteLocalCopy implements LocalCopy {
       const waiting = { commandId, attempt, count, resolve, reject };
       const others = this.waiting.get(key) ?? new Set();
       this.waiting.set(key, others.add(waiting));
-      cancel = () => this.forget(key, waiting);
-      this.settle(key);
+      cancel = () => this.removeWaiter(key, waiting);
+      this.resolveWaiters(key);
     });
     return { verdict, cancel };
   }
@@ -205,18 +209,21 @@ class SqliteLocalCopy implements LocalCopy {
     this.waiting.clear();
   }
 
-  /** @param reached how many of the append's events have now arrived. Only the last one can end a wait. */
-  private settle(key: string, reached?: number): void {
+  /**
+   * Resolves the callers that are waiting for this append, if all its events are stored.
+   * @param reached how many of the append's events have arrived so far, if known
+   */
+  private resolveWaiters(key: string, reached?: number): void {
     for (const waiting of this.waiting.get(key) ?? []) {
       if (reached !== undefined && reached !== waiting.count) continue;
       const verdict = this.verdictOf(waiting);
       if (!verdict) continue;
-      this.forget(key, waiting);
+      this.removeWaiter(key, waiting);
       waiting.resolve(verdict);
     }
   }
 
-  private forget(key: string, waiting: Waiting): void {
+  private removeWaiter(key: string, waiting: Waiting): void {
     const others = this.waiting.get(key);
     if (others?.delete(waiting) && others.size === 0) this.waiting.delete(key);
   }

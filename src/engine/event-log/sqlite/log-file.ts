@@ -6,7 +6,7 @@ import { Worker } from 'node:worker_threads';
 import { LogUnavailable, RestoreUnfinished } from '../errors.ts';
 import type { LogStatus } from '../event-log.ts';
 import { Tail } from '../tail.ts';
-import { checkHeader, openChecked } from './file-check.ts';
+import { checkHeader, openCheckedReader } from './file-check.ts';
 import { lockDirectory, type WriterLock } from './lock.ts';
 import type { SqliteLogReader } from './reader.ts';
 import type { Reply } from './protocol.ts';
@@ -23,7 +23,7 @@ export interface LogFileOptions {
 
 /** Delay the full check of the file until the service has started. */
 const CHECK_AFTER_MS = 1_000;
-/** The check runs slowly, so it needs little memory. */
+/** Memory limits for the thread that verifies the file. It works slowly on purpose, so it needs little memory. */
 const CHECK_LIMITS = { maxYoungGenerationSizeMb: 6 };
 
 /** The log file of a data directory. */
@@ -76,7 +76,7 @@ export class LogFile {
         if (existsSync(restoreDraftIn(directory))) throw new RestoreUnfinished(directory);
         createFile(file, namespace, kind);
       }
-      return new LogFile(file, lock, openChecked(file, { kind, namespace }), options);
+      return new LogFile(file, lock, openCheckedReader(file, { kind, namespace }), options);
     } catch (error) {
       lock.release();
       throw error;
@@ -103,7 +103,7 @@ export class LogFile {
 
   /** Finishes the pending writes, then closes. Idempotent. */
   close(): Promise<void> {
-    this.closing ??= this.shut();
+    this.closing ??= this.stopThreadsAndClose();
     return this.closing;
   }
 
@@ -111,7 +111,7 @@ export class LogFile {
     for (const stream of streams) for (const changed of this.watching) changed(stream);
   }
 
-  private async shut(): Promise<void> {
+  private async stopThreadsAndClose(): Promise<void> {
     clearTimeout(this.checkLater);
     const { checker } = this;
     const checked = checker && new Promise((resolve) => checker.once('exit', resolve));
@@ -151,11 +151,11 @@ function createFile(file: string, namespace: string, kind: LogFileKind): void {
     rmSync(leftover, { force: true });
   closeSync(openSync(making, 'wx', 0o600));
   createTables(making, namespace, kind);
-  putInPlace(making, file);
+  renameDurably(making, file);
 }
 
 /** Durably renames a finished file. The new name must not be in use. */
-export function putInPlace(from: string, to: string): void {
+export function renameDurably(from: string, to: string): void {
   if (existsSync(to)) throw new Error(`${to} exists already`);
   syncToDisk(from);
   renameSync(from, to);

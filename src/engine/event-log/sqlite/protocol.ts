@@ -22,7 +22,7 @@ export interface AppendOperation {
 export interface FlatGuard {
   readonly stream: string;
   readonly revision: RevisionOrNone;
-  /** 0 stands for no touch. */
+  /** The position of the last event that touched the stream, or 0 if none has. */
   readonly touchedAt: number;
 }
 
@@ -44,7 +44,10 @@ export interface FollowedRow {
 
 export interface FollowOperation {
   readonly kind: 'follow';
-  /** The source position of the previous batch, or '' at the start. This batch is stored only if that one was. */
+  /**
+   * The cluster position at which the previous batch ended, or '' for the first batch. This batch is stored only if the
+   * previous one was.
+   */
   readonly after: string;
   readonly rows: readonly FollowedRow[];
 }
@@ -125,20 +128,20 @@ class Fields {
     return this.at >= this.fields.length;
   }
 
-  text(): string {
+  readText(): string {
     return this.fields[this.at++] as string;
   }
 
-  number(): number {
+  readNumber(): number {
     return this.fields[this.at++] as number;
   }
 
-  flag(): boolean | undefined {
+  readFlag(): boolean | undefined {
     return this.fields[this.at++] as boolean | undefined;
   }
 
-  times<T>(read: () => T): T[] {
-    const count = this.number();
+  readList<T>(read: () => T): T[] {
+    const count = this.readNumber();
     const found: T[] = [];
     for (let i = 0; i < count; i++) found.push(read());
     return found;
@@ -148,43 +151,47 @@ class Fields {
 export function readOperations(flat: readonly unknown[]): Operation[] {
   const fields = new Fields(flat);
   const operations: Operation[] = [];
-  const guard = (): FlatGuard => ({ stream: fields.text(), revision: fields.number(), touchedAt: fields.number() });
+  const readGuard = (): FlatGuard => ({
+    stream: fields.readText(),
+    revision: fields.readNumber(),
+    touchedAt: fields.readNumber(),
+  });
   while (!fields.done)
-    operations.push(fields.text() === 'append' ? readAppend(fields, guard) : readFollow(fields, guard));
+    operations.push(fields.readText() === 'append' ? readAppend(fields, readGuard) : readFollow(fields, readGuard));
   return operations;
 }
 
 function readAppend(fields: Fields, guard: () => FlatGuard): AppendOperation {
-  const stream = fields.text();
-  const expected = fields.number();
-  const commandId = fields.text();
-  const attempt = fields.number();
-  const recordedAt = fields.number();
-  const guards = fields.times(guard);
+  const stream = fields.readText();
+  const expected = fields.readNumber();
+  const commandId = fields.readText();
+  const attempt = fields.readNumber();
+  const recordedAt = fields.readNumber();
+  const guards = fields.readList(guard);
   const types: string[] = [];
   const datas: string[] = [];
-  const metadatas = fields.times(() => {
-    types.push(fields.text());
-    datas.push(fields.text());
-    return fields.text();
+  const metadatas = fields.readList(() => {
+    types.push(fields.readText());
+    datas.push(fields.readText());
+    return fields.readText();
   });
   return { kind: 'append', stream, expected, commandId, attempt, recordedAt, guards, types, datas, metadatas };
 }
 
 function readFollow(fields: Fields, guard: () => FlatGuard): FollowOperation {
-  const after = fields.text();
-  const rows = fields.times((): FollowedRow => {
-    const stream = fields.text();
-    const revision = fields.number();
-    const type = fields.text();
-    const commandId = fields.text();
-    const attempt = fields.number();
-    const index = fields.number();
-    const eventId = fields.text();
-    const recordedAt = fields.number();
-    const data = fields.text();
-    const metadata = fields.text();
-    const sourcePosition = fields.text();
+  const after = fields.readText();
+  const rows = fields.readList((): FollowedRow => {
+    const stream = fields.readText();
+    const revision = fields.readNumber();
+    const type = fields.readText();
+    const commandId = fields.readText();
+    const attempt = fields.readNumber();
+    const index = fields.readNumber();
+    const eventId = fields.readText();
+    const recordedAt = fields.readNumber();
+    const data = fields.readText();
+    const metadata = fields.readText();
+    const sourcePosition = fields.readText();
     return {
       stream,
       revision,
@@ -197,8 +204,8 @@ function readFollow(fields: Fields, guard: () => FlatGuard): FollowOperation {
       data,
       metadata,
       sourcePosition,
-      wasVoid: fields.flag(),
-      guards: fields.times(guard),
+      wasVoid: fields.readFlag(),
+      guards: fields.readList(guard),
     };
   });
   return { kind: 'follow', after, rows };
@@ -221,25 +228,31 @@ export function readReplies(flat: readonly unknown[]): Reply[] {
 }
 
 function readReply(fields: Fields): Reply {
-  const kind = fields.text() as Reply['kind'];
+  const kind = fields.readText() as Reply['kind'];
   switch (kind) {
     case 'appended':
-      return { kind, first: fields.number(), last: fields.number(), revision: fields.number(), time: fields.number() };
+      return {
+        kind,
+        first: fields.readNumber(),
+        last: fields.readNumber(),
+        revision: fields.readNumber(),
+        time: fields.readNumber(),
+      };
     case 'followed':
-      return { kind, last: fields.number(), source: fields.text() };
+      return { kind, last: fields.readNumber(), source: fields.readText() };
     case 'conflict':
       return {
         kind,
-        of: fields.text() as ConflictKind,
-        stream: fields.text(),
-        expected: fields.number(),
-        actual: fields.number(),
+        of: fields.readText() as ConflictKind,
+        stream: fields.readText(),
+        expected: fields.readNumber(),
+        actual: fields.readNumber(),
       };
     case 'already':
       return { kind };
     case 'diverged':
-      return { kind, reason: fields.text() };
+      return { kind, reason: fields.readText() };
     case 'unavailable':
-      return { kind, outcome: fields.text() as 'none' | 'unknown', reason: fields.text() };
+      return { kind, outcome: fields.readText() as 'none' | 'unknown', reason: fields.readText() };
   }
 }

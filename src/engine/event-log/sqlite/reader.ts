@@ -32,25 +32,25 @@ export class SqliteLogReader implements LogReader {
   private readonly types = new Map<number, string>();
   private readonly statements: ReturnType<typeof prepareReads>;
 
-  /** The file must already have passed its checks. Use `openChecked`. */
+  /** The file must already have passed its checks, so use `openCheckedReader` instead of calling this directly. */
   constructor(file: string) {
     this.file = file;
     this.db = openForReading(file);
     this.statements = prepareReads(this.db);
     this.touches = new Touches(this.db);
-    this.namespace = this.setting('namespace') ?? '';
-    this.kind = this.setting('kind') === 'copy' ? 'copy' : 'log';
+    this.namespace = this.readSetting('namespace') ?? '';
+    this.kind = this.readSetting('kind') === 'copy' ? 'copy' : 'log';
     this.genesis = genesisHashOf(this.namespace).toString('hex');
   }
 
   head(): Head {
-    const row = this.detectingDamage(() => asArrays(this.statements.head.all())[0]);
+    const row = this.withDamageDetection(() => asArrays(this.statements.head.all())[0]);
     if (!row) return { position: 0, time: 0, chain: this.genesis };
     return { position: row[0] as number, time: row[1] as number, chain: toHex(row[2]) };
   }
 
   streamHead(stream: string): { revision: number; position: number; inEffect: number | 'none' } | undefined {
-    return this.detectingDamage(() => {
+    return this.withDamageDetection(() => {
       const id = this.streamId(stream);
       const last = id === undefined ? undefined : asArrays(this.statements.streamHead.all(id))[0];
       if (id === undefined || !last) return undefined;
@@ -61,60 +61,61 @@ export class SqliteLogReader implements LogReader {
   }
 
   touchedAt(stream: string): number {
-    return this.detectingDamage(() => {
+    return this.withDamageDetection(() => {
       const id = this.streamId(stream);
-      return id === undefined ? 0 : this.touches.last(id);
+      return id === undefined ? 0 : this.touches.lastPosition(id);
     });
   }
 
   readStream(stream: string, { from = 0, limit, upTo, touchedAfter }: ReadStreamOptions = {}): StoredEvent[] {
-    return this.detectingDamage(() => {
+    return this.withDamageDetection(() => {
       const id = this.streamId(stream);
       if (id === undefined) return [];
-      const most = pageSize(limit);
-      const to = upTo === undefined ? Number.MAX_SAFE_INTEGER : this.revisionUpTo(id, upTo);
-      const own = (): StoredEvent[] =>
-        asArrays(this.statements.stream.all(id, from, to, most)).map((cells) => this.eventOf(cells, stream));
-      if (touchedAfter === undefined) return own();
-      // A commit between the two reads would leave a cached fold out of order for good.
+      const most = clampPageSize(limit);
+      const to = upTo === undefined ? Number.MAX_SAFE_INTEGER : this.findLastRevisionUpTo(id, upTo);
+      const readOwnEvents = (): StoredEvent[] =>
+        asArrays(this.statements.stream.all(id, from, to, most)).map((cells) => this.toStoredEvent(cells, stream));
+      if (touchedAfter === undefined) return readOwnEvents();
+      // Read the stream's own events and the events that touch it in one transaction. A commit between the two reads
+      // could make a cached fold apply events out of order, and it would stay wrong.
       return this.inOneTransaction(() => {
-        const positions = this.touches.between(id, touchedAfter, upTo ?? Number.MAX_SAFE_INTEGER, most);
+        const positions = this.touches.positionsBetween(id, touchedAfter, upTo ?? Number.MAX_SAFE_INTEGER, most);
         const touching = positions.flatMap((position) => this.readAll(position - 1, 1));
-        return [...own(), ...touching].sort((a, b) => a.position - b.position).slice(0, most);
+        return [...readOwnEvents(), ...touching].sort((a, b) => a.position - b.position).slice(0, most);
       });
     });
   }
 
   readAll(after: number, limit?: number, proof?: 'proven'): StoredEvent[] {
-    return this.detectingDamage(() => {
-      const found = asArrays((proof ? this.statements.rows : this.statements.all).all(after, pageSize(limit)));
+    return this.withDamageDetection(() => {
+      const found = asArrays((proof ? this.statements.rows : this.statements.all).all(after, clampPageSize(limit)));
       const before = proof && found.length > 0 ? this.chainAt(after) : undefined;
       if (before !== undefined)
         assertChained(
           this.file,
           Buffer.from(before, 'hex'),
           after,
-          found.map((cells) => this.rowOf(cells)),
+          found.map((cells) => this.toStoredRow(cells)),
         );
-      return found.map((cells) => this.eventOf(cells, cells[11] as string));
+      return found.map((cells) => this.toStoredEvent(cells, cells[11] as string));
     });
   }
 
   readOf(types: readonly string[], after: number, upTo: number): StoredEvent[] {
-    return this.detectingDamage(() =>
+    return this.withDamageDetection(() =>
       asArrays(this.statements.ofTypes.all(after, upTo, JSON.stringify(types))).map((cells) =>
-        this.eventOf(cells, cells[11] as string),
+        this.toStoredEvent(cells, cells[11] as string),
       ),
     );
   }
 
   readFacts(types: readonly string[], after: number, upTo: number): StoredFact[] {
-    return this.detectingDamage(() =>
+    return this.withDamageDetection(() =>
       asArrays(this.statements.facts.all(after, upTo, JSON.stringify(types))).map(
         ([position, revision, type, time, data]) => ({
           position: position as number,
           revision: revision as number,
-          type: this.typeOf(type as number),
+          type: this.typeNameOf(type as number),
           data: JSON.parse(data as string),
           time: time as number,
         }),
@@ -124,8 +125,8 @@ export class SqliteLogReader implements LogReader {
 
   /** Raw rows with their chain hashes, for verification. */
   readRows(after: number, limit?: number): StoredRow[] {
-    return this.detectingDamage(() =>
-      asArrays(this.statements.rows.all(after, pageSize(limit))).map((cells) => this.rowOf(cells)),
+    return this.withDamageDetection(() =>
+      asArrays(this.statements.rows.all(after, clampPageSize(limit))).map((cells) => this.toStoredRow(cells)),
     );
   }
 
@@ -135,7 +136,7 @@ export class SqliteLogReader implements LogReader {
     if (id === undefined || asArrays(this.statements.place.all(id, row.revision))[0]?.[0] !== row.position)
       return false;
     const isTouched = (stream: string): boolean =>
-      this.touches.between(this.streamId(stream) ?? 0, row.position - 1, row.position, 1).length > 0;
+      this.touches.positionsBetween(this.streamId(stream) ?? 0, row.position - 1, row.position, 1).length > 0;
     if (!touchesOf(row).every(isTouched)) return false;
     return (
       row.index > 0 ||
@@ -143,23 +144,23 @@ export class SqliteLogReader implements LogReader {
     );
   }
 
-  /** How many touches the file lists up to a position. */
+  /** Counts the rows of the touch index, up to a log position. */
   countTouches(upTo: number): number {
-    return this.detectingDamage(() => this.touches.count(upTo));
+    return this.withDamageDetection(() => this.touches.count(upTo));
   }
 
   findCommand(commandId: string): CommandTrace | undefined {
-    return this.detectingDamage(() => {
+    return this.withDamageDetection(() => {
       const events: StoredEvent[] = [];
       for (const [first] of asArrays(this.statements.command.all(hashOfCommand(commandId)))) {
-        events.push(...this.appendAt(first as number, commandId));
+        events.push(...this.readAppendAt(first as number, commandId));
       }
       return events.length === 0 ? undefined : { events };
     });
   }
 
   positionAt(time: number): number {
-    return this.detectingDamage(() => {
+    return this.withDamageDetection(() => {
       let low = 0;
       let high = this.head().position;
       while (low < high) {
@@ -174,11 +175,11 @@ export class SqliteLogReader implements LogReader {
 
   chainAt(position: number): string | undefined {
     if (position === 0) return this.genesis;
-    const row = this.detectingDamage(() => asArrays(this.statements.chain.all(position))[0]);
+    const row = this.withDamageDetection(() => asArrays(this.statements.chain.all(position))[0]);
     return row && toHex(row[0]);
   }
 
-  setting(key: 'namespace' | 'kind' | 'source-position'): string | undefined {
+  readSetting(key: 'namespace' | 'kind' | 'source-position'): string | undefined {
     return asArrays(this.statements.setting.all(key))[0]?.[0] as string | undefined;
   }
 
@@ -196,7 +197,7 @@ export class SqliteLogReader implements LogReader {
   }
 
   /** Runs a read, and reports SQLite corruption or malformed rows as damage. @throws LogFileRejected */
-  private detectingDamage<R>(read: () => R): R {
+  private withDamageDetection<R>(read: () => R): R {
     try {
       return read();
     } catch (error) {
@@ -208,13 +209,13 @@ export class SqliteLogReader implements LogReader {
   }
 
   /** Reads one append: the consecutive rows from `first` that have the same command and attempt. */
-  private appendAt(first: number, commandId: string): StoredEvent[] {
+  private readAppendAt(first: number, commandId: string): StoredEvent[] {
     const events: StoredEvent[] = [];
     for (;;) {
       const page = asArrays(this.statements.all.all(first + events.length - 1, APPEND_PAGE));
       for (const cells of page) {
         if (cells[3] !== commandId) return events;
-        const event = this.eventOf(cells, cells[11] as string);
+        const event = this.toStoredEvent(cells, cells[11] as string);
         const before = events.at(-1);
         if (before && (event.attempt !== before.attempt || event.index !== before.index + 1)) return events;
         events.push(event);
@@ -224,7 +225,7 @@ export class SqliteLogReader implements LogReader {
   }
 
   /** A stream's last revision at or before a position, by binary search. */
-  private revisionUpTo(id: number, position: number): number {
+  private findLastRevisionUpTo(id: number, position: number): number {
     const last = asArrays(this.statements.streamHead.all(id))[0];
     if (!last || (last[1] as number) <= position) return Number.MAX_SAFE_INTEGER;
     let low = -1;
@@ -248,12 +249,12 @@ export class SqliteLogReader implements LogReader {
     return row[0] as number;
   }
 
-  private eventOf(cells: Cells, stream: string): StoredEvent {
+  private toStoredEvent(cells: Cells, stream: string): StoredEvent {
     return {
       position: cells[0] as number,
       stream,
       revision: cells[1] as number,
-      type: this.typeOf(cells[2] as number),
+      type: this.typeNameOf(cells[2] as number),
       data: JSON.parse(cells[9] as string),
       metadata: JSON.parse(cells[10] as string),
       commandId: cells[3] as string,
@@ -265,12 +266,12 @@ export class SqliteLogReader implements LogReader {
     };
   }
 
-  private rowOf(cells: Cells): StoredRow {
+  private toStoredRow(cells: Cells): StoredRow {
     return {
       position: cells[0] as number,
       stream: cells[11] as string,
       revision: cells[1] as number,
-      type: this.typeOf(cells[2] as number),
+      type: this.typeNameOf(cells[2] as number),
       commandId: cells[3] as string,
       attempt: cells[4] as number,
       index: cells[5] as number,
@@ -283,7 +284,7 @@ export class SqliteLogReader implements LogReader {
     };
   }
 
-  private typeOf(id: number): string {
+  private typeNameOf(id: number): string {
     let name = this.types.get(id);
     if (name === undefined) {
       for (const [known, text] of asArrays(this.statements.types.all()))
@@ -301,7 +302,7 @@ function prepareReads(db: DatabaseSync) {
     statement.setReturnArrays(true);
     return statement;
   };
-  // With a bare parameter as its limit, SQLite would compile a statement again every time it runs.
+  // `LIMIT +?` is deliberate: with a bare `LIMIT ?`, SQLite would recompile the statement every time it runs.
   const inOrder = 'FROM event e JOIN stream s ON s.id = e.stream WHERE e.position > ? ORDER BY e.position LIMIT +?';
   // The + stops SQLite from using an index on the type, so that it scans the range of positions.
   const ofTypes =
@@ -334,6 +335,6 @@ function prepareReads(db: DatabaseSync) {
 // node:sqlite types rows as objects; with setReturnArrays they are arrays of cells.
 const asArrays = (result: unknown): Cells[] => result as Cells[];
 
-const pageSize = (limit = PAGE): number => Math.min(limit, PAGE);
+const clampPageSize = (limit = PAGE): number => Math.min(limit, PAGE);
 
 const toHex = (cell: Cell | undefined): string => Buffer.from(cell as Uint8Array).toString('hex');

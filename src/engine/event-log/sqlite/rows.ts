@@ -4,7 +4,10 @@ import { computeChainHash, genesisHashOf } from './chain.ts';
 import { hashOfCommand, hashOfName } from './schema.ts';
 import { Touches, touchesOf } from './touches.ts';
 
-/** The revisions of a stream's last event and of its last non-void event, or -1 if there is none. */
+/**
+ * The current end of a stream. `revision` is that of its last event, and `inEffect` that of its last non-void event.
+ * Both are -1 if there is no such event.
+ */
 export interface StreamHead {
   id: number;
   revision: number;
@@ -64,7 +67,7 @@ export class LogRows {
     this.end = this.readEnd();
   }
 
-  /** undefined where the stream does not exist. */
+  /** Returns undefined if the stream does not exist. */
   headOf(stream: string): StreamHead | undefined {
     const known = this.heads.get(stream);
     if (known) return known;
@@ -73,20 +76,20 @@ export class LogRows {
     const [revision = -1, isVoid] = (asArrays(this.statements.streamHead.all(id))[0] ?? []) as number[];
     const inEffect =
       isVoid === 0 ? revision : ((asArrays(this.statements.streamInEffect.all(id))[0]?.[0] as number) ?? -1);
-    return this.cacheHead(stream, { id, revision, inEffect, touchedAt: this.touches.last(id) });
+    return this.cacheHead(stream, { id, revision, inEffect, touchedAt: this.touches.lastPosition(id) });
   }
 
   /** A command's appends, in log order. */
   appendsOf(commandId: string): FoundAppend[] {
     const positions = asArrays(this.statements.command.all(hashOfCommand(commandId)));
-    return positions.flatMap(([position]) => this.appendAt(position as number, commandId) ?? []);
+    return positions.flatMap(([position]) => this.readAppendAt(position as number, commandId) ?? []);
   }
 
   /**
    * If the row continues the append at the end of the log, returns whether that append is void. Otherwise returns
    * undefined.
    */
-  openAppend(
+  findAppendContinuedBy(
     row: Pick<NewRow, 'stream' | 'revision' | 'commandId' | 'attempt' | 'index'>,
   ): { void: boolean } | undefined {
     const last = asArrays(this.statements.row.all(this.end.position))[0];
@@ -111,7 +114,7 @@ export class LogRows {
       position,
       head.id,
       row.revision,
-      this.typeId(row.type),
+      this.findOrAddTypeId(row.type),
       row.commandId,
       row.attempt,
       row.index,
@@ -134,15 +137,15 @@ export class LogRows {
     return time;
   }
 
-  setting(key: 'source-position'): string | undefined {
+  readSetting(key: 'source-position'): string | undefined {
     return asArrays(this.statements.setting.all(key))[0]?.[0] as string | undefined;
   }
 
-  set(key: 'source-position' | 'written-again', value: string): void {
+  writeSetting(key: 'source-position' | 'written-again', value: string): void {
     this.statements.set.run(key, value);
   }
 
-  private appendAt(first: number, commandId: string): FoundAppend | undefined {
+  private readAppendAt(first: number, commandId: string): FoundAppend | undefined {
     const [row] = asArrays(this.statements.row.all(first));
     if (!row || row[2] !== commandId) return undefined;
     let last = row;
@@ -176,7 +179,7 @@ export class LogRows {
     return head;
   }
 
-  private typeId(name: string): number {
+  private findOrAddTypeId(name: string): number {
     let id = this.types.get(name) ?? (asArrays(this.statements.typeId.all(name))[0]?.[0] as number | undefined);
     id ??= Number(this.statements.addType.run(name).lastInsertRowid);
     this.types.set(name, id);
@@ -191,21 +194,23 @@ export class LogRows {
 }
 
 function prepareWrites(db: DatabaseSync) {
-  const read = (sql: string): StatementSync => {
+  const prepareRead = (sql: string): StatementSync => {
     const statement = db.prepare(sql);
     statement.setReturnArrays(true);
     return statement;
   };
   return {
-    end: read('SELECT position, time, chain FROM event ORDER BY position DESC LIMIT 1'),
-    row: read(`SELECT s.name, e.revision, e.command, e.attempt, e.idx, e.void, e.time
+    end: prepareRead('SELECT position, time, chain FROM event ORDER BY position DESC LIMIT 1'),
+    row: prepareRead(`SELECT s.name, e.revision, e.command, e.attempt, e.idx, e.void, e.time
       FROM event e JOIN stream s ON s.id = e.stream WHERE e.position = ?`),
-    streamId: read('SELECT id FROM stream WHERE hash = ? AND name = ?'),
-    streamHead: read('SELECT revision, void FROM event WHERE stream = ? ORDER BY revision DESC LIMIT 1'),
-    streamInEffect: read('SELECT revision FROM event WHERE stream = ? AND void = 0 ORDER BY revision DESC LIMIT 1'),
-    typeId: read('SELECT id FROM type WHERE name = ?'),
-    command: read('SELECT position FROM command WHERE hash = ? ORDER BY position'),
-    setting: read('SELECT value FROM log WHERE key = ?'),
+    streamId: prepareRead('SELECT id FROM stream WHERE hash = ? AND name = ?'),
+    streamHead: prepareRead('SELECT revision, void FROM event WHERE stream = ? ORDER BY revision DESC LIMIT 1'),
+    streamInEffect: prepareRead(
+      'SELECT revision FROM event WHERE stream = ? AND void = 0 ORDER BY revision DESC LIMIT 1',
+    ),
+    typeId: prepareRead('SELECT id FROM type WHERE name = ?'),
+    command: prepareRead('SELECT position FROM command WHERE hash = ? ORDER BY position'),
+    setting: prepareRead('SELECT value FROM log WHERE key = ?'),
     addEvent: db.prepare('INSERT INTO event VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)'),
     addStream: db.prepare('INSERT INTO stream (hash, name) VALUES (?, ?)'),
     addType: db.prepare('INSERT INTO type (name) VALUES (?)'),

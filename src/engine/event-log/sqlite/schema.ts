@@ -5,8 +5,8 @@ import { DatabaseSync } from 'node:sqlite';
 /** 'Biol' in the SQLite header. */
 export const APPLICATION_ID = 0x42696f6c;
 /**
- * The format version in the SQLite header. A file stays at version 1 until its first touch, so older releases can still
- * open it.
+ * The format version that new files get in their SQLite header. A file is upgraded only when an event first touches
+ * another stream, so older releases can open it until then.
  */
 const FIRST_FORMAT = 1;
 /** The latest version, which has the table of touches. */

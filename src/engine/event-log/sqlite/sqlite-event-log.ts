@@ -36,7 +36,7 @@ export interface SqliteLogOptions extends LogFileOptions {
 export async function openSqliteLog(options: SqliteLogOptions): Promise<SqliteEventLog> {
   const log = new SqliteEventLog(LogFile.open('log', options), options);
   try {
-    await log.begin();
+    await log.ensureOpeningEvent();
     return log;
   } catch (error) {
     await log.shutdown();
@@ -59,8 +59,11 @@ export class SqliteEventLog implements EventLog {
     this.location = { file: log.file };
   }
 
-  /** Writes the first event of a new log, or checks that of an old one. */
-  async begin(): Promise<void> {
+  /**
+   * Writes the opening event if the log is new, then checks the format and the kind of clock that the opening event
+   * records.
+   */
+  async ensureOpeningEvent(): Promise<void> {
     const { kind } = this.clock;
     if (this.head().position === 0) await this.append(createOpeningAppend(this.namespace, kind));
     const [first] = this.readAll(0, 1);

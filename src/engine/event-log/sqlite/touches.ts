@@ -21,7 +21,7 @@ const prepareTouchStatements = (db: DatabaseSync) => ({
   add: db.prepare('INSERT INTO touch VALUES (?, ?)'),
 });
 
-/** Streams are given by their ids in the file. */
+/** Reads and writes the touch index. Its methods take a stream's integer id in the file, not its name. */
 export class Touches {
   private readonly db: DatabaseSync;
   private readonly format: StatementSync;
@@ -33,31 +33,31 @@ export class Touches {
   }
 
   /** Position of the stream's last touch; 0 when there is none. */
-  last(stream: number): number {
-    return Number(this.statements()?.last.get(stream)?.['position'] ?? 0);
+  lastPosition(stream: number): number {
+    return Number(this.statementsIfTableExists()?.last.get(stream)?.['position'] ?? 0);
   }
 
-  between(stream: number, after: number, upTo: number, limit: number): number[] {
+  positionsBetween(stream: number, after: number, upTo: number, limit: number): number[] {
     return (
-      this.statements()
+      this.statementsIfTableExists()
         ?.between.all(stream, after, upTo, limit)
         .map((row) => Number(row['position'])) ?? []
     );
   }
 
   count(upTo: number): number {
-    return Number(this.statements()?.count.get(upTo)?.['n'] ?? 0);
+    return Number(this.statementsIfTableExists()?.count.get(upTo)?.['n'] ?? 0);
   }
 
   /** Must be called inside the writer's transaction. */
   add(stream: number, position: number): void {
-    if (!this.statements()) this.db.exec(`${TABLE}; PRAGMA user_version = ${FILE_FORMAT}`);
+    if (!this.statementsIfTableExists()) this.db.exec(`${TABLE}; PRAGMA user_version = ${FILE_FORMAT}`);
     this.prepared ??= prepareTouchStatements(this.db);
     this.prepared.add.run(stream, position);
   }
 
   /** Returns undefined while the table does not exist. Another connection may create it at any time. */
-  private statements(): ReturnType<typeof prepareTouchStatements> | undefined {
+  private statementsIfTableExists(): ReturnType<typeof prepareTouchStatements> | undefined {
     if (!this.prepared && this.format.get()?.['user_version'] === FILE_FORMAT)
       this.prepared = prepareTouchStatements(this.db);
     return this.prepared;

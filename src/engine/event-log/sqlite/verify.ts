@@ -2,7 +2,7 @@
 import { setImmediate as tick } from 'node:timers/promises';
 import { LogFileRejected } from '../errors.ts';
 import { assertChained, genesisHashOf } from './chain.ts';
-import { toLogFileError, openChecked } from './file-check.ts';
+import { toLogFileError, openCheckedReader } from './file-check.ts';
 import type { SqliteLogReader } from './reader.ts';
 import { touchesOf } from './touches.ts';
 
@@ -29,7 +29,7 @@ export async function verifyLog(
   file: string,
   onProgress: (progress: VerificationProgress) => void = () => {},
 ): Promise<Verification> {
-  const reader = openChecked(file);
+  const reader = openCheckedReader(file);
   try {
     const { position, chain } = reader.head();
     for await (const progress of verifyInPages(reader, position)) onProgress(progress);

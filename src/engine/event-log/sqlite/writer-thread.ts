@@ -20,7 +20,10 @@ export interface WriterObserver {
   recovered(): void;
 }
 
-/** Nothing outlives a commit, so a larger young generation would only waste memory. */
+/**
+ * Memory limits for the writer thread. Its objects live for only one commit, so a larger young generation would waste
+ * memory.
+ */
 const LIMITS = { maxYoungGenerationSizeMb: 6 };
 
 export class WriterThread {

@@ -7,7 +7,7 @@ import type { Operation, Reply } from './protocol.ts';
 import { LogRows } from './rows.ts';
 import { openForWriting } from './schema.ts';
 
-/** Why the file cannot be written. If `lasting`, it needs a restart or the operator. */
+/** Why the file cannot be written. `lasting` means that retrying will not help: it takes a restart or the operator. */
 export interface Trouble {
   readonly reason: string;
   readonly lasting: boolean;
@@ -32,7 +32,7 @@ export class LogFileWriter {
 
   /** Writes the operations in one commit, and returns their replies in the same order. */
   write(operations: readonly Operation[]): Reply[] {
-    if (this.troubled || !this.open) return operations.map(() => this.refusal('none'));
+    if (this.troubled || !this.open) return operations.map(() => this.unavailableReply('none'));
     const { db, rows } = this.open;
     let replies: Reply[];
     try {
@@ -41,17 +41,17 @@ export class LogFileWriter {
         operation.kind === 'append' ? append(rows, operation) : storeFollowedRows(rows, operation),
       );
     } catch (error) {
-      this.fail(error);
-      return operations.map(() => this.refusal('none'));
+      this.recordFailure(error);
+      return operations.map(() => this.unavailableReply('none'));
     }
     try {
       db.exec('COMMIT');
       return replies;
     } catch (error) {
-      this.fail(error);
-      if (isDiskFull(error)) return operations.map(() => this.refusal('none'));
+      this.recordFailure(error);
+      if (isDiskFull(error)) return operations.map(() => this.unavailableReply('none'));
       const rows = this.recover();
-      return operations.map((operation) => (rows ? checkIfWritten(rows, operation) : this.refusal('unknown')));
+      return operations.map((operation) => (rows ? checkIfWritten(rows, operation) : this.unavailableReply('unknown')));
     }
   }
 
@@ -64,12 +64,12 @@ export class LogFileWriter {
     try {
       const { db, rows } = this.reopen();
       db.exec('BEGIN IMMEDIATE');
-      rows.set('written-again', String(rows.end.position));
+      rows.writeSetting('written-again', String(rows.end.position));
       db.exec('COMMIT');
       this.troubled = undefined;
       return rows;
     } catch (error) {
-      this.fail(error);
+      this.recordFailure(error);
       return undefined;
     }
   }
@@ -83,28 +83,28 @@ export class LogFileWriter {
       // The write-ahead log is durable, so the checkpoint can wait until the next start.
       if (sqliteCode(error) === undefined) throw error;
     }
-    this.shut();
+    this.closeDatabase();
   }
 
   private reopen(): { readonly db: DatabaseSync; readonly rows: LogRows } {
-    this.shut();
+    this.closeDatabase();
     const db = openForWriting(this.file);
     this.open = { db, rows: new LogRows(db, this.namespace) };
     return this.open;
   }
 
-  private shut(): void {
+  private closeDatabase(): void {
     this.open?.db.close();
     this.open = undefined;
   }
 
-  private fail(error: unknown): void {
+  private recordFailure(error: unknown): void {
     if (sqliteCode(error) === undefined) throw error;
     this.troubled = { reason: describeSqliteError(error), lasting: isDamage(error) };
-    this.shut();
+    this.closeDatabase();
   }
 
-  private refusal(outcome: 'none' | 'unknown'): Reply {
+  private unavailableReply(outcome: 'none' | 'unknown'): Reply {
     return { kind: 'unavailable', outcome, reason: this.troubled?.reason ?? 'the commit failed' };
   }
 }
@@ -114,7 +114,7 @@ const NOT_THERE: Reply = { kind: 'unavailable', outcome: 'none', reason: 'the co
 /** After a commit of unknown outcome, checks whether the operation was written. */
 function checkIfWritten(rows: LogRows, operation: Operation): Reply {
   if (operation.kind === 'append') return findReplyToResend(rows, operation) ?? NOT_THERE;
-  const source = rows.setting('source-position') ?? '';
+  const source = rows.readSetting('source-position') ?? '';
   const wanted = operation.rows.at(-1)?.sourcePosition ?? '';
   return isLater(wanted, source) ? NOT_THERE : { kind: 'followed', last: rows.end.position, source };
 }

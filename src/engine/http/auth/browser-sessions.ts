@@ -2,7 +2,7 @@
 // replica and can be ended at once.
 import { hash } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
-import { isSameCode, isUuid, msOf, SIGN_IN_KEY, signedCode, type Clock } from '#kernel';
+import { isSameCode, isUuid, msOf, SIGN_IN_KEY, computeSignedCode, type Clock } from '#kernel';
 import type { Secrets } from '#runtime';
 import type { Identity } from './caller.ts';
 import { cookieHeader, readCookie } from './cookies.ts';
@@ -16,7 +16,10 @@ export interface SignedInBrowser {
 
 const COOKIE_MAX_AGE = 400 * 86_400;
 
-/** A sign-in is renewed once this share of its term has passed: by default, one event every nine days. */
+/**
+ * A sign-in is renewed once this fraction of its lifetime has passed. With the default lifetime, that writes one
+ * renewal event every nine days.
+ */
 const RENEWED_AFTER = 0.1;
 
 /** Whether the request has a sign-in cookie for any community on this host, valid or not. */
@@ -36,22 +39,22 @@ export class BrowserSessions {
   }
 
   /** The Set-Cookie header that signs a browser in. */
-  cookie(request: FastifyRequest, { person, signIn }: SignedInBrowser): string {
+  signInCookieHeader(request: FastifyRequest, { person, signIn }: SignedInBrowser): string {
     return cookieHeader(
       request,
       this.cookieSettings.name,
-      `${person}.${signIn}.${signedCode(this.cookieSettings.key, 'cookie', person, signIn)}`,
+      `${person}.${signIn}.${computeSignedCode(this.cookieSettings.key, 'cookie', person, signIn)}`,
       COOKIE_MAX_AGE,
     );
   }
 
   /** The Set-Cookie header that clears the sign-in cookie. */
-  ending(request: FastifyRequest): string {
+  signOutCookieHeader(request: FastifyRequest): string {
     return cookieHeader(request, this.cookieSettings.name, '', 0);
   }
 
   /** The sign-in in the request's cookie, if its signature is valid. The sign-in may have ended since. */
-  proven(request: FastifyRequest): SignedInBrowser | undefined {
+  readVerifiedCookie(request: FastifyRequest): SignedInBrowser | undefined {
     if (request.headers.cookie === undefined) return undefined;
     const { key, name } = this.cookieSettings;
     const [person, signIn, code] = readCookie(request, name)?.split('.') ?? [];
@@ -59,7 +62,7 @@ export class BrowserSessions {
       !isUuid(person) ||
       !isUuid(signIn) ||
       code === undefined ||
-      !isSameCode(code, signedCode(key, 'cookie', person, signIn))
+      !isSameCode(code, computeSignedCode(key, 'cookie', person, signIn))
     )
       return undefined;
     return { person, signIn };
@@ -67,7 +70,7 @@ export class BrowserSessions {
 
   /** Returns who is signed in, or undefined for a visitor or a sign-in that has ended. */
   identify(request: FastifyRequest): Identity | undefined | Promise<Identity | undefined> {
-    const browser = this.proven(request);
+    const browser = this.readVerifiedCookie(request);
     if (!browser) return undefined;
     // Another replica may have just recorded the sign-in, so catch up before giving up.
     return (
@@ -92,8 +95,8 @@ export class BrowserSessions {
       isDue: now - from >= (expiresAt - from) * RENEWED_AFTER,
     };
     const behind = this.standing.personBehind(identity);
-    // The second case is somebody who signed in by email, and whose identity has since been linked to another person
-    // id.
+    // The cookie normally names the person that the identity belongs to. But somebody who signed in by email may since
+    // have had their identity linked to another person id. Their cookie still has the old id, and is accepted too.
     const isOwn = behind === person || (behind !== undefined && identity.id === person);
     return expiresAt > now && isOwn ? { ...identity, person: behind } : undefined;
   }

@@ -13,7 +13,7 @@ export interface Identity {
   readonly id: string;
   /** The person's id. It equals `id`, unless an existing person was relinked to this identity. */
   readonly person: string;
-  /** When the token stops being accepted, ms. */
+  /** When the token expires, in ms. */
   readonly expiresAt: number;
   /** Whether this is a browser's sign-in that is due for renewal. */
   readonly isDue?: boolean;

@@ -20,7 +20,10 @@ const BEARER = /^Bearer +([A-Za-z0-9._~+/=-]+)$/i;
 /** The rate-limit key for invalid tokens. They are counted separately from ordinary anonymous requests. */
 const badTokenKeyOf = ({ ip }: FastifyRequest): string => `refused ${ip}`;
 
-/** Refuses a dry run on a route that would ignore the header and really act. @throws NoDryRun */
+/**
+ * Refuses a dry run if the route would ignore the dry-run header and carry out the command for real.
+ * @throws NoDryRun
+ */
 function assertSupportsDryRun(context: ExecutionContext): void {
   const { acting, takesFile, triesFile } = routeMetadata(context.getHandler() as never);
   if (!acting || (takesFile && !triesFile)) throw edgeRejections.NoDryRun();
@@ -54,15 +57,15 @@ export class AccessGuard implements CanActivate {
     // A cached token is handled synchronously.
     const identity =
       token === undefined
-        ? this.refuse(request, edgeRejections.InvalidToken({ why: 'not a bearer token' }))
-        : this.identify(request, token);
+        ? this.rejectBadToken(request, edgeRejections.InvalidToken({ why: 'not a bearer token' }))
+        : this.identifyByToken(request, token);
     return identity instanceof Promise
-      ? identity.then((known) => this.admit(request, access, known))
-      : this.admit(request, access, identity);
+      ? identity.then((known) => this.rateLimitAndAuthorise(request, access, known))
+      : this.rateLimitAndAuthorise(request, access, identity);
   }
 
   /** Identifies the browser for an error page, such as a 404, that is shown without the guard having run. */
-  async recognise(request: FastifyRequest): Promise<void> {
+  async identifyForErrorPage(request: FastifyRequest): Promise<void> {
     const identity = await this.browsers.identify(request);
     if (identity) setCaller(request, new Caller(this.standing.proven(identity), this.standing, undefined));
   }
@@ -80,39 +83,46 @@ export class AccessGuard implements CanActivate {
       assertSameOrigin(request);
     if (!identity && access.to !== 'public') throw edgeRejections.TokenRequired();
     // Only a GET renews a sign-in, because a command may be a dry run, or may itself sign the browser in or out.
-    if (!identity?.isDue || request.method !== 'GET') return this.admit(request, access, identity);
+    if (!identity?.isDue || request.method !== 'GET') return this.rateLimitAndAuthorise(request, access, identity);
     const reply = context.switchToHttp().getResponse<FastifyReply>();
-    return this.renew(request, reply, identity).then(() => this.admit(request, access, identity));
+    return this.renew(request, reply, identity).then(() => this.rateLimitAndAuthorise(request, access, identity));
   }
 
   /** Renews the sign-in in the log, and also the cookie, which would otherwise expire. */
   private async renew(request: FastifyRequest, reply: FastifyReply, { expiresAt }: Identity): Promise<void> {
-    const browser = this.browsers.proven(request);
+    const browser = this.browsers.readVerifiedCookie(request);
     if (!browser) return;
     await this.renewals?.renew(browser.person, browser.signIn, expiresAt);
-    void reply.header('set-cookie', this.browsers.cookie(request, browser));
+    void reply.header('set-cookie', this.browsers.signInCookieHeader(request, browser));
   }
 
   /**
-   * Verifying a token is as costly as a request, so an address that sends too many bad ones may use only cached tokens.
+   * Verifies a bearer token. Verification costs as much as a whole request, so an IP address that has sent too many bad
+   * tokens may only use tokens that are already cached.
    */
-  private identify(request: FastifyRequest, token: string): Identity | Promise<Identity> {
+  private identifyByToken(request: FastifyRequest, token: string): Identity | Promise<Identity> {
     try {
       const identity = this.tokens.identify(token, () => {
-        if (!this.limit.has(badTokenKeyOf(request))) throw edgeRejections.TooManyRequests();
+        if (!this.limit.hasRequestLeft(badTokenKeyOf(request))) throw edgeRejections.TooManyRequests();
       });
-      return identity instanceof Promise ? identity.catch((error: unknown) => this.refuse(request, error)) : identity;
+      return identity instanceof Promise
+        ? identity.catch((error: unknown) => this.rejectBadToken(request, error))
+        : identity;
     } catch (error) {
-      return this.refuse(request, error);
+      return this.rejectBadToken(request, error);
     }
   }
 
-  private refuse(request: FastifyRequest, error: unknown): never {
+  private rejectBadToken(request: FastifyRequest, error: unknown): never {
     this.enforceRateLimit(badTokenKeyOf(request));
     throw error;
   }
 
-  private admit(request: FastifyRequest, access: Access, identity: Identity | undefined): boolean | Promise<boolean> {
+  private rateLimitAndAuthorise(
+    request: FastifyRequest,
+    access: Access,
+    identity: Identity | undefined,
+  ): boolean | Promise<boolean> {
     if (identity) this.enforceRateLimit(identity.person);
     try {
       return this.authorise(request, access, identity);

@@ -48,7 +48,10 @@ export class SigningIssuer extends LocalIssuer {
     this.publicKey = createPublicKey(this.privateKey);
   }
 
-  /** The founder's id differs for every community, because other ids are derived from it. */
+  /**
+   * The founder's person id. It is derived from this issuer's key so that it differs in every community, because other
+   * ids are derived from it in turn.
+   */
   get firstFounder(): string {
     const key = hash('sha256', this.publicKey.export({ format: 'der', type: 'spki' }));
     return personIdOf(this.issuer, `${FIRST_FOUNDER}:${key}`);

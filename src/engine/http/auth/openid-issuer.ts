@@ -33,7 +33,7 @@ export interface IssuerSettings {
   readonly clientId: string;
   readonly clientSecret?: string | undefined;
   readonly issuerName?: string | undefined;
-  /** The subject that identifies the operator, who cannot sign in as a person. */
+  /** The operator's `sub` at the issuer. That account cannot sign in as a person. */
   readonly operator?: string | undefined;
 }
 
@@ -63,11 +63,12 @@ export class OpenIdIssuer {
   }
 
   /**
-   * @param anew ask for an account even if one is signed in at the issuer, because it may be the wrong one
+   * Starts a sign-in. Returns the issuer's URL to send the browser to, and the values to check its response against.
+   * @param anew make the issuer ask for an account even if somebody is already signed in there
    * @throws Rejection IssuerUnavailable, IssuerUnfit
    */
-  async begin(anew: boolean): Promise<{ readonly url: string; readonly challenge: Challenge }> {
-    const client = await this.client();
+  async beginSignIn(anew: boolean): Promise<{ readonly url: string; readonly challenge: Challenge }> {
+    const client = await this.getClientConfiguration();
     const challenge = {
       state: openid.randomState(),
       nonce: openid.randomNonce(),
@@ -93,7 +94,7 @@ export class OpenIdIssuer {
   async identify(answer: string, { state, nonce, verifier }: Challenge): Promise<string> {
     const url = new URL(`${this.returnUrl}?${answer}`);
     if (url.searchParams.get('state') !== state) throw issuerRejections.SignInLapsed();
-    const client = await this.client();
+    const client = await this.getClientConfiguration();
     const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, idTokenExpected: true };
     const claims = (
       await openid.authorizationCodeGrant(client, url, checks).catch(throwAsRejection)
@@ -104,30 +105,30 @@ export class OpenIdIssuer {
 
   /** The URL for signing out at the issuer, if it has one. */
   async signOutUrl(): Promise<string | undefined> {
-    const client = await this.client().catch(() => undefined);
+    const client = await this.getClientConfiguration().catch(() => undefined);
     return client?.serverMetadata().end_session_endpoint === undefined
       ? undefined
       : openid.buildEndSessionUrl(client).href;
   }
 
   /** The URL of the keys that verify the issuer's tokens. @throws Rejection IssuerUnavailable, IssuerUnfit */
-  async keySet(): Promise<URL> {
-    return new URL((await this.client()).serverMetadata().jwks_uri as string);
+  async keySetUrl(): Promise<URL> {
+    return new URL((await this.getClientConfiguration()).serverMetadata().jwks_uri as string);
   }
 
   /** Checks that signing in would work now. @throws Rejection IssuerUnavailable, IssuerUnfit */
   async check(): Promise<void> {
-    const client = await this.client();
+    const client = await this.getClientConfiguration();
     const madeUp = { code: 'made-up', redirect_uri: this.returnUrl, code_verifier: openid.randomPKCECodeVerifier() };
-    // An issuer checks the client's credentials before the code, so an error about our fake code means that they are
-    // fine.
+    // Send a made-up authorization code. An issuer checks the client's credentials before the code, so if it complains
+    // only about the code, our credentials are fine.
     await openid
       .genericGrantRequest(client, 'authorization_code', madeUp)
       .catch((error: unknown) => (isClientCredentialsError(error) ? throwAsRejection(error) : undefined));
   }
 
   /** Runs discovery until it first succeeds, then caches the result. */
-  private client(): Promise<openid.Configuration> {
+  private getClientConfiguration(): Promise<openid.Configuration> {
     this.known ??= this.discover().catch((error: unknown) => {
       this.known = undefined;
       return throwAsRejection(error);

@@ -21,10 +21,10 @@ export interface PendingSignIn {
   readonly challenge?: Challenge;
 }
 
-/** Names the key that encrypts the cookie. Stored keys go by this name, so it cannot change. */
+/** The name of the key that encrypts the cookie. It cannot change, because existing keys are stored under this name. */
 const KEY_PURPOSE = 'errand';
 
-/** How long a pending sign-in lasts, in seconds. A founder's lasts as long as the founding link. */
+/** How long a pending sign-in lasts, in seconds. */
 const LIFETIME_SECONDS = 600;
 const FOUNDER_LIFETIME_SECONDS = 86_400;
 
@@ -36,33 +36,34 @@ export class PendingSignIns {
   }
 
   /** The Set-Cookie header that stores a pending sign-in, replacing any earlier one. */
-  async keep(request: FastifyRequest, pending: PendingSignIn): Promise<string> {
+  async toCookieHeader(request: FastifyRequest, pending: PendingSignIn): Promise<string> {
     const seconds = pending.founds ? FOUNDER_LIFETIME_SECONDS : LIFETIME_SECONDS;
     const sealed = await new EncryptJWT({ ...pending })
       .setProtectedHeader({ alg: 'dir', enc: 'A256GCM' })
       .setExpirationTime(`${seconds}s`)
-      .encrypt(this.key);
-    return cookieHeader(request, this.name, sealed, seconds);
+      .encrypt(this.encryptionKey);
+    return cookieHeader(request, this.cookieName, sealed, seconds);
   }
 
   /** The browser's pending sign-in; undefined if it has none, or it has expired. */
-  async of(request: FastifyRequest): Promise<PendingSignIn | undefined> {
-    const sealed = readCookie(request, this.name);
+  async readFromCookie(request: FastifyRequest): Promise<PendingSignIn | undefined> {
+    const sealed = readCookie(request, this.cookieName);
     if (sealed === undefined) return undefined;
     try {
-      return (await jwtDecrypt<PendingSignIn>(sealed, this.key, { keyManagementAlgorithms: ['dir'] })).payload;
+      return (await jwtDecrypt<PendingSignIn>(sealed, this.encryptionKey, { keyManagementAlgorithms: ['dir'] }))
+        .payload;
     } catch (error) {
       if (error instanceof errors.JOSEError) return undefined;
       throw error;
     }
   }
 
-  private get key(): Uint8Array {
+  private get encryptionKey(): Uint8Array {
     return this.secrets.key(KEY_PURPOSE);
   }
 
   /** Cookies ignore ports, so each community on a machine needs its own cookie name. */
-  private get name(): string {
-    return `biolithic-errand-${hash('sha256', this.key).slice(0, 6)}`;
+  private get cookieName(): string {
+    return `biolithic-errand-${hash('sha256', this.encryptionKey).slice(0, 6)}`;
   }
 }

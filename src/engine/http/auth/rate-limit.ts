@@ -32,20 +32,20 @@ export class RateLimit {
       this.buckets.set(who, { left: this.most - 1, at: now });
       return true;
     }
-    const left = this.leftIn(bucket, now);
+    const left = this.requestsLeftIn(bucket, now);
     bucket.at = now;
     bucket.left = left >= 1 ? left - 1 : left;
     return left >= 1;
   }
 
   /** Whether a request is left, without taking it. */
-  has(who: string, now: number = performance.now()): boolean {
+  hasRequestLeft(who: string, now: number = performance.now()): boolean {
     if (this.most === 0) return true;
     const bucket = this.buckets.get(who);
-    return bucket === undefined || this.leftIn(bucket, now) >= 1;
+    return bucket === undefined || this.requestsLeftIn(bucket, now) >= 1;
   }
 
-  private leftIn(bucket: Bucket, now: number): number {
+  private requestsLeftIn(bucket: Bucket, now: number): number {
     return Math.min(this.most, bucket.left + (now - bucket.at) * this.perMs);
   }
 }

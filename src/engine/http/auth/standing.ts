@@ -1,4 +1,5 @@
-// What the HTTP layer needs to know about callers. The community module provides these ports.
+// Abstract classes for what the HTTP layer needs to know about callers, such as their roles and sign-ins. The community
+// module implements them.
 import type { Instant, Viewer } from '#kernel';
 import type { Identity } from './caller.ts';
 
@@ -26,7 +27,7 @@ export abstract class LogDisclosures {
   abstract record(viewer: Viewer, matter: 'log'): Promise<void>;
 }
 
-/** Gives a browser's sign-in its full term again. */
+/** Renews a browser's sign-in, so that it lasts for its full lifetime again. */
 export abstract class Renewals {
   /** @param expiresAt the sign-in's current expiry time, in ms */
   abstract renew(person: string, signIn: string, expiresAt: number): Promise<void>;

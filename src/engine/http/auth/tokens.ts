@@ -56,7 +56,7 @@ export class TokenVerifier {
       // The local issuer uses the person's id as the subject.
       if (payload.sub !== OPERATOR && !isUuid(payload.sub))
         throw new errors.JWTClaimValidationFailed('sub', payload, 'sub');
-      return identityOf(payload, (_issuer, subject) => subject);
+      return toIdentity(payload, (_issuer, subject) => subject);
     }, clock);
   }
 
@@ -82,7 +82,7 @@ export class TokenVerifier {
     const options: JWTVerifyOptions = { algorithms: EXTERNAL_ALGORITHMS, issuer, audience, ...CHECKS };
     return new TokenVerifier(async (token, currentDate) => {
       const { payload } = await jwtVerify(token, keys, { ...options, currentDate });
-      return identityOf(payload, (iss, subject) => (subject === operator ? OPERATOR : personIdOf(iss, subject)));
+      return toIdentity(payload, (iss, subject) => (subject === operator ? OPERATOR : personIdOf(iss, subject)));
     }, clock);
   }
 
@@ -97,14 +97,14 @@ export class TokenVerifier {
     const known = this.verified.get(key);
     if (known === undefined) {
       mayVerify?.();
-      return this.check(token, key);
+      return this.verifyAndCache(token, key);
     }
     if (known.expiresAt > this.clock.now()) return known;
     this.verified.delete(key);
     throw edgeRejections.InvalidToken({ why: 'expired' });
   }
 
-  private async check(token: string, key: string): Promise<Identity> {
+  private async verifyAndCache(token: string, key: string): Promise<Identity> {
     const identity = await this.verify(token, new Date(this.clock.now())).catch((error: unknown) => {
       throw toTokenRejection(error);
     });
@@ -116,7 +116,7 @@ export class TokenVerifier {
 
 const CHECKS = { requiredClaims: ['exp', 'sub'], clockTolerance: CLOCK_TOLERANCE_SECONDS };
 
-function identityOf(payload: JWTPayload, person: (issuer: string, subject: string) => string): Identity {
+function toIdentity(payload: JWTPayload, person: (issuer: string, subject: string) => string): Identity {
   const { iss, sub, exp } = payload as { iss: string; sub: string; exp: number };
   if (sub === '' || sub.length > 512) throw new errors.JWTClaimValidationFailed('sub', payload, 'sub');
   const id = person(iss, sub);

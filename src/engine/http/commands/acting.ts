@@ -7,7 +7,10 @@ import { DRY_RUN_HEADER, isDryRun } from './dry-run.ts';
 import { describeRoute } from '../openapi/metadata.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
-/** The actor of a command sent to a public route without a token, unless the route assigns a person. */
+/**
+ * The actor of a command that is sent to a public route without a token. The route can name a real person instead, with
+ * `acting.as(person)`.
+ */
 export const NOBODY = 'nobody';
 
 export interface Acting {
@@ -40,7 +43,8 @@ const KEY = /^[\x21-\x7e]{1,255}$/;
 const STRUCTURED = /^"((?:[\x20\x21\x23-\x5b\x5d-\x7e]|\\["\\])*)"$/;
 
 /**
- * Accepts the key bare or quoted as a structured-field string. @throws IdempotencyKeyRequired, InvalidIdempotencyKey
+ * Parses the Idempotency-Key header. The key may be bare, or quoted as a structured-field string.
+ * @throws IdempotencyKeyRequired, InvalidIdempotencyKey
  */
 export function parseIdempotencyKey(header: string | readonly string[] | undefined): string {
   if (header === undefined || header === '') throw edgeRejections.IdempotencyKeyRequired();
@@ -52,11 +56,16 @@ export function parseIdempotencyKey(header: string | readonly string[] | undefin
 }
 
 /**
- * A proxy that compresses a response makes its ETag weak, or appends the encoding. The position in it is still valid.
+ * Matches an ETag that holds a log position, such as `"42"`. It also accepts `W/"42"` and `"42-gzip"`, because proxies
+ * rewrite ETags that way when they compress a response.
  */
 const POSITION_TAG = /^(?:W\/)?"(0|[1-9][0-9]{0,14})(?:-(?:gzip|br|zstd))?"$/;
 
-/** `*` sets no condition. A list matches if any of its tags does, so its latest position decides. @throws InvalidPrecondition */
+/**
+ * Parses If-Match to a log position. `*` means no condition. With several tags the highest position is used, because
+ * the condition holds if any tag matches.
+ * @throws InvalidPrecondition
+ */
 export function parseIfMatch(header: string | undefined): number | undefined {
   if (header === undefined || header === '*') return undefined;
   const positions = header.split(',').flatMap((tag) => POSITION_TAG.exec(tag.trim())?.[1] ?? []);

@@ -37,7 +37,7 @@ export class Commands {
   }
 
   /** Why the command would be refused if this person sent it now. Writes nothing. */
-  async refusalOf(command: object, actor: string): Promise<Rejection | undefined> {
+  async previewRejection(command: object, actor: string): Promise<Rejection | undefined> {
     return (await this.executor.rehearse({ command, actor, commandId: randomUUID() })).rejection;
   }
 }

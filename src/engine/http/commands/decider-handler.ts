@@ -13,7 +13,10 @@ import {
   type Submission,
 } from '#runtime';
 
-/** Who sent each command on the bus. Kept outside the command, because its properties are hashed into the log. */
+/**
+ * Remembers who sent each command that is on the bus. This is not stored on the command itself, because the command's
+ * properties are hashed into the log.
+ */
 export const submissions = new WeakMap<object, Submission>();
 
 export type HandlerClass = Type<ICommandHandler<object>> & { readonly binding: CommandBinding };

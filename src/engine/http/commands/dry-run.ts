@@ -13,7 +13,10 @@ export const DRY_RUN_TYPE = 'application/vnd.biolithic.dry-run+json';
 
 const HEADER_VALUES: Readonly<Record<string, boolean>> = { '?1': true, true: true, '?0': false, false: false };
 
-/** @throws MalformedRequest for an unrecognised value, which must not be treated as "no" and run for real */
+/**
+ * Parses the dry-run header. An unknown value is an error, because treating it as "no" would run the command for real.
+ * @throws MalformedRequest
+ */
 export function isDryRun(header: string | readonly string[] | undefined): boolean {
   if (header === undefined) return false;
   const said = typeof header === 'string' ? HEADER_VALUES[header.toLowerCase()] : undefined;

@@ -84,7 +84,7 @@ export const PUBLISHED_EVENT = {
   required: ['position', 'type', 'stream', 'revision', 'time', 'actor', 'commandId', 'data'],
 };
 
-/** The most positions scanned and bytes sent for one page of an export. */
+/** The most log positions to scan for one page of `GET /events`. */
 const MOST_SCANNED = 50_000;
 const MOST_BYTES = 4 * 1024 * 1024;
 const DEFAULT_EVENTS = 1_000;
@@ -116,8 +116,8 @@ export class EventsController {
     @Res() reply: FastifyReply,
   ): Promise<void> {
     const caller = callerOf(request);
-    // A positions-only feed first sends the current position, so that a page that reconnects learns that it has missed
-    // something.
+    // A positions-only feed starts by sending the current position. A web page that reconnects can then tell whether it
+    // has missed anything.
     const start = positions ? Math.max(this.feed.position - 1, 0) : this.feed.position;
     const from = parseLastEventId(request) ?? after ?? start;
     const head = this.log.head().position;
@@ -125,7 +125,7 @@ export class EventsController {
     const recordedOn = seesConfidentialEvents(caller.viewer) && !positions ? this.disclosures.today() : undefined;
     if (recordedOn !== undefined) await this.disclosures.record(caller.viewer, 'log');
     const who = caller.identity?.person;
-    this.readers.assertRoom(who, request.ip);
+    this.readers.assertBelowConnectionLimits(who, request.ip);
     reply.hijack();
     reply.raw.writeHead(200, {
       ...(reply.getHeaders() as Record<string, string>),
@@ -143,7 +143,7 @@ export class EventsController {
           after: from,
           types: types && new Set(types),
           positions,
-          sight: () => (positions ? NO_EVENTS : this.accessOf(caller, recordedOn)),
+          sight: () => (positions ? NO_EVENTS : this.computeFeedAccess(caller, recordedOn)),
           isEntitled: () => caller.identity === undefined || caller.identity.expiresAt > this.clock.now(),
           onEnd,
         }),
@@ -167,7 +167,7 @@ export class EventsController {
     await waitForLogPosition(this.log, Math.max(after, asOf ?? 0, waitFor ?? 0));
     const end = asOf ?? this.log.head().position;
     const caller = callerOf(request);
-    const sight = this.accessOf(caller);
+    const sight = this.computeFeedAccess(caller);
     const outOfOffice = { ...caller.viewer, roles: [] };
     let inConfidence = false;
     const wanted = types && new Set(types);
@@ -176,7 +176,7 @@ export class EventsController {
     let [text, lines, cursor] = ['', 0, after];
     while (cursor < end && lines < limit && text.length < MOST_BYTES && cursor - after < MOST_SCANNED) {
       const events = this.log.readAll(cursor, Math.min(page, end - cursor), 'proven');
-      for (const { position, type, audience, json } of this.feed.publish(events)) {
+      for (const { position, type, audience, json } of this.feed.toFeedEntries(events)) {
         if ((wanted && !wanted.has(type)) || !sight.maySee(audience)) continue;
         inConfidence ||= !maySee(outOfOffice, audience);
         text += `${json}\n`;
@@ -202,10 +202,10 @@ export class EventsController {
   }
 
   /**
-   * What the caller may see right now. `recordedOn` is the day for which their access to confidential events has been
-   * recorded.
+   * Works out what the caller may see on the feed right now.
+   * @param recordedOn the day for which the log records their access to confidential events
    */
-  private accessOf({ identity }: Caller, recordedOn?: string): FeedAccess {
+  private computeFeedAccess({ identity }: Caller, recordedOn?: string): FeedAccess {
     const viewer = this.standing.viewerOf(identity && this.standing.personBehind(identity));
     const until = viewer.until === undefined ? Infinity : msOf(viewer.until);
     return {

@@ -8,17 +8,20 @@ export interface FeedAccess {
   readonly maySee: (audience: readonly Audience[]) => boolean;
   /** False if the reader can see confidential events and that access has not been recorded today. */
   readonly isOnRecord: () => boolean;
-  /** Whether one of the reader's roles or mandates has expired since this was computed. */
+  /** Whether one of the reader's roles or mandates has expired since this `FeedAccess` was computed. */
   readonly isOver: () => boolean;
 }
 
 export interface FeedReaderOptions {
   readonly after: number;
-  /** The wire names to send, or undefined for all. */
+  /** The event types to send, by their stored names, or undefined for all. */
   readonly types: ReadonlySet<string> | undefined;
   /** Send only log positions, and no events. */
   readonly positions?: boolean;
-  /** Computes what the reader may see now. Called again when anybody's roles change or the result expires. */
+  /**
+   * Computes what the reader may see now. It is called again when anybody's roles change, or when one of the reader's
+   * roles expires.
+   */
   readonly sight: () => FeedAccess;
   /** Whether the reader's token is still valid. */
   readonly isEntitled: () => boolean;
@@ -89,23 +92,24 @@ export class FeedReader {
   private schedule(): void {
     if (this.state !== 'idle') return;
     this.state = 'scheduled';
-    setImmediate(() => this.pump());
+    setImmediate(() => this.sendNextBatch());
   }
 
-  private pump(): void {
+  private sendNextBatch(): void {
     if (this.state !== 'scheduled') return;
     this.state = 'idle';
     if (!this.options.isEntitled()) return this.end('token expired');
     let batch: FeedBatch;
     try {
       if (this.standingSeen !== this.feed.standingChanges || this.sight.isOver()) this.refreshAccess();
-      batch = this.feed.after(this.cursor);
+      batch = this.feed.readBatchAfter(this.cursor);
     } catch {
       // The log cannot be read now. The client will reconnect with its last id.
       return this.end('log unavailable');
     }
     if (batch.upTo === this.cursor) return;
-    // Confidential access is recorded when a connection opens, so make the client reconnect.
+    // The reader's access to confidential events has not been recorded today. That is only recorded when a connection
+    // opens, so end this one and let the client reconnect.
     if (!this.sight.isOnRecord()) return this.end('to be put on record');
     this.send(batch);
     if (this.cursor < this.feed.position) this.schedule();

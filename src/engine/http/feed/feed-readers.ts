@@ -3,8 +3,8 @@ import type { FeedReader } from './feed-reader.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
 /**
- * Connection limits: in total, for anonymous clients together (who might all be one person), per person and per IP
- * address.
+ * The most feed connections in total. Anonymous clients share a lower limit (below), because they might all be one
+ * person.
  */
 const MOST_READERS = 1_024;
 const MOST_ANONYMOUS = 512;
@@ -16,7 +16,7 @@ export class FeedReaders {
   private readonly readers = new Map<FeedReader, string>();
   private readonly counts = new Map<string, number>();
   private anonymous = 0;
-  private readonly heartbeat = setInterval(() => this.beat(), HEARTBEAT).unref();
+  private readonly heartbeat = setInterval(() => this.sendHeartbeats(), HEARTBEAT).unref();
   private closed = false;
 
   get count(): number {
@@ -27,7 +27,7 @@ export class FeedReaders {
    * @param person undefined for an anonymous client, which is counted by its address
    * @throws Rejection TooManyListeners (503)
    */
-  assertRoom(person: string | undefined, address: string): void {
+  assertBelowConnectionLimits(person: string | undefined, address: string): void {
     const most = person === undefined ? MOST_OF_ONE_ADDRESS : MOST_OF_ONE_PERSON;
     if ((this.counts.get(person ?? address) ?? 0) >= most) throw edgeRejections.TooManyListeners({ most });
     if (person === undefined && this.anonymous >= MOST_ANONYMOUS)
@@ -55,7 +55,7 @@ export class FeedReaders {
     for (const reader of this.readers.keys()) reader.end('closing');
   }
 
-  private beat(): void {
+  private sendHeartbeats(): void {
     for (const reader of this.readers.keys()) reader.heartbeat();
   }
 }

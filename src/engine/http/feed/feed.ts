@@ -5,7 +5,7 @@ import { instantOf, type Audience, type EventCatalogue, type Instant } from '#ke
 /** An event as clients see it. Personal texts stay encrypted. */
 export interface PublishedEvent {
   readonly position: number;
-  /** Wire name. */
+  /** The event type's versioned name, such as `community.party-registered.v1`. */
   readonly type: string;
   readonly stream: string;
   readonly revision: number;
@@ -31,7 +31,7 @@ export interface FeedBatch {
 }
 
 /**
- * The size of the buffer of recent events, in events and in characters. Readers that fall further behind read the log.
+ * The most events to keep in the buffer of recent events. Readers that fall further behind read from the log instead.
  */
 const RECENT = 2_048;
 const RECENT_LENGTH = 4 * 1024 * 1024;
@@ -70,19 +70,19 @@ export class Feed {
   }
 
   /** The next events after a position. If there are none, `upTo` equals that position. */
-  after(position: number): FeedBatch {
+  readBatchAfter(position: number): FeedBatch {
     if (this.following && position >= this.from) {
       if (position >= this.head) return { entries: [], upTo: position };
-      return { entries: this.recent.slice(this.firstAfter(position)), upTo: this.head };
+      return { entries: this.recent.slice(this.indexOfFirstAfter(position)), upTo: this.head };
     }
     const events = this.log.readAll(position, PAGE);
-    return { entries: this.publish(events), upTo: events.at(-1)?.position ?? position };
+    return { entries: this.toFeedEntries(events), upTo: events.at(-1)?.position ?? position };
   }
 
   /** Calls `arrived` whenever new events arrive. Returns a function that unsubscribes. */
   listen(arrived: () => void): () => void {
     this.listeners.add(arrived);
-    if (!this.following && !this.closed) this.open();
+    if (!this.following && !this.closed) this.subscribeToLog();
     return () => {
       if (this.listeners.delete(arrived) && this.listeners.size === 0) this.unsubscribeFromLog();
     };
@@ -94,16 +94,16 @@ export class Feed {
     this.unsubscribeFromLog();
   }
 
-  publish(events: readonly StoredEvent[]): FeedEntry[] {
+  toFeedEntries(events: readonly StoredEvent[]): FeedEntry[] {
     const entries: FeedEntry[] = [];
     for (const stored of events) {
-      const entry = stored.void ? undefined : this.entryOf(stored);
+      const entry = stored.void ? undefined : this.toFeedEntry(stored);
       if (entry) entries.push(entry);
     }
     return entries;
   }
 
-  private entryOf(stored: StoredEvent): FeedEntry | undefined {
+  private toFeedEntry(stored: StoredEvent): FeedEntry | undefined {
     const event = this.catalogue.decode(stored.type, stored.data);
     if (!event) return undefined;
     const { actor, onBehalfOf } = stored.metadata;
@@ -128,7 +128,7 @@ export class Feed {
   }
 
   /** Subscribes at the log's current head. Earlier events are read from the log on demand. */
-  private open(): void {
+  private subscribeToLog(): void {
     this.head = this.log.head().position;
     this.from = this.head;
     this.recent = [];
@@ -148,7 +148,7 @@ export class Feed {
   private handleNewEvents(events: readonly StoredEvent[]): void {
     const last = events.at(-1);
     if (!last) return;
-    const entries = this.publish(events);
+    const entries = this.toFeedEntries(events);
     this.recent.push(...entries);
     for (const { json } of entries) this.length += json.length;
     if (this.recent.length > RECENT || this.length > RECENT_LENGTH) this.trimRecent();
@@ -172,7 +172,7 @@ export class Feed {
     this.length = kept;
   }
 
-  private firstAfter(position: number): number {
+  private indexOfFirstAfter(position: number): number {
     let [low, high] = [0, this.recent.length];
     while (low < high) {
       const middle = (low + high) >>> 1;

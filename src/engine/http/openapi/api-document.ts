@@ -13,18 +13,16 @@ export class ApiDocument {
     this.events = events;
   }
 
-  /** The document as JSON. */
-  text(): Promise<string> {
+  toJsonText(): Promise<string> {
     this.made ??= import('./openapi.ts').then(({ describeApi }) =>
       JSON.stringify(describeApi(this.app(), this.events())),
     );
     return this.made;
   }
 
-  /** The document as an HTML page. */
-  page(): Promise<string> {
+  toHtmlPage(): Promise<string> {
     this.rendered ??= import('./api-reference.tsx').then(async ({ renderReference }) =>
-      renderReference(JSON.parse(await this.text())),
+      renderReference(JSON.parse(await this.toJsonText())),
     );
     return this.rendered;
   }

@@ -80,7 +80,7 @@ const PROBLEM: Schema = {
 };
 
 /** A route's problem responses, by status. @throws Error for an undeclared rejection name, which is a bug */
-export function problemResponses(sources: ProblemSources, schemas: ApiSchemas): Record<string, ApiAnswer> {
+export function describeProblemResponses(sources: ProblemSources, schemas: ApiSchemas): Record<string, ApiAnswer> {
   const names = new Set([
     ...ALWAYS,
     ...(sources.access ? BY_ACCESS[sources.access.to] : ['RefusedToAll']),
@@ -99,14 +99,14 @@ export function problemResponses(sources: ProblemSources, schemas: ApiSchemas): 
     if (status === undefined) throw new Error(`no rejection is named ${name}`);
     byStatus.set(status, [...(byStatus.get(status) ?? []), name]);
   }
-  const problem = schemas.put('Problem', PROBLEM);
-  const contentOf = (ofStatus: readonly string[]): Content => ({
+  const problem = schemas.registerSchema('Problem', PROBLEM);
+  const problemContentFor = (ofStatus: readonly string[]): Content => ({
     'application/problem+json': {
       schema: { allOf: [problem, { properties: { name: { enum: ofStatus, description: 'The refusal’s name.' } } }] },
     },
   });
   const responses: Record<string, ApiAnswer> = {
-    [FAULT.status]: { description: FAULT.description, content: contentOf([FAULT.name]) },
+    [FAULT.status]: { description: FAULT.description, content: problemContentFor([FAULT.name]) },
   };
   for (const [status, ofStatus] of byStatus) {
     responses[status] = {
@@ -116,7 +116,7 @@ export function problemResponses(sources: ProblemSources, schemas: ApiSchemas): 
       ...(status === 503 || status === 429
         ? { headers: { 'Retry-After': { schema: { type: 'integer' }, description: 'How many seconds to wait.' } } }
         : {}),
-      content: contentOf(ofStatus),
+      content: problemContentFor(ofStatus),
     };
   }
   return responses;

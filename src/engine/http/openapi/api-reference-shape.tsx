@@ -1,4 +1,4 @@
-// A JSON schema as the API reference shows it: its type, its constraints, and its properties at any depth.
+// Components that show a JSON schema in the API reference: its type, its constraints, and its properties at any depth.
 import type { VNode } from 'preact';
 import type { Schema } from './api-schemas.ts';
 
@@ -23,14 +23,14 @@ const COMBINATIONS = [
   ['allOf', 'all of'],
 ] as const;
 
-export const typeName = ({ $ref }: Schema): string | undefined => $ref?.split('/').at(-1);
+export const referencedTypeName = ({ $ref }: Schema): string | undefined => $ref?.split('/').at(-1);
 
 /** Renders text, turning backquoted parts into code. */
-export const Prose = ({ text }: { readonly text: string }) => (
+export const TextWithInlineCode = ({ text }: { readonly text: string }) => (
   <>{text.split('`').map((part, index) => (index % 2 ? <code>{part}</code> : part))}</>
 );
 
-export function Field({
+export function SchemaField({
   name,
   note,
   schema,
@@ -45,15 +45,15 @@ export function Field({
         <code>{name}</code> {note && <small>{note}</small>}
       </dt>
       <dd>
-        <Shape schema={schema} />
+        <SchemaDetails schema={schema} />
       </dd>
     </>
   );
 }
 
-export function Shape({ schema }: { readonly schema: Schema }): VNode {
+export function SchemaDetails({ schema }: { readonly schema: Schema }): VNode {
   const { description, items, required, additionalProperties } = schema;
-  const name = typeName(schema);
+  const name = referencedTypeName(schema);
   const properties = Object.entries(schema.properties ?? {});
   return (
     <>
@@ -67,17 +67,17 @@ export function Shape({ schema }: { readonly schema: Schema }): VNode {
       </span>
       {description && (
         <p>
-          <Prose text={description} />
+          <TextWithInlineCode text={description} />
         </p>
       )}
       {items && (
         <div>
-          Each item: <Shape schema={items} />
+          Each item: <SchemaDetails schema={items} />
         </div>
       )}
       {typeof additionalProperties === 'object' && (
         <div>
-          Each value: <Shape schema={additionalProperties} />
+          Each value: <SchemaDetails schema={additionalProperties} />
         </div>
       )}
       {COMBINATIONS.map(
@@ -88,7 +88,7 @@ export function Shape({ schema }: { readonly schema: Schema }): VNode {
               <ul>
                 {schema[keyword].map((part) => (
                   <li>
-                    <Shape schema={part} />
+                    <SchemaDetails schema={part} />
                   </li>
                 ))}
               </ul>
@@ -98,7 +98,7 @@ export function Shape({ schema }: { readonly schema: Schema }): VNode {
       {properties.length > 0 && (
         <dl>
           {properties.map(([key, inner]) => (
-            <Field name={key} note={required?.includes(key) ? 'required' : ''} schema={inner} />
+            <SchemaField name={key} note={required?.includes(key) ? 'required' : ''} schema={inner} />
           ))}
         </dl>
       )}

@@ -1,8 +1,9 @@
-// The OpenAPI document as one page without scripts: routes, then the types they name, events and refusals.
+// Renders the OpenAPI document as one HTML page without scripts. It lists the routes, the types, the events and the
+// refusals.
 import { renderToString } from 'preact-render-to-string';
 import { declaredRejections } from '#kernel';
 import { COMMON_REFUSALS, FAULT } from './api-problems.ts';
-import { Field, Prose, Shape, typeName } from './api-reference-shape.tsx';
+import { SchemaField, TextWithInlineCode, SchemaDetails, referencedTypeName } from './api-reference-shape.tsx';
 import type { Schema } from './api-schemas.ts';
 import { assetPath } from '../responses/assets.ts';
 import type { ApiAnswer, Content, OpenApi, Operation } from './openapi.ts';
@@ -31,12 +32,12 @@ export const renderReference = (api: OpenApi): string =>
         <link rel="icon" href={assetPath('icon.svg')} />
       </head>
       <body>
-        <Reference api={api} />
+        <ApiReference api={api} />
       </body>
     </html>,
   )}`;
 
-function Reference({ api: { info, paths, components } }: { readonly api: OpenApi }) {
+function ApiReference({ api: { info, paths, components } }: { readonly api: OpenApi }) {
   const routes = Object.entries(paths)
     .toSorted(([a], [b]) => a.localeCompare(b, 'en'))
     .flatMap(([path, methods]) =>
@@ -54,7 +55,7 @@ function Reference({ api: { info, paths, components } }: { readonly api: OpenApi
           {info.description} Tools can read this reference as <a href="/openapi.json">OpenAPI 3.1</a>.
         </p>
         <p>
-          <Prose text="`biolithic token PERSON` prints a token. Every command needs an `Idempotency-Key`, which makes it safe to resend:" />
+          <TextWithInlineCode text="`biolithic token PERSON` prints a token. Every command needs an `Idempotency-Key`, which makes it safe to resend:" />
         </p>
         <pre>{EXAMPLE}</pre>
       </header>
@@ -87,13 +88,13 @@ function Reference({ api: { info, paths, components } }: { readonly api: OpenApi
             <details>
               <summary>{name}</summary>
               <div id={`type-${name}`}>
-                <Shape schema={schema} />
+                <SchemaDetails schema={schema} />
               </div>
             </details>
           ))}
         </section>
-        {events && <AllEvents schema={events} />}
-        <AllRefusals />
+        {events && <EventsSection schema={events} />}
+        <RefusalsSection />
       </main>
     </div>
   );
@@ -111,12 +112,12 @@ function RouteEntry({ route, types }: { readonly route: Route; readonly types: T
       </summary>
       <div id={`/${route.tags[0]}/${route.operationId}`}>
         <p>
-          <Prose text={route.description} />
+          <TextWithInlineCode text={route.description} />
         </p>
         {requestBody && (
           <>
             <h3>Body</h3>
-            <Bodies content={requestBody.content} types={types} />
+            <BodiesByMediaType content={requestBody.content} types={types} />
           </>
         )}
         {parameters.length > 0 && (
@@ -124,21 +125,25 @@ function RouteEntry({ route, types }: { readonly route: Route; readonly types: T
             <h3>Parameters</h3>
             <dl>
               {parameters.map(({ name, in: place, required, schema, description }) => (
-                <Field name={name} note={required ? `${place}, required` : place} schema={{ ...schema, description }} />
+                <SchemaField
+                  name={name}
+                  note={required ? `${place}, required` : place}
+                  schema={{ ...schema, description }}
+                />
               ))}
             </dl>
           </>
         )}
         {Object.entries(responses).map(([status, answer]) => (
-          <Answer status={status} answer={answer} types={types} />
+          <ResponseSection status={status} answer={answer} types={types} />
         ))}
-        <RouteRefusals names={Object.values(responses).flatMap(refusalsIn)} />
+        <RouteRefusals names={Object.values(responses).flatMap(refusalNamesIn)} />
       </div>
     </details>
   );
 }
 
-function Answer({
+function ResponseSection({
   status,
   answer,
   types,
@@ -154,14 +159,14 @@ function Answer({
       <h3>Answer {status}</h3>
       {!status.startsWith('2') && (
         <p>
-          <Prose text={answer.description} />
+          <TextWithInlineCode text={answer.description} />
         </p>
       )}
-      <Bodies content={content} types={types} />
+      <BodiesByMediaType content={content} types={types} />
       {answer.headers && (
         <dl>
           {Object.entries(answer.headers).map(([name, { schema, description }]) => (
-            <Field name={name} note="header" schema={{ ...schema, description }} />
+            <SchemaField name={name} note="header" schema={{ ...schema, description }} />
           ))}
         </dl>
       )}
@@ -169,18 +174,18 @@ function Answer({
   );
 }
 
-function Bodies({ content, types }: { readonly content: Content; readonly types: Types }) {
+function BodiesByMediaType({ content, types }: { readonly content: Content; readonly types: Types }) {
   return Object.entries(content).map(([mediaType, { schema }]) => {
-    const name = typeName(schema) ?? '';
+    const name = referencedTypeName(schema) ?? '';
     return (
       <div>
-        <code>{mediaType}</code>: <Shape schema={COMMON_TYPES.has(name) ? schema : (types[name] ?? schema)} />
+        <code>{mediaType}</code>: <SchemaDetails schema={COMMON_TYPES.has(name) ? schema : (types[name] ?? schema)} />
       </div>
     );
   });
 }
 
-const refusalsIn = ({ content }: ApiAnswer): string[] =>
+const refusalNamesIn = ({ content }: ApiAnswer): string[] =>
   (content?.[PROBLEM]?.schema.allOf ?? []).flatMap(({ properties }) => properties?.['name']?.enum ?? []).map(String);
 
 function RouteRefusals({ names }: { readonly names: readonly string[] }) {
@@ -191,7 +196,7 @@ function RouteRefusals({ names }: { readonly names: readonly string[] }) {
       {own && (
         <dl>
           {own.map((name) => (
-            <Refusal name={name} />
+            <RefusalEntry name={name} />
           ))}
         </dl>
       )}
@@ -208,12 +213,12 @@ function RouteRefusals({ names }: { readonly names: readonly string[] }) {
   );
 }
 
-function AllEvents({ schema: { description = '', oneOf = [] } }: { readonly schema: Schema }) {
+function EventsSection({ schema: { description = '', oneOf = [] } }: { readonly schema: Schema }) {
   return (
     <section id="events">
       <h2>Events</h2>
       <p>
-        <Prose text={description} />
+        <TextWithInlineCode text={description} />
       </p>
       <dl>
         {oneOf.map(({ const: type, title, description: meaning = '' }) => (
@@ -222,7 +227,7 @@ function AllEvents({ schema: { description = '', oneOf = [] } }: { readonly sche
               <code>{String(type)}</code> <small>{String(title)}</small>
             </dt>
             <dd>
-              <Prose text={meaning} />
+              <TextWithInlineCode text={meaning} />
             </dd>
           </>
         ))}
@@ -231,7 +236,7 @@ function AllEvents({ schema: { description = '', oneOf = [] } }: { readonly sche
   );
 }
 
-function AllRefusals() {
+function RefusalsSection() {
   return (
     <section id="refusals">
       <h2>Refusals</h2>
@@ -241,14 +246,14 @@ function AllRefusals() {
       </p>
       <dl>
         {[...declaredRejections().keys(), FAULT.name].toSorted().map((name) => (
-          <Refusal name={name} id={name} />
+          <RefusalEntry name={name} id={name} />
         ))}
       </dl>
     </section>
   );
 }
 
-function Refusal({ name, id }: { readonly name: string; readonly id?: string }) {
+function RefusalEntry({ name, id }: { readonly name: string; readonly id?: string }) {
   const [status, title, rule] = declaredRejections().get(name) ?? [FAULT.status, 'The service failed'];
   return (
     <>
@@ -259,7 +264,7 @@ function Refusal({ name, id }: { readonly name: string; readonly id?: string }) 
         {title}.
         {rule && (
           <p class="soft">
-            <Prose text={rule} />
+            <TextWithInlineCode text={rule} />
           </p>
         )}
       </dd>

@@ -9,7 +9,7 @@ import { routeMetadata, type RouteMetadata } from './metadata.ts';
 export interface ApiRoute {
   /** `Controller.method`. */
   readonly id: string;
-  /** In lower case. */
+  /** The HTTP method, in lower case. */
   readonly method: string;
   /** With parameters in braces: `/lots/{lot}`. */
   readonly path: string;
@@ -19,22 +19,22 @@ export interface ApiRoute {
   readonly access: Access | undefined;
 }
 
-export function apiRoutes(app: INestApplication): ApiRoute[] {
+export function listApiRoutes(app: INestApplication): ApiRoute[] {
   const controllers = [...app.get(ModulesContainer).values()].flatMap((module) => [...module.controllers.values()]);
-  return controllers.flatMap(({ metatype }) => (metatype ? routesOf(metatype) : []));
+  return controllers.flatMap(({ metatype }) => (metatype ? listControllerRoutes(metatype) : []));
 }
 
 /** The schema of one row of a list route. `route` uses Fastify's syntax: `/lots/:lot`. */
 export function rowSchemaOf(app: INestApplication, route: string): Schema | undefined {
   const { answers } =
-    apiRoutes(app).find(({ method, path }) => method === 'get' && path === toOpenApiPath(route))?.metadata ?? {};
+    listApiRoutes(app).find(({ method, path }) => method === 'get' && path === toOpenApiPath(route))?.metadata ?? {};
   if (!answers?.as.endsWith('page')) return undefined;
-  return typeof answers.of === 'function' ? new ApiSchemas().ofClass(answers.of) : answers.of;
+  return typeof answers.of === 'function' ? new ApiSchemas().schemaFromClass(answers.of) : answers.of;
 }
 
 const toOpenApiPath = (path: string): string => path.replace(/:(\w+)/g, '{$1}');
 
-function routesOf(controller: Function): ApiRoute[] {
+function listControllerRoutes(controller: Function): ApiRoute[] {
   return new MetadataScanner().getAllMethodNames(controller.prototype).flatMap((name) => {
     const handler: () => unknown = controller.prototype[name];
     const method: RequestMethod | undefined = Reflect.getMetadata(METHOD_METADATA, handler);

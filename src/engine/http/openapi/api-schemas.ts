@@ -48,7 +48,10 @@ const PRIMITIVES = new Map<unknown, string>([
   [Boolean, 'boolean'],
 ]);
 
-/** For a validator that JSON Schema cannot express, give only the property's type. Use `@JSONSchema` to add more. */
+/**
+ * The fallback for a validator that JSON Schema cannot express: a schema with only the property's type. Use
+ * `@JSONSchema` on the property to say more.
+ */
 function schemaFromPropertyType({ target, propertyName }: Property): Schema {
   if (typeof target !== 'function') return {};
   const type = PRIMITIVES.get(Reflect.getMetadata('design:type', target.prototype as object, propertyName));
@@ -57,12 +60,12 @@ function schemaFromPropertyType({ target, propertyName }: Property): Schema {
 
 export class ApiSchemas {
   private readonly components = new Map<string, Schema>();
-  /** The schema names that are referred to. `inside` maps the names of nested classes to those classes. */
-  private readonly named = new Set<string>();
-  private readonly inside = new Map<string, Class>();
+  /** The name of every schema that a `$ref` points to, whether or not it has been registered yet. */
+  private readonly referencedNames = new Set<string>();
+  private readonly nestedClassesByName = new Map<string, Class>();
 
   /** Builds a class's schema. A class with no decorated properties becomes an empty object. */
-  ofClass(of: Class): Schema {
+  schemaFromClass(of: Class): Schema {
     const {
       type = 'object',
       properties = {},
@@ -92,19 +95,19 @@ export class ApiSchemas {
   }
 
   /** Registers a class's schema as a component, and returns a reference to it. */
-  ref(of: Class): Schema {
-    return this.put(of.name, this.ofClass(of));
+  registerClass(of: Class): Schema {
+    return this.registerSchema(of.name, this.schemaFromClass(of));
   }
 
   /** Replaces the classes in a schema with references, and adds the descriptions of shared terms. */
-  resolved(schema: unknown): Schema {
-    const resolved = this.resolve(schema) as Schema;
+  resolveSchema(schema: unknown): Schema {
+    const resolved = this.replaceClassesWithRefs(schema) as Schema;
     this.collectReferences(resolved);
     return resolved;
   }
 
   /** Registers a schema as a component. @throws Error if a different schema has that name, which is a bug */
-  put(name: string, schema: Schema): Schema {
+  registerSchema(name: string, schema: Schema): Schema {
     const before = this.components.get(name);
     if (before && JSON.stringify(before) !== JSON.stringify(schema)) throw new Error(`two schemas are named ${name}`);
     this.components.set(name, schema);
@@ -113,16 +116,17 @@ export class ApiSchemas {
   }
 
   /**
-   * Returns all the components, including indirectly referenced ones. @throws Error for a dangling reference, which is
-   * a bug
+   * Returns all the components, including those that are only referenced indirectly.
+   * @throws Error for a dangling reference, which is a bug
    */
-  used(): Record<string, Schema> {
-    // Registering a schema can refer to more names, or reveal the class of a name that is still waiting.
-    const waiting = () => [...this.named].filter((name) => !this.components.has(name));
-    for (let names = waiting(); names.length > 0; names = waiting()) {
-      const known = names.flatMap((name) => this.inside.get(name) ?? []);
+  collectComponents(): Record<string, Schema> {
+    // Repeat until every referenced name is registered. Registering one class can add new references, and can reveal
+    // the class behind a name that was referenced earlier.
+    const unregisteredNames = () => [...this.referencedNames].filter((name) => !this.components.has(name));
+    for (let names = unregisteredNames(); names.length > 0; names = unregisteredNames()) {
+      const known = names.flatMap((name) => this.nestedClassesByName.get(name) ?? []);
       if (known.length === 0) throw new Error(`nothing describes ${names.join(', ')}`);
-      for (const of of known) this.ref(of);
+      for (const of of known) this.registerClass(of);
     }
     return Object.fromEntries([...this.components].toSorted(([a], [b]) => (a < b ? -1 : 1)));
   }
@@ -138,18 +142,18 @@ export class ApiSchemas {
   }
 
   private referToNestedClass(of: Class): Schema {
-    const other = this.inside.get(of.name);
+    const other = this.nestedClassesByName.get(of.name);
     if (other && other !== of) throw new Error(`two classes are named ${of.name}`);
-    this.inside.set(of.name, of);
+    this.nestedClassesByName.set(of.name, of);
     return { $ref: PREFIX + of.name };
   }
 
-  private resolve(value: unknown): unknown {
-    if (typeof value === 'function') return this.ref(value as Class);
-    if (Array.isArray(value)) return value.map((item) => this.resolve(item));
+  private replaceClassesWithRefs(value: unknown): unknown {
+    if (typeof value === 'function') return this.registerClass(value as Class);
+    if (Array.isArray(value)) return value.map((item) => this.replaceClassesWithRefs(item));
     if (typeof value !== 'object' || value === null) return value;
     const schema: Schema = Object.fromEntries(
-      Object.entries(value).map(([keyword, inside]) => [keyword, this.resolve(inside)]),
+      Object.entries(value).map(([keyword, inside]) => [keyword, this.replaceClassesWithRefs(inside)]),
     );
     return schema.properties ? { ...schema, properties: withTermDescriptions(schema.properties) } : schema;
   }
@@ -159,7 +163,8 @@ export class ApiSchemas {
     if (typeof schema !== 'object' || schema === null) return;
     for (const [keyword, value] of Object.entries(schema)) {
       if (keyword !== '$ref') this.collectReferences(value);
-      else if (typeof value === 'string' && value.startsWith(PREFIX)) this.named.add(value.slice(PREFIX.length));
+      else if (typeof value === 'string' && value.startsWith(PREFIX))
+        this.referencedNames.add(value.slice(PREFIX.length));
     }
   }
 }

@@ -1,4 +1,5 @@
-// Names that mean the same throughout the API, described once. A description written beside a property takes precedence.
+// Default descriptions for property names that mean the same throughout the API. A property's own description takes
+// precedence.
 import type { Schema } from './api-schemas.ts';
 
 const TERMS: ReadonlyMap<string, string> = new Map(
@@ -37,7 +38,10 @@ const TERMS: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-/** Terms apply to text only: an object named `lot` or a count named `request` means something else. */
+/**
+ * Adds the default description for a property's name, if the property is a string and has none of its own. An object
+ * named `lot` or a count named `request` means something else.
+ */
 export function withTermDescription(name: string, schema: Schema): Schema {
   const isText = schema.enum !== undefined || [schema.type].flat().includes('string');
   const description = schema.description ?? (isText ? TERMS.get(name) : undefined);

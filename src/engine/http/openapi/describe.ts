@@ -66,8 +66,9 @@ function schemaOfColumn(column: Column, said: object | string = {}): object {
 }
 
 /**
- * JSON schema of a view table's rows, as reads give them. `columns` gives each column a description, or a schema where its type
- * leaves something open. `more` has the properties that a read adds to each row.
+ * Builds the JSON schema of a view table's rows, as the API returns them.
+ * @param columns a description for each column, or a schema where the column's type is not enough (JSON and enums)
+ * @param more the properties that the route adds to each row
  */
 export function rowOf<C extends Columns>(
   table: TemporalTable<C> | FactTable<C>,

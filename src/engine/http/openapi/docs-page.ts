@@ -6,7 +6,7 @@ const POLICY = "default-src 'self'; script-src 'none'; object-src 'none'; frame-
 
 export function serveDocsPage(server: FastifyInstance, document: () => ApiDocument): void {
   server.get('/docs', async (_request, reply) => {
-    const page = await document().page();
+    const page = await document().toHtmlPage();
     return reply.header('content-security-policy', POLICY).type('text/html; charset=utf-8').send(page);
   });
 }

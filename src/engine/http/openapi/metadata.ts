@@ -24,7 +24,7 @@ export interface RouteMetadata {
 }
 
 export interface ResponseShape {
-  /** A class with class-validator decorators, a JSON schema, or a media type's plain description. */
+  /** The body's shape: a class with class-validator decorators, or a JSON schema. */
   readonly of: (new () => object) | Readonly<Record<string, unknown>>;
   readonly as: 'one' | 'page' | 'counted page' | 'list';
   readonly status?: number;

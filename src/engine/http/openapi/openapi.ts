@@ -2,14 +2,14 @@
 // the views, and problems from the rejections.
 import type { INestApplication } from '@nestjs/common';
 import type { Access } from '../auth/access.ts';
-import { apiRoutes, type ApiRoute } from './api-routes.ts';
+import { listApiRoutes, type ApiRoute } from './api-routes.ts';
 import { ApiSchemas, type Schema } from './api-schemas.ts';
 import { withTermDescription, withTermDescriptions } from './api-terms.ts';
 import { Acknowledgement } from '../responses/answer.ts';
 import { DRY_RUN_TYPE, DryRun } from '../commands/dry-run.ts';
 import type { ResponseShape, RouteMetadata } from './metadata.ts';
 import { Paging } from '../requests/reading.ts';
-import { problemResponses, type ProblemSources } from './api-problems.ts';
+import { describeProblemResponses, type ProblemSources } from './api-problems.ts';
 import { TOTAL } from '../responses/totals.ts';
 
 /** Bodies by media type. */
@@ -36,9 +36,9 @@ export interface Operation {
 }
 
 export interface EventMeaning {
-  /** The name used in a command's response. */
+  /** The event's short name, as it appears in a command's response. */
   readonly name: string;
-  /** The wire name, used in the log and on the feed. */
+  /** The event type's versioned name, as it appears in the log and on the feed. */
   readonly type: string;
   readonly meaning: string | undefined;
 }
@@ -133,8 +133,8 @@ const DESCRIPTION =
 export function describeApi(app: INestApplication, events: readonly EventMeaning[]) {
   const schemas = new ApiSchemas();
   const paths: Record<string, Record<string, Operation>> = {};
-  for (const route of apiRoutes(app)) (paths[route.path] ??= {})[route.method] = describeOperation(route, schemas);
-  if (events.length > 0) schemas.put('EventType', buildEventTypeSchema(events));
+  for (const route of listApiRoutes(app)) (paths[route.path] ??= {})[route.method] = describeOperation(route, schemas);
+  if (events.length > 0) schemas.registerSchema('EventType', buildEventTypeSchema(events));
   return {
     openapi: '3.1.0',
     info: { title: 'Biolithic', description: DESCRIPTION, version: '1', contact: {} },
@@ -143,12 +143,15 @@ export function describeApi(app: INestApplication, events: readonly EventMeaning
     paths,
     components: {
       securitySchemes: { bearer: { type: 'http', scheme: 'bearer', bearerFormat: 'JWT' } },
-      schemas: schemas.used(),
+      schemas: schemas.collectComponents(),
     },
   };
 }
 
-/** No property refers to this schema, because clients must accept the types that later versions add. */
+/**
+ * Builds the schema that lists all event types. It is for documentation only: no property refers to it, because clients
+ * must also accept types that later versions add.
+ */
 const buildEventTypeSchema = (events: readonly EventMeaning[]): Schema => ({
   type: 'string',
   description:
@@ -163,7 +166,7 @@ function describeOperation(route: ApiRoute, schemas: ApiSchemas): Operation {
   const { method, path, metadata, access } = route;
   const pathNames = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name]) => name as string);
   const words = access ? ACCESS_WORDS[access.to](access) : 'Open to nobody.';
-  const command = metadata.command && schemas.ofClass(metadata.command);
+  const command = metadata.command && schemas.schemaFromClass(metadata.command);
   return {
     operationId: route.id,
     tags: [path.split('/')[1] || 'service'],
@@ -175,7 +178,7 @@ function describeOperation(route: ApiRoute, schemas: ApiSchemas): Operation {
     responses: mergeResponses(
       describeSuccessResponses(route, schemas),
       describeOtherResponses(metadata, schemas),
-      problemResponses(problemSources(method, pathNames, metadata, access), schemas),
+      describeProblemResponses(toProblemSources(method, pathNames, metadata, access), schemas),
     ),
   };
 }
@@ -193,7 +196,7 @@ function describeParameters(
   if (metadata.reading) found.push(AS_OF, WAIT_FOR);
   if (isConditional(metadata)) found.push(IF_NONE_MATCH);
   if (metadata.listing) {
-    const listing = schemas.ofClass(metadata.listing);
+    const listing = schemas.schemaFromClass(metadata.listing);
     for (const [name, { description, ...schema }] of Object.entries(listing.properties ?? {})) {
       const listed = schema.type === 'array' ? { style: 'form', explode: false } : {};
       found.push({
@@ -229,7 +232,7 @@ function describeRequestBody(
   };
   return {
     required: required.length > 0,
-    content: { 'application/json': { schema: schemas.put(metadata.command.name, schema) } },
+    content: { 'application/json': { schema: schemas.registerSchema(metadata.command.name, schema) } },
   };
 }
 
@@ -260,14 +263,15 @@ function describeSuccessResponses({ status: succeeded, metadata }: ApiRoute, sch
   const schema = metadata.answers
     ? responseSchemaOf(metadata.answers, schemas)
     : metadata.acting
-      ? schemas.ref(Acknowledgement)
+      ? schemas.registerClass(Acknowledgement)
       : {};
   const headers = isConditional(metadata)
     ? READ_HEADERS
     : metadata.reading || metadata.acting
       ? POSITION_HEADERS
       : undefined;
-  const foretold = metadata.acting && !metadata.takesFile ? { [DRY_RUN_TYPE]: { schema: schemas.ref(DryRun) } } : {};
+  const foretold =
+    metadata.acting && !metadata.takesFile ? { [DRY_RUN_TYPE]: { schema: schemas.registerClass(DryRun) } } : {};
   const answer = {
     description: metadata.summary ?? 'Done.',
     ...(headers ? { headers } : {}),
@@ -285,7 +289,7 @@ const isConditional = ({ reading, answers }: RouteMetadata): boolean =>
   [undefined, 'application/atom+xml', 'text/calendar', 'text/markdown', 'text/plain'].includes(answers?.mediaType);
 
 function responseSchemaOf({ of, as }: ResponseShape, schemas: ApiSchemas): Schema {
-  const one = schemas.resolved(of);
+  const one = schemas.resolveSchema(of);
   if (as === 'list') return { type: 'array', items: one };
   if (as === 'one') return one;
   return {
@@ -299,7 +303,7 @@ function responseSchemaOf({ of, as }: ResponseShape, schemas: ApiSchemas): Schem
   };
 }
 
-function problemSources(
+function toProblemSources(
   method: string,
   pathNames: readonly string[],
   metadata: RouteMetadata,

@@ -43,28 +43,30 @@ export function readCertificate(files: CertificateFiles): KeyPair {
   }
 }
 
-const validUntil = ({ cert }: KeyPair): string => instantOf(Date.parse(new X509Certificate(cert).validTo));
+const certificateExpiryOf = ({ cert }: KeyPair): string => instantOf(Date.parse(new X509Certificate(cert).validTo));
 
 /**
- * Applies a renewed certificate to new connections, and leaves open ones alone. @returns a function that stops watching
+ * Watches the certificate's files. A renewed certificate applies to new connections, and open ones are left alone.
+ * @returns a function that stops watching
  */
 export function watchCertificate(
   server: Pick<Server, 'setSecureContext'>,
   files: CertificateFiles,
   logger: Logger,
 ): () => void {
-  const takeOver = (): void => {
+  const reloadCertificate = (): void => {
     try {
       const pair = readCertificate(files);
       server.setSecureContext(pair);
-      logger.info({ until: validUntil(pair) }, 'a new certificate is in use');
+      logger.info({ until: certificateExpiryOf(pair) }, 'a new certificate is in use');
     } catch (error) {
       // The files may be half updated, or really broken. Either way, keep the current certificate.
       logger.warn({ reason: (error as Error).message }, 'a new certificate cannot be used yet');
     }
   };
-  for (const file of [files.cert, files.key]) watchFile(file, { interval: POLL_MS, persistent: false }, takeOver);
+  for (const file of [files.cert, files.key])
+    watchFile(file, { interval: POLL_MS, persistent: false }, reloadCertificate);
   return () => {
-    for (const file of [files.cert, files.key]) unwatchFile(file, takeOver);
+    for (const file of [files.cert, files.key]) unwatchFile(file, reloadCertificate);
   };
 }

@@ -1,4 +1,5 @@
-// Metrics for Prometheus. Labels hold only names from the code, never people's.
+// Metrics for Prometheus. Label values are only names from the code, such as commands and views, and never personal
+// data.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
 import type { ConflictKind } from '#event-log';
 import type { ExecutionOutcome, ExecutorObserver } from '#runtime';
@@ -22,8 +23,8 @@ const LATENCIES = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0
 const GROUP_SIZES = [1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1024];
 
 /**
- * Registered once per process, because the timers and observers behind the default metrics cannot be stopped when a
- * service closes.
+ * Node's default process metrics. They are registered once per process, not per service, because their timers cannot be
+ * stopped when a service closes.
  */
 const OF_PROCESS = new Registry();
 collectDefaultMetrics({ register: OF_PROCESS, prefix: 'biolithic_' });
@@ -98,7 +99,7 @@ export class Metrics implements ExecutorObserver {
   }
 
   /** Records the number of appends in a commit. */
-  committed(appends: number): void {
+  recordCommit(appends: number): void {
     this.groups.observe(appends);
   }
 
@@ -111,33 +112,45 @@ export class Metrics implements ExecutorObserver {
   }
 
   /** Counts a refusal sent to a client. Refusals of the service's own commands are not counted. */
-  refused(name: string): void {
+  countRejection(name: string): void {
     this.rejections.labels(name).inc();
   }
 
   /** Counts a letter by its outcome: sent, refused, deferred, or transport unavailable. */
-  written(outcome: string): void {
+  countLetter(outcome: string): void {
     this.letters.labels(outcome).inc();
   }
 
   /** Registers the gauges that are read at scrape time. */
-  observe(gauges: Gauges): void {
-    this.gauge('biolithic_log_position', "Position of the log's head.", () => gauges.logPosition());
-    this.gauge('biolithic_log_lag_seconds', 'How far the local copy is behind the log.', () => gauges.logLagSeconds());
-    this.gaugeBy('view', 'biolithic_view_lag_events', 'Events that a view has yet to apply.', () => gauges.viewLag());
-    this.gauge('biolithic_cached_bytes', 'Estimated bytes of the cached folds.', () => gauges.cachedBytes());
-    this.gauge('biolithic_feed_readers', 'Readers of the live feed.', () => gauges.feedReaders());
-    this.gaugeBy('process', 'biolithic_overdue_obligations', 'Obligations that are due and not discharged.', () =>
-      gauges.overdueObligations(),
+  registerGauges(gauges: Gauges): void {
+    this.registerGauge('biolithic_log_position', "Position of the log's head.", () => gauges.logPosition());
+    this.registerGauge('biolithic_log_lag_seconds', 'How far the local copy is behind the log.', () =>
+      gauges.logLagSeconds(),
     );
-    this.gauge('biolithic_ready', '1 when ready.', () => (gauges.ready() ? 1 : 0));
+    this.registerLabelledGauge('view', 'biolithic_view_lag_events', 'Events that a view has yet to apply.', () =>
+      gauges.viewLag(),
+    );
+    this.registerGauge('biolithic_cached_bytes', 'Estimated bytes of the cached folds.', () => gauges.cachedBytes());
+    this.registerGauge('biolithic_feed_readers', 'Readers of the live feed.', () => gauges.feedReaders());
+    this.registerLabelledGauge(
+      'process',
+      'biolithic_overdue_obligations',
+      'Obligations that are due and not discharged.',
+      () => gauges.overdueObligations(),
+    );
+    this.registerGauge('biolithic_ready', '1 when ready.', () => (gauges.ready() ? 1 : 0));
   }
 
-  private gauge(name: string, help: string, read: () => number): void {
+  private registerGauge(name: string, help: string, read: () => number): void {
     const gauge: Gauge = new Gauge({ name, help, registers: [this.registry], collect: () => gauge.set(read()) });
   }
 
-  private gaugeBy(label: string, name: string, help: string, read: () => Readonly<Record<string, number>>): void {
+  private registerLabelledGauge(
+    label: string,
+    name: string,
+    help: string,
+    read: () => Readonly<Record<string, number>>,
+  ): void {
     const gauge: Gauge<string> = new Gauge({
       name,
       help,

@@ -1,4 +1,4 @@
-// Health for whoever runs the service, metrics for Prometheus, and the document that describes it all.
+// Routes for health checks, Prometheus metrics and the OpenAPI document.
 import { Controller, Get, Header, HttpCode, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import { count } from '../openapi/properties.ts';
@@ -112,6 +112,6 @@ export class StatusController {
   })
   @Header('content-type', 'application/json; charset=utf-8')
   async openapi(): Promise<string> {
-    return this.document.text();
+    return this.document.toJsonText();
   }
 }

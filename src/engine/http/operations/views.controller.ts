@@ -51,7 +51,6 @@ const PROGRESS: Readonly<Record<keyof BuildProgress, object>> = {
   },
 };
 
-/** The schema of a view's status. */
 export const VIEW_STATUS_SCHEMA = {
   type: 'object',
   properties: {

@@ -33,14 +33,14 @@ export interface Problem {
 }
 
 /** `VotingNotOpen` → `Voting not open`. */
-const titleOf = (name: string): string => {
+const titleFromRejectionName = (name: string): string => {
   const words = name.replace(/(?<=[a-z0-9])(?=[A-Z])/g, ' ').toLowerCase();
   return words.charAt(0).toUpperCase() + words.slice(1);
 };
 
 export const toProblem = (rejection: Rejection, requestId: string): Problem => ({
   type: `urn:biolithic:rejection:${rejection.name}`,
-  title: titleOf(rejection.name),
+  title: titleFromRejectionName(rejection.name),
   status: rejection.status,
   detail: rejection.message,
   instance: `urn:biolithic:request:${requestId}`,
@@ -95,7 +95,7 @@ export const INTERNAL_ERROR = new Rejection(
 );
 
 /** The Retry-After value in whole seconds, from the rejection's details. Defaults to 1. */
-function retryAfter({ details: { retryAfter: seconds } }: Rejection): string {
+function formatRetryAfter({ details: { retryAfter: seconds } }: Rejection): string {
   return typeof seconds === 'number' && seconds >= 1 ? String(Math.ceil(seconds)) : '1';
 }
 
@@ -119,7 +119,7 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
   if (rejection.status === 401) {
     reply.header('www-authenticate', rejection.name === 'InvalidToken' ? 'Bearer error="invalid_token"' : 'Bearer');
   }
-  if (rejection.status === 503 || rejection.status === 429) reply.header('retry-after', retryAfter(rejection));
+  if (rejection.status === 503 || rejection.status === 429) reply.header('retry-after', formatRetryAfter(rejection));
   if (rejection.recordedAt !== undefined) void reply.header(POSITION_HEADER, String(rejection.recordedAt));
   // Close the connection instead of reading the rest of an oversized body.
   if (rejection.status === 413) reply.header('connection', 'close');

@@ -40,7 +40,7 @@ function assertSafeJson(value: unknown, depth: number): void {
 }
 
 /** Returns undefined for an empty body. @throws Rejection NotJson, NestedTooDeeply */
-export function parseBody(bytes: Buffer): unknown {
+export function parseJsonBody(bytes: Buffer): unknown {
   if (bytes.length === 0) return undefined;
   if (!isUtf8(bytes)) throw edgeRejections.NotJson({ why: 'not UTF-8' });
   let value: unknown;
@@ -63,7 +63,7 @@ export function installBodyParsers(server: FastifyInstance): void {
   server.addContentTypeParser('application/json', { parseAs: 'buffer' }, (request, bytes: Buffer, done) => {
     if (takesFile(request)) return done(edgeRejections.UnsupportedMediaType());
     try {
-      done(null, parseBody(bytes));
+      done(null, parseJsonBody(bytes));
     } catch (error) {
       done(error as Error);
     }

@@ -6,16 +6,19 @@ import { wantsPage } from './representation.ts';
 export const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
 const TYPES: Readonly<Record<string, string>> = { csv: 'text/csv', json: 'application/json', xlsx: XLSX };
 
-/** Paths whose extension is part of their real name. */
+/** Paths whose extension is part of their real name, and so must not be stripped. */
 const OWN = /^\/(openapi\.json|assets\/|docs\/)/;
 
 const downloads = new WeakSet<object>();
 
-/** Whether a browser followed a link to a workbook. If that is refused, the error should be shown as a page. */
+/**
+ * Whether this request is a browser following a link to an .xlsx file. If it is refused, the error should be shown as a
+ * page.
+ */
 export const isBrowserDownload = (request: IncomingMessage): boolean => downloads.has(request);
 
 /** Strips the extension from the URL, and sets the matching Accept header instead. */
-export function withoutExtension(request: Pick<IncomingMessage, 'url' | 'headers'>): string {
+export function moveExtensionToAcceptHeader(request: Pick<IncomingMessage, 'url' | 'headers'>): string {
   const { url = '/' } = request;
   const [, path, extension = '', query = ''] = /^([^?]+)\.(csv|json|xlsx)(\?.*)?$/.exec(url) ?? [];
   if (path === undefined || OWN.test(url)) return url;

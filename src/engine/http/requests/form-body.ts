@@ -9,13 +9,16 @@ import { edgeRejections } from '../problems/rejections.ts';
 export const FORM = 'form';
 export type FormKind = 'fields' | 'file';
 
-/** Fields that stand for headers, which forms cannot send. */
+/** Forms cannot send headers, so these form fields are copied to the headers named here. */
 const HEADERS: Readonly<Record<string, string>> = {
   'idempotency-key': 'idempotency-key',
   'on-behalf-of': 'biolithic-on-behalf-of',
 };
 
-/** The field that says which version a form was opened on. It is not part of the command. */
+/**
+ * The name of the hidden field that records which version of the data the form showed when it was opened. It is not
+ * part of the command.
+ */
 export const OPENED_OVER = 'opened-over';
 
 const MOST_FIELDS = 2_000;
@@ -84,7 +87,7 @@ export const submittedFieldsOf = (request: FastifyRequest): readonly (readonly [
   (request as Typed)[TYPED] ?? [];
 
 /** Saves the submitted fields, copies the header fields to the headers, and returns the command's body. */
-export function takeForm(request: FastifyRequest, entries: readonly (readonly [string, string])[]): Fields {
+export function applyFormToRequest(request: FastifyRequest, entries: readonly (readonly [string, string])[]): Fields {
   (request as Typed)[TYPED] = entries;
   for (const [name, value] of entries)
     if (name in HEADERS && value !== '') request.headers[HEADERS[name] as string] = value;
@@ -101,7 +104,7 @@ export function installFormParsers(server: FastifyInstance): void {
       if (takesFile(request)) return done(null, Readable.from([Buffer.from(text)]));
       if (acceptedFormKind(request) === undefined) return done(edgeRejections.UnsupportedMediaType());
       try {
-        done(null, takeForm(request, [...new URLSearchParams(text)]));
+        done(null, applyFormToRequest(request, [...new URLSearchParams(text)]));
       } catch (error) {
         done(error as Error);
       }

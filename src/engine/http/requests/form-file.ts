@@ -12,13 +12,16 @@ import {
 import type { FastifyRequest } from 'fastify';
 import { from, switchMap, type Observable } from 'rxjs';
 import type { FileContent } from './file-content.ts';
-import { takeForm } from './form-body.ts';
+import { applyFormToRequest } from './form-body.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
 const SENT = Symbol('sent');
 type Sending = FastifyRequest & { [SENT]?: FileContent };
 
-/** Fields can be large, because a page may carry a packed file to its next step in a field. */
+/**
+ * The limit on a field's size is high, because a form with several steps may pass an uploaded file on to the next step
+ * in a hidden field.
+ */
 const LIMITS = { fields: 2_000, fieldSize: 16 * 1024 * 1024, files: 1, parts: 2_001 };
 
 function createMultipartParser({ headers }: FastifyRequest): BusboyInstance {
@@ -38,7 +41,7 @@ function readUntilFile(request: FastifyRequest, payload: Readable): Promise<File
   return new Promise((resolve, reject) => {
     const settle = (file?: FileContent): void => {
       try {
-        request.body = takeForm(request, entries);
+        request.body = applyFormToRequest(request, entries);
         resolve(file);
       } catch (error) {
         reject(error as Error);

@@ -1,8 +1,7 @@
-// The time that a read treats as the present.
 import { instantOf, type Instant } from '#kernel';
-import { timeOfPosition, type LogReader, type ServiceClock } from '../ports.ts';
+import { createPositionTimeLookup, type LogReader, type ServiceClock } from '../ports.ts';
 import type { Reading } from './reading.ts';
 
 /** The current time, or for a read of the past, the time of the last event that it includes. */
 export const momentOf = ({ asOf }: Reading, log: LogReader, clock: ServiceClock): Instant =>
-  instantOf(asOf === undefined ? clock.now() : timeOfPosition(log)(Math.max(asOf, 1)));
+  instantOf(asOf === undefined ? clock.now() : createPositionTimeLookup(log)(Math.max(asOf, 1)));

@@ -51,7 +51,7 @@ export interface Timeline {
 
 const timelines = new WeakMap<object, Timeline>();
 
-/** Gives the routes of a Fastify server their log and clock. */
+/** Registers the timeline that a Fastify server's routes use to convert `asOf` times to log positions. */
 export const setTimeline = (server: object, timeline: Timeline): void => void timelines.set(server, timeline);
 
 export function parsePosition(text: unknown): number | undefined {
@@ -79,7 +79,7 @@ const unknownPropertyError = (name: string): Error =>
   edgeRejections.MalformedRequest({ problems: [{ property: name, problem: `property ${name} should not exist` }] });
 
 /** Parses a request's `asOf` and `waitFor`. @throws Rejection InvalidAsOf, InstantInFuture, InvalidWaitFor */
-export function readingOf(request: FastifyRequest): Reading {
+export function parseReading(request: FastifyRequest): Reading {
   const query = request.query as Record<string, unknown>;
   const reading: { asOf?: number; waitFor?: number } = {};
   if (query['asOf'] !== undefined) reading.asOf = parseAsOf(query['asOf'], timelines.get(request.server) as Timeline);
@@ -97,7 +97,7 @@ const readingParameter = createParamDecorator((_: unknown, context: ExecutionCon
     for (const name in request.query as object)
       if (name !== 'asOf' && name !== 'waitFor') throw unknownPropertyError(name);
   }
-  return readingOf(request);
+  return parseReading(request);
 });
 
 export const Reading = (): ParameterDecorator => (target, name, index) => {
@@ -107,7 +107,8 @@ export const Reading = (): ParameterDecorator => (target, name, index) => {
 
 const listingParameter = createParamDecorator((_: unknown, context: ExecutionContext): object => {
   const query = context.switchToHttp().getRequest<FastifyRequest>().query as Record<string, unknown>;
-  // Nest's pipe would silently drop some of these names, and accept others as known properties.
+  // Refuse names such as `constructor` here. Nest's validation pipe would silently drop some of them, and accept others
+  // as known properties.
   const forbidden = Object.keys(query).find(isForbiddenName);
   if (forbidden !== undefined) throw unknownPropertyError(forbidden);
   if (!routeMetadata(context.getHandler() as never).reading) return query;
@@ -125,7 +126,7 @@ export const Listing =
 
 const ID = /^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$/;
 
-const pathId = createParamDecorator((name: string, context: ExecutionContext): string => {
+const pathIdParameter = createParamDecorator((name: string, context: ExecutionContext): string => {
   const id = (context.switchToHttp().getRequest<FastifyRequest>().params as Record<string, string>)[name];
   if (id === undefined || !ID.test(id)) {
     throw edgeRejections.MalformedRequest({ problems: [{ property: name, problem: `${name} is not an id` }] });
@@ -134,12 +135,12 @@ const pathId = createParamDecorator((name: string, context: ExecutionContext): s
 });
 
 /**
- * A read's path parameter: 1 to 128 letters, digits, `.`, `_`, `:` or `-`. Give a description unless it is one of the
- * API's shared terms.
+ * Injects a path parameter of a read route: 1 to 128 letters, digits, `.`, `_`, `:` or `-`. Pass a description unless
+ * api-terms.ts already describes the name.
  */
 export const PathId =
   (parameter: string, description?: string): ParameterDecorator =>
   (target, name, index) => {
     describeRoute(target, name as string, { pathIds: { [parameter]: description } });
-    pathId(parameter)(target, name, index);
+    pathIdParameter(parameter)(target, name, index);
   };

@@ -45,15 +45,15 @@ export const toMalformedRequest = (errors: readonly ValidationError[]): Rejectio
   edgeRejections.MalformedRequest({ problems: [...listPropertyProblems(errors)].slice(0, MOST_PROBLEMS) });
 
 /**
- * Caches each class's rules, including inherited ones, on first use. Otherwise class-validator scans all classes for
- * every object.
+ * Patches class-validator to cache each class's rules, including inherited ones, on first use. By default it scans the
+ * rules of all classes for every object that it validates.
  */
 function cacheValidationRules(): void {
   const storage = getMetadataStorage();
   const find = storage.getTargetValidationMetadatas.bind(storage);
   const found = new Map<unknown, ReturnType<typeof find>>();
   storage.getTargetValidationMetadatas = (target, schema, always, strictGroups, groups) => {
-    // Nested objects come with their parent's name as `schema`, which the search ignores.
+    // The cache key can leave out `schema`: nested objects pass their parent's name there, and the lookup ignores it.
     if (always || strictGroups || groups) return find(target, schema, always, strictGroups, groups);
     const rules = found.get(target) ?? find(target, schema, always, strictGroups, groups);
     found.set(target, rules);
@@ -64,8 +64,8 @@ function cacheValidationRules(): void {
 cacheValidationRules();
 
 /**
- * A faster container. Every rule is its own class, and class-validator's default searches a list of thousands for the
- * instance.
+ * Backs a faster instance container for class-validator. Each validation rule is its own class, and the default
+ * container finds an instance by searching a list of thousands.
  */
 const instances = new Map<unknown, unknown>();
 useContainer({

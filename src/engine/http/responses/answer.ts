@@ -24,9 +24,9 @@ export const answer = (position: number, body: unknown, mediaType?: string): Ans
   new Answer(position, body, mediaType);
 
 /** A response that depends on the time as well as the log position, so it never becomes a 304. */
-export class TimedAnswer extends Answer {}
+export class TimeDependentAnswer extends Answer {}
 
-export const timedAnswer = (position: number, body: unknown): Answer => new TimedAnswer(position, body);
+export const timeDependentAnswer = (position: number, body: unknown): Answer => new TimeDependentAnswer(position, body);
 
 /** Always throws NotFound. Use it as `row ?? notFound('lot', id)`. */
 export function notFound(what: string, id: string): never {

@@ -38,10 +38,10 @@ function readAssets(): { readonly files: ReadonlyMap<string, Asset>; readonly ve
 }
 
 let loaded: ReturnType<typeof readAssets> | undefined;
-const assets = (): ReturnType<typeof readAssets> => (loaded ??= readAssets());
+const getAssets = (): ReturnType<typeof readAssets> => (loaded ??= readAssets());
 
 /** An asset's URL. It changes whenever any asset changes, so browsers can cache it forever. */
-export const assetPath = (name: string): string => `/assets/${assets().version}/${name}`;
+export const assetPath = (name: string): string => `/assets/${getAssets().version}/${name}`;
 
 const FOR_GOOD = 'public, max-age=31536000, immutable';
 /** A web worker follows the security policy sent with its own script, not the page's. */
@@ -50,11 +50,11 @@ const WORKER_POLICY = "default-src 'none'; connect-src 'self'";
 export function serveAssets(server: FastifyInstance): void {
   server.get('/assets/:version/:name', (request, reply) => {
     const { name, version } = request.params as { readonly name: string; readonly version: string };
-    const asset = assets().files.get(name);
+    const asset = getAssets().files.get(name);
     if (!asset) return reply.callNotFound();
     void reply.headers({
       'content-type': asset.type,
-      'cache-control': version === assets().version ? FOR_GOOD : 'no-store',
+      'cache-control': version === getAssets().version ? FOR_GOOD : 'no-store',
       vary: 'accept-encoding',
       'content-security-policy': WORKER_POLICY,
     });
@@ -66,5 +66,5 @@ export function serveAssets(server: FastifyInstance): void {
   });
 }
 
-/** Reads a built asset, for a download that must work offline. */
-export const assetBytes = (name: string): Promise<Buffer> => readFile(DIRECTORY + name);
+/** Reads a built asset's bytes, so that it can be included in a download that must work offline. */
+export const readAssetBytes = (name: string): Promise<Buffer> => readFile(DIRECTORY + name);

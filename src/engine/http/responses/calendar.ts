@@ -1,6 +1,6 @@
 // Exports deadlines and events as iCalendar (RFC 5545), for people's calendar apps.
 import ical, { ICalCalendarMethod, ICalEventStatus, ICalEventTransparency } from 'ical-generator';
-import { deadlineInWords, instantOf, timeInWords, type Instant } from '#kernel';
+import { formatDeadlineInWords, instantOf, formatTimeInWords, type Instant } from '#kernel';
 
 /** An event or a deadline. */
 export interface CalendarEntry {
@@ -17,7 +17,10 @@ export interface CalendarEntry {
   readonly description: string;
   /** The URL of the entry's page. */
   readonly url: string;
-  /** The log position of the entry's last change. A higher one replaces the version that was sent before. */
+  /**
+   * The log position of the entry's last change. Calendar apps replace their copy of the entry when this number goes
+   * up.
+   */
   readonly since: number;
 }
 
@@ -25,7 +28,7 @@ export interface CalendarParts {
   readonly name: string;
   /** An IANA time zone, used for the times in descriptions. The entries' own times are in UTC. */
   readonly timeZone: string;
-  /** BCP 47 */
+  /** A BCP 47 language tag, such as `en`. */
   readonly language: string;
   readonly entries: readonly CalendarEntry[];
   /** Gives the log time at a position, in ms. */
@@ -44,22 +47,22 @@ const escapeCalendarText = (text: string): string => text.replaceAll(/[\\;,]/g, 
  * Renders the calendar. The same input gives the same file, because SEQUENCE and LAST-MODIFIED come from log positions.
  */
 export function renderCalendar({ name, timeZone, language, entries, timeOf }: CalendarParts): string {
-  const plain = (text: string): string => text.toWellFormed().replace(CONTROL_CHARACTERS, ' ');
+  const sanitiseText = (text: string): string => text.toWellFormed().replace(CONTROL_CHARACTERS, ' ');
   const prodId = { company: 'Biolithic', product: 'Biolithic', language: 'EN' };
-  const calendar = ical({ name: escapeCalendarText(plain(name)), method: ICalCalendarMethod.PUBLISH, prodId });
+  const calendar = ical({ name: escapeCalendarText(sanitiseText(name)), method: ICalCalendarMethod.PUBLISH, prodId });
   for (const { uid, at, until, location, isEnd, isCalledOff, summary, description, url, since } of entries) {
     const changed = instantOf(timeOf(since));
     calendar.createEvent({
       id: uid,
       start: at,
       end: until ?? null,
-      location: location === undefined ? null : plain(location),
+      location: location === undefined ? null : sanitiseText(location),
       stamp: changed,
       lastModified: changed,
       sequence: since,
-      summary: plain(summary),
-      description: plain(
-        `${description}\n${(isEnd ? deadlineInWords : timeInWords)(at, timeZone, language)} (${timeZone})`,
+      summary: sanitiseText(summary),
+      description: sanitiseText(
+        `${description}\n${(isEnd ? formatDeadlineInWords : formatTimeInWords)(at, timeZone, language)} (${timeZone})`,
       ),
       url,
       status: isCalledOff ? ICalEventStatus.CANCELLED : null,
@@ -67,7 +70,7 @@ export function renderCalendar({ name, timeZone, language, entries, timeOf }: Ca
       transparency: ICalEventTransparency.TRANSPARENT,
     });
   }
-  // Inserted by hand, because the library would put this property after the events, which RFC 5545 does not allow.
+  // Insert X-WR-TIMEZONE by hand. The library would put it after the events, which RFC 5545 does not allow.
   const text = calendar.toString().replace('METHOD:PUBLISH\r\n', `METHOD:PUBLISH\r\nX-WR-TIMEZONE:${timeZone}\r\n`);
   return `${text.trimEnd()}\r\n`;
 }

@@ -7,11 +7,11 @@ const compress = promisify(brotliCompress);
 
 /** A shorter response fits in one packet anyway. */
 const MIN_LENGTH = 1_200;
-/** Twice as fast as the next level, for a tenth more bytes. */
+/** The Brotli quality level. It is twice as fast as the next higher level, and its output is only a tenth larger. */
 const QUALITY = 4;
 /**
- * Up to this length, compress synchronously. That blocks barely longer than handing off to a thread, and uses half the
- * CPU.
+ * Responses up to this length are compressed synchronously. That blocks the event loop barely longer than handing the
+ * work to a thread would, and uses half the CPU.
  */
 const MAX_SYNC_LENGTH = 16_384;
 const TYPES = /^text\/(html|csv)/;
@@ -27,11 +27,11 @@ export function compressPages(server: FastifyInstance): void {
     const options = {
       params: { [constants.BROTLI_PARAM_QUALITY]: QUALITY, [constants.BROTLI_PARAM_SIZE_HINT]: payload.length },
     };
-    const send = (bytes: Buffer): void => {
+    const sendCompressed = (bytes: Buffer): void => {
       void reply.header('content-encoding', 'br').removeHeader('content-length');
       done(null, bytes);
     };
-    if (payload.length <= MAX_SYNC_LENGTH) return send(brotliCompressSync(payload, options));
-    compress(payload, options).then(send, done);
+    if (payload.length <= MAX_SYNC_LENGTH) return sendCompressed(brotliCompressSync(payload, options));
+    compress(payload, options).then(sendCompressed, done);
   });
 }

@@ -1,5 +1,5 @@
-// Caches responses for routes that crowds read. Each is computed at most once a second, and served without entering
-// Nest.
+// Caches the responses of routes that thousands of visitors read at once. Each response is computed at most once a
+// second, and cache hits bypass Nest.
 import { hash } from 'node:crypto';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
@@ -73,16 +73,19 @@ class ResponseCache {
     goOn();
   }
 
-  /** Caches the response if this request was computing it. @returns the payload to send */
-  keep(request: FastifyRequest, reply: FastifyReply, payload: unknown): unknown {
+  /**
+   * Caches the response if this request is the one that others are waiting for.
+   * @returns the payload to send
+   */
+  storeResponse(request: FastifyRequest, reply: FastifyReply, payload: unknown): unknown {
     const made = this.makers.get(request);
     if (!made) return payload;
     if (reply.statusCode !== 200 || !(typeof payload === 'string' || Buffer.isBuffer(payload))) {
       made(undefined);
       return payload;
     }
-    // The log position would be a poor ETag: it changes with every vote, but not when a delay expires and changes the
-    // response.
+    // Use a hash of the body as the ETag, not the log position. The position changes with every ballot even if the
+    // response stays the same. And the response can change with time alone, when a delay expires.
     const tag = asksForPage(request) ? undefined : `"${hash('sha256', payload, 'base64url').slice(0, 16)}"`;
     if (tag !== undefined) void reply.header('etag', tag);
     made({ tag, headers: reply.getHeaders(), body: Buffer.from(payload) });
@@ -99,6 +102,6 @@ export function installResponseCache(server: FastifyInstance): void {
     if (!variant || route.method !== 'GET') return;
     const copies = new ResponseCache(variant);
     route.onRequest = (request, reply, done) => copies.serve(request, reply, done);
-    route.onSend = (request, reply, payload, done) => done(null, copies.keep(request, reply, payload));
+    route.onSend = (request, reply, payload, done) => done(null, copies.storeResponse(request, reply, payload));
   });
 }

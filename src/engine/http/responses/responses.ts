@@ -1,6 +1,6 @@
 // Turns routes' return values into responses, with position headers, ETags and 304s.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { Answer, notFound, TimedAnswer } from './answer.ts';
+import { Answer, notFound, TimeDependentAnswer } from './answer.ts';
 import { prepareHtmlReply, prepareRedirectReply, Html, SeeOther, type BrowserPages } from './pages.ts';
 import { asksForPage } from '../requests/representation.ts';
 import {
@@ -32,7 +32,7 @@ function unwrapAnswer(request: FastifyRequest, reply: FastifyReply, answer: Answ
   // A read of the past also depends on the viewer's current roles, which its ETag does not cover, so it never gets a
   // 304.
   const isPast = (request.query as Record<string, unknown>)['asOf'] !== undefined;
-  if (matchesIfNoneMatch(request, tag) && !isPast && !(answer instanceof TimedAnswer)) {
+  if (matchesIfNoneMatch(request, tag) && !isPast && !(answer instanceof TimeDependentAnswer)) {
     reply.code(304);
     return undefined;
   }
@@ -41,15 +41,16 @@ function unwrapAnswer(request: FastifyRequest, reply: FastifyReply, answer: Answ
 }
 
 /**
- * Unwraps pages and `Answer`s, and adds the position header to acknowledgements. `pages` returns undefined until pages
- * are available.
+ * Installs the hook that turns routes' return values (`Html`, `SeeOther`, `Answer`) into responses, and adds the
+ * position header to acknowledgements.
+ * @param pages returns undefined until Nest has started, or if the service has no pages
  */
 export function installResponseHook(
   server: FastifyInstance,
   pages: () => BrowserPages | undefined,
   rowSchema: (route: string) => WholeList['schema'],
 ): void {
-  async function download(
+  async function exportAsSheet(
     request: FastifyRequest,
     reply: FastifyReply,
     answer: Answer,
@@ -73,7 +74,7 @@ export function installResponseHook(
     if (payload instanceof Answer) {
       const [format, browsers] = [requestedSheetFormat(request), pages()];
       if (format && browsers)
-        return void download(request, reply, payload, format, browsers).then((file) => done(null, file), done);
+        return void exportAsSheet(request, reply, payload, format, browsers).then((file) => done(null, file), done);
       const shown =
         asksForPage(request) && payload.mediaType === undefined ? browsers?.readable(request, payload) : undefined;
       if (!shown) return done(null, unwrapAnswer(request, reply, payload));

@@ -16,7 +16,7 @@ const FOR_PAGES_ONLY = {
   xXssProtection: false,
 } as const;
 
-export async function sendSecurityHeaders(server: FastifyInstance): Promise<void> {
+export async function installSecurityHeaders(server: FastifyInstance): Promise<void> {
   const model = fastify();
   await model.register(fastifyHelmet, { ...FOR_PAGES_ONLY, contentSecurityPolicy: POLICY });
   model.get('/', (_request, reply) => reply.send());

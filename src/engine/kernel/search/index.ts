@@ -1,8 +1,8 @@
-// The matching rules for every search: in the views' index, in memory and in the browser. That is why this file imports
-// nothing.
+// The matching rules that every search shares: in the views' index, in memory and in the browser. This file imports
+// nothing, so that it can run in all three.
 // Each typed word must be found, in any order, ignoring case and accents. A word that starts with three letters matches
-// anywhere, so "glas" finds "Altglas". Shorter words and numbers must begin a word, or they would match almost
-// anything.
+// anywhere, so "glas" finds "Altglas". Shorter words and numbers match only at the start of a word, because otherwise
+// they would match almost anything.
 
 /** Words are cut to this length before they are compared. */
 const LONGEST = 64;
@@ -39,10 +39,10 @@ export function wordsOf(text: string): string[] {
 
 const UMLAUT = /([aou])\u0308/gi;
 const APOSTROPHE = /['’]/g;
-/** Waste codes are printed as `17 05 03`, and stored without the spaces. */
+/** Matches a waste code written in pairs of digits, such as `17 05 03`. Codes are stored without the spaces. */
 const PAIRS_OF_DIGITS = /\b\d\d(?:(?:\s+|\.)\d\d){1,2}\b/g;
 
-const withPairsJoined = (text: string): string => text.replace(PAIRS_OF_DIGITS, (pairs) => pairs.replace(/\D/g, ''));
+const joinDigitPairs = (text: string): string => text.replace(PAIRS_OF_DIGITS, (pairs) => pairs.replace(/\D/g, ''));
 
 /** The alternative spelling: Mueller for Müller, OBrien for O'Brien. */
 const toAlternativeSpelling = (text: string): string =>
@@ -51,16 +51,17 @@ const toAlternativeSpelling = (text: string): string =>
 /** The distinct words under which a text can be found. */
 export function searchTermsOf(text: string): string[] {
   const plain = text.normalize('NFD');
-  const other = withPairsJoined(toAlternativeSpelling(plain));
+  const other = joinDigitPairs(toAlternativeSpelling(plain));
   return [...new Set(wordsOf(other === plain ? plain : `${plain} ${other}`))];
 }
 
 /**
- * The query's words, once for each spelling. A text matches if it has every word of one spelling. Empty if the query
- * has no words.
+ * Splits a query into words. Returns one list of words for each way of spelling the query: "Müller" gives `[['muller'],
+ * ['mueller']]`.
+ * A text matches if it contains all the words of any one list. A query without words gives no lists.
  */
 export function parseSearchQuery(typed: string): string[][] {
-  const plain = withPairsJoined(typed.normalize('NFD'));
+  const plain = joinDigitPairs(typed.normalize('NFD'));
   return [...new Set([plain, toAlternativeSpelling(plain)])]
     .map((spelling) => [...new Set(wordsOf(spelling))])
     .filter((words) => words.length > 0);
@@ -71,7 +72,7 @@ export const matchesInsideWords = (word: string): boolean => /^\p{L}{3}/u.test(w
 /** A text's search terms, each preceded by a space. Cache it if the text is searched repeatedly. */
 export type Searchable = string & { readonly isSearchable: true };
 
-export const searchable = (text: string): Searchable => ['', ...searchTermsOf(text)].join(' ') as Searchable;
+export const toSearchable = (text: string): Searchable => ['', ...searchTermsOf(text)].join(' ') as Searchable;
 
 const toSearchPattern = (word: string): string => (matchesInsideWords(word) ? word : ` ${word}`);
 
@@ -79,7 +80,7 @@ const toSearchPattern = (word: string): string => (matchesInsideWords(word) ? wo
 export const hasWord = (text: Searchable, word: string): boolean => text.includes(toSearchPattern(word));
 
 /** A blank search matches everything. A search with only punctuation matches nothing. */
-export function searchFor(typed = ''): (text: Searchable) => boolean {
+export function createSearchMatcher(typed = ''): (text: Searchable) => boolean {
   if (typed.trim() === '') return () => true;
   const readings = parseSearchQuery(typed).map((words) => words.map(toSearchPattern));
   return (text) => readings.some((parts) => parts.every((part) => text.includes(part)));
@@ -87,6 +88,6 @@ export function searchFor(typed = ''): (text: Searchable) => boolean {
 
 /** Creates a filter for plain strings: `names.filter(matchesSearch('vega tom'))`. */
 export function matchesSearch(typed?: string): (text: string) => boolean {
-  const fits = searchFor(typed);
-  return (text) => fits(searchable(text));
+  const fits = createSearchMatcher(typed);
+  return (text) => fits(toSearchable(text));
 }

@@ -13,7 +13,7 @@ export interface InquiryRequest {
 
 /** The most inquiries that run at once. */
 const MAX_RUNNING = 2;
-/** Limits on the queue's length, and on one person's running and queued inquiries. Further inquiries are rejected. */
+/** The most inquiries that may wait in the queue. Further ones are rejected. */
 const MAX_WAITING = 32;
 const MAX_PER_PERSON = 4;
 /** How many answers to the service's own inquiries are cached. */
@@ -24,8 +24,8 @@ export class Inquiries {
   private readonly waiting: (() => void)[] = [];
   private readonly asking = new Map<string, number>();
   /**
-   * Identical inquiries share one run, and the service's own are also cached. The same log always gives the same
-   * answer.
+   * The inquiries that are running or queued, so that identical ones can share one run. That is safe because the same
+   * log position always gives the same answer.
    */
   private readonly underWay = new Map<string, Promise<unknown>>();
   private readonly ownAnswers = new Map<string, Promise<unknown>>();
@@ -57,7 +57,7 @@ export class Inquiries {
    * Runs an inquiry for the service itself, ahead of people's inquiries. Throws like `answer`, but has no per-person
    * limit.
    */
-  async own<A, R>(inquiry: Inquiry<A, R>, asked: A, asOf: number): Promise<Awaited<R>> {
+  async answerForService<A, R>(inquiry: Inquiry<A, R>, asked: A, asOf: number): Promise<Awaited<R>> {
     const question = JSON.stringify([inquiry.name, asked, asOf]);
     const answer = this.ownAnswers.get(question) ?? this.runOrJoin(inquiry.name, asked, asOf, true);
     this.ownAnswers.set(question, answer);

@@ -38,7 +38,7 @@ export function readLogAsOf(
   catalogue: EventCatalogue,
   asOf: number,
 ): WholeLog {
-  function* pages<S>(
+  function* readInPages<S>(
     read: (types: readonly string[], after: number, upTo: number) => readonly S[],
     types: readonly string[],
     after: number,
@@ -59,7 +59,7 @@ export function readLogAsOf(
       return state;
     },
     *events<E extends Event>(types: readonly E['type'][], after: number, upTo: number): Iterable<Recorded<E>> {
-      for (const page of pages((...span) => log.readOf(...span), types, after, upTo)) {
+      for (const page of readInPages((...span) => log.readOf(...span), types, after, upTo)) {
         for (const stored of page) {
           const event = toRecordedEvent(catalogue, stored);
           if (event) yield event as unknown as Recorded<E>;
@@ -67,7 +67,7 @@ export function readLogAsOf(
       }
     },
     *facts<E extends Event>(types: readonly E['type'][], after: number, upTo: number): Iterable<Fact<E>> {
-      for (const page of pages((...span) => log.readFacts(...span), types, after, upTo)) {
+      for (const page of readInPages((...span) => log.readFacts(...span), types, after, upTo)) {
         for (const { type, data, position, revision, time } of page) {
           const event = catalogue.decode(type, data);
           if (event) yield { type: event.type, data: event.data, position, revision, time } as unknown as Fact<E>;

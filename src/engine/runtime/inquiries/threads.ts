@@ -5,7 +5,10 @@ import { Rejection } from '#kernel';
 import { runtimeRejections } from '../rejections.ts';
 import type { FromInquiry, InquiryWorkerData, Question } from './inquiry-worker.ts';
 
-/** Enough to count a million ballots. An inquiry that needs more must fail without crashing the service. */
+/**
+ * Memory limits for an inquiry thread: enough to count a million ballots. An inquiry that needs more fails, without
+ * crashing the service.
+ */
 const LIMITS = { maxOldGenerationSizeMb: 1024, maxYoungGenerationSizeMb: 96 };
 /**
  * How long an idle thread is kept, in ms. Starting one takes a third of a second, and closing votes runs several
@@ -47,7 +50,7 @@ export class InquiryThreads {
    * @throws LogUnavailable
    */
   ask(question: Question): Promise<unknown> {
-    const thread = [...this.threads].find(({ answering }) => !answering) ?? this.start();
+    const thread = [...this.threads].find(({ answering }) => !answering) ?? this.startThread();
     clearTimeout(thread.ends);
     thread.worker.ref();
     return new Promise((resolve, reject) => {
@@ -62,7 +65,7 @@ export class InquiryThreads {
     await Promise.all([...this.threads].map(({ worker }) => worker.terminate()));
   }
 
-  private start(): Thread {
+  private startThread(): Thread {
     const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
     const worker = new Worker(new URL(`./inquiry-worker.${extension}`, import.meta.url), {
       workerData: this.log,

@@ -3,7 +3,7 @@ import type { LogReader } from '#event-log';
 import type { EventCatalogue } from '#kernel';
 import type { View } from '../view.ts';
 
-/** How many places in the log to sample, and how many events to read at each. */
+/** How many places in the log to sample. */
 const SAMPLES = 32;
 const SAMPLE = 64;
 
@@ -33,7 +33,10 @@ export function groupViewsByCost(
   return shares.map((share) => share.views);
 }
 
-/** Estimates a view's build cost from its writes: the sampled events that it handles, times its number of lists. */
+/**
+ * Estimates how much work it takes to build a view. The estimate is the number of sampled events that the view handles,
+ * multiplied by the number of tables and indexes that it writes to.
+ */
 function estimateBuildCost(view: View, sample: readonly string[], catalogue: EventCatalogue): number {
   const types = new Set(handledWireNamesOf(view, catalogue));
   const lists = Object.values(view.tables).reduce(

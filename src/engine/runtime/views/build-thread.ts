@@ -6,7 +6,7 @@ import type { View } from '../view.ts';
 import { MEMORY, type BuildProgress } from './build.ts';
 import type { FromBuild } from './build-worker.ts';
 import type { BuildWorkerData } from './protocol.ts';
-import { viewNamed, viewsOf, type Registry } from './registry.ts';
+import { findViewByName, viewsOf, type Registry } from './registry.ts';
 import { groupViewsByCost } from './build-groups.ts';
 import { isSqliteError } from './view-writer.ts';
 
@@ -40,11 +40,11 @@ export interface RunningBuild {
 }
 
 /**
- * Far more than a build needs, but under 2 GB. From that limit up, V8 lets the heap grow fourfold before it collects
- * garbage.
+ * Memory limits for a build thread. The heap limit is far more than a build needs, but stays under 2 GB: with a higher
+ * limit, V8 lets the heap grow fourfold before it collects garbage.
  */
 export const LIMITS = { maxOldGenerationSizeMb: 1024, maxYoungGenerationSizeMb: 24 };
-/** More threads would not help, because the slowest view sets the total time. */
+/** The most threads that a build uses. More would not help, because the slowest view determines the total time. */
 const THREADS = 2;
 
 export function startBuild(
@@ -53,7 +53,7 @@ export function startBuild(
 ): RunningBuild {
   const { requests } = data;
   const all = viewsOf(registry);
-  const views = requests.map(({ view }) => viewNamed(all, view));
+  const views = requests.map(({ view }) => findViewByName(all, view));
   const shares = assignViewsToThreads(views, log, registry, coresLeft);
   const progressByThread: (BuildProgress | 'nothing yet' | 'done')[] = shares.map(() => 'nothing yet');
   const reportProgress = (): void => {
@@ -109,13 +109,13 @@ function startThread(data: BuildWorkerData, onProgress: (progress: BuildProgress
     onProgress('done');
     resolve(outcomes);
   };
-  const fail = (reason: string): void => settle(data.requests.map(({ view }) => ({ view, reason })));
+  const failAllViews = (reason: string): void => settle(data.requests.map(({ view }) => ({ view, reason })));
   worker.on('message', (message: FromBuild) => {
     if (message.kind === 'progress') onProgress(message.progress);
     else settle(message.outcomes);
   });
-  worker.on('error', (error) => fail(`the build broke off: ${error.message}`));
-  worker.on('exit', () => fail('the build was stopped'));
+  worker.on('error', (error) => failAllViews(`the build broke off: ${error.message}`));
+  worker.on('exit', () => failAllViews('the build was stopped'));
   return {
     outcomes: promise,
     stop: async () => {

@@ -7,7 +7,7 @@ import { openLogReader } from '#event-log';
 import { buildViews, type BuildProgress } from './build.ts';
 import type { BuiltView, FailedBuild } from './build-thread.ts';
 import type { BuildWorkerData } from './protocol.ts';
-import { loadRegistry, viewNamed, viewsOf } from './registry.ts';
+import { loadRegistry, findViewByName, viewsOf } from './registry.ts';
 import { ProjectionFailed } from './view-writer.ts';
 
 /** Messages from the worker to the thread that started it. */
@@ -15,7 +15,10 @@ export type FromBuild =
   | { readonly kind: 'progress'; readonly progress: BuildProgress }
   | { readonly kind: 'done'; readonly outcomes: readonly (BuiltView | FailedBuild)[] };
 
-/** A low priority, but not the lowest, because the thread may hold an SQLite lock that others wait for. */
+/**
+ * The thread's nice value. The priority is low, but not the lowest, because the thread may hold an SQLite lock that
+ * others are waiting for.
+ */
 const NICE = 10;
 
 const port = parentPort as MessagePort;
@@ -32,7 +35,7 @@ try {
   const outcomes = buildViews(
     log,
     registry.catalogue,
-    requests.map(({ view, path }) => ({ view: viewNamed(views, view), path })),
+    requests.map(({ view, path }) => ({ view: findViewByName(views, view), path })),
     {
       ...(upTo === undefined ? {} : { upTo }),
       memory,

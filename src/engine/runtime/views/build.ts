@@ -6,7 +6,7 @@ import { toRecordedEvent } from '../recorded.ts';
 import type { View } from '../view.ts';
 import { layoutOf } from './layout.ts';
 import { handledWireNamesOf } from './build-groups.ts';
-import { buildingPath, putInPlace } from './view-directory.ts';
+import { buildingPath, renameFinishedBuild } from './view-directory.ts';
 import { ViewFileBuild } from './view-file.ts';
 
 export interface BuildRequest {
@@ -20,7 +20,7 @@ export interface BuildProgress {
   readonly position: number;
   readonly head: number;
   readonly eventsPerSecond: number;
-  /** undefined until a rate is known. */
+  /** The estimated time left, or undefined until the build's speed is known. */
   readonly secondsLeft: number | undefined;
 }
 
@@ -42,7 +42,8 @@ type LogOfBuild = Pick<LogReader, 'head' | 'readOf' | 'chainAt'>;
 const PAGE = 1024;
 const PROGRESS_EVERY = 250;
 /**
- * The budget for cached rows across all running builds, in kilobytes. The older cache generation roughly doubles it.
+ * The memory budget for cached rows across all running builds, in kilobytes. It counts only the caches' young
+ * generations, so real use is about twice this.
  */
 export const MEMORY = 32 * 1024;
 
@@ -59,40 +60,40 @@ export function buildViews(
   options: BuildOptions = {},
 ): BuildOutcome[] {
   const builds = requests.map((request): Build => ({ ...request, file: undefined, error: undefined }));
-  const attempt = (build: Build, work: () => void): void => {
+  const runBuildStep = (build: Build, work: () => void): void => {
     if (build.error) return;
     try {
       work();
     } catch (error) {
       build.error = error instanceof Error ? error : new Error(String(error));
-      abandon(build);
+      discardBuild(build);
     }
   };
   try {
     for (const build of builds) {
-      attempt(build, () => {
+      runBuildStep(build, () => {
         rmSync(buildingPath(build.path), { force: true });
         build.file = new ViewFileBuild(buildingPath(build.path), build.view, layoutOf(build.view));
       });
     }
-    const position = projectLog(log, catalogue, builds, attempt, options);
+    const position = projectLog(log, catalogue, builds, runBuildStep, options);
     const checkpoint = { position, chain: log.chainAt(position) as string };
     return builds.map((build): BuildOutcome => {
-      attempt(build, () => {
+      runBuildStep(build, () => {
         build.file?.finish(checkpoint);
-        putInPlace(build.path);
+        renameFinishedBuild(build.path);
       });
       return build.error
         ? { view: build.view.name, error: build.error }
         : { view: build.view.name, path: build.path, position };
     });
   } catch (error) {
-    for (const build of builds) abandon(build);
+    for (const build of builds) discardBuild(build);
     throw error;
   }
 }
 
-function abandon(build: Build): void {
+function discardBuild(build: Build): void {
   build.file?.abandon();
   for (const suffix of ['', '-journal', '-wal', '-shm']) rmSync(buildingPath(build.path) + suffix, { force: true });
 }

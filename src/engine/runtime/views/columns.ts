@@ -14,8 +14,8 @@ export interface ColumnCodec {
 type Encode = (value: unknown) => SqlValue | undefined;
 
 /**
- * Each returns undefined for a value of the wrong type. Lone surrogates become U+FFFD, as in the file, so cached and
- * stored rows agree.
+ * An encoder for each column type, which returns undefined for a value of the wrong type. Lone surrogates become
+ * U+FFFD, as they would in the file, so that cached and stored rows are equal.
  */
 const ENCODE: Record<string, Encode> = {
   text: (value) => (typeof value === 'string' ? value.toWellFormed() : undefined),
@@ -28,11 +28,11 @@ const ENCODE: Record<string, Encode> = {
   json: (value) => JSON.stringify(value)?.toWellFormed(),
 };
 
-const same = (value: SqlValue) => value;
+const unchanged = (value: SqlValue) => value;
 
 const DECODE: Record<string, (value: SqlValue) => unknown> = {
-  text: same,
-  integer: same,
+  text: unchanged,
+  integer: unchanged,
   boolean: (value) => value === 1,
   instant: (value) => instantOf(value as number),
   json: (value) => JSON.parse(value as string),

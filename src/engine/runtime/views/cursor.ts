@@ -35,8 +35,8 @@ function computeChecksum({ source, table, list, order }: CursorScope, position: 
 }
 
 /**
- * `position` is the log position at which the page was read. The checksum covers its chain hash, so a restore to an
- * older log invalidates the cursor.
+ * Builds the cursor for the page after row `id`. `position` is the log position at which the page was read. The
+ * checksum covers the chain hash at that position, so restoring an older backup invalidates the cursor.
  */
 export const encodeCursor = (scope: CursorScope, position: number, id: number): string =>
   Buffer.from(`${id.toString(36)}.${position.toString(36)}.${computeChecksum(scope, position, id)}`).toString(

@@ -5,7 +5,7 @@ import type { ListSource } from './cursor.ts';
 import { decodeRow, type SqlValue } from './columns.ts';
 import { FACTS_PER_EVENT, quoteIdentifier, type TableLayout } from './layout.ts';
 import { resolveFilter, resolveListRequest, type Filter } from './list-request.ts';
-import { detectingRowDamage } from './rows-damaged.ts';
+import { withRowDamageDetection } from './rows-damaged.ts';
 import type { Scanned } from './temporal-reader.ts';
 
 type ReadRow = Read<Columns>;
@@ -47,8 +47,15 @@ export class FactReader {
     this.lists = new Map(
       layout.lists.map(({ at, columns }) => {
         const range = `FROM ${table} WHERE ${columns.length === 0 ? '? = 0' : `${quoteIdentifier(at)} = ?`} AND _id BETWEEN ? AND ?`;
-        const page = (order: string) => prepare(`SELECT ${cells} ${range} ORDER BY _id ${order} LIMIT +?`);
-        return [at, { oldest: page('ASC'), newest: page('DESC'), count: prepare(`SELECT count(*) ${range}`) }];
+        const preparePageQuery = (order: string) => prepare(`SELECT ${cells} ${range} ORDER BY _id ${order} LIMIT +?`);
+        return [
+          at,
+          {
+            oldest: preparePageQuery('ASC'),
+            newest: preparePageQuery('DESC'),
+            count: prepare(`SELECT count(*) ${range}`),
+          },
+        ];
       }),
     );
   }
@@ -65,14 +72,14 @@ export class FactReader {
     const { after, descending, limit } = request;
     const low = after === undefined || descending ? 0 : after + 1;
     const high = after === undefined || !descending ? lastIdAt(position) : Math.min(after - 1, lastIdAt(position));
-    const found = this.page(request, low, high, limit + 1, descending);
+    const found = this.readPage(request, low, high, limit + 1, descending);
     const rows = found.slice(0, limit).map((cells) => this.decode(cells));
     return found.length > limit ? { rows, next: request.cursorAt(found[limit - 1]?.[0] as number) } : { rows };
   }
 
   count(position: number, where: object | undefined): number {
     const filter = resolveFilter(this.layout, where);
-    const list = this.listNumber(filter);
+    const list = this.findListNumber(filter);
     if (list === undefined) return 0;
     const found = this.lists.get(filter.list.at)?.count.get(list, 0, lastIdAt(position)) as unknown as
       | [number]
@@ -82,14 +89,14 @@ export class FactReader {
   }
 
   scan(position: number, where: object | undefined, from: number): Scanned {
-    const page = this.page(resolveFilter(this.layout, where), from, lastIdAt(position), SCAN_PAGE, false);
+    const page = this.readPage(resolveFilter(this.layout, where), from, lastIdAt(position), SCAN_PAGE, false);
     const rows = page.map((cells) => this.decode(cells));
     return page.length < SCAN_PAGE ? { rows } : { rows, next: (page.at(-1)?.[0] as number) + 1 };
   }
 
   seeker(position: number, where: object, order: 'oldest' | 'newest'): Seek {
     const filter = resolveFilter(this.layout, where);
-    const list = this.listNumber(filter);
+    const list = this.findListNumber(filter);
     const statement = this.lists.get(filter.list.at)?.[order];
     if (list === undefined || !statement) return () => undefined;
     return (from) => {
@@ -113,15 +120,15 @@ export class FactReader {
     throw new Error(`${this.layout.name} holds facts, which are not ordered by anything but their positions`);
   }
 
-  private page(filter: Filter, low: number, high: number, limit: number, descending: boolean): Cells[] {
-    const list = this.listNumber(filter);
+  private readPage(filter: Filter, low: number, high: number, limit: number, descending: boolean): Cells[] {
+    const list = this.findListNumber(filter);
     const statements = this.lists.get(filter.list.at);
     if (list === undefined || !statements) return [];
     return (descending ? statements.newest : statements.oldest).all(list, low, high, limit) as unknown as Cells[];
   }
 
   private decode(cells: Cells): ReadRow {
-    const row = detectingRowDamage(() => decodeRow(this.layout.forms, cells, 1));
+    const row = withRowDamageDetection(() => decodeRow(this.layout.forms, cells, 1));
     const id = cells[0] as number;
     const position = Math.floor(id / FACTS_PER_EVENT);
     row['key'] = `${position}.${id % FACTS_PER_EVENT}`;
@@ -129,7 +136,7 @@ export class FactReader {
     return row as ReadRow;
   }
 
-  private listNumber({ text }: Filter): number | undefined {
+  private findListNumber({ text }: Filter): number | undefined {
     return text === '' ? 0 : this.valueNumber(text);
   }
 }

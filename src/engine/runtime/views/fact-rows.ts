@@ -17,7 +17,7 @@ export class FactRowsWriter {
 
   constructor(db: DatabaseSync, layout: TableLayout, values: ListValues, place: Place) {
     this.layout = layout;
-    this.numbers = layout.lists.slice(1).map((list) => values.numbersOf(list));
+    this.numbers = layout.lists.slice(1).map((list) => values.createNumberLookup(list));
     this.place = place;
     const columns = ['_id', ...layout.lists.slice(1).map(({ at }) => at), ...layout.forms.map(({ name }) => name)].map(
       quoteIdentifier,
@@ -49,7 +49,7 @@ export class FactRowsWriter {
   }
 
   reload(): void {
-    this.inserter.forget();
+    this.inserter.discardBufferedRows();
     this.position = 0;
   }
 }

@@ -63,12 +63,12 @@ export class FileNodes implements HistoryNodes {
   }
 
   bury(node: HistoryNode): void {
-    this.drop(node);
+    this.evict(node);
     this.write.run(node.no, packNode(node));
   }
 
   remove(node: HistoryNode): void {
-    this.drop(node);
+    this.evict(node);
     this.erase.run(node.no);
   }
 
@@ -112,7 +112,7 @@ export class FileNodes implements HistoryNodes {
     else this.cache.set(node.no, node);
   }
 
-  private drop(node: HistoryNode): void {
+  private evict(node: HistoryNode): void {
     this.cache.delete(node.no);
     this.inner.delete(node.no);
     if (node.dirty) this.dirty.delete(node);

@@ -18,17 +18,17 @@ const CAPACITY = 128;
 /** A node with fewer live entries than this is merged with a neighbour. */
 const FEW = 24;
 /**
- * A copied node is merged below the first limit and split above the second, so that it will not need copying again
- * soon.
+ * A copied node with fewer live entries than TOO_FEW is merged, and one with more than TOO_MANY is split. That way the
+ * copy will not need copying again soon.
  */
 const TOO_FEW = 44;
 const TOO_MANY = 100;
 
 export interface HistoryNode {
   readonly no: number;
-  /** 0 = leaf. */
+  /** The node's height in the tree. Leaves are at level 0. */
   readonly level: number;
-  /** Five words per entry: list, id, from, to and child. */
+  /** The node's entries, as five 32-bit numbers each: list, id, from, to and child. */
   readonly words: Uint32Array;
   entries: number;
   alive: number;
@@ -42,7 +42,10 @@ export interface HistoryNode {
   gone: boolean;
 }
 
-/** The list, id and node number of each live child, in key order, and the children that have been loaded. */
+/**
+ * An inner node's live children, in key order. `words` has three numbers for each: list, id and node number. `children`
+ * caches the nodes that have been loaded.
+ */
 interface Routers {
   readonly words: Uint32Array;
   readonly children: (HistoryNode | undefined)[];
@@ -72,7 +75,9 @@ export const newNode = (no: number, level: number): HistoryNode => ({
   gone: false,
 });
 
-/** Serialises a node: its level, then five words per entry for an inner node or four for a leaf. */
+/**
+ * Serialises a node as 32-bit numbers: its level, then five numbers per entry for an inner node, or four for a leaf.
+ */
 export function packNode(node: HistoryNode): Uint8Array {
   if (node.level > 0) {
     const packed = new Uint32Array(1 + node.entries * STRIDE);
@@ -107,7 +112,10 @@ export function unpackNode(no: number, bytes: Uint8Array): HistoryNode {
 const isKeyBefore = (list: number, id: number, otherList: number, otherId: number): boolean =>
   list < otherList || (list === otherList && id < otherId);
 
-/** A newly split node is small too, but merging it would undo the split. */
+/**
+ * Whether a node should be merged with a neighbour. A small node with no dead entries is left alone: it has just been
+ * split off, and merging would undo the split.
+ */
 const isUnderfull = ({ alive, entries }: HistoryNode): boolean => alive === 0 || (alive < FEW && alive < entries);
 
 export class HistoryTree {
@@ -121,7 +129,7 @@ export class HistoryTree {
   }
 
   /** Adds an id to a list from this position on. Positions must never decrease. */
-  enter(list: number, id: number, position: number): void {
+  addToList(list: number, id: number, position: number): void {
     const path = this.pathTo(list, id);
     const leaf = path.at(-1) as HistoryNode;
     appendEntry(leaf, list, id, position, 0);
@@ -130,7 +138,7 @@ export class HistoryTree {
   }
 
   /** Removes an id from a list from this position on. @throws Error if it is not in the list, which is a bug */
-  leave(list: number, id: number, position: number): void {
+  removeFromList(list: number, id: number, position: number): void {
     const path = this.pathTo(list, id);
     const leaf = path.at(-1) as HistoryNode;
     const { words } = leaf;
@@ -171,7 +179,7 @@ export class HistoryTree {
     }
     const parent = path[depth - 1] as HistoryNode;
     if (node.entries > CAPACITY) {
-      if (!this.splitLast(node, parent, position)) this.copyLiveEntries(node, parent, position);
+      if (!this.splitOffLastEntry(node, parent, position)) this.copyLiveEntries(node, parent, position);
     } else if (isUnderfull(node) && parent.alive > 1) {
       this.copyLiveEntries(node, parent, position);
     } else return;
@@ -183,7 +191,7 @@ export class HistoryTree {
     if (node.entries > CAPACITY) {
       const root = this.nodes.add(node.level + 1);
       appendEntry(root, 0, 0, (this.nodes.root() as { from: number }).from, node.no);
-      if (!this.splitLast(node, root, position)) this.copyLiveEntries(node, root, position);
+      if (!this.splitOffLastEntry(node, root, position)) this.copyLiveEntries(node, root, position);
       this.changeRoot(root, node, position);
     }
     let root = this.nodes.get((this.nodes.root() as { node: number }).node);
@@ -208,7 +216,7 @@ export class HistoryTree {
    * A shortcut for keys that arrive in order: if the entry that overfills a node has its highest key, move just that
    * entry to a new node. Nothing else is copied, and the old node stays full.
    */
-  private splitLast(node: HistoryNode, parent: HistoryNode, position: number): boolean {
+  private splitOffLastEntry(node: HistoryNode, parent: HistoryNode, position: number): boolean {
     if (node.alive <= TOO_MANY || node.entries > CAPACITY + 1) return false;
     const { words } = node;
     const last = (node.entries - 1) * STRIDE;

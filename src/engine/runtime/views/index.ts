@@ -6,11 +6,11 @@ export { LiveViews, openViews, type OpenObligationsAt, type ViewsParts } from '.
 export {
   OBLIGATIONS,
   obligationsView,
-  openObligations,
+  listOpenObligations,
   type ObligationsTables,
   type ObligationsView,
 } from './obligations-view.ts';
-export { rebuildViews, viewFilesStatus, type OfflineParts, type OfflineStatus } from './offline.ts';
+export { rebuildViews, readViewFileStatuses, type OfflineParts, type OfflineStatus } from './offline.ts';
 export { viewsOf, type Registry } from './registry.ts';
 export type { ViewStatus } from './serving.ts';
 export { verifyViews, type VerifiedView } from './verify.ts';

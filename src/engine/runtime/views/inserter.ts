@@ -23,13 +23,14 @@ export class Inserter {
     this.full = rows * columns;
     this.pending = Array<SqlValue>(this.full).fill(null);
     this.one = db.prepare(`INSERT INTO ${target} VALUES ${row}`);
-    // An error ends the whole transaction anyway. Without OR FAIL, each statement would set a savepoint, which also flushes the text index.
+    // OR FAIL avoids a savepoint for each statement, which would also flush the text index. It is safe because an error
+    // rolls back the whole transaction anyway.
     this.prepareSeveral = () => db.prepare(`INSERT OR FAIL INTO ${target} VALUES ${Array(rows).fill(row).join(', ')}`);
   }
 
   /**
-   * Adds a row, given as its internal columns and then its declared ones. The values are copied, so the caller may
-   * reuse the arrays.
+   * Buffers a row. `before` holds the internal columns, such as `_id`, and `values` the declared ones. Both are copied,
+   * so the caller may reuse the arrays.
    */
   add(before: readonly SqlValue[], values: readonly SqlValue[]): void {
     const { pending } = this;
@@ -49,7 +50,7 @@ export class Inserter {
   }
 
   /** Discards the buffered rows. */
-  forget(): void {
+  discardBufferedRows(): void {
     this.filled = 0;
   }
 }

@@ -41,7 +41,9 @@ export interface OrderedLayout {
   /** The column's index in the table. */
   readonly column: number;
   readonly name: string;
-  /** The name of the column's tree, which has one list for each second. */
+  /**
+   * The name of the column's history tree. The tree groups rows by the column's time, with one list for each second.
+   */
   readonly at: string;
 }
 
@@ -58,23 +60,23 @@ export function layoutOf(view: View): readonly TableLayout[] {
   if (!VIEW_NAME.test(view.name)) throw new Error(`view name ${view.name} is not of the form words-with-hyphens`);
   if (!Number.isSafeInteger(view.version) || view.version < 1)
     throw new Error(`view ${view.name}: versions are 1, 2, 3, …`);
-  return Object.entries(view.tables).map(([name, table]) => tableLayout(`view ${view.name}`, name, table));
+  return Object.entries(view.tables).map(([name, table]) => buildTableLayout(`view ${view.name}`, name, table));
 }
 
-function tableLayout(where: string, name: string, table: TemporalTable | FactTable): TableLayout {
+function buildTableLayout(where: string, name: string, table: TemporalTable | FactTable): TableLayout {
   const names = Object.keys(table.columns);
   for (const one of [name, ...names]) {
     if (!NAME.test(one) || one === 'key' || one === 'since')
       throw new Error(`${where}: ${name} cannot have the name ${one}`);
   }
   const columnIndex = new Map(names.map((column, i) => [column, i]));
-  const indexOf = (column: string): number => {
+  const requireColumnIndex = (column: string): number => {
     const index = columnIndex.get(column);
     if (index === undefined) throw new Error(`${where}: ${name} has no column ${column}`);
     return index;
   };
   const lists = [[], ...table.lists].map((columns) => {
-    const sorted = columns.map(indexOf).sort((a, b) => a - b);
+    const sorted = columns.map(requireColumnIndex).sort((a, b) => a - b);
     const own = sorted.map((i) => names[i] as string);
     return {
       columns: sorted,
@@ -102,11 +104,19 @@ function tableLayout(where: string, name: string, table: TemporalTable | FactTab
     forms: createColumnCodecs(name, table.columns),
     columnIndex,
     lists,
-    ordered: ordered.map((column) => ({ column: indexOf(column), name: column, at: `${name}~in-order-of~${column}` })),
+    ordered: ordered.map((column) => ({
+      column: requireColumnIndex(column),
+      name: column,
+      at: `${name}~in-order-of~${column}`,
+    })),
     text:
       text.length === 0
         ? undefined
-        : { columns: text.map(indexOf), code: code === undefined ? undefined : indexOf(code), at: `${name}~text` },
+        : {
+            columns: text.map(requireColumnIndex),
+            code: code === undefined ? undefined : requireColumnIndex(code),
+            at: `${name}~text`,
+          },
   };
 }
 
@@ -179,8 +189,8 @@ export function encodeListValues(list: ListLayout, values: readonly SqlValue[]):
 }
 
 /**
- * Converts ms to the seconds that an ordered tree uses. Values out of range are clamped, and then sorted by reading
- * their rows.
+ * Converts ms to the whole seconds that an ordered column's tree uses as keys. Times outside the 32-bit range are
+ * clamped, so readers must sort those rows by their exact values.
  */
 export const toTreeSecond = (ms: number): number => Math.min(Math.max(Math.floor(ms / 1000), 0), LAST_SECOND);
 

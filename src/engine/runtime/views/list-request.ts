@@ -80,7 +80,8 @@ export function resolveFindRequest(
       [columnIndexOf(table, name), encodeColumnValue(table, columnIndexOf(table, name), value)] as const,
   );
   const given = new Map(sieve);
-  // Of the lists that the filter covers, pick the one with the most columns, because it has the fewest rows.
+  // Start from an index whose columns are all in the filter. Pick the one with the most columns, because it leaves the
+  // fewest rows to check.
   const list = table.lists
     .filter(({ columns }) => columns.every((i) => given.has(i)))
     .reduce((a, b) => (b.columns.length > a.columns.length ? b : a));

@@ -1,18 +1,20 @@
-// Assigns a number to each combination of values that a list can be filtered by, in order of first appearance.
+// Assigns a number to each combination of column values that rows are filtered by, in order of first appearance.
+// Indexes then store the number instead of the values.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { hash53, type SqlValue } from './columns.ts';
 import { HashIndex } from './hash-index.ts';
 import { Inserter } from './inserter.ts';
 import { encodeListValues, type ListLayout } from './layout.ts';
 
-/** Gives the number for a row's values in one list. */
+/** Takes a row's values, and returns the number assigned to their combination in one list's columns. */
 export type NumberOf = (values: readonly SqlValue[]) => number;
 
 export class ListValues {
   private readonly lists = new Map<ListLayout, ListNumbers>();
   private readonly index: HashIndex | undefined;
   /**
-   * Numbers that may not be in the file yet. They are kept by text, because lists with the same values share a number.
+   * Newly assigned numbers that may not be in the file yet, keyed by their encoded values. All lists share this map,
+   * because the same values get the same number in every list.
    */
   private readonly unwritten = new Map<string, number>();
   private readonly inserter: Inserter;
@@ -38,12 +40,12 @@ export class ListValues {
   }
 
   /** Returns a list's numbering function. Numbers start at 1, and 0 means the list of all rows. */
-  numbersOf(list: ListLayout): NumberOf {
+  createNumberLookup(list: ListLayout): NumberOf {
     if (list.columns.length === 0) return () => 0;
     let numbers = this.lists.get(list);
     if (!numbers) this.lists.set(list, (numbers = new ListNumbers(list, (text) => this.getOrAssignNumber(text))));
     const known = numbers;
-    return (values) => known.of(values);
+    return (values) => known.numberOf(values);
   }
 
   flush(): void {
@@ -58,14 +60,14 @@ export class ListValues {
 
   reload(): void {
     for (const list of this.lists.values()) list.clear();
-    this.inserter.forget();
+    this.inserter.discardBufferedRows();
     this.unwritten.clear();
     this.last = (this.lastNumber.get() as { n: number | null }).n ?? 0;
   }
 
   private getOrAssignNumber(text: string): number {
     const hash = hash53(text);
-    let n = this.unwritten.get(text) ?? this.lookUp(text, hash);
+    let n = this.unwritten.get(text) ?? this.findStoredNumber(text, hash);
     if (n === undefined) {
       n = ++this.last;
       this.inserter.add([n, hash, text], []);
@@ -75,7 +77,7 @@ export class ListValues {
     return n;
   }
 
-  private lookUp(text: string, hash: number): number | undefined {
+  private findStoredNumber(text: string, hash: number): number | undefined {
     if (!this.index) return (this.byHash.get(hash, text) as { n: number } | undefined)?.n;
     return this.index.find(hash, (n) => {
       this.flush();
@@ -99,12 +101,12 @@ class ListNumbers {
     this.number = number;
   }
 
-  of(values: readonly SqlValue[]): number {
+  numberOf(values: readonly SqlValue[]): number {
     const { columns } = this.list;
     let at: Branch | number | undefined = this.young;
     for (let i = 0; i < columns.length && at !== undefined; i++)
       at = (at as Branch).get(values[columns[i] as number] as SqlValue);
-    return at === undefined ? this.renew(values) : (at as number);
+    return at === undefined ? this.loadIntoYoungGeneration(values) : (at as number);
   }
 
   retire(): void {
@@ -118,7 +120,7 @@ class ListNumbers {
     this.old.clear();
   }
 
-  private renew(values: readonly SqlValue[]): number {
+  private loadIntoYoungGeneration(values: readonly SqlValue[]): number {
     const { columns } = this.list;
     let old: Branch | number | undefined = this.old;
     for (let i = 0; i < columns.length && old !== undefined; i++)

@@ -10,7 +10,10 @@ import { isSqliteError, ProjectionFailed } from './view-writer.ts';
 import type { FromProjection, OpenedFile } from './protocol.ts';
 
 const PAGE = 1024;
-/** Every few steps, the file furthest behind gets a turn, with a small page so that the others do not wait long. */
+/**
+ * One step in this many goes to the file that is furthest behind. That step uses a small page, so that the other files
+ * do not wait long.
+ */
 const HINDMOST_EVERY = 4;
 const HINDMOST_PAGE = 128;
 /** A file saves its checkpoint after this many events, even if none of them changed it. */
@@ -52,7 +55,7 @@ export class LiveProjection {
   }
 
   /** Opens a built file, or creates an empty one. Problems with the file are reported as messages, not thrown. */
-  take(opened: OpenedFile, how: 'adopt' | 'create'): void {
+  addFile(opened: OpenedFile, how: 'adopt' | 'create'): void {
     const { log, views, tell } = this.parts;
     const definition = views.find(({ name }) => name === opened.view);
     if (!definition) throw new Error(`there is no view ${opened.view}`);
@@ -69,7 +72,7 @@ export class LiveProjection {
       retryAt: 0,
     };
     try {
-      if (how === 'adopt') this.open(projected);
+      if (how === 'adopt') this.openFile(projected);
       else
         projected.file = LiveViewFile.create(opened.path, definition, layout, {
           position: 0,
@@ -77,7 +80,7 @@ export class LiveProjection {
         });
       this.files.push(projected);
       this.parts.advance(opened.slot, projected.position);
-      this.promote(projected);
+      this.serveIfCaughtUp(projected);
     } catch (error) {
       if (error instanceof ViewFileUnusable) tell({ ...opened, kind: 'unusable', reason: error.message });
       else if (isSqliteError(error) || error instanceof LogError) {
@@ -89,11 +92,11 @@ export class LiveProjection {
   }
 
   /**
-   * Applies one page of events to the files furthest ahead. Now and then it serves the one furthest behind instead, so
-   * that constant commits cannot starve a new build. Returns 'unseen' if this thread's log reader cannot see the new
-   * events yet.
+   * Applies one page of events to the files that are furthest ahead. Every few steps it picks the file furthest behind
+   * instead, so that a busy log cannot starve a new build.
+   * Returns 'unseen' if this thread's log reader cannot see the new events yet.
    */
-  step(head: number): 'applied' | 'nothing' | 'unseen' {
+  projectOnePage(head: number): 'applied' | 'nothing' | 'unseen' {
     this.retryPaused();
     const running = this.files
       .filter(({ state, position }) => state === 'running' && position < head)
@@ -108,7 +111,7 @@ export class LiveProjection {
     if (end === undefined) return 'unseen';
     const events = page.flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
     for (const projected of this.files)
-      if (projected.state === 'running' && projected.position === front) this.apply(projected, events, end);
+      if (projected.state === 'running' && projected.position === front) this.applyEvents(projected, events, end);
     this.parts.tell({ kind: 'applied' });
     return 'applied';
   }
@@ -128,7 +131,7 @@ export class LiveProjection {
     this.files = [];
   }
 
-  private apply(projected: Projected, events: readonly Recorded<Event>[], end: number): void {
+  private applyEvents(projected: Projected, events: readonly Recorded<Event>[], end: number): void {
     this.runHandlingErrors(
       projected,
       () => {
@@ -145,7 +148,7 @@ export class LiveProjection {
         if (wrote || end - projected.noted >= NOTED_EVERY) this.saveCheckpoint(projected);
         if (writer.weight > MEMORY) writer.retire();
         this.parts.advance(projected.slot, end);
-        if (projected.candidate) this.promote(projected);
+        if (projected.candidate) this.serveIfCaughtUp(projected);
       },
       events,
     );
@@ -159,8 +162,8 @@ export class LiveProjection {
     try {
       work();
     } catch (error) {
-      if (error instanceof ProjectionFailed) this.stop(projected, error, events);
-      else if (isDamage(error)) this.giveUp(projected, `${projected.path} is damaged: ${error.message}`);
+      if (error instanceof ProjectionFailed) this.stopAtFailedEvent(projected, error, events);
+      else if (isDamage(error)) this.discardFile(projected, `${projected.path} is damaged: ${error.message}`);
       else this.pause(projected, error);
     }
   }
@@ -173,7 +176,7 @@ export class LiveProjection {
   }
 
   /** Stops the view, keeping its rows as they were just before the event that failed. */
-  private stop(projected: Projected, failed: ProjectionFailed, events: readonly Recorded<Event>[]): void {
+  private stopAtFailedEvent(projected: Projected, failed: ProjectionFailed, events: readonly Recorded<Event>[]): void {
     const before = failed.position - 1;
     this.runHandlingErrors(projected, () => {
       const file = projected.file as LiveViewFile;
@@ -216,21 +219,21 @@ export class LiveProjection {
     for (const projected of this.files.filter(({ state, retryAt }) => state === 'paused' && retryAt <= now)) {
       const { view, slot } = projected;
       try {
-        this.open(projected);
+        this.openFile(projected);
         // Rewrite the checkpoint to test whether the file is writable again.
         projected.file?.commit({ position: projected.noted, chain: this.parts.log.chainAt(projected.noted) as string });
         projected.state = 'running';
         this.parts.tell({ kind: 'recovered', view });
         this.parts.advance(slot, projected.position);
-        this.promote(projected);
+        this.serveIfCaughtUp(projected);
       } catch (error) {
-        if (error instanceof ViewFileUnusable) this.giveUp(projected, error.message);
+        if (error instanceof ViewFileUnusable) this.discardFile(projected, error.message);
         else this.pause(projected, error);
       }
     }
   }
 
-  private open(projected: Projected): void {
+  private openFile(projected: Projected): void {
     const { definition, path } = projected;
     const { file, checkpoint } = LiveViewFile.open(path, definition, layoutOf(definition), this.parts.log);
     projected.file = file;
@@ -239,7 +242,7 @@ export class LiveProjection {
   }
 
   /** Discards a file that retrying cannot fix. */
-  private giveUp(projected: Projected, reason: string): void {
+  private discardFile(projected: Projected, reason: string): void {
     const { view, path, slot } = projected;
     this.closeFile(projected);
     this.files = this.files.filter((one) => one !== projected);
@@ -247,7 +250,7 @@ export class LiveProjection {
   }
 
   /** Starts serving reads from a file, unless it is a rebuilt one that has not yet caught up with the current file. */
-  private promote(candidate: Projected): void {
+  private serveIfCaughtUp(candidate: Projected): void {
     const before = candidate.candidate
       ? this.files.find((one) => one.view === candidate.view && one !== candidate)
       : undefined;
@@ -257,10 +260,10 @@ export class LiveProjection {
       this.closeFile(before);
       this.files = this.files.filter((one) => one !== before);
     }
-    this.serve(candidate);
+    this.announceServing(candidate);
   }
 
-  private serve({ view, path, slot }: Projected): void {
+  private announceServing({ view, path, slot }: Projected): void {
     this.parts.tell({ kind: 'serving', view, path, slot });
   }
 

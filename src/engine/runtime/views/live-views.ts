@@ -3,7 +3,7 @@ import type { Rejection } from '#kernel';
 import { runtimeRejections } from '../rejections.ts';
 import type { ReadAt, Snapshot, Tables, View, Views } from '../view.ts';
 import type { BuildProgress } from './build.ts';
-import { obligationsView, openObligations } from './obligations-view.ts';
+import { obligationsView, listOpenObligations } from './obligations-view.ts';
 import { RowsDamaged } from './rows-damaged.ts';
 import type { ServingView, ViewStatus } from './serving.ts';
 import { ViewSupervisor, type ViewSupervisorParts } from './view-supervisor.ts';
@@ -22,13 +22,13 @@ export interface ViewsParts extends ViewSupervisorParts {
 
 export interface OpenObligationsAt {
   readonly position: number;
-  readonly owed: ReturnType<typeof openObligations>;
+  readonly owed: ReturnType<typeof listOpenObligations>;
 }
 
 /** How often to check again while waiting for a view that is being built, in ms. */
 const BUILD_POLL_MS = 1_000;
 
-/** A read waits this many ms for a view that is at most `NEAR` events behind. */
+/** How long a read waits for a view that is only slightly behind (at most `NEAR` events), in ms. */
 const FRESHEN = 250;
 const NEAR = 1_024;
 
@@ -64,11 +64,11 @@ export class LiveViews implements Views {
   }
 
   async read<T extends Tables>(view: View<T>, { asOf, waitFor, catchUpFor }: ReadAt = {}): Promise<Snapshot<T>> {
-    const serving = this.upkeep.named(view.name);
-    if (catchUpFor !== undefined) await this.upkeep.reached(serving, this.parts.log.head().position, catchUpFor);
+    const serving = this.upkeep.getServingView(view.name);
+    if (catchUpFor !== undefined) await this.upkeep.waitForView(serving, this.parts.log.head().position, catchUpFor);
     else if (asOf === undefined) await this.catchUpIfClose(serving);
     const wanted = Math.max(asOf ?? 0, waitFor ?? 0);
-    if ((serving.position ?? -1) < wanted) await this.wait(serving, wanted);
+    if ((serving.position ?? -1) < wanted) await this.waitForPosition(serving, wanted);
     const position = asOf ?? (serving.position as number);
     return {
       position,
@@ -82,16 +82,20 @@ export class LiveViews implements Views {
   }
 
   /** The open obligations of all processes, as of position `atLeast` or later. */
-  async owed(atLeast: number): Promise<OpenObligationsAt> {
+  async readOpenObligations(atLeast: number): Promise<OpenObligationsAt> {
     const { processes } = this.parts.registry;
     if (processes.length === 0)
       return { position: atLeast, owed: [][Symbol.iterator]() as unknown as OpenObligationsAt['owed'] };
     const view = obligationsView(processes);
-    const serving = this.upkeep.named(view.name);
+    const serving = this.upkeep.getServingView(view.name);
     // The view may need building first, which is slow on a long log, so there is no timeout here.
-    while (!this.closing && !serving.standsStill && !(await this.upkeep.reached(serving, atLeast, BUILD_POLL_MS)));
+    while (
+      !this.closing &&
+      !serving.isStoppedForGood &&
+      !(await this.upkeep.waitForView(serving, atLeast, BUILD_POLL_MS))
+    );
     const { position, tables } = await this.read(view, { waitFor: atLeast });
-    return { position, owed: openObligations(tables) };
+    return { position, owed: listOpenObligations(tables) };
   }
 
   status(): ViewStatus[] {
@@ -130,7 +134,7 @@ export class LiveViews implements Views {
   private async catchUpIfClose(serving: ServingView): Promise<void> {
     const head = this.parts.log.head().position;
     const { state, lag } = serving.status(head);
-    if (state === 'live' && lag > 0 && lag <= NEAR) await this.upkeep.reached(serving, head, FRESHEN);
+    if (state === 'live' && lag > 0 && lag <= NEAR) await this.upkeep.waitForView(serving, head, FRESHEN);
   }
 
   /** If a read finds the file damaged, starts a rebuild and returns ViewLagging, so that the caller retries. */
@@ -142,7 +146,10 @@ export class LiveViews implements Views {
     return this.viewLaggingError(serving, serving.position ?? 0);
   }
 
-  /** Whether a row error counts as damage. If the same error recurs in a rebuilt file, it is a bug instead. */
+  /**
+   * Whether a malformed row should be treated as file damage. If the same error recurs after the file has been rebuilt,
+   * it is treated as a bug instead, so that the view is not rebuilt forever.
+   */
   private isRowDamage({ view, path }: ServingView, error: unknown): error is RowsDamaged {
     if (!(error instanceof RowsDamaged) || path === undefined) return false;
     const said = `${view.name}: ${error.message}`;
@@ -162,15 +169,16 @@ export class LiveViews implements Views {
     });
   }
 
-  private async wait(serving: ServingView, wanted: number): Promise<void> {
+  private async waitForPosition(serving: ServingView, wanted: number): Promise<void> {
     const { log, patience = 5_000, patienceBeyondHead = 1_000 } = this.parts;
-    const isThere = async (): Promise<boolean> => {
+    const waitForLogToReach = async (): Promise<boolean> => {
       if (wanted <= log.head().position) return true;
-      await this.upkeep.reached(serving, wanted, patienceBeyondHead);
+      await this.upkeep.waitForView(serving, wanted, patienceBeyondHead);
       return wanted <= log.head().position;
     };
-    if (!(await isThere())) throw runtimeRejections.PositionBeyondHead({ position: wanted, head: log.head().position });
-    if (await this.upkeep.reached(serving, wanted, patience)) return;
+    if (!(await waitForLogToReach()))
+      throw runtimeRejections.PositionBeyondHead({ position: wanted, head: log.head().position });
+    if (await this.upkeep.waitForView(serving, wanted, patience)) return;
     throw this.viewLaggingError(serving, wanted);
   }
 }

@@ -28,7 +28,7 @@ export function obligationsView(processes: readonly Process[]): ObligationsView 
     }
   }
   type Rows = { readonly owed: TemporalRows<ObligationsTables['owed']['columns']> };
-  const projectWith =
+  const createEventHandler =
     (concerned: readonly Process[]) =>
     (event: Recorded<Event>, { owed }: Rows) => {
       for (const process of concerned) {
@@ -47,7 +47,7 @@ export function obligationsView(processes: readonly Process[]): ObligationsView 
         }
       }
     };
-  const project = Object.fromEntries([...byType].map(([type, concerned]) => [type, projectWith(concerned)]));
+  const project = Object.fromEntries([...byType].map(([type, concerned]) => [type, createEventHandler(concerned)]));
   return { name: OBLIGATIONS, version: deriveViewVersion(processes), tables, project };
 }
 
@@ -63,7 +63,7 @@ function deriveViewVersion(processes: readonly Process[]): number {
 }
 
 /** Lists the open obligations in the form that the runner uses. */
-export function* openObligations({ owed }: ReaderOf<ObligationsTables>) {
+export function* listOpenObligations({ owed }: ReaderOf<ObligationsTables>) {
   for (const { process, owedKey, openedAt, due, data } of owed.scan())
     yield { process, key: owedKey, openedAt, due, data };
 }

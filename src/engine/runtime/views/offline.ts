@@ -2,7 +2,7 @@
 import { openLogReader, type LogReader } from '#event-log';
 import type { BuildProgress } from './build.ts';
 import { startBuild, type BuiltView, type FailedBuild } from './build-thread.ts';
-import { viewNamed, viewsOf, type Registry } from './registry.ts';
+import { findViewByName, viewsOf, type Registry } from './registry.ts';
 import { ViewDirectory } from './view-directory.ts';
 import { openViewFile, ViewFileUnusable } from './view-file.ts';
 
@@ -24,12 +24,15 @@ export async function rebuildViews(
   onProgress?: (progress: BuildProgress) => void,
 ): Promise<readonly (BuiltView | FailedBuild)[]> {
   const all = viewsOf(parts.registry);
-  const chosen = names ? names.map((name) => viewNamed(all, name)) : all;
+  const chosen = names ? names.map((name) => findViewByName(all, name)) : all;
   const directory = new ViewDirectory(parts.directory);
   let log: LogReader | undefined;
   try {
     log = openLogReader(parts.logFile);
-    const requests = chosen.map(({ name, version }) => ({ view: name, path: directory.newFile(name, version).path }));
+    const requests = chosen.map(({ name, version }) => ({
+      view: name,
+      path: directory.nextFileName(name, version).path,
+    }));
     const settled = await startBuild({ ...parts, log, coresLeft: 0, requests }, onProgress).outcomes;
     for (const outcome of settled) {
       if ('reason' in outcome) continue;
@@ -53,7 +56,7 @@ export interface OfflineStatus {
 }
 
 /** Reads each view file's position, whether or not a service is running. */
-export function viewFilesStatus(parts: Omit<OfflineParts, 'registryUrl'>): OfflineStatus[] {
+export function readViewFileStatuses(parts: Omit<OfflineParts, 'registryUrl'>): OfflineStatus[] {
   const log = openLogReader(parts.logFile);
   try {
     const head = log.head().position;

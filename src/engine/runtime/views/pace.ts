@@ -13,16 +13,16 @@ export class Pace {
     this.project = project;
   }
 
-  grown(head: number): void {
+  noteNewHead(head: number): void {
     this.head = head;
-    if (this.readers > 0) this.release();
-    else this.timer ??= setTimeout(() => this.release(), GATHER_MS).unref();
+    if (this.readers > 0) this.projectNow();
+    else this.timer ??= setTimeout(() => this.projectNow(), GATHER_MS).unref();
   }
 
   /** Turns batching off until `wait` settles. */
-  async hurried<T>(wait: Promise<T>): Promise<T> {
+  async withoutBatching<T>(wait: Promise<T>): Promise<T> {
     this.readers += 1;
-    this.release();
+    this.projectNow();
     try {
       return await wait;
     } finally {
@@ -30,7 +30,7 @@ export class Pace {
     }
   }
 
-  private release(): void {
+  private projectNow(): void {
     clearTimeout(this.timer);
     this.timer = undefined;
     this.project(this.head);

@@ -32,7 +32,7 @@ let stopped = false;
 let logTrouble = false;
 
 port.on('message', (message: ToProjection) => {
-  if (message.kind === 'adopt' || message.kind === 'create') projection.take(message, message.kind);
+  if (message.kind === 'adopt' || message.kind === 'create') projection.addFile(message, message.kind);
   if (message.kind === 'stop') stopped = true;
   wakeUp();
 });
@@ -45,10 +45,13 @@ async function sleep(ms: number | undefined): Promise<void> {
   clearTimeout(timer);
 }
 
-/** @returns how many ms to sleep: 0 to continue at once, or undefined to sleep until woken */
+/**
+ * Projects one page of events.
+ * @returns how many ms to sleep: 0 to continue at once, or undefined to sleep until woken
+ */
 function projectNextPage(): number | undefined {
   try {
-    const done = projection.step(positions.head());
+    const done = projection.projectOnePage(positions.head());
     if (logTrouble) postToParent({ kind: 'log-trouble', reason: undefined });
     logTrouble = false;
     if (done !== 'nothing') return done === 'applied' ? 0 : LOG_POLL_MS;

@@ -1,6 +1,6 @@
 // The messages and shared memory between the main thread and the view workers.
 
-/** An opened view file and its slot in the shared positions. */
+/** An opened view file. `slot` is the index at which `SharedPositions` holds this file's position. */
 export interface OpenedFile {
   readonly view: string;
   readonly path: string;
@@ -29,7 +29,10 @@ export type FromProjection =
   | ({ readonly kind: 'unusable'; readonly reason: string } & OpenedFile)
   /** Some files have advanced. */
   | { readonly kind: 'applied' }
-  /** The file has stopped advancing. If `lasting`, the view's code must be fixed; otherwise the file is retried. */
+  /**
+   * The file has stopped advancing. If `lasting` is true, the view's code must be fixed. Otherwise the worker retries
+   * the file.
+   */
   | {
       readonly kind: 'failed';
       readonly view: string;
@@ -69,7 +72,10 @@ export class SharedPositions {
     return Atomics.load(this.words, HEAD);
   }
 
-  /** @returns whether the worker is asleep and must be woken */
+  /**
+   * Publishes the log's new head.
+   * @returns whether the worker is asleep and must be woken
+   */
   setHead(position: number): boolean {
     if (position <= this.head()) return false;
     Atomics.store(this.words, HEAD, position);
@@ -86,8 +92,8 @@ export class SharedPositions {
   }
 
   /**
-   * A position never moves back. A reopened file may re-read events that did not affect it, but it is not really
-   * behind.
+   * Moves a file's position forward, and ignores lower positions. A reopened file restarts from its last checkpoint,
+   * but the events that it reads again did not affect it, so it is not really behind.
    */
   advance(slot: number, position: number): void {
     if (position > this.position(slot)) Atomics.store(this.words, FIRST_SLOT + slot, position);

@@ -24,7 +24,7 @@ export async function loadRegistry(url: string): Promise<Registry> {
 }
 
 /** @throws Error for a view that the registry does not have */
-export function viewNamed(views: readonly View[], name: string): View {
+export function findViewByName(views: readonly View[], name: string): View {
   const view = views.find((one) => one.name === name);
   if (!view) throw new Error(`there is no view ${name}`);
   return view;

@@ -11,10 +11,11 @@ export class RowsDamaged extends Error {
 const MALFORMED_ROW_ERRORS: readonly string[] = ['TypeError', 'RangeError', 'SyntaxError'];
 
 /**
- * Runs a read whose arguments are already validated. SQLite's own errors pass through.
- * @throws RowsDamaged for malformed rows, or for a bug
+ * Runs a read, and reports the errors that malformed rows cause as RowsDamaged. SQLite's own errors pass through.
+ * Validate the read's arguments first, because a bug in them would be reported as damage too.
+ * @throws RowsDamaged
  */
-export function detectingRowDamage<R>(read: () => R): R {
+export function withRowDamageDetection<R>(read: () => R): R {
   try {
     return read();
   } catch (error) {

@@ -30,7 +30,10 @@ interface Waiting {
 
 interface Source {
   readonly reader: ViewReader;
-  /** undefined for an older version's file, which is not kept up to date. */
+  /**
+   * The file's slot in `SharedPositions`. It is undefined for a file of an older version of the view, which is not kept
+   * up to date.
+   */
   readonly slot: number | undefined;
   readonly position: number;
 }
@@ -48,7 +51,7 @@ export class ServingView {
     this.positions = positions;
   }
 
-  /** undefined while there is nothing to read. */
+  /** The position that reads can see, or undefined while the view has no file. */
   get position(): number | undefined {
     if (!this.source) return undefined;
     return this.source.slot === undefined ? this.source.position : this.positions.position(this.source.slot);
@@ -63,7 +66,7 @@ export class ServingView {
   }
 
   /** Whether reads use a file of the view's current version. */
-  get isOwn(): boolean {
+  get servesCurrentVersion(): boolean {
     return this.source?.slot !== undefined;
   }
 
@@ -77,7 +80,7 @@ export class ServingView {
   }
 
   /** Whether the view has stopped until its code is fixed and the service is restarted. */
-  get standsStill(): boolean {
+  get isStoppedForGood(): boolean {
     return this.failure?.lasting === true;
   }
 
@@ -87,7 +90,7 @@ export class ServingView {
     this.source?.reader.close();
     this.source = { reader, slot, position: reader.checkpoint().position };
     if (slot !== undefined) this.failure = undefined;
-    this.advanced();
+    this.releaseWaitingReads();
   }
 
   fail(reason: string, lasting: boolean): void {
@@ -101,17 +104,17 @@ export class ServingView {
   }
 
   /** Stops reading from a file that is about to be deleted. */
-  leave(path: string): void {
+  stopReadingFrom(path: string): void {
     if (this.path !== path) return;
     this.source?.reader.close();
     this.source = undefined;
   }
 
   /** Resolves to true once the view reaches the position, or to false if it stops or `ms` pass. */
-  async reached(position: number, ms: number): Promise<boolean> {
-    const there = (): boolean => (this.position ?? -1) >= position;
-    if (there()) return true;
-    if (this.standsStill) return false;
+  async waitForPosition(position: number, ms: number): Promise<boolean> {
+    const hasReached = (): boolean => (this.position ?? -1) >= position;
+    if (hasReached()) return true;
+    if (this.isStoppedForGood) return false;
     await new Promise<void>((resolve) => {
       const settle = (): void => {
         clearTimeout(timer);
@@ -122,11 +125,11 @@ export class ServingView {
       const timer = setTimeout(settle, ms);
       this.waiting.add(waiting);
     });
-    return there();
+    return hasReached();
   }
 
   /** Releases the reads whose position has now been reached. */
-  advanced(): void {
+  releaseWaitingReads(): void {
     if (this.waiting.size === 0) return;
     const { position = -1 } = this;
     for (const waiting of this.waiting) if (waiting.position <= position) waiting.settle();
@@ -143,7 +146,7 @@ export class ServingView {
       ...(this.progress ? { progress: this.progress } : {}),
     };
     if (this.failure) return { ...base, state: 'failed', reason: this.failure.reason };
-    return { ...base, state: this.isOwn ? 'live' : 'building' };
+    return { ...base, state: this.servesCurrentVersion ? 'live' : 'building' };
   }
 
   close(): void {

@@ -6,7 +6,7 @@ import { msOf } from '#kernel';
 import type { Columns, FindOptions, ListOptions, Page, Read } from '../view.ts';
 import type { ListSource } from './cursor.ts';
 import { decodeRow, hash53, type SqlValue } from './columns.ts';
-import { countMembersAt, LAST_ID, membersAt, type HistorySource, type Member } from './history-query.ts';
+import { countMembersAt, LAST_ID, readMembersInRange, type HistorySource, type Member } from './history-query.ts';
 import { quoteIdentifier, toTreeSecond, type TableLayout } from './layout.ts';
 import {
   resolveFilter,
@@ -16,7 +16,7 @@ import {
   type FindRequest,
   type PageRequest,
 } from './list-request.ts';
-import { detectingRowDamage } from './rows-damaged.ts';
+import { withRowDamageDetection } from './rows-damaged.ts';
 import { TextReader } from './text-reader.ts';
 
 type ReadRow = Read<Columns>;
@@ -35,8 +35,8 @@ export class TemporalReader {
   private readonly layout: TableLayout;
   private readonly valueNumber: (text: string) => number | undefined;
   /**
-   * These find a row's version at a position. They try the latest version first, and the past table only if that is too
-   * new.
+   * `byKey` and `byId` find a row's version at a position. They try the latest version first, and look in the table of
+   * past versions only if the latest is too new.
    */
   private readonly byKey: StatementSync;
   private readonly byId: StatementSync;
@@ -59,13 +59,17 @@ export class TemporalReader {
       return statement;
     };
     const [own, past] = [quoteIdentifier(layout.name), quoteIdentifier(`${layout.name}~past`)];
-    const version = (by: string, id: string, key: string) =>
+    const prepareVersionQuery = (by: string, id: string, key: string) =>
       prepare(
         `SELECT ${['_id', '_key', '_from', '_to', ...columns].join(', ')} FROM ${own} WHERE ${by} AND _from <= ? UNION ALL SELECT * FROM ` +
           `(SELECT ${['_id', key, '_from', '_to', ...columns].join(', ')} FROM ${past} p WHERE _id = ${id} AND _from <= ? ORDER BY _from DESC LIMIT 1)`,
       );
-    this.byKey = version('_hash = ? AND _key = ?', `(SELECT _id FROM ${own} WHERE _hash = ? AND _key = ?)`, 'NULL');
-    this.byId = version('_id = ?', '?', `(SELECT _key FROM ${own} t WHERE t._id = p._id)`);
+    this.byKey = prepareVersionQuery(
+      '_hash = ? AND _key = ?',
+      `(SELECT _id FROM ${own} WHERE _hash = ? AND _key = ?)`,
+      'NULL',
+    );
+    this.byId = prepareVersionQuery('_id = ?', '?', `(SELECT _key FROM ${own} t WHERE t._id = p._id)`);
     this.text = layout.text && new TextReader(db, layout.text);
     this.trees = new Map([...layout.lists, ...layout.ordered].map(({ at }) => [at, openHistorySource(db, at)]));
   }
@@ -76,22 +80,22 @@ export class TemporalReader {
     const cells = this.byKey.get(hash, wellFormed, position, hash, wellFormed, position) as Cells | undefined;
     const closedAt = cells?.[3] as number | null | undefined;
     if (!cells || (typeof closedAt === 'number' && closedAt <= position)) return undefined;
-    return detectingRowDamage(() => this.decode(cells, wellFormed));
+    return withRowDamageDetection(() => this.decode(cells, wellFormed));
   }
 
   list(position: number, options: ListOptions<Columns>): Page<ReadRow> {
     const request = resolveListRequest(this.source, this.layout, position, options);
-    const list = this.listNumber(request);
+    const list = this.findListNumber(request);
     if (list === undefined) return { rows: [] };
     const { descending, limit } = request;
     const [low, high] = remainingIdRange(request);
-    const members = membersAt(
-      this.tree(request.list.at),
+    const members = readMembersInRange(
+      this.historyTreeOf(request.list.at),
       { position, low: { list, id: low }, high: { list, id: high } },
       limit + 1,
       descending,
     );
-    const rows = this.rowsOf(position, members.slice(0, limit));
+    const rows = this.readRows(position, members.slice(0, limit));
     return members.length > limit ? { rows, next: request.cursorAt((members[limit - 1] as Member).id) } : { rows };
   }
 
@@ -99,29 +103,29 @@ export class TemporalReader {
     const request = resolveFindRequest(this.source, this.layout, position, options);
     const { limit, sieve } = request;
     const found: Cells[] = [];
-    detectingRowDamage(() => {
-      for (const id of this.candidates(position, request)) {
+    withRowDamageDetection(() => {
+      for (const id of this.candidateIds(position, request)) {
         const cells = this.cellsAt(position, id);
         if (!sieve.every(([column, value]) => cells[4 + column] === value)) continue;
         if (found.push(cells) > limit) return;
       }
     });
-    const rows = detectingRowDamage(() => found.slice(0, limit).map((cells) => this.decode(cells)));
+    const rows = withRowDamageDetection(() => found.slice(0, limit).map((cells) => this.decode(cells)));
     return found.length > limit ? { rows, next: request.cursorAt(found[limit - 1]?.[0] as number) } : { rows };
   }
 
   /** The ids that a search must check, in order: those that match its text, or else all those in its list. */
-  private *candidates(position: number, request: FindRequest): Generator<number, void> {
+  private *candidateIds(position: number, request: FindRequest): Generator<number, void> {
     const { descending, match, names } = request;
     let [low, high] = remainingIdRange(request);
     if (match !== undefined) {
-      const ids = (this.text as TextReader).idsWith(match, names, position, low, high);
+      const ids = (this.text as TextReader).findIdsMatching(match, names, position, low, high);
       return yield* descending ? ids.toReversed() : ids;
     }
-    const list = this.listNumber(request);
+    const list = this.findListNumber(request);
     while (list !== undefined) {
-      const members = membersAt(
-        this.tree(request.list.at),
+      const members = readMembersInRange(
+        this.historyTreeOf(request.list.at),
         { position, low: { list, id: low }, high: { list, id: high } },
         SCAN_PAGE,
         descending,
@@ -136,9 +140,13 @@ export class TemporalReader {
 
   count(position: number, where: object | undefined): number {
     const filter = resolveFilter(this.layout, where);
-    const list = this.listNumber(filter);
+    const list = this.findListNumber(filter);
     if (list === undefined) return 0;
-    return countMembersAt(this.tree(filter.list.at), { position, low: { list, id: 0 }, high: { list, id: LAST_ID } });
+    return countMembersAt(this.historyTreeOf(filter.list.at), {
+      position,
+      low: { list, id: 0 },
+      high: { list, id: LAST_ID },
+    });
   }
 
   /** The id at which a scan resumes after this key. @throws Error if there is no such row */
@@ -151,14 +159,14 @@ export class TemporalReader {
 
   scan(position: number, where: object | undefined, from: number): Scanned {
     const filter = resolveFilter(this.layout, where);
-    const list = this.listNumber(filter);
+    const list = this.findListNumber(filter);
     if (list === undefined) return { rows: [] };
-    const members = membersAt(
-      this.tree(filter.list.at),
+    const members = readMembersInRange(
+      this.historyTreeOf(filter.list.at),
       { position, low: { list, id: from }, high: { list, id: LAST_ID } },
       SCAN_PAGE,
     );
-    const rows = this.rowsOf(position, members);
+    const rows = this.readRows(position, members);
     return members.length < SCAN_PAGE ? { rows } : { rows, next: (members.at(-1) as Member).id + 1 };
   }
 
@@ -166,8 +174,8 @@ export class TemporalReader {
     const ordered = this.layout.ordered.find(({ name }) => name === column);
     if (!ordered) throw new Error(`${this.layout.name} is not declared as ordered by ${column}`);
     const last = upTo === undefined ? Infinity : msOf(upTo);
-    const tree = this.tree(ordered.at);
-    const members = membersAt(
+    const tree = this.historyTreeOf(ordered.at);
+    const members = readMembersInRange(
       tree,
       { position, low: { list: 0, id: 0 }, high: { list: toTreeSecond(last), id: LAST_ID } },
       limit + 1,
@@ -177,14 +185,14 @@ export class TemporalReader {
       // The tree orders only by whole seconds, so load every row of the last second to find the earliest ones.
       while (members.at(-1)?.list === cut.list || members.length > limit) members.pop();
       members.push(
-        ...membersAt(
+        ...readMembersInRange(
           tree,
           { position, low: { list: cut.list, id: 0 }, high: { list: cut.list, id: LAST_ID } },
           Infinity,
         ),
       );
     }
-    return detectingRowDamage(() => {
+    return withRowDamageDetection(() => {
       const dated = members
         .map(({ id }) => ({ id, cells: this.cellsAt(position, id) }))
         .map((row) => ({ ...row, ms: row.cells[4 + ordered.column] as number }));
@@ -198,8 +206,8 @@ export class TemporalReader {
     return this.byId.get(id, position, id, position) as unknown as Cells;
   }
 
-  private rowsOf(position: number, members: readonly Member[]): ReadRow[] {
-    return detectingRowDamage(() => members.map(({ id }) => this.decode(this.cellsAt(position, id))));
+  private readRows(position: number, members: readonly Member[]): ReadRow[] {
+    return withRowDamageDetection(() => members.map(({ id }) => this.decode(this.cellsAt(position, id))));
   }
 
   private decode(cells: Cells, key = cells[1] as string): ReadRow {
@@ -209,11 +217,11 @@ export class TemporalReader {
     return row as ReadRow;
   }
 
-  private listNumber({ text }: Filter): number | undefined {
+  private findListNumber({ text }: Filter): number | undefined {
     return text === '' ? 0 : this.valueNumber(text);
   }
 
-  private tree(at: string): HistorySource {
+  private historyTreeOf(at: string): HistorySource {
     return this.trees.get(at) as HistorySource;
   }
 }

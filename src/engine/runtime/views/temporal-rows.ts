@@ -1,6 +1,7 @@
 // Implements opening, changing and closing the rows of a temporal table, and writes them to the file.
-// Rows in use are cached. An old version is written when it ends. The latest is written at each flush in a live view,
-// but only on eviction in a rebuild, so that a rebuild writes nearly every version once.
+// Rows in use are cached. A version that has been replaced is written straight away. In a live view, a row's latest
+// version is written at each flush. In a rebuild it is written only when it leaves the cache, so nearly every version
+// is written just once.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { decodeRow, encodeRow, hash53, type ColumnCodec, type SqlValue } from './columns.ts';
 import { FileNodes } from './file-nodes.ts';
@@ -36,7 +37,7 @@ interface List {
   readonly tree: HistoryTree;
 }
 
-/** The list number of a row that is left out, because its ordered column is null. */
+/** A placeholder list number for a row whose ordered column is null. Such a row is left out of that column's tree. */
 const NONE = -1;
 
 /** Whether the list uses any of the first `count` columns in `changed`. */
@@ -110,16 +111,16 @@ export class TemporalRowsWriter {
   open(key: string, row: object): void {
     const { position } = this.place;
     const values = encodeRow(this.layout.name, this.layout.forms, row);
-    const held = this.find(key);
+    const held = this.findRow(key);
     if (held?.to === null) throw new Error(`${this.layout.name} ${key} is open already`);
     if (held) {
-      this.keepVersion(held, held.to as number);
+      this.savePastVersion(held, held.to as number);
       held.from = position;
       held.to = null;
       held.values = values;
       held.row = undefined;
       this.markChanged(held);
-      this.enterAll(held);
+      this.addToAllIndexes(held);
       return;
     }
     const wellFormed = key.toWellFormed();
@@ -136,9 +137,9 @@ export class TemporalRowsWriter {
       changed: false,
     };
     this.held.set(wellFormed, made);
-    this.remember(key, made);
+    this.rememberLastLookup(key, made);
     this.markChanged(made);
-    this.enterAll(made);
+    this.addToAllIndexes(made);
   }
 
   /** A patch that changes nothing creates no new version. */
@@ -158,7 +159,7 @@ export class TemporalRowsWriter {
       encoded[count++] = value;
     }
     if (count === 0) return;
-    this.keepVersion(held, position);
+    this.savePastVersion(held, position);
     held.from = position;
     const moving: List[] = [];
     const left: number[] = [];
@@ -175,16 +176,16 @@ export class TemporalRowsWriter {
       held.row[form.name] = value === null ? null : form.decode(value);
     }
     this.markChanged(held);
-    if (this.text?.concerns(columns, count)) {
-      this.text.end(held.id, position);
-      this.text.begin(held.id, values, position);
+    if (this.text?.indexesAnyOf(columns, count)) {
+      this.text.endVersion(held.id, position);
+      this.text.beginVersion(held.id, values, position);
     }
     for (let n = 0; n < moving.length; n++) {
       const { number, tree } = moving[n] as List;
       const entered = number(values);
       if (left[n] === entered) continue;
-      if (left[n] !== NONE) tree.leave(left[n] as number, held.id, position);
-      if (entered !== NONE) tree.enter(entered, held.id, position);
+      if (left[n] !== NONE) tree.removeFromList(left[n] as number, held.id, position);
+      if (entered !== NONE) tree.addToList(entered, held.id, position);
     }
   }
 
@@ -193,22 +194,22 @@ export class TemporalRowsWriter {
     const held = this.requireOpenRow(key);
     held.to = position;
     this.markChanged(held);
-    this.text?.end(held.id, position);
+    this.text?.endVersion(held.id, position);
     for (const list of this.lists) {
       const number = list.number(held.values);
-      if (number !== NONE) list.tree.leave(number, held.id, position);
+      if (number !== NONE) list.tree.removeFromList(number, held.id, position);
     }
   }
 
   current(key: string): Record<string, unknown> | undefined {
-    const held = this.find(key);
+    const held = this.findRow(key);
     if (held?.to !== null) return undefined;
     held.row ??= decodeRow(this.layout.forms, held.values, 0);
     return { ...held.row };
   }
 
   cell(key: string, column: string): unknown {
-    const held = this.find(key);
+    const held = this.findRow(key);
     const i = this.layout.columnIndex.get(column);
     if (i === undefined) throw new TypeError(`${this.layout.name} has no column ${column}`);
     return held?.to === null ? (this.layout.forms[i] as ColumnCodec).decode(held.values[i] as SqlValue) : undefined;
@@ -229,7 +230,7 @@ export class TemporalRowsWriter {
 
   /** Writes and evicts the rows that have not been used recently. */
   retire(): void {
-    this.remember(undefined, undefined);
+    this.rememberLastLookup(undefined, undefined);
     const retired = [...this.held.retire()];
     if (this.index) retired.sort((a, b) => a.id - b.id);
     for (const held of retired) {
@@ -243,41 +244,43 @@ export class TemporalRowsWriter {
   /** Discards unwritten changes, and reloads the state from the file. */
   reload(): void {
     this.held.clear();
-    this.remember(undefined, undefined);
+    this.rememberLastLookup(undefined, undefined);
     this.changed = [];
-    this.latest.forget();
-    this.past.forget();
+    this.latest.discardBufferedRows();
+    this.past.discardBufferedRows();
     this.text?.reload();
     this.lastId = (this.greatestId.get() as { id: number | null }).id ?? 0;
     const { lists, ordered } = this.layout;
     this.lists = [
-      ...lists.map((list) => this.list(list.at, list.columns, this.values.numbersOf(list))),
+      ...lists.map((list) => this.openList(list.at, list.columns, this.values.createNumberLookup(list))),
       ...ordered.map(({ at, column }) =>
-        this.list(at, [column], (values) => (values[column] === null ? NONE : toTreeSecond(values[column] as number))),
+        this.openList(at, [column], (values) =>
+          values[column] === null ? NONE : toTreeSecond(values[column] as number),
+        ),
       ),
     ];
   }
 
-  private list(at: string, columns: readonly number[], number: NumberOf): List {
+  private openList(at: string, columns: readonly number[], number: NumberOf): List {
     const nodes = new FileNodes(this.db, at);
     return { columns, number, nodes, tree: new HistoryTree(nodes) };
   }
 
-  private find(key: string): CachedRow | undefined {
+  private findRow(key: string): CachedRow | undefined {
     if (key === this.lastKey) return this.last;
     if (typeof key !== 'string') throw new TypeError(`${this.layout.name}: a key is text, not ${typeof key}`);
     const wellFormed = key.toWellFormed();
-    const held = this.held.get(wellFormed) ?? this.read(wellFormed);
-    this.remember(key, held);
+    const held = this.held.get(wellFormed) ?? this.loadRowIntoCache(wellFormed);
+    this.rememberLastLookup(key, held);
     return held;
   }
 
-  private remember(key: string | undefined, held: CachedRow | undefined): void {
+  private rememberLastLookup(key: string | undefined, held: CachedRow | undefined): void {
     this.lastKey = key;
     this.last = held;
   }
 
-  private read(key: string): CachedRow | undefined {
+  private loadRowIntoCache(key: string): CachedRow | undefined {
     if (this.index?.isEmpty) return undefined;
     const row = this.readStoredRow(key, hash53(key));
     if (!row) return undefined;
@@ -300,13 +303,13 @@ export class TemporalRowsWriter {
   }
 
   private requireOpenRow(key: string): CachedRow {
-    const held = this.find(key);
+    const held = this.findRow(key);
     if (held?.to !== null) throw new Error(`${this.layout.name} ${key} is not open`);
     return held;
   }
 
   /** Saves the row's outgoing version to the past table, unless it began at this same position. */
-  private keepVersion(held: CachedRow, to: number): void {
+  private savePastVersion(held: CachedRow, to: number): void {
     if (held.from < to) this.past.add([held.id, held.from, to], held.values);
   }
 
@@ -324,11 +327,11 @@ export class TemporalRowsWriter {
     held.stored = true;
   }
 
-  private enterAll(held: CachedRow): void {
-    this.text?.begin(held.id, held.values, this.place.position);
+  private addToAllIndexes(held: CachedRow): void {
+    this.text?.beginVersion(held.id, held.values, this.place.position);
     for (const list of this.lists) {
       const number = list.number(held.values);
-      if (number !== NONE) list.tree.enter(number, held.id, this.place.position);
+      if (number !== NONE) list.tree.addToList(number, held.id, this.place.position);
     }
   }
 }

@@ -21,7 +21,7 @@ export class TextReader {
   }
 
   /** The matching ids from `low` to `high`, in ascending order. */
-  idsWith(
+  findIdsMatching(
     text: string,
     names: ReadonlyMap<string, string> | undefined,
     position: number,

@@ -27,12 +27,12 @@ export class TextRowsWriter {
   }
 
   /** Whether any of the first `count` columns in `changed` is searchable. */
-  concerns(changed: readonly number[], count: number): boolean {
+  indexesAnyOf(changed: readonly number[], count: number): boolean {
     for (let n = 0; n < count; n++) if (this.columns.includes(changed[n] as number)) return true;
     return false;
   }
 
-  begin(id: number, values: readonly SqlValue[], position: number): void {
+  beginVersion(id: number, values: readonly SqlValue[], position: number): void {
     const text = this.columns.map((i) => values[i] ?? '').join(', ');
     const code = this.code === undefined ? undefined : String(values[this.code]);
     const doc = ++this.last;
@@ -40,7 +40,7 @@ export class TextRowsWriter {
     this.open.run(doc, id, position);
   }
 
-  end(id: number, position: number): void {
+  endVersion(id: number, position: number): void {
     this.close.run(position, id);
   }
 

@@ -1,6 +1,6 @@
 // Builds the full-text index's tokens and queries, so that it matches by the same rules as every other search.
 // FTS5 matches only prefixes, so a word's suffixes are indexed too, marked with a character that no word contains.
-import { hasWord, matchesInsideWords, parseSearchQuery, searchable, searchTermsOf } from '#engine/kernel/search';
+import { hasWord, matchesInsideWords, parseSearchQuery, toSearchable, searchTermsOf } from '#engine/kernel/search';
 import { hash53 } from './columns.ts';
 
 const ENDING = '·';
@@ -25,13 +25,15 @@ export function toIndexTokens(text: string, code: string | undefined): string {
  * as syntax.
  */
 export function buildMatchQuery(typed: string, names: ReadonlyMap<string, string> = new Map()): string | undefined {
-  const codes = [...names].map(([code, name]) => ({ code, name: searchable(name) }));
-  const anyFor = (word: string): string =>
+  const codes = [...names].map(([code, name]) => ({ code, name: toSearchable(name) }));
+  const alternativesForWord = (word: string): string =>
     [
       `"${word}" *`,
       ...(matchesInsideWords(word) ? [`"${ENDING}${word}" *`] : []),
       ...codes.filter(({ name }) => hasWord(name, word)).map(({ code }) => `"${codeToken(code)}"`),
     ].join(' OR ');
-  const readings = parseSearchQuery(typed).map((words) => words.map((word) => `(${anyFor(word)})`).join(' AND '));
+  const readings = parseSearchQuery(typed).map((words) =>
+    words.map((word) => `(${alternativesForWord(word)})`).join(' AND '),
+  );
   return readings.length === 0 ? undefined : readings.join(' OR ');
 }

@@ -7,11 +7,11 @@ import type { View } from '../view.ts';
 import type { BuildProgress } from './build.ts';
 import { startBuild } from './build-thread.ts';
 import type { SqlValue } from './columns.ts';
-import { LAST_ID, membersAt } from './history-query.ts';
+import { LAST_ID, readMembersInRange } from './history-query.ts';
 import { FOREVER } from './history-tree.ts';
 import { FACTS_PER_EVENT, layoutOf, quoteIdentifier, type TableLayout } from './layout.ts';
 import type { OfflineParts } from './offline.ts';
-import { viewNamed, viewsOf } from './registry.ts';
+import { findViewByName, viewsOf } from './registry.ts';
 import { RowsDamaged } from './rows-damaged.ts';
 import { openHistorySource } from './temporal-reader.ts';
 import { ViewDirectory } from './view-directory.ts';
@@ -20,11 +20,11 @@ import { isDamage, openViewFile, ViewFileUnusable } from './view-file.ts';
 export interface VerifiedView {
   readonly view: string;
   readonly version: number;
-  /** The position up to which they were compared, which is the file's checkpoint. */
+  /** The position up to which the file was compared with the fresh build. This is the file's checkpoint. */
   readonly position: number;
   /** Rows compared: every version of every key, and every fact. */
   readonly rows: number;
-  /** The first difference, or why the view could not be compared. Omitted if they are equal. */
+  /** The first difference, or why the view could not be compared. Omitted if the file matches the fresh build. */
   readonly problem?: string;
 }
 
@@ -49,7 +49,7 @@ export async function verifyViews(
   onProgress?: (progress: BuildProgress) => void,
 ): Promise<readonly VerifiedView[]> {
   const all = viewsOf(parts.registry);
-  const chosen = names ? names.map((name) => viewNamed(all, name)) : all;
+  const chosen = names ? names.map((name) => findViewByName(all, name)) : all;
   const log = openLogReader(parts.logFile);
   // If this process dies, the service removes the directory at its next start.
   const scratch = join(parts.directory, 'views', `verify.building-${process.pid}`);
@@ -109,7 +109,7 @@ function compareWithBuild({ view, path, db: kept, position }: Opened, built: str
   const fresh = openViewFile(built, view, log, 'read').db;
   let rows = 0;
   let lastValue = 0;
-  const verdict = (problem?: string): VerifiedView => ({
+  const toResult = (problem?: string): VerifiedView => ({
     view: view.name,
     version: view.version,
     position,
@@ -120,14 +120,14 @@ function compareWithBuild({ view, path, db: kept, position }: Opened, built: str
     const { integrity_check: soundness } = kept.prepare('PRAGMA integrity_check(1)').get() as {
       integrity_check: string;
     };
-    if (soundness !== 'ok') return verdict(`${path} is damaged: ${soundness}`);
+    if (soundness !== 'ok') return toResult(`${path} is damaged: ${soundness}`);
     for (const table of layoutOf(view)) {
       const different = findFirstDifference(
         readAllRows(kept, table, position),
         readAllRows(fresh, table, position),
         () => (rows += 1),
       );
-      if (different) return verdict(`${table.name}: ${different}`);
+      if (different) return toResult(`${table.name}: ${different}`);
       for (const { at } of table.kind === 'facts' ? [] : [...table.lists, ...table.ordered]) {
         const isOfValues = table.lists.some((list) => list.at === at);
         const listed = findFirstDifference(
@@ -137,7 +137,7 @@ function compareWithBuild({ view, path, db: kept, position }: Opened, built: str
             if (isOfValues) lastValue = Math.max(lastValue, list as number);
           },
         );
-        if (listed) return verdict(`${at}: list and id ${listed}`);
+        if (listed) return toResult(`${at}: list and id ${listed}`);
       }
     }
     for (const { text } of layoutOf(view)) {
@@ -146,15 +146,15 @@ function compareWithBuild({ view, path, db: kept, position }: Opened, built: str
         readTextVersions(kept, text.at, position),
         readTextVersions(fresh, text.at, position),
       );
-      if (dated) return verdict(`${text.at}: document, id, from and to ${dated}`);
+      if (dated) return toResult(`${text.at}: document, id, from and to ${dated}`);
       const words = findFirstDifference(
         readIndexedWords(kept, text.at, position),
         readIndexedWords(fresh, text.at, position),
       );
-      if (words) return verdict(`${text.at}: word and document ${words}`);
+      if (words) return toResult(`${text.at}: word and document ${words}`);
     }
     const different = findFirstDifference(readListValues(kept, lastValue), readListValues(fresh, lastValue));
-    return verdict(different && `values of lists: ${different}`);
+    return toResult(different && `values of lists: ${different}`);
   } finally {
     fresh.close();
   }
@@ -169,7 +169,7 @@ function findFirstDifference(
   for (;;) {
     const [one, other] = [a.next(), b.next()];
     if (one.done && other.done) return undefined;
-    if (one.done || other.done || !isSame(one.value, other.value))
+    if (one.done || other.done || !isSameRow(one.value, other.value))
       return `${formatRow(one.value)} in the file, ${formatRow(other.value)} by the log`;
     onSame(one.value);
   }
@@ -177,7 +177,7 @@ function findFirstDifference(
 
 type Cells = readonly SqlValue[];
 
-const isSame = (a: Cells, b: Cells): boolean => a.length === b.length && a.every((cell, i) => cell === b[i]);
+const isSameRow = (a: Cells, b: Cells): boolean => a.length === b.length && a.every((cell, i) => cell === b[i]);
 
 const formatRow = (row: Cells | void): string => {
   const text = row === undefined ? 'no row' : JSON.stringify(row);
@@ -209,7 +209,7 @@ function* readTreeMembers(db: DatabaseSync, tree: string, position: number): Gen
   const source = openHistorySource(db, tree);
   const high = { list: FOREVER, id: LAST_ID };
   for (let low = { list: 0, id: 0 }; ;) {
-    const members = membersAt(source, { position, low, high }, PAGE);
+    const members = readMembersInRange(source, { position, low, high }, PAGE);
     for (const { list, id } of members) yield [list, id];
     const last = members.at(-1);
     if (members.length < PAGE || !last) return;
@@ -250,7 +250,7 @@ function* readIndexedWords(db: DatabaseSync, at: string, position: number): Gene
   }
 }
 
-/** The numbered filter values of the lists. */
+/** Reads the `~values` table, which numbers the filter values, up to number `last`. */
 function* readListValues(db: DatabaseSync, last: number): Generator<Cells, void> {
   const page = prepareArrayQuery(db, `SELECT n, value FROM "~values" WHERE n > ? AND n <= ? ORDER BY n LIMIT ${PAGE}`);
   for (let after = 0; after < last;) {

@@ -55,7 +55,7 @@ export class ViewDirectory {
   }
 
   /** The file name for a view's next build. */
-  newFile(view: string, version: number): ViewFileName {
+  nextFileName(view: string, version: number): ViewFileName {
     const build = (this.filesOf(view)[0]?.build ?? 0) + 1;
     return { path: join(this.path, `${view}-v${version}.${build}.sqlite`), view, version, build };
   }
@@ -82,7 +82,7 @@ function filesOf(directory: string, view: string): ViewFileName[] {
 export const buildingPath = (path: string): string => `${path}.building`;
 
 /** Durably renames a finished build to its final name. No connection may have it open. */
-export function putInPlace(path: string): void {
+export function renameFinishedBuild(path: string): void {
   syncToDisk(buildingPath(path));
   renameSync(buildingPath(path), path);
   syncToDisk(join(path, '..'));

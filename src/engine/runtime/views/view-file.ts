@@ -3,10 +3,10 @@ import { DatabaseSync } from 'node:sqlite';
 import type { Checkpoint, LogReader } from '#event-log';
 import type { View } from '../view.ts';
 import { buildSchemaSql, serialiseTables, type TableLayout } from './layout.ts';
-import { detectingRowDamage, RowsDamaged } from './rows-damaged.ts';
+import { withRowDamageDetection, RowsDamaged } from './rows-damaged.ts';
 import { isSqliteError, ViewWriter } from './view-writer.ts';
 
-/** 'BIOV' */
+/** 'BIOV' in ASCII. It is stored in the SQLite header to identify view files. */
 const APPLICATION = 0x42494f56;
 /** The file format version, shared by all views. Increase it when the storage format changes. */
 const FORMAT = 1;
@@ -114,7 +114,7 @@ export function openViewFile(
     if (own.name !== view.name) throw new ViewFileUnusable(path, `holds the view ${own.name}`);
     if (mode === 'write' && (own.version !== view.version || own.tables !== serialiseTables(view)))
       throw new ViewFileUnusable(path, 'holds another definition of the view');
-    if (mode === 'read' && !detectingRowDamage(() => coversTables(own.tables, view)))
+    if (mode === 'read' && !withRowDamageDetection(() => coversTables(own.tables, view)))
       throw new ViewFileUnusable(path, 'lacks tables or columns of the view');
     const checkpoint = readCheckpoint(path, db);
     if (log.chainAt(checkpoint.position) !== checkpoint.chain)
@@ -122,14 +122,16 @@ export function openViewFile(
     return { db, checkpoint };
   } catch (error) {
     db.close();
-    throw openingError(path, error);
+    throw toOpenFileError(path, error);
   }
 }
 
-const openingError = (path: string, error: unknown): unknown =>
+const toOpenFileError = (path: string, error: unknown): unknown =>
   isDamage(error) || error instanceof RowsDamaged ? new ViewFileUnusable(path, `is damaged: ${error.message}`) : error;
 
-/** SQLITE_ERROR (no such table), CORRUPT, NOTADB */
+/**
+ * SQLite's result codes that mean a damaged file: SQLITE_ERROR (a table is missing), SQLITE_CORRUPT and SQLITE_NOTADB.
+ */
 const DAMAGED = new Set([1, 11, 26]);
 
 /** Whether the error means that the file is damaged and must be rebuilt. */
@@ -205,7 +207,7 @@ export class LiveViewFile {
       return { file: new LiveViewFile(path, view, layout, db), checkpoint };
     } catch (error) {
       db.close();
-      throw openingError(path, error);
+      throw toOpenFileError(path, error);
     }
   }
 
@@ -230,7 +232,7 @@ export class LiveViewFile {
     this.inTransaction = false;
   }
 
-  /** Back to the last commit. */
+  /** Discards all changes since the last commit. */
   rollback(): void {
     if (this.inTransaction && this.db.isTransaction) this.db.exec('ROLLBACK');
     this.inTransaction = false;

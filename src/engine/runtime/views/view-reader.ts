@@ -15,7 +15,10 @@ export class ViewReader {
   private readonly db: DatabaseSync;
   private readonly layout: readonly TableLayout[];
   private readonly open: (table: TableLayout) => TemporalReader | FactReader;
-  /** Opened when first read: preparing the statements of every table would slow down each start. */
+  /**
+   * The table readers, each created on first use. Preparing every table's statements up front would slow down each
+   * start.
+   */
   private readonly tables = new Map<string, TemporalReader | FactReader>();
   private readonly valueNumber: StatementSync;
 
@@ -54,9 +57,10 @@ export class ViewReader {
 }
 
 /**
- * A view's tables as of a position. `reader` is called for every read, which is safe because a rebuilt file gives the
- * same results.
- * @param onFailed converts a table's error to the one to throw
+ * Gives access to a view's tables as of a position.
+ * @param reader returns the view's current file. It may change between reads, which is safe because a rebuilt file
+ * gives the same results.
+ * @param onFailed converts an error from a read into the error to throw
  */
 export function tablesAt<T extends Tables>(
   view: View<T>,
@@ -64,7 +68,7 @@ export function tablesAt<T extends Tables>(
   reader: () => ViewReader,
   onFailed: (error: unknown) => unknown = (error) => error,
 ): ReaderOf<T> {
-  const guarded = <R>(read: () => R): R => {
+  const withErrorMapping = <R>(read: () => R): R => {
     try {
       return read();
     } catch (error) {
@@ -74,27 +78,29 @@ export function tablesAt<T extends Tables>(
   const tables = Object.keys(view.tables).map((name): [string, FactsReader<Columns>] => [
     name,
     {
-      get: (key) => guarded(() => reader().table(name).get(position, key)),
-      list: (options: ListOptions<Columns> = {}) => guarded(() => reader().table(name).list(position, options)),
-      find: (options: FindOptions<Columns>) => guarded(() => reader().table(name).find(position, options)),
-      count: (where) => guarded(() => reader().table(name).count(position, where)),
+      get: (key) => withErrorMapping(() => reader().table(name).get(position, key)),
+      list: (options: ListOptions<Columns> = {}) =>
+        withErrorMapping(() => reader().table(name).list(position, options)),
+      find: (options: FindOptions<Columns>) => withErrorMapping(() => reader().table(name).find(position, options)),
+      count: (where) => withErrorMapping(() => reader().table(name).count(position, where)),
       // Each page uses the current file, because a rebuild may swap the file during a scan.
       *scan(where, after) {
         for (
           let from: number | undefined =
-            after === undefined ? 0 : guarded(() => reader().table(name).idAfter(position, after));
+            after === undefined ? 0 : withErrorMapping(() => reader().table(name).idAfter(position, after));
           from !== undefined;
         ) {
           const at: number = from;
-          const { rows, next }: Scanned = guarded(() => reader().table(name).scan(position, where, at));
+          const { rows, next }: Scanned = withErrorMapping(() => reader().table(name).scan(position, where, at));
           yield* rows;
           from = next;
         }
       },
-      first: (column, upTo, limit = FIRST) => guarded(() => reader().table(name).first(position, column, upTo, limit)),
+      first: (column, upTo, limit = FIRST) =>
+        withErrorMapping(() => reader().table(name).first(position, column, upTo, limit)),
       seeker(where, order) {
-        const seek = guarded(() => (reader().table(name) as FactReader).seeker(position, where, order));
-        return (from) => guarded(() => seek(from));
+        const seek = withErrorMapping(() => (reader().table(name) as FactReader).seeker(position, where, order));
+        return (from) => withErrorMapping(() => seek(from));
       },
     },
   ]);

@@ -45,7 +45,10 @@ type HandoverResult = 'serving' | { readonly unusable: string } | { readonly pau
 const SHORT_LOG_EVENTS = 2_000;
 /** The delay before retrying a failed build of a missing view, in ms. */
 const RETRY_BUILD = 5_000;
-/** Nothing outlives a batch, so a larger young generation would only waste memory. */
+/**
+ * Memory limits for the projection worker. Its objects live for only one batch, so a larger young generation would
+ * waste memory.
+ */
 const LIMITS = { maxYoungGenerationSizeMb: 12 };
 const CLOSING = 'the views are closing';
 
@@ -83,20 +86,20 @@ export class ViewSupervisor {
     this.worker = this.startWorker();
     this.following = followWithRetry(parts.log, head, (events) => {
       const last = events.at(-1);
-      if (last) this.pace.grown(last.position);
+      if (last) this.pace.noteNewHead(last.position);
     });
-    this.opened = this.open(head);
+    this.opened = this.openAllViews(head);
   }
 
-  named(name: string): ServingView {
+  getServingView(name: string): ServingView {
     const serving = this.serving.get(name);
     if (!serving) throw new Error(`there is no view ${name}`);
     return serving;
   }
 
   /** Resolves to true once the view reaches the position, or to false if it stops or `ms` pass. */
-  reached(serving: ServingView, position: number, ms: number): Promise<boolean> {
-    return this.pace.hurried(serving.reached(position, ms));
+  waitForView(serving: ServingView, position: number, ms: number): Promise<boolean> {
+    return this.pace.withoutBatching(serving.waitForPosition(position, ms));
   }
 
   /** Resolves once no build is running. */
@@ -112,7 +115,7 @@ export class ViewSupervisor {
     names: readonly string[] = [...this.serving.keys()],
     onProgress?: (progress: BuildProgress) => void,
   ): Promise<void> {
-    const chosen = names.map((name) => this.named(name));
+    const chosen = names.map((name) => this.getServingView(name));
     const built = this.builds.then(async () => {
       const failures = await this.build(chosen, onProgress);
       if (failures.length > 0) throw new RebuildFailed(failures);
@@ -126,8 +129,8 @@ export class ViewSupervisor {
     const { view, path } = serving;
     if (path === undefined || this.condemned.get(view.name) === path) return;
     this.condemned.set(view.name, path);
-    this.fail(view.name, reason, false);
-    this.keepBuilding([serving]);
+    this.markViewFailed(view.name, reason, false);
+    this.buildWithRetries([serving]);
   }
 
   /** Stops any build, lets the worker save its checkpoints, and closes. */
@@ -162,7 +165,7 @@ export class ViewSupervisor {
     worker.on('error', (error) => {
       // The worker crashed, from an engine bug or a registry that cannot be loaded. Mark every view as failed.
       this.trouble = { reason: `the projection has ended: ${error.message}`, lasting: true };
-      for (const { view } of this.serving.values()) this.fail(view.name, this.trouble.reason, true);
+      for (const { view } of this.serving.values()) this.markViewFailed(view.name, this.trouble.reason, true);
       for (const { settle } of this.given.values()) settle({ paused: this.trouble.reason });
     });
     return worker;
@@ -172,36 +175,36 @@ export class ViewSupervisor {
     this.worker.postMessage(message);
   }
 
-  private async open(head: number): Promise<void> {
+  private async openAllViews(head: number): Promise<void> {
     const missing: ServingView[] = [];
     const names = new Set(this.serving.keys());
     await Promise.all(
       [...names].map(async (name) => {
-        const serving = this.named(name);
+        const serving = this.getServingView(name);
         const own = this.directory.filesOf(name).filter(({ version }) => version === serving.view.version);
         for (const { path } of own) {
-          if (serving.isOwn || serving.reason !== undefined) break;
+          if (serving.servesCurrentVersion || serving.reason !== undefined) break;
           const given = await this.handToWorker(name, path, 'adopt');
           if (given !== 'serving' && 'unusable' in given) this.directory.remove(path);
         }
-        if (serving.isOwn || serving.reason !== undefined) this.removeOtherFiles(serving);
+        if (serving.servesCurrentVersion || serving.reason !== undefined) this.removeOtherFiles(serving);
         else missing.push(serving);
       }),
     );
     if (missing.length === 0) return;
     if (head <= SHORT_LOG_EVENTS) {
       await Promise.all(
-        missing.map((serving) => this.handToWorker(serving.view.name, this.newPath(serving), 'create')),
+        missing.map((serving) => this.handToWorker(serving.view.name, this.nextBuildPath(serving), 'create')),
       );
       for (const serving of missing) this.removeOtherFiles(serving);
       return;
     }
-    for (const serving of missing) this.serveOlder(serving);
-    this.keepBuilding(missing);
+    for (const serving of missing) this.serveOlderVersion(serving);
+    this.buildWithRetries(missing);
   }
 
   /** Serves reads from an older version's file, if one is compatible, until the new one is built. */
-  private serveOlder(serving: ServingView): void {
+  private serveOlderVersion(serving: ServingView): void {
     for (const { path } of this.directory.filesOf(serving.view.name)) {
       try {
         serving.serve(path, undefined, this.parts.log);
@@ -213,19 +216,19 @@ export class ViewSupervisor {
   }
 
   /** Builds missing views, and retries until they succeed or fail because of a bug. */
-  private keepBuilding(missing: readonly ServingView[]): void {
+  private buildWithRetries(missing: readonly ServingView[]): void {
     this.builds = this.builds.then(async () => {
       if (this.closing) return;
       const failures = await this.build(missing);
       if (failures.length === 0 || this.closing) return;
-      for (const { view, reason, lasting = false } of failures) this.fail(view, reason, lasting);
+      for (const { view, reason, lasting = false } of failures) this.markViewFailed(view, reason, lasting);
       const again = missing.filter(({ view }) =>
         failures.some((failed) => failed.view === view.name && !failed.lasting),
       );
       if (again.length === 0) return;
       const timer = setTimeout(() => {
         this.timers.delete(timer);
-        this.keepBuilding(again);
+        this.buildWithRetries(again);
       }, RETRY_BUILD);
       this.timers.add(timer);
     });
@@ -236,7 +239,7 @@ export class ViewSupervisor {
     onProgress?: (progress: BuildProgress) => void,
   ): Promise<FailedBuild[]> {
     if (this.closing) return chosen.map(({ view }) => ({ view: view.name, reason: CLOSING }));
-    const requests = chosen.map((serving) => ({ view: serving.view.name, path: this.newPath(serving) }));
+    const requests = chosen.map((serving) => ({ view: serving.view.name, path: this.nextBuildPath(serving) }));
     const { log, registry, registryUrl } = this.parts;
     this.building = startBuild(
       { log, logFile: log.location.file, registry, registryUrl, coresLeft: 1, requests },
@@ -253,7 +256,7 @@ export class ViewSupervisor {
         continue;
       }
       const given = await this.handToWorker(view, outcome.path, 'adopt');
-      if (given === 'serving') this.removeOtherFiles(this.named(view));
+      if (given === 'serving') this.removeOtherFiles(this.getServingView(view));
       else failures.push({ view, reason: 'paused' in given ? given.paused : given.unusable });
     }
     this.building = undefined;
@@ -282,13 +285,13 @@ export class ViewSupervisor {
   private handleMessage(message: FromProjection): void {
     switch (message.kind) {
       case 'applied':
-        for (const serving of this.serving.values()) serving.advanced();
+        for (const serving of this.serving.values()) serving.releaseWaitingReads();
         return;
       case 'serving':
         this.swapIn(message);
         return;
       case 'unusable':
-        this.discard(message, message.reason);
+        this.discardFile(message, message.reason);
         return;
       case 'failed':
         // If the failed file is a rebuild of a live view, only the rebuild fails.
@@ -296,7 +299,7 @@ export class ViewSupervisor {
         this.given.get(message.path)?.settle({ paused: message.reason });
         return;
       case 'recovered':
-        this.named(message.view).recover();
+        this.getServingView(message.view).recover();
         return;
       case 'log-trouble':
         this.trouble =
@@ -306,39 +309,42 @@ export class ViewSupervisor {
     }
   }
 
-  /** A projection error may come from a damaged file or from a bug. One rebuild shows which. */
+  /**
+   * Marks a view as failed. If its projection threw, the view is also rebuilt once: that fixes a damaged file, whereas
+   * a bug will fail again.
+   */
   private handleViewFailure({ view, path, reason, lasting }: Extract<FromProjection, { kind: 'failed' }>): void {
-    this.fail(view, reason, lasting);
+    this.markViewFailed(view, reason, lasting);
     if (!lasting || this.condemned.get(view) === path) return;
     this.condemned.set(view, path);
-    this.builds = this.builds.then(() => this.build([this.named(view)]));
+    this.builds = this.builds.then(() => this.build([this.getServingView(view)]));
   }
 
   /** Discards an unusable file. If it was already in use, rebuilds the view. */
-  private discard({ view, path, slot }: OpenedFile, reason: string): void {
+  private discardFile({ view, path, slot }: OpenedFile, reason: string): void {
     const given = this.given.get(path);
     if (given) {
       given.settle({ unusable: reason });
       return;
     }
     this.freeSlots.push(slot);
-    const serving = this.named(view);
+    const serving = this.getServingView(view);
     const broken = this.hasNoOtherFile({ view, path });
-    serving.leave(path);
+    serving.stopReadingFrom(path);
     this.directory.remove(path);
     if (!broken) return;
-    this.fail(view, reason, false);
-    this.keepBuilding([serving]);
+    this.markViewFailed(view, reason, false);
+    this.buildWithRetries([serving]);
   }
 
   /** Whether the view has no other current file to serve reads from. */
   private hasNoOtherFile({ view, path }: Pick<OpenedFile, 'view' | 'path'>): boolean {
-    const serving = this.named(view);
-    return serving.path === path || !serving.isOwn;
+    const serving = this.getServingView(view);
+    return serving.path === path || !serving.servesCurrentVersion;
   }
 
   private swapIn({ view, path, slot }: OpenedFile): void {
-    const serving = this.named(view);
+    const serving = this.getServingView(view);
     const before = serving.slot;
     try {
       serving.serve(path, slot, this.parts.log);
@@ -346,23 +352,23 @@ export class ViewSupervisor {
       this.given.get(path)?.settle('serving');
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      this.fail(view, reason, false);
+      this.markViewFailed(view, reason, false);
       this.given.get(path)?.settle({ paused: reason });
     }
   }
 
-  private fail(view: string, reason: string, lasting: boolean): void {
-    const serving = this.named(view);
+  private markViewFailed(view: string, reason: string, lasting: boolean): void {
+    const serving = this.getServingView(view);
     serving.fail(reason, lasting);
     this.parts.onFailed?.(view, reason);
   }
 
-  private newPath({ view }: ServingView): string {
-    return this.directory.newFile(view.name, view.version).path;
+  private nextBuildPath({ view }: ServingView): string {
+    return this.directory.nextFileName(view.name, view.version).path;
   }
 
   private removeOtherFiles(serving: ServingView): void {
-    if (!serving.isOwn) return;
+    if (!serving.servesCurrentVersion) return;
     for (const { path } of this.directory.filesOf(serving.view.name))
       if (path !== serving.path) this.directory.remove(path);
   }

@@ -98,6 +98,9 @@ export class ViewWriter {
   }
 }
 
-/** Avoids `instanceof`, because errors from built-in modules may belong to another realm. */
+/**
+ * Whether an error came from SQLite. It checks the code instead of using `instanceof`, because errors from built-in
+ * modules may belong to another realm.
+ */
 export const isSqliteError = (error: unknown): error is Error & { errcode: number } =>
   typeof error === 'object' && error !== null && 'code' in error && error.code === 'ERR_SQLITE_ERROR';

@@ -4,10 +4,10 @@ import write, { type Cell } from 'write-excel-file/node';
 import type { Worksheet } from './write-workbook.ts';
 
 /**
- * The library looks texts up in a plain object, so one such as `constructor` corrupts the file. Appending NUL avoids
- * that, and the library then strips it because XML cannot hold it.
+ * Works around a library bug: it looks texts up in a plain object, so a cell that says `constructor` corrupts the file.
+ * Appending NUL avoids the clash, and the library strips the NUL again because XML cannot hold it.
  */
-const safeText = (text: string): string => (text in Object.prototype ? `${text}\0` : text);
+const escapeInheritedName = (text: string): string => (text in Object.prototype ? `${text}\0` : text);
 
 const { title, columns, rows } = workerData as Worksheet;
 
@@ -16,7 +16,10 @@ const cells = rows.map((row) =>
   row.map((value, index): Cell => {
     if (value === null) return null;
     const format = columns[index]?.format;
-    return { value: typeof value === 'string' ? safeText(value) : value, ...(format !== undefined && { format }) };
+    return {
+      value: typeof value === 'string' ? escapeInheritedName(value) : value,
+      ...(format !== undefined && { format }),
+    };
   }),
 );
 const file = write([headings, ...cells], {

@@ -4,12 +4,12 @@ import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
 export interface Worksheet {
-  /** At most 31 characters. */
+  /** The sheet's name, at most 31 characters long. */
   readonly title: string;
   readonly columns: readonly {
     readonly heading: string;
     readonly align: 'left' | 'right';
-    /** In characters. */
+    /** The column's width, in characters. */
     readonly width: number;
     /** Excel's number format. Dates need one. */
     readonly format: string | undefined;

@@ -1,6 +1,6 @@
 // The page where readers choose who votes for them: on one proposal, on a topic, or on everything.
 import { Controller } from '@nestjs/common';
-import { delegationsOf, delegationsView, findVisibleProposal, proposalIn, protocolStatusView } from '#governance';
+import { delegationsOf, delegationsView, findVisibleProposal, proposalOfScope, protocolStatusView } from '#governance';
 import { GiveDelegation, RevokeDelegation } from '../delegation.commands.ts';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { areManyMembers, searchMembers } from '#web/kit/members.ts';
@@ -22,7 +22,7 @@ export class DelegationPages {
     const { viewer, query, refused } = visit;
     const [tables, governance] = [await visit.read(delegationsView), await visit.read(protocolStatusView)];
     const titleOf = (id: string): string | undefined => findVisibleProposal(governance, viewer, id)?.title;
-    const asked = query['proposal'] ?? proposalIn(refused?.typed.get('scope') ?? '');
+    const asked = query['proposal'] ?? proposalOfScope(refused?.typed.get('scope') ?? '');
     const areMany = viewer.member && areManyMembers(visit);
     const members = viewer.member && (!areMany || query['member']) ? await searchMembers(visit, query['member']) : [];
     const seen = {

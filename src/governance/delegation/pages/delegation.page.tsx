@@ -2,7 +2,7 @@ import type { DelegationShown } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
-import { scopeInWords } from '#web/kit/scope.ts';
+import { describeDelegationScope } from '#web/kit/scope.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -18,7 +18,7 @@ export interface DelegationPageProps {
 }
 
 const describeScope = ({ visit, titleOf }: Pick<DelegationPageProps, 'visit' | 'titleOf'>, scope: string): string =>
-  scopeInWords(visit, scope, titleOf);
+  describeDelegationScope(visit, scope, titleOf);
 
 function DelegationList(seen: DelegationPageProps) {
   const { visit, rows } = seen;

@@ -6,7 +6,7 @@ import {
   findAmendment,
   findVisibleProposal,
   protocolStatusView,
-  revisionFor,
+  findVisibleRevision,
   textsView,
 } from '#governance';
 import { AcceptAmendment, RejectAmendment, WithdrawAmendment } from '../amendment.commands.ts';
@@ -41,7 +41,7 @@ export class AmendmentPages {
     ]);
     const row = findVisibleProposal(tables, viewer, proposal);
     const amendment = findAmendment(amendments, tables, this.secrets, { proposal, amendment: id });
-    const before = amendment && revisionFor(texts, viewer, proposal, amendment.against);
+    const before = amendment && findVisibleRevision(texts, viewer, proposal, amendment.against);
     if (!row || !amendment || !before) notFound('amendment', id);
     return this.pages.show(visit, {
       title: row.title,

@@ -53,7 +53,7 @@ interface AmendmentListProps {
 }
 
 /** The list of amendments on a proposal's page, with their authors and states. */
-export function Amendments({ visit, row, amendments, possible, next }: AmendmentListProps) {
+export function AmendmentsSection({ visit, row, amendments, possible, next }: AmendmentListProps) {
   const {
     words: {
       decisions: { amendments: words },
@@ -118,22 +118,23 @@ const barrierReasonsOf = (measure: unknown): string =>
     .flatMap((way) => (way.kind === 'raise-barrier' ? way.reasons : []))
     .join('\n');
 
-function Changes({ visit, tables, amendment, before }: AmendmentPageProps) {
+function AmendmentChanges({ visit, tables, amendment, before }: AmendmentPageProps) {
   const {
     words: {
       decisions: { amendments: words, proposing },
     },
   } = visit;
-  const does = (measure: unknown): string => describeMeasureEffects(visit, measure as Measure, tables).join('\n');
-  const ballot = (privacy: string | null): string =>
+  const describeEffects = (measure: unknown): string =>
+    describeMeasureEffects(visit, measure as Measure, tables).join('\n');
+  const describePrivacy = (privacy: string | null): string =>
     Object.entries(words.privacy).find(([kind]) => kind === privacy)?.[1] ?? '';
   const parts = [
     [proposing.title, before.title, amendment.title],
     [proposing.why, before.prose, amendment.prose],
-    [words.does, does(before.measure), does(amendment.measure)],
+    [words.does, describeEffects(before.measure), describeEffects(amendment.measure)],
     [proposing.measures.reasons.label, barrierReasonsOf(before.measure), barrierReasonsOf(amendment.measure)],
     [words.topic, before.topic ?? '', amendment.topic ?? ''],
-    [visit.words.charter.rules.privacy, ballot(before.privacy), ballot(amendment.privacy)],
+    [visit.words.charter.rules.privacy, describePrivacy(before.privacy), describePrivacy(amendment.privacy)],
   ] as const;
   const shown = parts.filter(([, from, to]) => from !== to);
   const isMore = !isDeepStrictEqual(votingSettingsOf(before), votingSettingsOf(amendment));
@@ -222,7 +223,7 @@ export function AmendmentPage(seen: AmendmentPageProps) {
           <AmendmentActions {...seen} />
         </div>
         <div>
-          <Changes {...seen} />
+          <AmendmentChanges {...seen} />
         </div>
       </div>
     </>

@@ -19,7 +19,7 @@ interface Props<C = CommentShown> {
   readonly one: C;
 }
 
-const pathOf = ({ proposal, key }: CommentShown): string => `/proposals/${proposal}/comments/${key}`;
+const commentPathOf = ({ proposal, key }: CommentShown): string => `/proposals/${proposal}/comments/${key}`;
 const isHidden = ({ state }: CommentShown): boolean => HIDDEN_COMMENT_STATES.includes(state as CommentState);
 
 const LINKS = [
@@ -53,7 +53,7 @@ function CommentActionLinks({ possible, visit, one }: Props & { readonly possibl
   return links.length === 0 ? null : (
     <p class="comment-links">
       {links.map(([act, to]) => (
-        <a href={pathOf(one) + to}>{visit.words.decisions.moderation.links[act]}</a>
+        <a href={commentPathOf(one) + to}>{visit.words.decisions.moderation.links[act]}</a>
       ))}
     </p>
   );
@@ -68,7 +68,7 @@ function CommentText({ visit, one }: Props) {
       {state === 'withdrawn' && <p class="soft">{withdrawn}</p>}
       {isHidden(one) && (
         <p class="soft">
-          {moderation.hiddenBy({ name: visit.nameFirst(hiddenBy ?? ''), reason: reason ?? '' })}
+          {moderation.hiddenBy({ name: visit.capitalisedName(hiddenBy ?? ''), reason: reason ?? '' })}
           {text !== null && ` ${moderation.confidential}`}
         </p>
       )}
@@ -82,9 +82,9 @@ export function CommentListItem(props: Props) {
   const { visit, one } = props;
   return (
     <>
-      <b>{visit.nameFirst(one.author)}</b>
+      <b>{visit.capitalisedName(one.author)}</b>
       <span>
-        <a href={visit.to(pathOf(one))}>{visit.say.dayAndTime(one.madeAt)}</a>
+        <a href={visit.to(commentPathOf(one))}>{visit.say.dayAndTime(one.madeAt)}</a>
         {one.editedAt !== null && `, ${visit.words.decisions.moderation.edited}`}
       </span>
       <CommentText {...props} />
@@ -93,7 +93,7 @@ export function CommentListItem(props: Props) {
   );
 }
 
-function Appeal(props: Props) {
+function AppealSection(props: Props) {
   const { visit, one } = props;
   const { moderation } = visit.words.decisions;
   const { state, appeal, decidedBy, decisionReason } = one;
@@ -105,12 +105,14 @@ function Appeal(props: Props) {
       <p>
         {state === 'appealed'
           ? moderation.appealed
-          : moderation[state]({ name: visit.nameFirst(decidedBy ?? ''), reason: decisionReason ?? '' })}
+          : moderation[state]({ name: visit.capitalisedName(decidedBy ?? ''), reason: decisionReason ?? '' })}
       </p>
       {mayDecide && (
         <div class="acts">
           {(['restore', 'uphold'] as const).map((decision) => (
-            <ButtonLink href={`${pathOf(one)}/appeal-decision/${decision}`}>{moderation[decision].submit}</ButtonLink>
+            <ButtonLink href={`${commentPathOf(one)}/appeal-decision/${decision}`}>
+              {moderation[decision].submit}
+            </ButtonLink>
           ))}
         </div>
       )}
@@ -136,7 +138,7 @@ export function CommentPage(props: Props<CommentWithHistory>) {
         <CommentText {...props} />
         <CommentActionLinks {...props} possible={{ ...availableCommentActions(props), decide: false }} />
       </section>
-      <Appeal {...props} />
+      <AppealSection {...props} />
       {earlier.length > 0 && (
         <Section title={moderation.earlier}>
           <ol class="news">
@@ -147,7 +149,7 @@ export function CommentPage(props: Props<CommentWithHistory>) {
               </li>
             ))}
           </ol>
-          <Pager visit={visit} next={next} path={pathOf(one)} param="after" label={moderation.more} inline />
+          <Pager visit={visit} next={next} path={commentPathOf(one)} param="after" label={moderation.more} inline />
         </Section>
       )}
     </div>

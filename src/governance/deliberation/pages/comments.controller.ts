@@ -15,7 +15,7 @@ import type { Visit } from '#web/visit.ts';
 import { CommentPage } from './comment.page.tsx';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 
-const pageAfter = (after: string | undefined) => ({ limit: 100, ...(after === undefined ? {} : { after }) });
+const pageOptionsAfter = (after: string | undefined) => ({ limit: 100, ...(after === undefined ? {} : { after }) });
 
 /**
  * Loads comments. Access depends on a comment's current state, even on a page about the past. Every reading of a hidden
@@ -28,21 +28,22 @@ export class CommentReader {
     private readonly disclosures: Disclosures,
   ) {}
 
-  async all(visit: Visit, proposal: string) {
-    const read = await this.read(visit);
-    const page = listComments(read, proposal, pageAfter(visit.query['comments']));
+  async loadPage(visit: Visit, proposal: string) {
+    const read = await this.readTables(visit);
+    const page = listComments(read, proposal, pageOptionsAfter(visit.query['comments']));
     await this.disclosures.record(visit.viewer, 'comment', authorsOfRestrictedText(read, page.rows));
     return page;
   }
 
-  async one(visit: Visit, proposal: string, id: string) {
-    const read = await this.read(visit);
-    const one = findCommentWithHistory(read, proposal, id, pageAfter(visit.query['after'])) ?? notFound('comment', id);
+  async loadWithHistory(visit: Visit, proposal: string, id: string) {
+    const read = await this.readTables(visit);
+    const one =
+      findCommentWithHistory(read, proposal, id, pageOptionsAfter(visit.query['after'])) ?? notFound('comment', id);
     await this.disclosures.record(visit.viewer, 'comment', authorsOfRestrictedText(read, [one]));
     return one;
   }
 
-  private async read(visit: Visit): Promise<CommentsRead> {
+  private async readTables(visit: Visit): Promise<CommentsRead> {
     const asked = await visit.read(commentsView);
     const now = visit.isPast ? (await this.views.read(commentsView)).tables : asked;
     return { asked, now, viewer: visit.viewer, secrets: visit };
@@ -59,7 +60,7 @@ export class CommentPages {
   @Page(':comment')
   async one(@Visiting() visit: Visit): Promise<Html> {
     const { row } = await loadProposalSubject(visit);
-    const one = await this.comments.one(visit, row.key, visit.params['comment'] ?? '');
+    const one = await this.comments.loadWithHistory(visit, row.key, visit.params['comment'] ?? '');
     return this.pages.show(visit, {
       title: visit.words.decisions.moderation.title({ name: visit.name(one.author) }),
       section: 'decisions',

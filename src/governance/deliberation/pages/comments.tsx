@@ -18,14 +18,14 @@ function groupIntoThreads(rows: readonly CommentShown[]): CommentThread[] {
     .map((row) => ({ ...row, answers: rows.filter(({ key }) => key !== row.key && firstOf.get(key) === row.key) }));
 }
 
-export function Comments({ visit, seen: { row, comments, moreComments, possible } }: ProposalProps) {
+export function CommentsSection({ visit, seen: { row, comments, moreComments, possible } }: ProposalProps) {
   const {
     words: { decisions },
     isPast,
   } = visit;
   const action = `/proposals/${row.key}/comments`;
   const mayComment = possible.comment && !isPast;
-  // If a reply was refused, show its form again under the comment it answers.
+  // If the server refused a reply, show the reply form again under the parent comment.
   const typed = visit.refused?.typed;
   const answered = comments.find(({ key }) => key === typed?.get('replyTo'))?.key;
   if (comments.length === 0 && !mayComment) return null;

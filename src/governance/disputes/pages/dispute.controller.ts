@@ -70,7 +70,9 @@ export class DisputePages {
     return this.forms.choose(command, acting, `/proposals/${command.proposal}/disputes/${command.dispute}`);
   }
 
-  /** Returns undefined for non-members, because only members may read ballots. */
+  /**
+   * Recounts the vote as of a log position. Returns undefined for non-members, because only members may read ballots.
+   */
   private async recountAt({ viewer }: Visit, proposal: string, asOf: number): Promise<Recount | undefined> {
     if (!viewer.member || viewer.person === undefined) return undefined;
     const asked = { proposal, under: {}, key: this.secrets.key(BALLOTS_KEY) };

@@ -22,7 +22,7 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { HistoryLines } from '#history/record/pages/histories.ts';
-import { History } from '#history/record/pages/history.tsx';
+import { HistorySection } from '#history/record/pages/history.tsx';
 import type { Visit } from '#web/visit.ts';
 import { disputePathOf, remedyOutcomeOf, type DisputeStage } from './dispute.ts';
 
@@ -31,7 +31,7 @@ interface DisputePageProps {
   readonly vote: ProposalRow;
   readonly dispute: DisputeShown;
   readonly stage: DisputeStage;
-  /** The log position at which the dispute was opened. `disputed` is the proposal as of that position. */
+  /** The log position at which the dispute was opened. */
   readonly opened: number;
   readonly disputed: ProposalRow;
   readonly recount: Recount | undefined;
@@ -41,15 +41,15 @@ interface DisputePageProps {
   readonly history: HistoryLines;
 }
 
-const panelOf = ({ lot }: DisputeShown) => lot as Panel | null;
+const drawnPanelOf = ({ lot }: DisputeShown) => lot as Panel | null;
 const opinionsOf = ({ opinions }: DisputeShown) => opinions as readonly Opinion[];
 const isBeingHeard = ({ visit, stage, dispute }: DisputePageProps): boolean =>
   !visit.isPast && stage === 'open' && visit.now < dispute.until;
 const isReaderOnPanel = ({ visit: { viewer }, dispute }: DisputePageProps): boolean =>
-  panelOf(dispute)?.arbiters.some((one) => one === viewer.person) ?? false;
+  drawnPanelOf(dispute)?.arbiters.some((one) => one === viewer.person) ?? false;
 
 function mayRule(seen: DisputePageProps): boolean {
-  const office = panelOf(seen.dispute)?.office ?? 'arbiter';
+  const office = drawnPanelOf(seen.dispute)?.office ?? 'arbiter';
   return isBeingHeard(seen) && isReaderOnPanel(seen) && seen.visit.viewer.roles.includes(office);
 }
 
@@ -65,7 +65,7 @@ function DisputeStatus({ visit, vote, dispute, disputed, stage }: DisputePagePro
         <b>{words.stage[stage].heading}</b>
       </h1>
       <p class="big">
-        {stage === 'open' && `${words.deadline({ until: visit.deadline(dispute.until) })} `}
+        {stage === 'open' && `${words.deadline({ until: visit.formatDeadline(dispute.until) })} `}
         {next}
       </p>
       {stage === 'open' && vote.state === 'contestable' && <p>{words.waits}</p>}
@@ -80,12 +80,12 @@ function DisputeStatus({ visit, vote, dispute, disputed, stage }: DisputePagePro
 
 type ClaimSummary = Pick<DisputeShown, 'by' | 'openedAt' | 'affected' | 'reasons'>;
 
-function Claim({ visit, claim }: { readonly visit: Visit; readonly claim: ClaimSummary }) {
+function ClaimEntry({ visit, claim }: { readonly visit: Visit; readonly claim: ClaimSummary }) {
   const { words, say } = visit;
   return (
     <div class="dispute-voice">
       <p>
-        <b>{visit.nameFirst(claim.by)}</b> <span class="soft">{say.dayAndTime(claim.openedAt)}</span>
+        <b>{visit.capitalisedName(claim.by)}</b> <span class="soft">{say.dayAndTime(claim.openedAt)}</span>
       </p>
       <UserText>{claim.reasons ?? words.disputes.erased}</UserText>
       <p class="soft">{words.disputes.affected({ count: claim.affected, formatted: say.number(claim.affected) })}</p>
@@ -93,14 +93,14 @@ function Claim({ visit, claim }: { readonly visit: Visit; readonly claim: ClaimS
   );
 }
 
-function Complaint(seen: DisputePageProps) {
+function ComplaintSection(seen: DisputePageProps) {
   const { visit, vote, dispute, joined, own } = seen;
   const { disputes: words } = visit.words;
   const { member } = visit.viewer;
   const mine = own && disputePathOf(own) === disputePathOf(dispute) ? own : undefined;
   if (!member && !mine) return null;
-  const opened = (claim: DisputeRow): ClaimSummary => ({ ...claim, reasons: visit.open(claim.reasons) ?? null });
-  const claims = member ? [dispute, ...joined.rows.map(opened)] : mine ? [opened(mine)] : [];
+  const decryptClaim = (claim: DisputeRow): ClaimSummary => ({ ...claim, reasons: visit.open(claim.reasons) ?? null });
+  const claims = member ? [dispute, ...joined.rows.map(decryptClaim)] : mine ? [decryptClaim(mine)] : [];
   const mayJoin = isBeingHeard(seen) && !own && !isReaderOnPanel(seen) && disputableUntil(visit, vote) !== null;
   return (
     <Section title={words.complaint}>
@@ -109,7 +109,7 @@ function Complaint(seen: DisputePageProps) {
         {words.asks[dispute.remedy as Remedy]}
       </p>
       {claims.map((claim) => (
-        <Claim visit={visit} claim={claim} />
+        <ClaimEntry visit={visit} claim={claim} />
       ))}
       <p class="foot">
         {member && (
@@ -168,9 +168,9 @@ function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: Disp
   );
 }
 
-function Arbiters({ visit, dispute, stage }: DisputePageProps) {
+function ArbitersSection({ visit, dispute, stage }: DisputePageProps) {
   const { disputes: words } = visit.words;
-  const panel = panelOf(dispute);
+  const panel = drawnPanelOf(dispute);
   if (panel?.arbiters.length === 0) return null;
   return (
     <Section title={words.arbiters}>
@@ -185,7 +185,7 @@ function Arbiters({ visit, dispute, stage }: DisputePageProps) {
         return (
           <div class="dispute-voice">
             <p>
-              <b>{visit.nameFirst(arbiter)}</b> {opinion ? words.finds[opinion.finding] : silent}
+              <b>{visit.capitalisedName(arbiter)}</b> {opinion ? words.finds[opinion.finding] : silent}
             </p>
             {opinion && <UserText>{opinion.reasons}</UserText>}
             {opinion && <p class="soft">{visit.say.dayAndTime(opinion.at)}</p>}
@@ -252,17 +252,17 @@ export function DisputePage(seen: DisputePageProps) {
       )}
       <div class="two">
         <div>
-          <Complaint {...seen} />
+          <ComplaintSection {...seen} />
           <DisputedCount {...seen} />
         </div>
         <div>
-          {member && <Arbiters {...seen} />}
-          {/* A refused form is shown again even after the ruling, so that the arbiter's text is not lost. */}
+          {member && <ArbitersSection {...seen} />}
+          {/* If the server refused the arbiter's opinion, show the form again even after the ruling, so that their text is not lost. */}
           {(mayRule(seen) || (member && visit.refused)) && <OpinionForm {...seen} />}
           <CaseFileLink visit={visit} kind="vote" id={vote.key} />
         </div>
       </div>
-      <History visit={visit} history={seen.history} />
+      <HistorySection visit={visit} history={seen.history} />
     </>
   );
 }

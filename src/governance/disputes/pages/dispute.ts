@@ -20,7 +20,10 @@ import type { Words } from '#web/words';
 
 type Claim = Pick<DisputeRow, 'key' | 'proposal' | 'heardIn'>;
 
-/** A claim that joined a dispute is shown on that dispute's page. */
+/**
+ * The path of a dispute's page. A claim that joined another dispute has no page of its own, so it gets that dispute's
+ * path.
+ */
 export const disputePathOf = ({ proposal, key, heardIn }: Claim): string =>
   `/proposals/${proposal}/disputes/${heardIn ?? key}`;
 

@@ -1,4 +1,4 @@
-// Tells those who disputed a vote how their dispute ended.
+// Tells the people who disputed a vote how their dispute ended.
 import { disputesView, findVisibleProposal, protocolStatusView } from '#governance';
 import { after } from '#kernel';
 import type { Task } from '#personal/my-page';

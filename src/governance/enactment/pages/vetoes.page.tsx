@@ -5,7 +5,7 @@ import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { Visit } from '#web/visit.ts';
 
-export function Vetoes({ visit, row }: { readonly visit: Visit; readonly row: ProposalRow }) {
+export function VetoesSection({ visit, row }: { readonly visit: Visit; readonly row: ProposalRow }) {
   const {
     viewer,
     words: { guardians },
@@ -26,12 +26,12 @@ export function Vetoes({ visit, row }: { readonly visit: Visit; readonly row: Pr
             <b>{guardians.veto.fields.ground.options[ground]}</b>
           </p>
           <UserText>{reasons}</UserText>
-          <p class="soft">{guardians.vetoedBy({ name: visit.name(guardian), when: visit.when(at) })}</p>
+          <p class="soft">{guardians.vetoedBy({ name: visit.name(guardian), when: visit.formatDayAndTime(at) })}</p>
         </>
       ))}
       {mayVeto && (
         <>
-          <p>{guardians.vetoUntil({ deadline: visit.deadline(until) })}</p>
+          <p>{guardians.vetoUntil({ deadline: visit.formatDeadline(until) })}</p>
           <div class="acts">
             <ButtonLink variant="secondary" href={`/proposals/${row.key}/veto`}>
               {guardians.veto.title}

@@ -29,7 +29,7 @@ export class ClaimPages {
     private readonly disclosures: Disclosures,
   ) {}
 
-  /** @throws Rejection StewardRequired */
+  /** Lists the claims in the proposal's current vote. @throws Rejection StewardRequired */
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, params, open, words } = visit;

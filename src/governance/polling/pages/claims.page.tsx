@@ -16,7 +16,7 @@ export interface ClaimOnPage {
   readonly mayFind: boolean;
 }
 
-function Claim({
+function ClaimSection({
   visit,
   proposal,
   claim,
@@ -41,7 +41,7 @@ function Claim({
     <Section class={showsForm ? 'yours' : undefined} title={visit.name(voter)}>
       <UserText>{grounds === undefined ? words.lost : people.said({ text: grounds })}</UserText>
       <p class="soft">
-        {words.voted({ when: visit.when(castAt) })}. {words.state[state]}
+        {words.voted({ when: visit.formatDayAndTime(castAt) })}. {words.state[state]}
       </p>
       {findings.length > 0 && (
         <ul class="news">
@@ -89,12 +89,12 @@ export function ClaimsPage({
       </h1>
       {claims.length > 0 && (
         <p class="big">
-          {words.how} {canvassUntil !== null && words.until({ when: visit.deadline(canvassUntil) })}
+          {words.how} {canvassUntil !== null && words.until({ when: visit.formatDeadline(canvassUntil) })}
         </p>
       )}
       <div class="lead slim">
         {claims.map((claim) => (
-          <Claim visit={visit} proposal={key} claim={claim} />
+          <ClaimSection visit={visit} proposal={key} claim={claim} />
         ))}
       </div>
     </>

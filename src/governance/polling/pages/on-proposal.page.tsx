@@ -1,4 +1,4 @@
-// On a proposal's page: paper votes, objections to the roll, and trustees.
+// The sections of a proposal's page for provisional ballots, objections to the roll, trustees and polling stations.
 import type { ComponentChildren } from 'preact';
 import type { AllowedProposalActions, ProposalRow } from '#governance';
 import type { Visit } from '#web/visit.ts';

@@ -1,9 +1,9 @@
 // Tasks of polling officers, trustees and the stewards who oversee a vote.
 import { pollingView, currentVoteKey, protocolStatusView, VOTING_STATES } from '#governance';
 import type { Task, Waiting } from '#personal/my-page';
-import { taskListMapper } from '#web/tasks.ts';
+import { createTaskListMapper } from '#web/tasks.ts';
 import type { Visit } from '#web/visit.ts';
-import { stationsOf, stationsPath } from './papers/station.ts';
+import { loadStations, stationsPath } from './papers/station.ts';
 import { objectionsPath } from './roll/open-roll.ts';
 import { releaseKeyPath } from '../../privacy/pages/keys.ts';
 
@@ -14,7 +14,7 @@ async function officersTasks(visit: Visit, { batches }: Waiting): Promise<Task[]
   const tasks: Task[] = [];
   for (const row of [...VOTING_STATES, 'canvass'].flatMap((state) => [...proposal.scan({ state })])) {
     if (station.count({ vote: currentVoteKey(row) }) === 0) continue;
-    for (const { code, name, href, isMine, marked, papers } of await stationsOf(visit, row)) {
+    for (const { code, name, href, isMine, marked, papers } of await loadStations(visit, row)) {
       if (!isMine) continue;
       const task = { href, urgency: 'normal', title: words.station({ station: name, title: row.title }) } as const;
       if (row.state !== 'canvass')
@@ -28,7 +28,7 @@ async function officersTasks(visit: Visit, { batches }: Waiting): Promise<Task[]
 
 export async function pollingTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
   const { waits } = visit.words.today;
-  const from = taskListMapper(visit, waiting);
+  const from = createTaskListMapper(visit, waiting);
   return [
     ...from('keys', 'high', ({ proposal, title, until }) => ({
       href: releaseKeyPath(proposal),

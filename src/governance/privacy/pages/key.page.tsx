@@ -24,8 +24,8 @@ const KeyPage = ({
   </div>
 );
 
-/** The script hides this once it knows that the browser can handle keys. */
-const NeedsScript = ({ visit }: Pick<Props, 'visit'>) => (
+/** A warning that the page needs JavaScript. The script hides it once it knows that the browser can handle keys. */
+const ScriptRequiredNotice = ({ visit }: Pick<Props, 'visit'>) => (
   <p data-cannot>
     <b>{visit.words.polling.trustees.needsScript}</b>
   </p>
@@ -39,7 +39,7 @@ export function MakeKeyPage({ visit, of, hasKey }: Props & { readonly hasKey: bo
         {make.how} {hasKey && make.replaces}
       </p>
       <ErrorSummary visit={visit} labels={{ key: make.save }} />
-      <NeedsScript visit={visit} />
+      <ScriptRequiredNotice visit={visit} />
       <PostForm action={visit.path} data-make-key hidden>
         <input type="hidden" name="key" />
         <Section title={make.first}>
@@ -72,7 +72,7 @@ export function ReleaseKeyPage({ visit, of, publicKey }: Props & { readonly publ
     <KeyPage visit={visit} of={of} title={release.title}>
       <p>{release.how}</p>
       <ErrorSummary visit={visit} labels={{ privateKey: release.file }} />
-      <NeedsScript visit={visit} />
+      <ScriptRequiredNotice visit={visit} />
       <PostForm action={visit.path} data-release-key={publicKey} hidden>
         <input type="hidden" name="privateKey" />
         <div class="field">

@@ -9,7 +9,7 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { MakeKeyPage, ReleaseKeyPage } from './key.page.tsx';
-import { keysOffered, loadVoteTrustees } from './keys.ts';
+import { loadOfferedKeys, loadVoteTrustees } from './keys.ts';
 
 @Controller('proposals/:proposal/trustee-keys')
 export class TrusteePages {
@@ -23,7 +23,7 @@ export class TrusteePages {
     assertMembersOnly(visit.viewer);
     const of = await loadProposalSubject(visit);
     if (!visit.refused && (visit.isPast || of.row.state !== 'deliberation')) return new SeeOther(visit.to(of.href));
-    const hasKey = (await keysOffered(visit, of.row)).some(({ trustee }) => trustee === visit.viewer.person);
+    const hasKey = (await loadOfferedKeys(visit, of.row)).some(({ trustee }) => trustee === visit.viewer.person);
     return this.pages.show(visit, {
       title: visit.words.polling.trustees.make.title,
       section: 'decisions',

@@ -16,10 +16,10 @@ export const willBeSealed = ({ community }: Visit, { privacy, title, prose, meas
   (privacy ?? privacyOf({ title, prose, measure: measure as Measure }, community?.rules ?? {})) === 'sealed';
 
 /**
- * The keys available when the vote is called. Only each member's newest key counts, because a member who loses a key
- * makes another.
+ * The trustee keys that members have offered for the coming vote. Only each member's newest key counts, because a
+ * member who loses a key makes another.
  */
-export async function keysOffered(visit: Visit, row: ProposalRow): Promise<Trustee[]> {
+export async function loadOfferedKeys(visit: Visit, row: ProposalRow): Promise<Trustee[]> {
   const { trusteeKey } = await visit.read(trusteesView);
   const newest = new Map([...trusteeKey.scan({ vote: currentVoteKey(row) })].map(({ trustee, key }) => [trustee, key]));
   return [...newest]

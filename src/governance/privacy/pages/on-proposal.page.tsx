@@ -1,17 +1,18 @@
-// On a sealed proposal's page: who has offered a key, and after the close, who has released theirs.
+// The trustees section on the page of a proposal with a sealed vote. It shows who has offered a key and, after the vote
+// closes, who has released theirs.
 import { USUAL_PRIVACY } from '#community';
 import type { ProposalRow, Sealing } from '#governance';
 import { maySee } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { keysOffered, makeKeyPath, releaseKeyPath, loadVoteTrustees, willBeSealed } from './keys.ts';
+import { loadOfferedKeys, makeKeyPath, releaseKeyPath, loadVoteTrustees, willBeSealed } from './keys.ts';
 
 async function renderKeyOffers(visit: Visit, row: ProposalRow) {
   const { viewer, community, say } = visit;
   if (!community || !maySee(viewer, ['community']) || !willBeSealed(visit, row)) return null;
   const words = visit.words.polling.trustees;
-  const offered = (await keysOffered(visit, row)).map(({ trustee }) => trustee);
+  const offered = (await loadOfferedKeys(visit, row)).map(({ trustee }) => trustee);
   const hasKey = offered.includes(viewer.person ?? '');
   const required = row.kind === 'change-rules' ? 0 : (community.rules.privacy ?? USUAL_PRIVACY).trustees;
   return (
@@ -52,7 +53,7 @@ export async function renderTrusteesSection(visit: Visit, row: ProposalRow) {
         })}{' '}
         {until === null
           ? own && row.outcome === null && words.keepYours
-          : words.until({ deadline: visit.deadline(until) })}
+          : words.until({ deadline: visit.formatDeadline(until) })}
       </p>
       {maySee(viewer, ['community']) && (
         <ul class="news">

@@ -27,7 +27,7 @@ export function describeProposalStatus(visit: Visit, row: ProposalRow, tables?: 
   const { state, closesAt, outcome, certificate } = row;
   const stateSentence = `${describeProposalState(visit, row, tables)}.`;
   if (isVotingOpen(row) && closesAt !== null)
-    return `${state === 'voting' ? '' : `${stateSentence} `}${decisions.until({ when: visit.deadline(closesAt) })}`;
+    return `${state === 'voting' ? '' : `${stateSentence} `}${decisions.until({ when: visit.formatDeadline(closesAt) })}`;
   if (state === 'frozen') return describeVoteOpening(visit, row);
   if (certificate === null)
     return `${stateSentence} ${decisions.by({ name: visit.name(row.proposer) })}, ${say.day(row.draftedAt)}.`;
@@ -136,7 +136,7 @@ export function BoardPage({ visit, tables, board, found, session }: BoardPagePro
           <a href={visit.to(`/sessions/${session.key}`)}>
             {sessions.nextOne({
               title: session.title,
-              when: visit.when(session.beginsAt),
+              when: visit.formatDayAndTime(session.beginsAt),
               isOpen: session.state === 'open',
             })}
           </a>

@@ -35,7 +35,7 @@ export function buildProposalBoard({ viewer, people }: Visit, tables: Governance
   const admissions = viewer.person === undefined ? [] : admissionsOf(people, viewer.person);
   const isAwaited = (row: ProposalRow): boolean =>
     viewer.person !== undefined && awaitsBallot(tables, row, viewer.person, admissions);
-  const group = (of: Group): readonly BoardEntry[] => {
+  const listGroupEntries = (of: Group): readonly BoardEntry[] => {
     const most = of === 'decided' ? MAX_DECIDED : MAX_PER_GROUP;
     const newest = { order: 'newest', limit: most } as const;
     const rows = STATES_BY_GROUP[of].flatMap((state) => {
@@ -52,14 +52,14 @@ export function buildProposalBoard({ viewer, people }: Visit, tables: Governance
     return sorted.slice(0, most);
   };
   return {
-    open: group('open'),
-    called: group('called'),
-    talked: group('talked'),
-    drafts: group('drafts'),
-    counting: group('counting'),
-    toAdmit: group('toAdmit'),
-    waiting: group('waiting'),
-    decided: group('decided'),
+    open: listGroupEntries('open'),
+    called: listGroupEntries('called'),
+    talked: listGroupEntries('talked'),
+    drafts: listGroupEntries('drafts'),
+    counting: listGroupEntries('counting'),
+    toAdmit: listGroupEntries('toAdmit'),
+    waiting: listGroupEntries('waiting'),
+    decided: listGroupEntries('decided'),
   };
 }
 

@@ -7,7 +7,7 @@ import type { Visit } from '#web/visit.ts';
 import type { OptionShown } from './effect.ts';
 import type { ProposalProps } from './proposal.ts';
 
-function Options({ visit, options }: { readonly visit: Visit; readonly options: readonly OptionShown[] }) {
+function ElectionOptionList({ visit, options }: { readonly visit: Visit; readonly options: readonly OptionShown[] }) {
   return (
     <ol class="news">
       {options.map(({ title, prose, says, isChosen }) => (
@@ -27,7 +27,7 @@ function Options({ visit, options }: { readonly visit: Visit; readonly options: 
 interface RulesProps {
   readonly visit: Visit;
   readonly rules: readonly RuleChange[];
-  /** True while the change is still to come. Only then is the current rule the one that the proposal would replace. */
+  /** True if the proposal may still be enacted. Only then is the current rule shown beside the proposed one. */
   readonly isAhead: boolean;
 }
 
@@ -63,7 +63,7 @@ export function ProposalEffect({ visit, seen: { row, effect, stage } }: Proposal
       {inForce !== undefined && sentences.some(hasNewText) && (
         <p class="soft">{decisions.markedNew({ title: inForce })}</p>
       )}
-      {options.length > 0 && <Options visit={visit} options={options} />}
+      {options.length > 0 && <ElectionOptionList visit={visit} options={options} />}
       {rules.length > 0 && (
         <RuleChangeList visit={visit} rules={rules} isAhead={stage === 'undecided' || stage === 'waiting'} />
       )}

@@ -17,7 +17,7 @@ import { isStatement, proposalStageOf } from './state.ts';
 
 export interface OptionShown {
   readonly title: string;
-  /** undefined if it would only repeat the title. */
+  /** The option's description. Undefined if it would only repeat the title. */
   readonly prose: string | undefined;
   readonly says: readonly string[];
   readonly isChosen: boolean;
@@ -102,7 +102,8 @@ const requirementsOf = ({ viewer }: Visit, tables: GovernanceTables, { requires 
   (requires as readonly string[]).map((id) => ({ id, title: findVisibleProposal(tables, viewer, id)?.title }));
 
 /**
- * A headline such as "nobody from outside gets our glass". Only an undecided proposal that does nothing else gets one.
+ * A short headline for a proposal that bans outsiders from receiving materials, such as "nobody from outside gets our
+ * glass". Undefined if the proposal does anything else, or has been decided.
  */
 export function proposalHeadlineOf(visit: Visit, tables: GovernanceTables, row: ProposalRow): string | undefined {
   const measure = row.measure as Measure;

@@ -45,11 +45,11 @@ export function CallVoteForm({ visit, seen }: ProposalProps) {
       <input type="hidden" name="textRevision:number" value={row.textRevision} />
       <p>
         {opens === now
-          ? calling.opensNow({ closes: visit.deadline(closes) })
+          ? calling.opensNow({ closes: visit.formatDeadline(closes) })
           : calling.opensLater({
               reading: formatDuration(visit, rules.reading),
-              opens: visit.when(opens),
-              closes: visit.deadline(closes),
+              opens: visit.formatDayAndTime(opens),
+              closes: visit.formatDeadline(closes),
             })}{' '}
         {calling.final}
       </p>

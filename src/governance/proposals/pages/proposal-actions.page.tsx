@@ -27,24 +27,24 @@ function describeWhoCanAct({ visit, seen: { row, possible } }: ProposalProps): s
   const { viewer, say } = visit;
   const words = visit.words.decisions.whoCan;
   const isOwn = row.proposer === viewer.person;
-  const anyOf = (people: readonly string[]): string =>
+  const formatNamesWithOr = (people: readonly string[]): string =>
     say.list(people.map((one) => visit.name(one)).toSorted(), 'disjunction');
   if (row.state === 'submitted' && !possible.admit) {
     const others = impartialStewardsOf(visit, row).filter((one) => one !== row.proposer);
     return [
       ...(isOwn && viewer.roles.includes('steward') ? [words.notOwn] : []),
-      others.length === 0 ? words.nobody : words.admit({ names: anyOf(others) }),
+      others.length === 0 ? words.nobody : words.admit({ names: formatNamesWithOr(others) }),
     ];
   }
   if (row.state !== 'deliberation' || possible.freeze || possible.rebase) return [];
   const stewards = impartialStewardsOf(visit, row).filter((one) => one !== viewer.person);
   return [
-    ...(stewards.length === 0 ? [] : [words.call({ names: anyOf(stewards) })]),
+    ...(stewards.length === 0 ? [] : [words.call({ names: formatNamesWithOr(stewards) })]),
     ...(isOwn ? [words.yourself({ from: say.moment(proposerMayFreezeFrom(row.standsSince)) })] : []),
   ];
 }
 
-function WhoCanAct(props: ProposalProps) {
+function WhoCanActNote(props: ProposalProps) {
   const sentences = describeWhoCanAct(props);
   return sentences.length === 0 ? null : (
     <section>
@@ -68,8 +68,11 @@ function AdmitForm({ visit, seen: { row, possible } }: ProposalProps) {
   );
 }
 
-/** Enough sponsors can admit a proposal without a steward. */
-function Sponsors({ visit, seen: { row, possible, sponsors } }: ProposalProps) {
+/**
+ * Lists a proposal's sponsors and offers the reader a button to join them. Enough sponsors can admit a proposal without
+ * a steward.
+ */
+function SponsorsSection({ visit, seen: { row, possible, sponsors } }: ProposalProps) {
   const { community, say, viewer } = visit;
   const { decisions } = visit.words;
   const at = `/proposals/${row.key}/sponsorship`;
@@ -139,8 +142,8 @@ export function ProposalActions(props: ProposalProps) {
       )}
       {visit.viewer.member && (
         <>
-          <WhoCanAct {...props} />
-          <Sponsors {...props} />
+          <WhoCanActNote {...props} />
+          <SponsorsSection {...props} />
           <TakeOverOffer {...props} />
         </>
       )}

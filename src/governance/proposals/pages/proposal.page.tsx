@@ -1,18 +1,18 @@
-// A proposal's page.
+// The main page of a proposal: its text, effects, ballot, result, amendments and comments.
 import { originOfMeasure } from '#chronicle/adoption';
 import type { Measure } from '#governance';
-import { Origin } from '#chronicle/adoption/pages/origin.tsx';
+import { AdoptedFromNote } from '#chronicle/adoption/pages/origin.tsx';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
-import { Vetoes } from '../../enactment/pages/vetoes.page.tsx';
+import { VetoesSection } from '../../enactment/pages/vetoes.page.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
-import { Roll } from '#web/kit/roll.tsx';
+import { RollBarWithCounts } from '#web/kit/roll.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { Steps } from '#web/kit/steps.tsx';
+import { DatedStepList } from '#web/kit/steps.tsx';
 import { UserText } from '#web/kit/written.tsx';
-import { Amendments } from '../../deliberation/pages/amendment.page.tsx';
-import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
-import { Ballot } from '../../voting/pages/ballot.tsx';
-import { Comments } from '../../deliberation/pages/comments.tsx';
+import { AmendmentsSection } from '../../deliberation/pages/amendment.page.tsx';
+import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
+import { BallotForm } from '../../voting/pages/ballot.tsx';
+import { CommentsSection } from '../../deliberation/pages/comments.tsx';
 import { ProposalEffect } from './effect.page.tsx';
 import { writtenProseOf } from './effect.ts';
 import type { ProposalProps as Props } from './proposal.ts';
@@ -51,7 +51,7 @@ function ProposalHeader({ visit, seen: { row, headline, stage, state, explanatio
       <p class="soft">
         {decisions.by({ name: visit.name(row.proposer) })}, {visit.say.day(row.draftedAt)}
       </p>
-      <Origin visit={visit} origin={originOfMeasure(row.measure as Measure)} />
+      <AdoptedFromNote visit={visit} origin={originOfMeasure(row.measure as Measure)} />
     </>
   );
 }
@@ -61,7 +61,7 @@ function VoteStandingSection({ visit, seen: { row, standing } }: Props) {
   const { decisions } = visit.words;
   const summary = (
     <>
-      {standing?.count && <Roll visit={visit} vote={standing.count} />}
+      {standing?.count && <RollBarWithCounts visit={visit} vote={standing.count} />}
       {standing?.sentences.map((text) => (
         <p>{text}</p>
       ))}
@@ -102,7 +102,7 @@ export function ProposalPage({ visit, seen }: Props) {
   return (
     <>
       <ProposalHeader visit={visit} seen={seen} />
-      {seen.row.certificate !== null && <QuoteThis visit={visit} kind="vote" subject={seen.row.key} />}
+      {seen.row.certificate !== null && <QuoteThisButton visit={visit} kind="vote" subject={seen.row.key} />}
       <ErrorSummary
         visit={visit}
         labels={{
@@ -114,25 +114,25 @@ export function ProposalPage({ visit, seen }: Props) {
       />
       <div class="two asks">
         <div class="aside">
-          {!isPast && <Ballot visit={visit} row={seen.row} possible={seen.possible} />}
+          {!isPast && <BallotForm visit={visit} row={seen.row} possible={seen.possible} />}
           <VoteStandingSection visit={visit} seen={seen} />
           <ProposalActions visit={visit} seen={seen} />
           {seen.procedures}
-          <Vetoes visit={visit} row={seen.row} />
+          <VetoesSection visit={visit} row={seen.row} />
         </div>
         <div>
           <ProposalEffect visit={visit} seen={seen} />
-          <Amendments
+          <AmendmentsSection
             visit={visit}
             row={seen.row}
             possible={seen.possible}
             amendments={seen.amendments}
             next={seen.moreAmendments}
           />
-          <Comments visit={visit} seen={seen} />
+          <CommentsSection visit={visit} seen={seen} />
         </div>
         <Section class="then-next" title={decisions.next}>
-          <Steps visit={visit} steps={seen.steps} />
+          <DatedStepList visit={visit} steps={seen.steps} />
           {waitingNote !== undefined && <p class="soft">{waitingNote}</p>}
         </Section>
       </div>

@@ -1,6 +1,6 @@
 // The data for a proposal's page, including the running count or result of its vote. Pure.
 import type { ComponentChildren } from 'preact';
-import { quorumOf, type DecisionRule, type Outcome } from '#community';
+import { ballotsNeededForQuorum, type DecisionRule, type Outcome } from '#community';
 import {
   isElectionVote,
   outlookFor,
@@ -33,7 +33,7 @@ export interface ProposalPageData {
   readonly row: ProposalRow;
   readonly headline: string | undefined;
   readonly stage: ProposalStage;
-  /** A short label for the proposal's state. `explanation` gives the reason for that state. */
+  /** A short label for the proposal's state. */
   readonly state: string;
   readonly explanation: string;
   readonly effect: Effect;
@@ -60,7 +60,7 @@ export interface ProposalProps {
 }
 
 const quorumOfProposal = ({ rule, rollSize }: ProposalRow): number =>
-  rule === null ? 0 : quorumOf(rule as DecisionRule, rollSize ?? 0);
+  rule === null ? 0 : ballotsNeededForQuorum(rule as DecisionRule, rollSize ?? 0);
 
 const VOTING_STATES = ['voting', 'override-voting'];
 

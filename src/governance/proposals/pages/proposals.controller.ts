@@ -33,8 +33,8 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { renderPollingSections } from '../../polling/pages/on-proposal.page.tsx';
 import { awaitsInspection } from '../../polling/pages/roll/open-roll.ts';
-import { keysOffered } from '../../privacy/pages/keys.ts';
-import { renderEarlyClose } from '../../sessions/pages/early-close.page.tsx';
+import { loadOfferedKeys } from '../../privacy/pages/keys.ts';
+import { renderEarlyCloseOffer } from '../../sessions/pages/early-close.page.tsx';
 import { renderWaysToDecide } from '../../sessions/pages/on-proposal.page.tsx';
 import { Histories } from '#history/record/pages/histories.ts';
 import { describeHoldLocation } from '#defence/response/pages/hold-words.ts';
@@ -51,7 +51,7 @@ import { describeVoteStanding } from './proposal.ts';
 import { ProposalPage } from './proposal.page.tsx';
 import { ReceiptPage } from '../../voting/pages/receipt.page.tsx';
 import { explainProposalStatus, proposalStageOf, describeProposalState } from './state.ts';
-import { stepsAhead, stepsSoFar } from './timeline.ts';
+import { listUpcomingSteps, listPastSteps } from './timeline.ts';
 
 const proposalIdOf = ({ params }: Visit): string => params['proposal'] ?? '';
 
@@ -78,7 +78,7 @@ export class ProposalPages {
     return this.pages.show(visit, {
       title: visit.words.decisions.title,
       section: 'decisions',
-      marks: this.protocolMarksOf(tables),
+      marks: this.protocolTimelineMarks(tables),
       main: BoardPage({
         visit,
         board: buildProposalBoard(visit, tables),
@@ -101,7 +101,7 @@ export class ProposalPages {
       person === undefined ? [] : admissionsOf(visit.people, person),
       visit.now,
     );
-    const { rows, next } = await this.comments.all(visit, row.key);
+    const { rows, next } = await this.comments.loadPage(visit, row.key);
     const moves = readProposalTimeline(this.log, row.key, visit.position);
     const after = visit.query['amendments'];
     const amendments = listAmendments(await visit.read(amendmentsView), tables, this.secrets, row.key, {
@@ -120,14 +120,14 @@ export class ProposalPages {
         ...effect,
         sentences: [...effect.sentences, ...(await describeHoldLocation(visit, row.measure as Measure))],
       },
-      standing: describeVoteStanding(visit, tables, row, await this.runningCountOf(visit, tables, row)),
-      steps: [...stepsSoFar(visit, row, moves), ...stepsAhead(visit, row)],
-      keys: possible.freeze && willBeSealed(visit, row) ? await keysOffered(visit, row) : undefined,
+      standing: describeVoteStanding(visit, tables, row, await this.loadRunningCount(visit, tables, row)),
+      steps: [...listPastSteps(visit, row, moves), ...listUpcomingSteps(visit, row)],
+      keys: possible.freeze && willBeSealed(visit, row) ? await loadOfferedKeys(visit, row) : undefined,
       comments: rows,
       moreComments: next,
       amendments: amendments.rows,
       moreAmendments: amendments.next,
-      sponsors: await this.sponsorsOf(visit, row),
+      sponsors: await this.loadCurrentSponsors(visit, row),
       awaitsInspection: await awaitsInspection(visit, row),
       procedures: [
         await renderProposalDisputes(visit, row),
@@ -140,8 +140,8 @@ export class ProposalPages {
       section: 'decisions',
       alone: possible.vote,
       ...(row.privacy === 'sealed' ? { scripts: ['ballot'] } : {}),
-      marks: this.proposalMarksOf(visit, row),
-      replay: await this.histories.replay(visit, row.key),
+      marks: this.proposalTimelineMarks(visit, row),
+      replay: await this.histories.loadReplayControls(visit, row.key),
       main: ProposalPage({ visit, seen }),
     });
   }
@@ -170,8 +170,8 @@ export class ProposalPages {
         row,
         ballot,
         statement,
-        steps: stepsAhead(visit, row),
-        earlyClose: await renderEarlyClose(visit, row),
+        steps: listUpcomingSteps(visit, row),
+        earlyClose: await renderEarlyCloseOffer(visit, row),
       }),
     });
   }
@@ -215,13 +215,17 @@ export class ProposalPages {
    * The running count, including delegated votes. Only for members, and only if the vote is in progress and its ballots
    * are neither sealed nor secret.
    */
-  private async runningCountOf(visit: Visit, tables: GovernanceTables, row: Found): Promise<InterimTally | undefined> {
+  private async loadRunningCount(
+    visit: Visit,
+    tables: GovernanceTables,
+    row: Found,
+  ): Promise<InterimTally | undefined> {
     if (!isVotingOpen(row) || row.privacy !== 'open' || !maySee(visit.viewer, ['community'])) return undefined;
     return (await this.lookups.countsOf([row], tables, await visit.read(delegationsView), visit.people))(row);
   }
 
   /** The sponsors of the current revision of the text, while it waits to be admitted. */
-  private async sponsorsOf(visit: Visit, { key, state, textRevision }: Found): Promise<readonly string[]> {
+  private async loadCurrentSponsors(visit: Visit, { key, state, textRevision }: Found): Promise<readonly string[]> {
     if (!visit.viewer.member || !(SPONSORABLE as readonly string[]).includes(state)) return [];
     const { sponsor } = await visit.read(sponsorsView);
     return [...sponsor.scan({ proposal: key })]
@@ -235,14 +239,14 @@ export class ProposalPages {
   }
 
   /** Timeline marks for the moments when the newest protocols came into force. */
-  private protocolMarksOf({ protocol }: GovernanceTables): Mark[] {
+  private protocolTimelineMarks({ protocol }: GovernanceTables): Mark[] {
     return protocol
       .list({ order: 'newest', limit: 8 })
       .rows.map(({ since, title, enactedAt }) => ({ at: since, title, time: enactedAt }));
   }
 
   /** Timeline marks for when the proposal was drafted and when its vote opened and closed. */
-  private proposalMarksOf(
+  private proposalTimelineMarks(
     {
       words: {
         decisions: { marks },
@@ -250,13 +254,14 @@ export class ProposalPages {
     }: Visit,
     { draftedAt, opensAt, pollsClosedAt, frozenAt, closesAt }: Found,
   ): Mark[] {
-    const mark = (at: number | null, title: string, time: string | null): Mark[] =>
+    const markIfKnown = (at: number | null, title: string, time: string | null): Mark[] =>
       at === null || time === null ? [] : [{ at, title, time }];
-    const at = (time: string | null): number | null => (time === null ? null : this.log.positionAt(Date.parse(time)));
+    const positionAtTime = (time: string | null): number | null =>
+      time === null ? null : this.log.positionAt(Date.parse(time));
     return [
-      ...mark(at(draftedAt), marks.proposed, draftedAt),
-      ...(frozenAt === null ? [] : mark(at(opensAt), marks.opened, opensAt)),
-      ...mark(pollsClosedAt, marks.closed, closesAt),
+      ...markIfKnown(positionAtTime(draftedAt), marks.proposed, draftedAt),
+      ...(frozenAt === null ? [] : markIfKnown(positionAtTime(opensAt), marks.opened, opensAt)),
+      ...markIfKnown(pollsClosedAt, marks.closed, closesAt),
     ];
   }
 }

@@ -1,5 +1,5 @@
-// Shows a protocol's status and the transfers it refused recently. Used on Today, in the protocol list and on the
-// protocol's page.
+// Shows a protocol's status and the transfers it refused recently. Used on the Today page, in the protocol list and on
+// the protocol's page.
 import type { Clause } from '#community';
 import type { GovernanceTables, SuspendedClause } from '#governance';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
@@ -12,7 +12,7 @@ export type ProtocolRow = NonNullable<ReturnType<GovernanceTables['protocol']['g
 interface Props {
   readonly visit: Visit;
   readonly row: ProtocolRow;
-  /** The result of `recentRefusals`. */
+  /** The transfers that any protocol refused recently. Undefined if the reader may not see them. */
   readonly refusals: RecentRefusals | undefined;
 }
 
@@ -75,7 +75,7 @@ export function RecentRefusalsSection(props: Props) {
           {refused.rows.slice(0, MAX_REFUSALS_LISTED).map(({ at, href, inWords }) => (
             <li>
               <a href={visit.to(href)}>{inWords()}</a>
-              <span>{visit.when(at)}</span>
+              <span>{visit.formatDayAndTime(at)}</span>
             </li>
           ))}
         </ul>

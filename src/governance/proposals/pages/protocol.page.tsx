@@ -2,14 +2,14 @@
 import { sharePath } from '#chronicle/adoption';
 import type { Clause, ProtocolOrigin } from '#community';
 import type { ProposalRow, ProtocolTextRow, SuspendedClause } from '#governance';
-import { Origin } from '#chronicle/adoption/pages/origin.tsx';
-import { Suspensions } from '../../suspensions/pages/suspensions.page.tsx';
+import { AdoptedFromNote } from '#chronicle/adoption/pages/origin.tsx';
+import { SuspensionsSection } from '../../suspensions/pages/suspensions.page.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
-import { Roll } from '#web/kit/roll.tsx';
+import { RollBarWithCounts } from '#web/kit/roll.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
-import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
+import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { VoteStanding } from './proposal.ts';
 import { RecentRefusalsSection, describeProtocolStatus, type ProtocolRow } from './protocol-status.page.tsx';
@@ -52,7 +52,7 @@ function ProtocolClauses({ visit, seen: { row, text } }: Props) {
         const until = suspended.find((one) => one.clause === clause.id)?.until;
         return (
           <p class="big">
-            {until !== undefined && <b>{protocols.suspended({ until: visit.deadline(until) })} </b>}
+            {until !== undefined && <b>{protocols.suspended({ until: visit.formatDeadline(until) })} </b>}
             {clauseInWords(visit, clause)}
           </p>
         );
@@ -98,7 +98,7 @@ function EnactingVote({ visit, seen: { vote, standing } }: Props) {
   const { protocols, count } = visit.words.decisions;
   return (
     <Section title={protocols.vote}>
-      {standing?.count && <Roll visit={visit} vote={standing.count} />}
+      {standing?.count && <RollBarWithCounts visit={visit} vote={standing.count} />}
       {standing?.sentences.map((text) => (
         <p>{text}</p>
       ))}
@@ -128,13 +128,13 @@ export function ProtocolPage(props: Props) {
         </p>
       )}
       <UserText class="quote">“{text.prose}”</UserText>
-      {row && <QuoteThis visit={visit} kind="protocol" subject={text.protocol} />}
-      <Origin visit={visit} origin={seen.origin} />
+      {row && <QuoteThisButton visit={visit} kind="protocol" subject={text.protocol} />}
+      <AdoptedFromNote visit={visit} origin={seen.origin} />
       <div class="two">
         <div>
           <ProtocolClauses {...props} />
           {row && <RecentRefusalsSection visit={visit} row={row} refusals={refusals} />}
-          {row && <Suspensions visit={visit} row={row} />}
+          {row && <SuspensionsSection visit={visit} row={row} />}
           <EarlierVersions {...props} />
         </div>
         <div>

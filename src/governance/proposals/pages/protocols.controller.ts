@@ -1,9 +1,9 @@
 // Serves the list of protocols and each protocol's page.
 import { Controller } from '@nestjs/common';
 import { latestProtocolText, findProtocolOrigin } from '#chronicle/adoption';
-import { findVisibleProposal, protocolHistory, protocolStatusView, textsView } from '#governance';
+import { findVisibleProposal, listProtocolVersions, protocolStatusView, textsView } from '#governance';
 import { notFound, type Html } from '#http';
-import { aboutProtocol } from '#history/record';
+import { protocolSubjectKey } from '#history/record';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -11,7 +11,7 @@ import type { Visit } from '#web/visit.ts';
 import { describeVoteStanding } from './proposal.ts';
 import { ProtocolPage } from './protocol.page.tsx';
 import { ProtocolsPage } from './protocols.page.tsx';
-import { recentRefusals } from './recent-refusals.ts';
+import { loadRecentRefusals } from './recent-refusals.ts';
 
 const MAX_PROTOCOLS = 500;
 
@@ -34,7 +34,7 @@ export class ProtocolPages {
       title: visit.words.decisions.protocols.title,
       section: 'decisions',
       marks: rows.map(({ since, title, enactedAt }) => ({ at: since, title, time: enactedAt })),
-      main: ProtocolsPage({ visit, rows, refusals: await recentRefusals(visit), former, resolutions }),
+      main: ProtocolsPage({ visit, rows, refusals: await loadRecentRefusals(visit), former, resolutions }),
     });
   }
 
@@ -43,7 +43,7 @@ export class ProtocolPages {
     const code = visit.params['protocol'] ?? '';
     const [tables, texts] = await Promise.all([visit.read(protocolStatusView), visit.read(textsView)]);
     const text = latestProtocolText(texts, code) ?? notFound('protocol', code);
-    const history = protocolHistory(texts, code, { limit: 100 }).rows;
+    const history = listProtocolVersions(texts, code, { limit: 100 }).rows;
     const vote = findVisibleProposal(tables, visit.viewer, text.proposal);
     const seen = {
       row: tables.protocol.get(code),
@@ -52,13 +52,13 @@ export class ProtocolPages {
       origin: findProtocolOrigin(texts, code),
       vote,
       standing: vote && describeVoteStanding(visit, tables, vote),
-      refusals: await recentRefusals(visit),
+      refusals: await loadRecentRefusals(visit),
     };
     return this.pages.show(visit, {
       title: text.title,
       section: 'decisions',
       marks: history.map(({ from, title, enactedAt }) => ({ at: from, title, time: enactedAt })),
-      replay: await this.histories.replay(visit, aboutProtocol(code), history[0]?.from),
+      replay: await this.histories.loadReplayControls(visit, protocolSubjectKey(code), history[0]?.from),
       main: ProtocolPage({ visit, seen }),
     });
   }

@@ -5,7 +5,10 @@ import { after, maySee, type Instant, type Unit } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
 export const RECENT_DAYS = 30;
-/** The maximum number of requests, and of offers, to read. This keeps Today fast during a flood of refusals. */
+/**
+ * The maximum number of refused requests to read, and likewise of refused offers. This keeps the Today page fast during
+ * a flood of refusals.
+ */
 const MAX_ROWS_PER_KIND = 100;
 
 export interface Refusal {
@@ -19,13 +22,13 @@ export interface Refusal {
 }
 
 export interface RecentRefusals {
-  /** Newest first. */
+  /** The refusals, newest first. */
   readonly rows: readonly Refusal[];
   /** True if the limit was reached, so there may be more recent refusals than these. */
   readonly isCut: boolean;
 }
 
-/** The latest refusals of any age, newest first. The result is the same for every member. */
+/** The latest refused requests and offers, however old, newest first. The result is the same for every member. */
 export function latestRefusals({ attempt, deniedOffer }: DefenceTables) {
   const newest = { order: 'newest', limit: MAX_ROWS_PER_KIND } as const;
   const requests = attempt.list(newest).rows.map((row) => ({ ...row, href: `/refused-requests/${row.key}` }));
@@ -41,8 +44,8 @@ export function latestRefusals({ attempt, deniedOffer }: DefenceTables) {
 
 export type LatestRefusals = ReturnType<typeof latestRefusals>;
 
-/** Returns undefined if the reader may not see the defence log. */
-export async function recentRefusals(visit: Visit, latest = latestRefusals): Promise<RecentRefusals | undefined> {
+/** Loads the refusals of the last `RECENT_DAYS` days. Returns undefined if the reader may not see the defence log. */
+export async function loadRecentRefusals(visit: Visit, latest = latestRefusals): Promise<RecentRefusals | undefined> {
   if (!maySee(visit.viewer, ['community'])) return undefined;
   const [defence, custody] = await Promise.all([visit.read(defenceLogView), visit.read(materialCustodyView)]);
   const { rows, cuts } = latest(defence);
@@ -55,7 +58,7 @@ export async function recentRefusals(visit: Visit, latest = latestRefusals): Pro
       protocols: (clauses as readonly DecidingClause[]).map(({ protocol }) => protocol),
       inWords: () =>
         visit.words.decisions.protocols.load({
-          amount: visit.amount({ amount, unit: unit as Unit }),
+          amount: visit.formatQuantity({ amount, unit: unit as Unit }),
           material: custody.material.get(material)?.name ?? material,
           party: visit.name(party),
         }),

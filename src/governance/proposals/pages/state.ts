@@ -9,7 +9,7 @@ import {
   type Certificate,
   type GovernanceTables,
   type Measure,
-  type Move,
+  type PhaseChange,
   type ProposalRow,
   type ProposalState,
   type RollCorrections,
@@ -20,7 +20,9 @@ import type { Words } from '#web/words';
 
 type StatusSinceEnactment = keyof Words['decisions']['fate'];
 
-/** `over` means it was once in force. `dropped` means it never will be. */
+/**
+ * How far a proposal has got. `over`: its measure was in force but no longer is. `dropped`: it will never be enacted.
+ */
 export type ProposalStage = 'undecided' | 'waiting' | 'done' | 'over' | 'dropped';
 
 const WAITING_STATES: readonly ProposalState[] = ['passed', 'contestable', 'timelocked'];
@@ -94,16 +96,16 @@ function isDelayedByCloseResult({ aftermath, certificate, corrections }: Proposa
 export const describeVoteOpening = (visit: Visit, { opensAt, meeting }: ProposalRow): string =>
   opensAt === null
     ? ''
-    : visit.words.decisions.why[meeting === null ? 'opens' : 'hands']({ when: visit.when(opensAt) });
+    : visit.words.decisions.why[meeting === null ? 'opens' : 'hands']({ when: visit.formatDayAndTime(opensAt) });
 
-function explainState(visit: Visit, row: ProposalRow, moves: readonly Move[]): string | undefined {
+function explainState(visit: Visit, row: ProposalRow, moves: readonly PhaseChange[]): string | undefined {
   const { why, outcome } = visit.words.decisions;
   switch (row.state as ProposalState) {
     case 'draft':
       return why.draft({ name: visit.name(row.proposer) });
     case 'inadmissible': {
       const { by, reason } = row.inadmissible as { readonly by: string; readonly reason: string };
-      return why.declined({ name: visit.nameFirst(by), reason });
+      return why.declined({ name: visit.capitalisedName(by), reason });
     }
     case 'frozen':
       return describeVoteOpening(visit, row);
@@ -112,7 +114,9 @@ function explainState(visit: Visit, row: ProposalRow, moves: readonly Move[]): s
     case 'contestable':
       return isDelayedByCloseResult(row) ? why.close : why.contest;
     case 'timelocked':
-      return row.timelockedUntil === null ? undefined : why.timelock({ until: visit.deadline(row.timelockedUntil) });
+      return row.timelockedUntil === null
+        ? undefined
+        : why.timelock({ until: visit.formatDeadline(row.timelockedUntil) });
     case 'passed':
       return (row.requires as readonly string[]).length > 0 ? why.requires : undefined;
     case 'vetoed':
@@ -137,8 +141,8 @@ function explainState(visit: Visit, row: ProposalRow, moves: readonly Move[]): s
 }
 
 /**
- * The deadline for disputing the vote, or null if it cannot be disputed now. A charter can delay a result without
- * allowing disputes.
+ * The deadline for disputing the vote, or null if it cannot be disputed now. Having a contest period is not enough,
+ * because a charter can set one without allowing disputes.
  */
 export function disputableUntil(
   { now }: Visit,
@@ -153,9 +157,9 @@ export function describeDisputeStatus(visit: Visit, row: ProposalRow): string | 
   const { why } = visit.words.decisions;
   if (row.disputes && row.state !== 'annulled') return why.disputed;
   const until = disputableUntil(visit, row);
-  return until === null ? undefined : why.disputable({ until: visit.deadline(until) });
+  return until === null ? undefined : why.disputable({ until: visit.formatDeadline(until) });
 }
 
 /** Explains why the proposal is in its state. Empty if the state needs no explanation. */
-export const explainProposalStatus = (visit: Visit, row: ProposalRow, moves: readonly Move[]): string =>
+export const explainProposalStatus = (visit: Visit, row: ProposalRow, moves: readonly PhaseChange[]): string =>
   [explainState(visit, row, moves), describeDisputeStatus(visit, row)].filter(Boolean).join(' ');

@@ -1,11 +1,11 @@
 // The tasks that proposals and votes put on the reader's to-do list.
 import type { Task, Waiting } from '#personal/my-page';
-import { taskListMapper } from '#web/tasks.ts';
+import { createTaskListMapper } from '#web/tasks.ts';
 import type { Visit } from '#web/visit.ts';
 
 export function decisionsTasks(visit: Visit, waiting: Waiting): Task[] {
   const { waits } = visit.words.today;
-  const from = taskListMapper(visit, waiting);
+  const from = createTaskListMapper(visit, waiting);
   return [
     ...from('ballots', 'high', ({ proposal, title, closesAt }) => ({
       href: `/proposals/${proposal}`,

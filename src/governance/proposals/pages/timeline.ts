@@ -4,7 +4,7 @@ import {
   isVotingOpen,
   type EnactmentDelays,
   type Measure,
-  type Move,
+  type PhaseChange,
   type ProposalRow,
 } from '#governance';
 import { maySee, SYSTEM_ACTOR, type Instant } from '#kernel';
@@ -13,9 +13,9 @@ import type { Step } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
 import { disputableUntil, enactedMeasureOf, isStatement } from './state.ts';
 
-function describeTimelineEvent(visit: Visit, row: ProposalRow, { type, by, at }: Move): string | undefined {
+function describeTimelineEvent(visit: Visit, row: ProposalRow, { type, by, at }: PhaseChange): string | undefined {
   const { step } = visit.words.decisions;
-  const name = visit.nameFirst(by);
+  const name = visit.capitalisedName(by);
   if (type === 'ProposalDrafted') return step.proposed({ name });
   if (type === 'ProposalAdmitted') return by === SYSTEM_ACTOR ? step.sponsored : step.admitted({ name });
   if (type === 'ProposalFoundInadmissible')
@@ -31,7 +31,7 @@ function describeTimelineEvent(visit: Visit, row: ProposalRow, { type, by, at }:
 }
 
 /** Lists the past steps. Events in the same minute are merged into one step. */
-export function stepsSoFar(visit: Visit, row: ProposalRow, moves: readonly Move[]): Step[] {
+export function listPastSteps(visit: Visit, row: ProposalRow, moves: readonly PhaseChange[]): Step[] {
   const steps = new Map<string, Step>();
   for (const move of moves) {
     const text = describeTimelineEvent(visit, row, move);
@@ -62,20 +62,23 @@ function closingStepsOf(visit: Visit, row: ProposalRow, closesAt: Instant): Upco
     : [[closesAt, `${step.closes} ${step.force}${ifClose}`]];
 }
 
-export function stepsAhead(visit: Visit, row: ProposalRow): Step[] {
+export function listUpcomingSteps(visit: Visit, row: ProposalRow): Step[] {
   const { step } = visit.words.decisions;
   const { state, opensAt, closesAt } = row;
-  const during = (when: string, at: Instant | null, text: string): UpcomingStep => [state === when ? at : null, text];
+  const stepIfInState = (when: string, at: Instant | null, text: string): UpcomingStep => [
+    state === when ? at : null,
+    text,
+  ];
   const coming: UpcomingStep[] = [
-    during('frozen', opensAt, row.meeting === null ? step.opens : step.hands),
+    stepIfInState('frozen', opensAt, row.meeting === null ? step.opens : step.hands),
     ...((state === 'frozen' || isVotingOpen(row)) && row.meeting === null && closesAt !== null
       ? [[row.swingFrom, step.swing] as const, ...closingStepsOf(visit, row, closesAt)]
       : []),
-    during('canvass', row.canvassUntil, step.canvass),
-    during('unsealing', row.unsealingUntil, step.unsealing),
+    stepIfInState('canvass', row.canvassUntil, step.canvass),
+    stepIfInState('unsealing', row.unsealingUntil, step.unsealing),
     [disputableUntil(visit, row), step.dispute],
-    during('timelocked', row.vetoUntil, step.guardians),
-    during('timelocked', row.timelockedUntil, step.waits),
+    stepIfInState('timelocked', row.vetoUntil, step.guardians),
+    stepIfInState('timelocked', row.timelockedUntil, step.waits),
   ];
   return coming.flatMap(([at, text]) =>
     at !== null && at > visit.now ? [{ at, text, isAhead: true, isEnd: closesAt !== null && at >= closesAt }] : [],

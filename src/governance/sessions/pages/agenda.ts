@@ -17,18 +17,18 @@ import {
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
-  handsCouldDecide,
+  canDecideByShowOfHands,
   loadShowOfHands,
   hasEnoughNoticeForHands,
   type ShowOfHandsOnPage,
 } from '../../show-of-hands/pages/hands.ts';
 
 export interface AgendaItemOnPage {
-  /** Starts at 1. */
+  /** The item's number on the agenda, starting at 1. */
   readonly number: number;
   /** The text of an item that is for discussion only. */
   readonly words?: string;
-  /** undefined for a discussion item, or if the reader may not see the proposal yet. */
+  /** The item's proposal. Undefined for a discussion item, or if the reader may not see the proposal yet. */
   readonly proposal?: ProposalRow;
   /** The proposal's status, in one line. */
   readonly line?: string;
@@ -50,7 +50,8 @@ export interface AgendaItemOnPage {
   /** Set while the proposal waits for this session's show of hands. */
   readonly hands?: ShowOfHandsOnPage;
   /**
-   * Whether there is still time to call a show of hands. undefined if a show of hands could not decide the proposal.
+   * Whether there is still time to schedule a show of hands for this session. Undefined if the proposal cannot be
+   * decided that way.
    */
   readonly handsCallable?: boolean;
 }
@@ -72,7 +73,9 @@ async function proposalStatusAtSession(
     return { wasRejected, isUnput: !wasRejected, hasChanged: !wasRejected && proposal.textRevision !== called };
   }
   const isAhead = row.state === 'convened' || row.state === 'open';
-  return isAhead && handsCouldDecide(visit, proposal) ? { handsCallable: hasEnoughNoticeForHands(visit, row) } : {};
+  return isAhead && canDecideByShowOfHands(visit, proposal)
+    ? { handsCallable: hasEnoughNoticeForHands(visit, row) }
+    : {};
 }
 
 export function loadAgendaItems(

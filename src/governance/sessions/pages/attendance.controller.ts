@@ -24,7 +24,7 @@ import { AttendancePage } from './attendance.page.tsx';
 
 type Ticked = Readonly<Record<string, boolean>>;
 
-const KeyedByPerson = () =>
+const IsKeyedByPersonId = () =>
   ValidateBy({
     name: 'isUuid',
     validator: { validate: (ticked: object | null) => Object.keys(ticked ?? {}).every((id) => isUUID(id)) },
@@ -36,7 +36,7 @@ class FilledAttendance {
 
   @Optional()
   @IsObject()
-  @KeyedByPerson()
+  @IsKeyedByPersonId()
   readonly present?: Ticked;
 
   /**
@@ -45,15 +45,16 @@ class FilledAttendance {
    */
   @Optional()
   @IsObject()
-  @KeyedByPerson()
+  @IsKeyedByPersonId()
   readonly before?: Ticked;
 }
 
 function toAttendanceCommands({ session, present = {}, before = {} }: FilledAttendance): (MarkPresent | MarkAbsent)[] {
-  const only = (these: Ticked, others: Ticked): string[] => Object.keys(these).filter((id) => these[id] && !others[id]);
+  const tickedOnlyIn = (these: Ticked, others: Ticked): string[] =>
+    Object.keys(these).filter((id) => these[id] && !others[id]);
   return [
-    ...only(present, before).map((person) => Object.assign(new MarkPresent(), { session, person })),
-    ...only(before, present).map((person) => Object.assign(new MarkAbsent(), { session, person })),
+    ...tickedOnlyIn(present, before).map((person) => Object.assign(new MarkPresent(), { session, person })),
+    ...tickedOnlyIn(before, present).map((person) => Object.assign(new MarkAbsent(), { session, person })),
   ];
 }
 

@@ -9,7 +9,7 @@ import { parseLocalTime } from '#web/formats.ts';
 const MAX_ITEM_LENGTH = 500;
 const MAX_ITEMS = 100;
 
-const linesOf = (text: string): string[] =>
+const nonEmptyLinesOf = (text: string): string[] =>
   text
     .split('\n')
     .map((line) => line.trim())
@@ -17,8 +17,8 @@ const linesOf = (text: string): string[] =>
 
 const isValidItemList = (text: unknown): boolean =>
   typeof text === 'string' &&
-  linesOf(text).length <= MAX_ITEMS &&
-  linesOf(text).every((line) => line.length <= MAX_ITEM_LENGTH);
+  nonEmptyLinesOf(text).length <= MAX_ITEMS &&
+  nonEmptyLinesOf(text).every((line) => line.length <= MAX_ITEM_LENGTH);
 
 class FilledItems {
   /** The ticked proposals, keyed by ProposalId. */
@@ -66,13 +66,16 @@ export class FilledSession extends FilledItems {
 
 const parseAgenda = ({ proposals = {}, items = '' }: FilledItems) => ({
   proposals: Object.keys(proposals).filter((id) => proposals[id]),
-  items: linesOf(items).map((words) => ({ words })),
+  items: nonEmptyLinesOf(items).map((words) => ({ words })),
 });
 
 /** A start time up to an hour ago means "now", because filling in the form takes time. */
 const START_GRACE_MS = 3_600_000;
 
-/** A start time that has only just passed means at once. `now` is in ms. */
+/**
+ * Converts the filled form into a command. A start time that has only just passed means that the session begins at
+ * once. `now` is in milliseconds.
+ */
 export function toConveneSession(filled: FilledSession, timeZone: string, now: number): ConveneSession {
   const { kind, title, place, reasons, beginsAt } = filled;
   const at = beginsAt === undefined ? undefined : parseLocalTime(beginsAt, timeZone);

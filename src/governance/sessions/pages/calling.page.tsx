@@ -134,7 +134,7 @@ function StartTimeField({
   return (
     <Field
       {...common}
-      hint={`${words.whenHint({ place })} ${words.until({ when: visit.when(until) })}`}
+      hint={`${words.whenHint({ place })} ${words.until({ when: visit.formatDayAndTime(until) })}`}
       value={earliest}
       min={earliest}
       required
@@ -142,7 +142,7 @@ function StartTimeField({
   );
 }
 
-function CallForm({ visit, calling }: { readonly visit: Visit; readonly calling: CallSessionData }) {
+function CallSessionForm({ visit, calling }: { readonly visit: Visit; readonly calling: CallSessionData }) {
   const { calling: words } = visit.words.sessions;
   const { kind, proposals } = calling;
   return (
@@ -221,7 +221,7 @@ export function CallSessionPage({ visit, calling }: { readonly visit: Visit; rea
         }}
       />
       {why === undefined ? (
-        <CallForm visit={visit} calling={calling} />
+        <CallSessionForm visit={visit} calling={calling} />
       ) : (
         <>
           <p class="big">{why}</p>
@@ -238,7 +238,7 @@ export function CallSessionPage({ visit, calling }: { readonly visit: Visit; rea
   );
 }
 
-/** In `proposals`, those already on the agenda come first. */
+/** The page for changing a session's agenda. `proposals` lists those already on the agenda first. */
 export function ReviseAgendaPage({
   visit,
   row,

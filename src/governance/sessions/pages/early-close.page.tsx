@@ -14,7 +14,7 @@ export const earlyCloseForm = commandForm(CloseEarly, {
   text: (words) => words.sessions.earlyClose.form,
 });
 
-export async function renderEarlyClose(visit: Visit, row: ProposalRow) {
+export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow) {
   const { viewer, say, now } = visit;
   const words = visit.words.sessions.earlyClose;
   const outlook =
@@ -22,7 +22,7 @@ export async function renderEarlyClose(visit: Visit, row: ProposalRow) {
   if (!outlook) return null;
   if ('missing' in outlook)
     return <p class="soft">{words.missing({ count: outlook.missing, formatted: say.number(outlook.missing) })}</p>;
-  if (now < outlook.from) return <p>{words.from({ when: visit.when(outlook.from) })}</p>;
+  if (now < outlook.from) return <p>{words.from({ when: visit.formatDayAndTime(outlook.from) })}</p>;
   if (!viewer.roles.includes('steward')) return <p>{words.bySteward}</p>;
   return (
     <PostForm action={`/proposals/${row.key}/early-close`} class="yours" id="early-close">

@@ -65,7 +65,7 @@ export function SessionsPage({
     ? headline.none
     : next.state === 'open'
       ? headline.running
-      : headline.next({ when: visit.when(next.beginsAt) });
+      : headline.next({ when: visit.formatDayAndTime(next.beginsAt) });
   return (
     <>
       <a class="back" href={visit.to('/proposals')}>

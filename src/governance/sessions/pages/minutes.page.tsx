@@ -110,7 +110,7 @@ function SessionTimeAndPlace({
   );
 }
 
-function Attendees({ visit, present }: { readonly visit: Visit } & Pick<Minutes, 'present'>) {
+function AttendeesSection({ visit, present }: { readonly visit: Visit } & Pick<Minutes, 'present'>) {
   const {
     words: {
       sessions: { minutes },
@@ -127,7 +127,7 @@ function Attendees({ visit, present }: { readonly visit: Visit } & Pick<Minutes,
 }
 
 /** Signature lines for the printed minutes. */
-const Signatures = ({
+const SignatureLines = ({
   visit: {
     words: {
       sessions: { minutes },
@@ -177,9 +177,9 @@ export function MinutesPage({ visit, seen: { row, minutes, agenda, besides, addr
                 </Section>
               )}
             </div>
-            <Attendees visit={visit} present={minutes.present} />
+            <AttendeesSection visit={visit} present={minutes.present} />
           </div>
-          {minutes.closed && <Signatures visit={visit} />}
+          {minutes.closed && <SignatureLines visit={visit} />}
           <p class="acts no-print">
             <PrintButton visit={visit} /> <a href={visit.to(`/sessions/${row.key}`)}>{sessions.seeAgenda}</a>
           </p>

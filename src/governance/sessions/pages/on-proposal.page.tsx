@@ -1,10 +1,10 @@
-// On a proposal's page: closing early, and deciding by a show of hands.
+// The section of a proposal's page for closing its vote early, or for deciding it by a show of hands.
 import type { ComponentChildren } from 'preact';
 import { awaitsShowOfHands, type AllowedProposalActions, type ProposalRow } from '#governance';
 import type { Visit } from '#web/visit.ts';
-import { renderEarlyClose } from './early-close.page.tsx';
+import { renderEarlyCloseOffer } from './early-close.page.tsx';
 import { renderPendingShowOfHands, renderShowOfHandsOffer } from '../../show-of-hands/pages/hands.page.tsx';
-import { handsCouldDecide } from '../../show-of-hands/pages/hands.ts';
+import { canDecideByShowOfHands } from '../../show-of-hands/pages/hands.ts';
 
 export function renderWaysToDecide(
   visit: Visit,
@@ -14,5 +14,7 @@ export function renderWaysToDecide(
   const { viewer, isPast } = visit;
   if (awaitsShowOfHands(row)) return renderPendingShowOfHands(visit, row);
   const mayCall = possible.freeze && viewer.roles.includes('steward') && !isPast;
-  return mayCall && handsCouldDecide(visit, row) ? renderShowOfHandsOffer(visit, row) : renderEarlyClose(visit, row);
+  return mayCall && canDecideByShowOfHands(visit, row)
+    ? renderShowOfHandsOffer(visit, row)
+    : renderEarlyCloseOffer(visit, row);
 }

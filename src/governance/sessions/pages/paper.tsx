@@ -8,7 +8,7 @@ export const PaperHead = ({ visit, what }: { readonly visit: Visit; readonly wha
   </p>
 );
 
-/** `address` is the page's public URL. */
+/** The footer of a printed document, which says where to find it online. `address` is the page's public URL. */
 export const PaperFoot = ({ visit, address }: { readonly visit: Visit; readonly address: string }) => (
   <p class="on-paper source">{visit.words.sessions.source({ address, entry: visit.say.number(visit.position) })}</p>
 );

@@ -41,7 +41,7 @@ function describeStateAndAttendance(visit: Visit, { row, present }: SessionPageD
   if (state === 'open')
     return `${describeRunningSince(visit, row)}. ${sessions.there({ count: present, formatted: shown })}`;
   if (state === 'closed')
-    return `${sessions.state.closed({ when: visit.when(closedAt ?? beginsAt) })}. ${sessions.wereThere({ count: present, formatted: shown })}`;
+    return `${sessions.state.closed({ when: visit.formatDayAndTime(closedAt ?? beginsAt) })}. ${sessions.wereThere({ count: present, formatted: shown })}`;
   if (state === 'convened')
     return now < beginsAt
       ? undefined
@@ -102,7 +102,7 @@ function NoteForm({
   const { note: words } = visit.words.sessions;
   const typed =
     visit.refused?.typed.get('item:number') === String(number) ? visit.refused.typed.get('note') : undefined;
-  // The error summary links to the field by its name, so a refused form uses that as the id.
+  // The error summary links to a field by its name, so the field in a refused form gets the id `note`.
   const id = typed === undefined ? `note-${number}` : 'note';
   return (
     <details class="reply no-print" open={typed !== undefined}>
@@ -123,7 +123,10 @@ function NoteForm({
   );
 }
 
-/** Warns in advance if too few people have checked in, because the vote would then not open. */
+/**
+ * The button that puts a proposal to an emergency vote. It warns if too few people have checked in, because the vote
+ * would then not open.
+ */
 function PutToVoteForm({ visit, seen: { row, present }, proposal }: Props & { readonly proposal: string }) {
   const {
     community,
@@ -162,7 +165,7 @@ function ItemShowOfHandsStatus({
   );
 }
 
-function Item({ visit, seen, item }: Props & { readonly item: AgendaItemOnPage }) {
+function AgendaListItem({ visit, seen, item }: Props & { readonly item: AgendaItemOnPage }) {
   const {
     words: { sessions, decisions },
     isPast,
@@ -207,7 +210,7 @@ function Item({ visit, seen, item }: Props & { readonly item: AgendaItemOnPage }
   );
 }
 
-/** The actions open to the reader now. */
+/** The session's buttons that the reader can use now, such as checking in or opening the session. */
 function SessionActions({ visit, seen: { row, possible } }: Props) {
   const { sessions } = visit.words;
   const at = `/sessions/${row.key}`;
@@ -293,7 +296,7 @@ export function SessionPage({ visit, seen }: Props) {
           ) : (
             <ol class="news agenda">
               {items.map((item) => (
-                <Item visit={visit} seen={seen} item={item} />
+                <AgendaListItem visit={visit} seen={seen} item={item} />
               ))}
             </ol>
           )}

@@ -45,7 +45,7 @@ import { SessionsPage } from './list.page.tsx';
 import { MinutesPage, type MinutesItem } from './minutes.page.tsx';
 import { SessionPage } from './session.page.tsx';
 
-/** How many stewards to name as people who can call a session, when none is planned. */
+/** When no session is planned, the page names stewards who can call one. This is the most it names. */
 const MAX_STEWARDS_NAMED = 5;
 
 @Controller('sessions')
@@ -103,7 +103,7 @@ export class SessionPages {
     });
   }
 
-  /** Emails link to this URL. */
+  /** Shows the session's page under the URL that emails link to. */
   @Page(':session/agenda')
   agenda(@Visiting() visit: Visit): Promise<Html> {
     return this.session(visit);
@@ -194,9 +194,13 @@ export class SessionPages {
     }: Visit,
     { convenedAt, openedAt, closedAt }: SessionRow,
   ): Mark[] {
-    const mark = (time: string | null, title: string): Mark[] =>
+    const markIfKnown = (time: string | null, title: string): Mark[] =>
       time === null ? [] : [{ at: this.log.positionAt(Date.parse(time)), title, time }];
-    return [...mark(convenedAt, marks.called), ...mark(openedAt, marks.opened), ...mark(closedAt, marks.closed)];
+    return [
+      ...markIfKnown(convenedAt, marks.called),
+      ...markIfKnown(openedAt, marks.opened),
+      ...markIfKnown(closedAt, marks.closed),
+    ];
   }
 }
 

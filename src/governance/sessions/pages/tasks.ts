@@ -6,8 +6,11 @@ import type { Visit } from '#web/visit.ts';
 import { earlyCloseTasks } from './early-close.page.tsx';
 import { handsTasks } from '../../show-of-hands/pages/hands.ts';
 
-/** An ordinary session becomes urgent the day before. */
-const sessionTasks = ({ words: { today }, now }: Visit, { sessions }: Waiting): Task[] =>
+/**
+ * A task for each upcoming session. An emergency session is always urgent, and an ordinary one becomes urgent a day
+ * before it begins.
+ */
+const upcomingSessionTasks = ({ words: { today }, now }: Visit, { sessions }: Waiting): Task[] =>
   sessions.map(({ session, kind, title, place, beginsAt }) => ({
     kind: 'sessions',
     urgency: kind === 'emergency' || beginsAt <= after(now, { days: 1 }) ? 'high' : 'normal',
@@ -18,7 +21,7 @@ const sessionTasks = ({ words: { today }, now }: Visit, { sessions }: Waiting): 
   }));
 
 export const sessionsTasks: ReadTasks = async (visit, waiting) => [
-  ...sessionTasks(visit, waiting),
+  ...upcomingSessionTasks(visit, waiting),
   ...(await earlyCloseTasks(visit)),
   ...(await handsTasks(visit)),
 ];

@@ -5,7 +5,7 @@ import { commandForm } from '#web/command-form/command-form.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { searchMembers, filterByName } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
-import { ineligibleTellersFor, hasEnoughNoticeForHands, isOnAgenda, votersPresent } from './hands.ts';
+import { ineligibleTellersFor, hasEnoughNoticeForHands, isOnAgenda, listVotersPresent } from './hands.ts';
 
 async function loadProposalWithSessions(visit: Visit) {
   const subject = await loadProposalSubject(visit);
@@ -21,7 +21,7 @@ const callForm = commandForm(CallShowOfHands, {
   text: (words) => words.sessions.hands.call,
   pickers: {
     session: (visit, _, { inTime }) =>
-      inTime.map(({ key, title, beginsAt }) => ({ id: key, name: `${title}, ${visit.when(beginsAt)}` })),
+      inTime.map(({ key, title, beginsAt }) => ({ id: key, name: `${title}, ${visit.formatDayAndTime(beginsAt)}` })),
   },
   initial: ({ inTime }, { query }) => ({ session: query['session'] ?? inTime[0]?.key ?? '' }),
   sample: ({ inTime, listing }) => ({ session: (inTime[0] ?? listing[0])?.key ?? '' }),
@@ -47,14 +47,17 @@ const tellersForm = commandForm(NameTellers, {
   sample: () => ({ tellers: [] }),
 });
 
-/** Tellers arrive from the session's page, so the form returns them there. */
+/**
+ * Loads the proposal and the voters present, for a teller's count form. Tellers arrive from the session's page, so the
+ * form returns them there.
+ */
 async function loadProposalWithVoters(visit: Visit) {
   const subject = await loadProposalSubject(visit);
   const { row } = subject;
   return {
     ...subject,
     ...(row.meeting !== null && { href: `/sessions/${row.meeting}` }),
-    voters: await votersPresent(visit, row),
+    voters: await listVotersPresent(visit, row),
   };
 }
 

@@ -1,6 +1,12 @@
 // The sections about a show of hands on a proposal's and a session's page: how to call one, and what it is waiting for.
-import { quorumOf, type DecisionRule } from '#community';
-import { earliestMeeting, upcomingSessions, sessionsView, type ProposalRow, type SessionRow } from '#governance';
+import { ballotsNeededForQuorum, type DecisionRule } from '#community';
+import {
+  earliestShowOfHandsTime,
+  upcomingSessions,
+  sessionsView,
+  type ProposalRow,
+  type SessionRow,
+} from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -17,7 +23,7 @@ interface Props {
   readonly seen: ShowOfHandsOnPage;
 }
 
-const namesOf = (visit: Visit, people: readonly string[], type?: 'disjunction'): string =>
+const formatNames = (visit: Visit, people: readonly string[], type?: 'disjunction'): string =>
   visit.say.list(
     people.map((one) => visit.name(one)),
     type,
@@ -31,12 +37,14 @@ function TellersStatus({ visit, seen: { row, tellers, proposed, namers, mayName 
   return (
     <>
       <p>
-        {tellers.length > 0 ? hands.tellers({ names: namesOf(visit, tellers) }) : hands.noTellers}{' '}
+        {tellers.length > 0 ? hands.tellers({ names: formatNames(visit, tellers) }) : hands.noTellers}{' '}
         {proposed &&
-          hands.proposed({ steward: visit.name(proposed.steward), names: namesOf(visit, proposed.officers) })}{' '}
+          hands.proposed({ steward: visit.name(proposed.steward), names: formatNames(visit, proposed.officers) })}{' '}
         {isWaiting &&
           !isAsked &&
-          (namers.length === 0 ? hands.tooFew : hands.waitsFor({ names: namesOf(visit, namers, 'disjunction') }))}{' '}
+          (namers.length === 0
+            ? hands.tooFew
+            : hands.waitsFor({ names: formatNames(visit, namers, 'disjunction') }))}{' '}
         {mayName && !isAsked && (
           <a class="minor" href={form}>
             {hands.rename}
@@ -65,7 +73,7 @@ function TellerCountsStatus({ visit, seen: { row, session, tellers, entered, may
           <b>{hands.differ}</b>
         </p>
       ) : (
-        <p>{hands.awaited({ names: namesOf(visit, missing) })}</p>
+        <p>{hands.awaited({ names: formatNames(visit, missing) })}</p>
       )}
       {mayCount && (
         <div class="acts">
@@ -90,7 +98,7 @@ export function HandsProgress({ visit, seen }: Props) {
       {rollSize !== null && (
         <p>
           {words.sessions.hands.quorum({
-            needed: say.number(quorumOf(rule as DecisionRule, rollSize)),
+            needed: say.number(ballotsNeededForQuorum(rule as DecisionRule, rollSize)),
             roll: say.number(rollSize),
           })}
         </p>
@@ -112,7 +120,7 @@ export async function renderPendingShowOfHands(visit: Visit, row: ProposalRow) {
   return (
     <Section class={tasksForShowOfHands(visit, seen).length > 0 ? 'yours hands' : 'hands'} title={hands.title}>
       <p>
-        <a href={visit.to(`/sessions/${key}`)}>{title}</a>, {visit.when(beginsAt)}, {place}
+        <a href={visit.to(`/sessions/${key}`)}>{title}</a>, {visit.formatDayAndTime(beginsAt)}, {place}
       </p>
       <p>{hands.noBallots}</p>
       <HandsProgress visit={visit} seen={seen} />
@@ -143,8 +151,8 @@ export async function renderShowOfHandsOffer(visit: Visit, { key: proposal }: Pr
     <Section title={hands.offer}>
       <p>
         {session
-          ? hands.canDecide({ session: session.title, when: visit.when(session.beginsAt) })
-          : hands.needsSession({ when: visit.when(earliestMeeting(community.rules, now)) })}
+          ? hands.canDecide({ session: session.title, when: visit.formatDayAndTime(session.beginsAt) })
+          : hands.needsSession({ when: visit.formatDayAndTime(earliestShowOfHandsTime(community.rules, now)) })}
       </p>
       <div class="acts">
         <ButtonLink variant="secondary" href={href}>

@@ -1,7 +1,7 @@
 // Loads the state of a show of hands for the reader, and the tasks that it gives them.
 import { admissionsOf } from '#community';
 import {
-  earliestMeeting,
+  earliestShowOfHandsTime,
   isOnProposalRoll,
   canCallShowOfHands,
   personsConcernedBy,
@@ -30,7 +30,7 @@ export const hasEnoughNoticeForHands = ({ community, now }: Visit, { kind, state
   community !== undefined &&
   kind === 'ordinary' &&
   state === 'convened' &&
-  beginsAt >= earliestMeeting(community.rules, now);
+  beginsAt >= earliestShowOfHandsTime(community.rules, now);
 
 /** The people whom this steward cannot name as tellers. */
 export const ineligibleTellersFor = (
@@ -46,22 +46,22 @@ export const ineligibleTellersFor = (
   ]);
 
 /**
- * The stewards who have at least two eligible members to name as tellers. In a community of three, only the proposer
- * does.
+ * The stewards who could find two eligible members to name as tellers. Neither the steward nor the proposer is
+ * eligible, so in a community of three only a steward who is also the proposer can.
  */
 function stewardsAbleToNameTellers(visit: Visit, row: ProposalRow): string[] {
   const { member, role } = visit.people;
   const members = member.count({ status: 'member' });
-  const choiceOf = (steward: string): number =>
+  const countEligibleTellers = (steward: string): number =>
     members -
     [...ineligibleTellersFor(visit, row, steward)].filter((one) => member.get(one)?.status === 'member').length;
   return [...role.scan({ role: 'steward' })].flatMap(({ person, resting }) =>
-    !resting && choiceOf(person) >= 2 ? person : [],
+    !resting && countEligibleTellers(person) >= 2 ? person : [],
   );
 }
 
 /** Whether a show of hands could decide a proposal, and two tellers could be found for it. */
-export const handsCouldDecide = (visit: Visit, row: ProposalRow): boolean =>
+export const canDecideByShowOfHands = (visit: Visit, row: ProposalRow): boolean =>
   visit.community !== undefined &&
   canCallShowOfHands(row, visit.community.rules) &&
   stewardsAbleToNameTellers(visit, row).length > 0;
@@ -75,7 +75,9 @@ export interface ShowOfHandsOnPage extends Tellers {
   readonly mayCount: boolean;
 }
 
-/** Call this only for a proposal that is waiting for its show of hands. */
+/**
+ * Loads the session and tellers of a proposal's show of hands. Call this only for a proposal that is waiting for one.
+ */
 export async function loadShowOfHands(visit: Visit, row: ProposalRow): Promise<ShowOfHandsOnPage> {
   const session = (await visit.read(sessionsView)).session.get(row.meeting as string) as SessionRow;
   const named = tellersOf(await visit.read(pollingView), row);
@@ -93,7 +95,7 @@ export async function loadShowOfHands(visit: Visit, row: ProposalRow): Promise<S
 }
 
 /** The people on the roll who are recorded as present. */
-export async function votersPresent(visit: Visit, row: ProposalRow): Promise<Named[]> {
+export async function listVotersPresent(visit: Visit, row: ProposalRow): Promise<Named[]> {
   return [...attendeesAt(await visit.read(protocolStatusView), row.meeting ?? '', visit.position)]
     .filter((person) => isOnProposalRoll(row, person, admissionsOf(visit.people, person)))
     .map((id) => ({ id, name: visit.name(id) }))

@@ -22,7 +22,7 @@ function ClauseSuspensionNotice({
   const { suspend, suspensions } = visit.words.guardians;
   const { until, by, ground } = suspension;
   return (
-    <Section title={suspensions.until({ until: visit.deadline(until) })}>
+    <Section title={suspensions.until({ until: visit.formatDeadline(until) })}>
       <p class="big">{clauseInWords(visit, clause)}</p>
       <p>
         {suspend.fields.ground.options[ground]}. {suspensions.by({ name: visit.name(by) })}
@@ -41,7 +41,7 @@ function ClauseSuspensionNotice({
   );
 }
 
-export function Suspensions({ visit, row }: Props) {
+export function SuspensionsSection({ visit, row }: Props) {
   const { suspend, suspensions } = visit.words.guardians;
   const clauses = (row.clauses as readonly Clause[]).map((clause) => ({
     clause,

@@ -19,7 +19,7 @@ const CHOICE_FILLS = {
   no: { fill: 'url(#p-no)' },
   abstain: { fill: 'url(#p-abstain)' },
 } as const;
-/** The option to choose if nothing should change. */
+/** The code of the "no change" option in a ranking. */
 const STATUS_QUO = 'status-quo';
 
 interface Props {
@@ -146,7 +146,7 @@ function explainWhyCannotVote(
   return ballot && isVotingOpen(row) ? decisions.whyNot[ballot.standing] : '';
 }
 
-export function Ballot({ visit, row, possible }: Props) {
+export function BallotForm({ visit, row, possible }: Props) {
   const {
     words: { decisions },
     refused,
@@ -198,7 +198,7 @@ export function Ballot({ visit, row, possible }: Props) {
       <button class="btn wide tall" disabled={sealing !== undefined}>
         {decisions.cast}
       </button>
-      <p>{decisions.seen[privacy]({ until: row.closesAt === null ? '' : visit.deadline(row.closesAt) })}</p>
+      <p>{decisions.seen[privacy]({ until: row.closesAt === null ? '' : visit.formatDeadline(row.closesAt) })}</p>
       {hasVoted && (
         <p>
           <a href={`/proposals/${row.key}/ballot/withdrawal`}>{decisions.forms.unvote.title}</a>

@@ -25,7 +25,7 @@ function encodeRanking(places: Readonly<Record<string, string>>): string {
   );
 }
 
-/** Returns '' if nothing was chosen. */
+/** Encodes the ballot form's fields as a choice. Returns '' if nothing was chosen. */
 export function encodeChoice({ choice, method, approved = [], rank = {} }: BallotFields): string {
   if (choice !== undefined && choice !== '') return choice;
   if (method === 'approval') return approved.join(',') || 'none';

@@ -1,6 +1,6 @@
 // Shows step by step how a closed vote was counted, and compares a recount with the announced result.
 import type { Certificate, ProposalRow, Recount } from '#governance';
-import { Roll } from '#web/kit/roll.tsx';
+import { RollBarWithCounts } from '#web/kit/roll.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
@@ -16,9 +16,9 @@ import type { VoteStanding } from '../../proposals/pages/proposal.ts';
 export interface VoteCountPageProps {
   readonly visit: Visit;
   readonly row: ProposalRow;
-  /** undefined until the vote closes. */
+  /** The certified result. Undefined until the vote is certified. */
   readonly certificate: Certificate | undefined;
-  /** undefined for non-members, who see only the announced result. */
+  /** The recount from the log. Undefined for non-members, who see only the announced result. */
   readonly recount: Recount | undefined;
   readonly standing: VoteStanding | undefined;
 }
@@ -141,7 +141,7 @@ function CountDetails(seen: VoteCountPageProps & { readonly certificate: Certifi
       </div>
       <div>
         <Section title={words.figures}>
-          {standing?.count && <Roll visit={visit} vote={standing.count} />}
+          {standing?.count && <RollBarWithCounts visit={visit} vote={standing.count} />}
           <CountTable {...seen} />
           {recount?.leftOut && (
             <p>

@@ -1,6 +1,6 @@
 // Explains the count of a closed vote in steps: who could vote, the votes cast, what the rule requires, and the result.
 // Pure.
-import { quorumOf, type DecisionRule, type Fraction } from '#community';
+import { ballotsNeededForQuorum, type DecisionRule, type Fraction } from '#community';
 import type { Certificate, ChooseOne, Election, ProposalRow, RecountedVote } from '#governance';
 import type { Visit } from '#web/visit.ts';
 
@@ -16,7 +16,7 @@ export interface CountStep {
 interface RuleTotals {
   readonly decisive: number;
   readonly all: number;
-  /** undefined in a vote between options, where each option is checked separately. */
+  /** The number of yes votes. Undefined in a vote between options, where each option is checked separately. */
   readonly yes: number | undefined;
 }
 
@@ -39,17 +39,25 @@ function describeVotesCast(
   const { delegation, paper, provisional, spoiled = 0 } = vote;
   const found = ruleTotalsOf(vote);
   if (!found) return [words.unopened({ count: 'unopened' in vote ? say.number(vote.unopened) : '' })];
-  const n = (of: number): string => say.number(of);
+  const formatNumber = (of: number): string => say.number(of);
   return [
-    words.votes({ count: found.all, formatted: n(found.all) }),
+    words.votes({ count: found.all, formatted: formatNumber(found.all) }),
     ...(delegation && delegation.carried > 0
-      ? [words.carried({ count: delegation.carried, formatted: n(delegation.carried) })]
+      ? [words.carried({ count: delegation.carried, formatted: formatNumber(delegation.carried) })]
       : []),
-    ...(paper ? [words.paper({ papers: n(paper.papers), marked: n(paper.marked), invalid: n(paper.invalid) })] : []),
+    ...(paper
+      ? [
+          words.paper({
+            papers: formatNumber(paper.papers),
+            marked: formatNumber(paper.marked),
+            invalid: formatNumber(paper.invalid),
+          }),
+        ]
+      : []),
     ...(provisional && provisional.claimed > 0
-      ? [words.provisional({ claimed: n(provisional.claimed), upheld: n(provisional.upheld) })]
+      ? [words.provisional({ claimed: formatNumber(provisional.claimed), upheld: formatNumber(provisional.upheld) })]
       : []),
-    ...(spoiled > 0 ? [words.spoiled({ count: spoiled, formatted: n(spoiled) })] : []),
+    ...(spoiled > 0 ? [words.spoiled({ count: spoiled, formatted: formatNumber(spoiled) })] : []),
   ];
 }
 
@@ -71,19 +79,32 @@ function describeRequirements(
   roll: number,
   { decisive, all, yes }: RuleTotals,
 ): string[] {
-  const n = (of: number): string => say.number(of);
-  const least = ({ n: part, d }: Fraction): number => Math.ceil((roll * part) / d);
+  const formatNumber = (of: number): string => say.number(of);
+  const minimumVotesFor = ({ n: part, d }: Fraction): number => Math.ceil((roll * part) / d);
   const { turnout, threshold, floor } = rule;
   const fraction = `${threshold.n}/${threshold.d}`;
   const shares: Readonly<Record<string, string>> = words.shares;
   const share = shares[fraction] ?? fraction;
   return [
-    words.quorum({ minimum: n(quorumOf(rule, roll)), actual: n(decisive), isPlain: yes !== undefined }),
-    ...(turnout && turnout.n > 0 ? [words.turnout({ minimum: n(least(turnout)), actual: n(all) })] : []),
+    words.quorum({
+      minimum: formatNumber(ballotsNeededForQuorum(rule, roll)),
+      actual: formatNumber(decisive),
+      isPlain: yes !== undefined,
+    }),
+    ...(turnout && turnout.n > 0
+      ? [words.turnout({ minimum: formatNumber(minimumVotesFor(turnout)), actual: formatNumber(all) })]
+      : []),
     yes === undefined
       ? words.each({ share, isStrict: threshold.strict })
-      : words.threshold({ share, isStrict: threshold.strict, yes: n(yes), total: n(decisive) }),
-    ...(floor.n > 0 ? [words.floor({ minimum: n(least(floor)), yes: yes === undefined ? undefined : n(yes) })] : []),
+      : words.threshold({ share, isStrict: threshold.strict, yes: formatNumber(yes), total: formatNumber(decisive) }),
+    ...(floor.n > 0
+      ? [
+          words.floor({
+            minimum: formatNumber(minimumVotesFor(floor)),
+            yes: yes === undefined ? undefined : formatNumber(yes),
+          }),
+        ]
+      : []),
   ];
 }
 
@@ -165,11 +186,11 @@ export const MAX_OPTIONS_COMPARED = 8;
 export function compareOptionPairs(election: Extract<Election, { readonly method: 'ranked' }>): readonly Pair[] {
   const { order, options, pairwise } = election;
   const placed = order.flat().slice(0, MAX_OPTIONS_COMPARED);
-  const votes = (a: string, b: string): number => pairwise[options.indexOf(a)]?.[options.indexOf(b)] ?? 0;
+  const countRankedAbove = (a: string, b: string): number => pairwise[options.indexOf(a)]?.[options.indexOf(b)] ?? 0;
   return placed.flatMap((a, i) =>
     placed.slice(i + 1).map((b) => {
-      const [ahead, behind] = votes(a, b) >= votes(b, a) ? [a, b] : [b, a];
-      return { ahead, behind, votes: votes(ahead, behind), against: votes(behind, ahead) };
+      const [ahead, behind] = countRankedAbove(a, b) >= countRankedAbove(b, a) ? [a, b] : [b, a];
+      return { ahead, behind, votes: countRankedAbove(ahead, behind), against: countRankedAbove(behind, ahead) };
     }),
   );
 }

@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { isElectionVote, type ChooseOne, type OwnBallot, type ProposalRow } from '#governance';
 import type { Statement } from '#history/proofs';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { Steps, type Step } from '#web/kit/steps.tsx';
+import { DatedStepList, type Step } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Props {
@@ -126,7 +126,7 @@ export function ReceiptPage({ visit, row, ballot, statement, steps, earlyClose }
         {isOpen && (
           <>
             {' '}
-            {receipt.change({ until: visit.deadline(row.closesAt ?? say.now.toString()) })}{' '}
+            {receipt.change({ until: visit.formatDeadline(row.closesAt ?? say.now.toString()) })}{' '}
             <a href={`${at}#ballot`}>{receipt.changeLink}</a>
           </>
         )}
@@ -137,7 +137,7 @@ export function ReceiptPage({ visit, row, ballot, statement, steps, earlyClose }
       {steps.length > 0 && (
         <>
           <h2 class="lead">{receipt.next}</h2>
-          <Steps visit={visit} steps={steps} />
+          <DatedStepList visit={visit} steps={steps} />
         </>
       )}
       <p class="lead">

@@ -29,12 +29,12 @@ export class ReceiptPages {
     return Promise.resolve(this.render(visit));
   }
 
-  /** Changes nothing, so a receipt can be checked any number of times. */
+  /** Checks a receipt. This changes nothing, so a receipt can be checked any number of times. */
   @Form('', 'ask')
   @Public()
   check(@Command(ShownReceipt) { receipt: text }: ShownReceipt, @Visiting() visit: Visit): Html {
     const receipt = parseReceipt(text);
-    const key = visit.community ? this.proofs.key() : undefined;
+    const key = visit.community ? this.proofs.publicKey() : undefined;
     return this.render(visit, receipt ? checkReceiptAgainstLog(receipt, this.log, key) : 'unreadable', text);
   }
 

@@ -6,7 +6,7 @@ import type { Visit } from '#web/visit.ts';
 
 interface Props {
   readonly visit: Visit;
-  /** undefined until a receipt has been submitted. */
+  /** The result of the check. Undefined until a receipt has been submitted. */
   readonly checked: CheckedReceipt | 'unreadable' | undefined;
   readonly text: string;
 }

@@ -24,7 +24,7 @@ export class VoterPages {
     const { row, href } = await loadProposalSubject(visit);
     if (row.frozenAt === null) return new SeeOther(visit.to(href));
     const then = await this.views.read(communityView, { asOf: row.frozenAt, waitFor: row.frozenAt });
-    return this.show(
+    return this.showVoterList(
       visit,
       row,
       'roll',
@@ -38,10 +38,15 @@ export class VoterPages {
     assertMembersOnly(visit.viewer);
     const { row, href } = await loadProposalSubject(visit);
     if (!hasReadableBallots(row)) return new SeeOther(visit.to(`${href}/roll`));
-    return this.show(visit, row, 'ballots', await loadBallotsPage(visit, await visit.read(protocolStatusView), row));
+    return this.showVoterList(
+      visit,
+      row,
+      'ballots',
+      await loadBallotsPage(visit, await visit.read(protocolStatusView), row),
+    );
   }
 
-  private show(visit: Visit, row: ProposalRow, list: VoterList, voters: Voters): Html {
+  private showVoterList(visit: Visit, row: ProposalRow, list: VoterList, voters: Voters): Html {
     return this.pages.show(visit, {
       title: visit.words.decisions.voters[list],
       section: 'decisions',

@@ -13,7 +13,7 @@ import {
 } from '#governance';
 import { notFound } from '#http';
 import { runInSteps } from '#runtime';
-import { pageOfPeople, collectPeople } from '#web/kit/members.ts';
+import { findPageOfPeople, collectPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface Voter {
@@ -47,11 +47,19 @@ async function loadVotersPage(
 ): Promise<Voters> {
   const { search, after } = visit.query;
   if (after && !visit.people.member.get(after)) notFound('member', after);
-  const { rows, next } = await pageOfPeople(visit, { search, after: after || undefined, limit: VOTERS_PER_PAGE, keep });
-  return { rows: rows.map((person) => ({ person, name: visit.nameFirst(person), note: noteOn(person) })), next };
+  const { rows, next } = await findPageOfPeople(visit, {
+    search,
+    after: after || undefined,
+    limit: VOTERS_PER_PAGE,
+    keep,
+  });
+  return { rows: rows.map((person) => ({ person, name: visit.capitalisedName(person), note: noteOn(person) })), next };
 }
 
-/** @param then the community when the vote was called. People who have left since then are still on the roll. */
+/**
+ * Loads a page of the people on a vote's roll.
+ * @param then the community as it was when the vote was called. People who have left since are still on the roll.
+ */
 export function loadRollPage(
   visit: Visit,
   tables: GovernanceTables,
@@ -71,12 +79,13 @@ function choiceInWords({ words: { decisions }, say }: Visit, row: ProposalRow, c
   if (Object.hasOwn(decisions.choice, choice) || !isElectionVote(row))
     return decisions.choice[choice as keyof typeof decisions.choice];
   const { method, options } = row.measure as ChooseOne;
-  const titles = (codes: readonly string[]): string =>
+  const formatOptionTitles = (codes: readonly string[]): string =>
     say.list(codes.map((code) => options.find(({ option }) => option === code)?.title ?? decisions.statusQuo));
-  if (method === 'approval') return choice === 'none' ? decisions.voters.approvedNone : titles(choice.split(','));
+  if (method === 'approval')
+    return choice === 'none' ? decisions.voters.approvedNone : formatOptionTitles(choice.split(','));
   return choice
     .split('>')
-    .map((group, i) => `${i + 1}. ${titles(group.split('='))}`)
+    .map((group, i) => `${i + 1}. ${formatOptionTitles(group.split('='))}`)
     .join(' ');
 }
 

@@ -13,7 +13,7 @@ import {
 } from '../index.ts';
 import { timingOf } from '#custody';
 import { findVisibleProposal, regenerateTitles, type Measure, type ProposalRow } from '#governance';
-import { Html, Inquiries, LogReader, notFound, timeOfPosition } from '#http';
+import { Html, Inquiries, LogReader, notFound, createPositionTimeLookup } from '#http';
 import { instantOf, isUuid, type Recorded } from '#kernel';
 import { Proofs } from '../../proofs/proofs.service.ts';
 import { describeMeasureEffects } from '#governance/proposals/pages/effect.ts';
@@ -22,7 +22,7 @@ import { createEventDescriber } from '../../record/pages/sentences.ts';
 import { shortId, RecordNames } from '../../record/pages/record-names.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import { Visit } from '#web/visit.ts';
-import { CaseFile, withoutEndTags } from './file.page.tsx';
+import { CaseFileDocument, withoutEndTags } from './file.page.tsx';
 import { buildCaseFileReport } from './report.ts';
 
 type Opened = Extract<CaseEvent, { type: 'CaseOpened' }>['data'];
@@ -30,45 +30,45 @@ type Opened = Extract<CaseEvent, { type: 'CaseOpened' }>['data'];
 function subjectFromPath({ params: { kind: asked, id } }: Visit, things: RecordNames): Subject | undefined {
   const kind = FILE_KINDS.find((one) => one === asked);
   if (kind === undefined || !isUuid(id)) return undefined;
-  if (kind === 'vote') return things.proposal(id) && { kind, id };
+  if (kind === 'vote') return things.proposalLink(id) && { kind, id };
   if (kind !== 'handover') return { kind, id };
   const lot = things.transferRow(id)?.lot;
   return lot === undefined ? undefined : { kind, id, lot };
 }
 
-function titleOf(
+function buildCaseFileTitle(
   { words }: Visit,
   things: RecordNames,
   { kind, id }: Subject,
   { findings, entries }: Selection,
 ): string {
   const { titles } = words.caseFiles;
-  if (kind === 'vote') return titles.vote({ proposal: things.proposal(id)?.text ?? shortId(id) });
+  if (kind === 'vote') return titles.vote({ proposal: things.proposalLink(id)?.text ?? shortId(id) });
   const { handover, refusal } = findings;
   const opened = entries.find(({ type }) => type === 'CaseOpened')?.data as Opened | undefined;
-  function matter(): string {
+  function describeSubject(): string {
     if (handover)
       return titles.handover({
         material: things.material(handover.material),
-        giver: things.name(handover.from),
-        receiver: things.name(handover.to),
+        giver: things.displayName(handover.from),
+        receiver: things.displayName(handover.to),
       });
     if (refusal)
-      return titles.refusal({ material: things.material(refusal.material), party: things.name(refusal.party) });
+      return titles.refusal({ material: things.material(refusal.material), party: things.displayName(refusal.party) });
     if (opened?.about === 'refusal')
-      return titles.refusal({ material: things.material(opened.material), party: things.name(opened.party) });
+      return titles.refusal({ material: things.material(opened.material), party: things.displayName(opened.party) });
     return titles.lot({ number: things.lot(opened?.lot ?? id).text });
   }
-  return opened ? titles.case({ matter: matter() }) : matter();
+  return opened ? titles.case({ matter: describeSubject() }) : describeSubject();
 }
 
 function collectNames({ lot, handover, refusal }: Findings, things: RecordNames): Cover['names'] {
-  const named = (ids: readonly (string | undefined)[], name: (id: string) => string) =>
+  const toIdNamePairs = (ids: readonly (string | undefined)[], name: (id: string) => string) =>
     ids.filter((id) => id !== undefined).map((id) => [id, name(id)] as const);
   const parties = [lot?.held?.owner, lot?.held?.custodian, handover?.from, handover?.to, refusal?.party];
   return Object.fromEntries([
-    ...named(parties, (id) => things.name(id)),
-    ...named([lot?.held?.material, handover?.material, refusal?.material], things.material),
+    ...toIdNamePairs(parties, (id) => things.displayName(id)),
+    ...toIdNamePairs([lot?.held?.material, handover?.material, refusal?.material], things.material),
   ]);
 }
 
@@ -76,7 +76,7 @@ function describeProposalEffect(visit: Visit, things: RecordNames, row: Proposal
   const measure = regenerateTitles(row, shortId, visit.say.language).measure as Measure;
   if (isStatement(measure)) return [visit.words.decisions.nothingElse];
   return describeMeasureEffects(
-    visit.naming((id) => things.name(id)),
+    visit.withNames((id) => things.displayName(id)),
     measure,
     things.governance,
   );
@@ -95,14 +95,14 @@ export class CaseFilePages {
   async download(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, position, say } = visit;
     const things = await RecordNames.of(visit, true);
-    const missing = () => notFound('case file', visit.path);
-    const subject = subjectFromPath(visit, things) ?? missing();
+    const throwNotFound = () => notFound('case file', visit.path);
+    const subject = subjectFromPath(visit, things) ?? throwNotFound();
     const asking = { by: viewer.person ?? 'case-files', asOf: position };
-    const selection = (await this.inquiries.answer(caseFileEntries, { subject, viewer }, asking)) ?? missing();
+    const selection = (await this.inquiries.answer(caseFileEntries, { subject, viewer }, asking)) ?? throwNotFound();
     const { entries, hidden, stated, findings } = selection;
     const cover: Cover = {
       ...subject,
-      title: titleOf(visit, things, subject, selection),
+      title: buildCaseFileTitle(visit, things, subject, selection),
       position,
       at: visit.now,
       timeZone: say.timeZone,
@@ -114,10 +114,13 @@ export class CaseFilePages {
     const vote = subject.kind === 'vote' ? findVisibleProposal(things.governance, viewer, subject.id) : undefined;
     const proposal = { question: vote?.prose, effect: vote ? describeProposalEffect(visit, things, vote) : [] };
     const tell = await createEventDescriber(visit, { anonymous: true });
-    const timing = (event: Recorded) => timingOf(event, (at) => instantOf(timeOfPosition(this.log)(at)));
-    const page = withoutEndTags(renderToString(CaseFile({ visit, tell, timing, selection, report, ...proposal })));
-    const excerpt = await this.proofs.excerpt(entries.map((entry) => entry.position));
-    const file = signCaseFile(page, { ...cover, ...excerpt }, (text) => this.proofs.note(text));
+    const findLateEntryTiming = (event: Recorded) =>
+      timingOf(event, (at) => instantOf(createPositionTimeLookup(this.log)(at)));
+    const page = withoutEndTags(
+      renderToString(CaseFileDocument({ visit, tell, timing: findLateEntryTiming, selection, report, ...proposal })),
+    );
+    const excerpt = await this.proofs.createExcerpt(entries.map((entry) => entry.position));
+    const file = signCaseFile(page, { ...cover, ...excerpt }, (text) => this.proofs.signText(text));
     return new Html(file, 200, `case-file-${subject.kind}-${shortId(subject.id)}.html`);
   }
 }

@@ -8,8 +8,8 @@ import type { DescribeEvent } from '../../record/pages/sentences.ts';
 import { shortId } from '../../record/pages/record-names.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { peopleInvolved } from './people.ts';
-import { Outcome, ProofLists } from './proven.tsx';
+import { listPeopleInvolved } from './people.ts';
+import { CaseFileOutcome, ProofLists } from './proven.tsx';
 import type { Report } from './report.ts';
 
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'";
@@ -32,7 +32,10 @@ code { overflow-wrap: anywhere }
 @media print { body { max-width: none; padding: 0; font-size: 11pt } details:not([open]) { display: none } }
 `;
 
-/** For each event type, the property with a plain-text reason to quote. Personal statements stay encrypted. */
+/**
+ * For each event type, the property that holds a reason to quote in the case file. Personal statements are not listed,
+ * and stay encrypted.
+ */
 const QUOTED: Readonly<Record<string, string>> = {
   OpinionGiven: 'reasons',
   CaseOpinionGiven: 'reasons',
@@ -48,7 +51,7 @@ interface EntryProps {
   readonly timing: (event: Recorded) => Timing | undefined;
 }
 
-function Entry({ visit: { say, words }, tell, timing, event }: EntryProps & { readonly event: Recorded }) {
+function LogEntryRow({ visit: { say, words }, tell, timing, event }: EntryProps & { readonly event: Recorded }) {
   const sentence = tell(event)
     .map((part) => (typeof part === 'string' ? part : part.text))
     .join('');
@@ -57,7 +60,7 @@ function Entry({ visit: { say, words }, tell, timing, event }: EntryProps & { re
   const quoted = said[QUOTED[event.type] ?? ''];
   const evidence = Array.isArray(said['evidence']) ? (said['evidence'] as string[]) : [];
   const dates = timing(event);
-  const moment = (at: Instant): string => `${say.full(at)}, ${say.time(at)}`;
+  const formatDateAndTime = (at: Instant): string => `${say.full(at)}, ${say.time(at)}`;
   return (
     <tr>
       <td class="soft">{say.time(event.time)}</td>
@@ -65,7 +68,10 @@ function Entry({ visit: { say, words }, tell, timing, event }: EntryProps & { re
         {sentence}
         {dates && (
           <p class="soft">
-            {words.lateEntries[dates.kind]({ happened: moment(dates.happenedAt), recorded: moment(dates.recordedAt) })}
+            {words.lateEntries[dates.kind]({
+              happened: formatDateAndTime(dates.happenedAt),
+              recorded: formatDateAndTime(dates.recordedAt),
+            })}
           </p>
         )}
         {typeof quoted === 'string' && !sentence.includes(quoted) && <blockquote>{quoted}</blockquote>}
@@ -80,7 +86,7 @@ function Entry({ visit: { say, words }, tell, timing, event }: EntryProps & { re
   );
 }
 
-function Entries({ entries, ...telling }: EntryProps & { readonly entries: readonly Recorded[] }) {
+function LogEntryTable({ entries, ...telling }: EntryProps & { readonly entries: readonly Recorded[] }) {
   return (
     <table>
       {[...Map.groupBy(entries, ({ time }) => telling.visit.say.full(time))].map(([day, ofDay]) => (
@@ -91,7 +97,7 @@ function Entries({ entries, ...telling }: EntryProps & { readonly entries: reado
             </th>
           </tr>
           {ofDay.map((event) => (
-            <Entry {...telling} event={event} />
+            <LogEntryRow {...telling} event={event} />
           ))}
         </tbody>
       ))}
@@ -99,9 +105,9 @@ function Entries({ entries, ...telling }: EntryProps & { readonly entries: reado
   );
 }
 
-function People({ visit, entries }: { readonly visit: Visit; readonly entries: readonly Recorded[] }) {
+function PeopleInvolvedSection({ visit, entries }: { readonly visit: Visit; readonly entries: readonly Recorded[] }) {
   const { file: words } = visit.words.caseFiles;
-  const people = peopleInvolved(entries);
+  const people = listPeopleInvolved(entries);
   if (people.length === 0) return null;
   return (
     <Section title={words.people}>
@@ -132,7 +138,7 @@ interface Props extends EntryProps {
  */
 export const withoutEndTags = (html: string): string => html.replace(/<\/body><\/html>$/, '');
 
-export function CaseFile({ selection, report, question, effect, ...telling }: Props) {
+export function CaseFileDocument({ selection, report, question, effect, ...telling }: Props) {
   const { visit } = telling;
   const { file: words, headings } = visit.words.caseFiles;
   const community = visit.community?.name ?? '';
@@ -168,11 +174,11 @@ export function CaseFile({ selection, report, question, effect, ...telling }: Pr
             ))}
           </Section>
         )}
-        <Outcome visit={visit} report={report} />
-        <People visit={visit} entries={story} />
+        <CaseFileOutcome visit={visit} report={report} />
+        <PeopleInvolvedSection visit={visit} entries={story} />
         <Section title={words.history}>
           <p class="soft">{words.howToRead({ zone: visit.say.timeZone })}</p>
-          <Entries {...telling} entries={story} />
+          <LogEntryTable {...telling} entries={story} />
         </Section>
         <ProofLists visit={visit} report={report} checked={headings.checkable} />
         <Section title={words.howToCheck}>
@@ -186,7 +192,7 @@ export function CaseFile({ selection, report, question, effect, ...telling }: Pr
         {support.length > 0 && (
           <details>
             <summary>{words.support({ number: visit.say.number(support.length) })}</summary>
-            <Entries {...telling} entries={support} />
+            <LogEntryTable {...telling} entries={support} />
           </details>
         )}
       </body>

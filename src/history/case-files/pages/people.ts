@@ -1,10 +1,10 @@
-// Works out the part that each person played, as far as a case file's entries show.
+// Works out each person's role in a case file's entries, such as proposer, complainant or judge.
 import { isUuid, type Recorded } from '#kernel';
 import type { Words } from '#web/words';
 
 type Part = keyof Words['caseFiles']['file']['parts'];
 
-/** For each event type: the part played, and the property that holds the person's id. Voters are left out. */
+/** For each event type: the role that a person played, and the property that holds their id. Voters are left out. */
 const PARTS: Readonly<Record<string, readonly [part: Part, property: string]>> = {
   ProposalDrafted: ['proposer', 'actor'],
   ProposalFrozen: ['called', 'actor'],
@@ -27,7 +27,7 @@ const PARTS: Readonly<Record<string, readonly [part: Part, property: string]>> =
   OfferDenied: ['refused', 'actor'],
 };
 
-function partsPlayedIn({ type, actor, data }: Recorded): (readonly [person: string, part: Part])[] {
+function listRolesInEvent({ type, actor, data }: Recorded): (readonly [person: string, part: Part])[] {
   const said: Readonly<Record<string, unknown>> = { ...(data as object), actor };
   if (type === 'OfferAccepted' && said['entered']) return [[actor, 'recorded']];
   if (type === 'CorrectionMade' && said['proposedBy'] !== actor) return [[actor, 'confirmed']];
@@ -40,9 +40,11 @@ function partsPlayedIn({ type, actor, data }: Recorded): (readonly [person: stri
     .map((person) => [person, part]);
 }
 
-/** Each person with their parts, in order of first appearance. */
-export const peopleInvolved = (entries: readonly Recorded[]): (readonly [person: string, parts: readonly Part[]])[] =>
-  [...Map.groupBy(entries.flatMap(partsPlayedIn), ([person]) => person)].map(([person, had]) => [
+/** Each person with the roles that they played, in order of first appearance. */
+export const listPeopleInvolved = (
+  entries: readonly Recorded[],
+): (readonly [person: string, parts: readonly Part[]])[] =>
+  [...Map.groupBy(entries.flatMap(listRolesInEvent), ([person]) => person)].map(([person, had]) => [
     person,
     [...new Set(had.map(([, part]) => part))],
   ]);

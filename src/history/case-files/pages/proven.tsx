@@ -7,7 +7,7 @@ interface Props {
   readonly report: Report;
 }
 
-export function Outcome({ visit, report }: Props) {
+export function CaseFileOutcome({ visit, report }: Props) {
   return (
     <Section title={visit.words.caseFiles.headings.outcome}>
       {report.outcome.map((line) => (
@@ -18,8 +18,8 @@ export function Outcome({ visit, report }: Props) {
 }
 
 /**
- * Lists what is proven, what the service only asserts, and what the file does not show. The first heading is a prop,
- * since a file cannot claim to have been checked.
+ * Lists what a case file proves, what the service only asserts, and what the file does not show.
+ * The first heading is a prop: the verify page says "checked", but the file itself can only say "can be checked".
  */
 export function ProofLists({ visit, report, checked }: Props & { readonly checked: string }) {
   const { word, notShown } = visit.words.caseFiles.headings;

@@ -11,7 +11,7 @@ export interface Report {
   readonly asOf: string;
   readonly outcome: readonly string[];
   readonly checked: readonly string[];
-  /** Claims that only the service's signature vouches for. */
+  /** Claims that the log entries do not prove. The reader has to take the service's word for them. */
   readonly word: readonly string[];
   readonly notShown: readonly string[];
 }
@@ -21,7 +21,7 @@ type Lines = { readonly [K in 'outcome' | 'checked' | 'word' | 'notShown']?: rea
 
 const ALL_DIGITS = 15;
 
-class Reporter {
+class CaseFileReportBuilder {
   private readonly all: Words;
   private readonly words: Words['caseFiles'];
   private readonly say: Formats;
@@ -34,50 +34,57 @@ class Reporter {
     this.say = new Formats(language, summary.timeZone, 0);
   }
 
-  report(): Report {
+  build(): Report {
     const { words, say } = this;
     const { title, at, position, shown, hidden, findings } = this.summary;
     const { votes = [], lot, handover, refusal, rulings = [] } = findings;
-    // Sort by position, so that each dispute follows the round it is about.
+    // Sort by log position, so that each ruling comes after the vote that it is about.
     const inOrder = [...votes, ...rulings].toSorted((a, b) => (a.position ?? 0) - (b.position ?? 0));
     const parts: Lines[] = [
       { checked: [words.checked.signed, words.checked.entries({ count: shown, formatted: say.number(shown) })] },
       { word: [words.word.complete, words.word.actors, words.word.inEffect, words.word.names] },
       { outcome: [findings.votes?.length === 0 && words.outcome.noVote] },
-      lot ? this.lot(lot) : {},
-      handover ? this.handover(handover) : {},
-      refusal ? this.refusal(refusal) : {},
-      ...inOrder.map((one) => ('certificate' in one ? this.vote(one) : this.ruling(one))),
+      lot ? this.describeLot(lot) : {},
+      handover ? this.describeHandover(handover) : {},
+      refusal ? this.describeRefusal(refusal) : {},
+      ...inOrder.map((one) => ('certificate' in one ? this.describeVote(one) : this.describeRuling(one))),
       { notShown: [words.notShown.truth, words.notShown.oneHistory, words.notShown.personal, words.notShown.later] },
       { notShown: [hidden > 0 && words.notShown.hidden({ count: hidden, formatted: say.number(hidden) })] },
     ];
-    const gathered = (list: keyof Lines): string[] =>
+    const collectLines = (list: keyof Lines): string[] =>
       parts.flatMap((part) => part[list] ?? []).filter((line) => typeof line === 'string');
     return {
       title,
       asOf: words.asOf({ moment: `${say.full(at)}, ${say.time(at)}`, position: say.number(position) }),
-      outcome: gathered('outcome'),
-      checked: [...new Set(gathered('checked'))],
-      word: [...new Set(gathered('word'))],
-      notShown: gathered('notShown'),
+      outcome: collectLines('outcome'),
+      checked: [...new Set(collectLines('checked'))],
+      word: [...new Set(collectLines('word'))],
+      notShown: collectLines('notShown'),
     };
   }
 
-  private vote({ time, certificate, elected, isAnnulled, checked, agrees }: VoteFound): Lines {
+  private describeVote({ time, certificate, elected, isAnnulled, checked, agrees }: VoteFound): Lines {
     const { words, say } = this;
-    const n = (count: number): string => say.number(count);
+    const formatCount = (count: number): string => say.number(count);
     const counts =
       'unopened' in certificate
-        ? words.outcome.unopened({ ballots: n(certificate.unopened) })
+        ? words.outcome.unopened({ ballots: formatCount(certificate.unopened) })
         : 'election' in certificate
-          ? words.outcome.options({ ballots: n(certificate.ballots), abstain: n(certificate.abstain) })
-          : words.outcome.yesAndNo({ yes: n(certificate.yes), no: n(certificate.no), abstain: n(certificate.abstain) });
+          ? words.outcome.options({
+              ballots: formatCount(certificate.ballots),
+              abstain: formatCount(certificate.abstain),
+            })
+          : words.outcome.yesAndNo({
+              yes: formatCount(certificate.yes),
+              no: formatCount(certificate.no),
+              abstain: formatCount(certificate.abstain),
+            });
     const winner = 'election' in certificate ? (elected ?? certificate.election.elected) : undefined;
     const sentences = [
       words.outcome[certificate.override ? 'override' : 'vote']({
         day: say.full(time),
         counts,
-        roll: n(certificate.roll),
+        roll: formatCount(certificate.roll),
       }),
       winner === undefined
         ? this.all.decisions.outcome[certificate.outcome]
@@ -96,36 +103,36 @@ class Reporter {
     };
   }
 
-  private lot({ held }: LotFound): Lines {
+  private describeLot({ held }: LotFound): Lines {
     const { outcome, checked } = this.words;
     if (!held) return { outcome: [outcome.partOfLot] };
     const { quantity, material, owner, custodian } = held;
     const sentence =
       quantity.amount === '0'
-        ? outcome.emptyLot({ owner: this.name(owner), holder: this.name(custodian) })
+        ? outcome.emptyLot({ owner: this.displayName(owner), holder: this.displayName(custodian) })
         : outcome.lot({
             goods: this.describeMaterial(quantity, material),
-            owner: this.name(owner),
-            holder: this.name(custodian),
+            owner: this.displayName(owner),
+            holder: this.displayName(custodian),
           });
     return { outcome: [sentence], checked: [checked.lot] };
   }
 
-  private handover(found: HandoverFound): Lines {
+  private describeHandover(found: HandoverFound): Lines {
     const { material, from, to, offered, state, arrived, firstRecorded, refused, answer, isOfferChecked } = found;
     const { outcome, checked, word } = this.words;
     const sentences = [
       outcome.offered({
-        giver: this.name(from),
-        receiver: this.name(to),
+        giver: this.displayName(from),
+        receiver: this.displayName(to),
         goods: this.describeMaterial(offered, material),
       }),
       outcome.states[state],
       arrived &&
         (firstRecorded
-          ? outcome.corrected({ first: this.amount(firstRecorded), last: this.amount(arrived) })
-          : outcome.arrived({ amount: this.amount(arrived) })),
-      refused && outcome.refusedPart({ amount: this.amount(refused) }),
+          ? outcome.corrected({ first: this.formatAmount(firstRecorded), last: this.formatAmount(arrived) })
+          : outcome.arrived({ amount: this.formatAmount(arrived) })),
+      refused && outcome.refusedPart({ amount: this.formatAmount(refused) }),
       answer && outcome.answers[answer],
     ];
     return {
@@ -135,11 +142,11 @@ class Reporter {
     };
   }
 
-  private refusal({ party, material, quantity, grounds, isChecked }: RefusalFound): Lines {
+  private describeRefusal({ party, material, quantity, grounds, isChecked }: RefusalFound): Lines {
     const { outcome, checked, word } = this.words;
     return {
       outcome: [
-        outcome.refusal({ party: this.name(party), goods: this.describeMaterial(quantity, material) }),
+        outcome.refusal({ party: this.displayName(party), goods: this.describeMaterial(quantity, material) }),
         ...grounds,
       ],
       checked: [isChecked && checked.refusal],
@@ -147,7 +154,7 @@ class Reporter {
     };
   }
 
-  private ruling({ status, votes, remedy, ground, recount, isChecked, agrees }: RulingFound): Lines {
+  private describeRuling({ status, votes, remedy, ground, recount, isChecked, agrees }: RulingFound): Lines {
     const { outcome, checked, word } = this.words;
     const count =
       votes && outcome.judges({ inFavour: this.say.number(votes.for), against: this.say.number(votes.against) });
@@ -166,18 +173,21 @@ class Reporter {
   }
 
   /** People are never named in the file, so they are shown by a shortened id. */
-  private name(id: string): string {
+  private displayName(id: string): string {
     return this.summary.names[id] ?? id.slice(0, 8);
   }
 
-  private amount({ amount, unit }: Quantity): string {
+  private formatAmount({ amount, unit }: Quantity): string {
     return this.all.units[unit]({ amount: this.say.decimal(amount, ALL_DIGITS), isPlural: amount !== '1' });
   }
 
   private describeMaterial(quantity: Quantity, material: string): string {
-    return this.all.materials.of({ amount: this.amount(quantity), material: this.summary.names[material] ?? material });
+    return this.all.materials.of({
+      amount: this.formatAmount(quantity),
+      material: this.summary.names[material] ?? material,
+    });
   }
 }
 
 export const buildCaseFileReport = (summary: Summary, language: Language): Report =>
-  new Reporter(summary, language).report();
+  new CaseFileReportBuilder(summary, language).build();

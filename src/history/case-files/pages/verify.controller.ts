@@ -31,7 +31,7 @@ export class VerifyPages {
 
   @Page('verify')
   form(@Visiting() visit: Visit): Html {
-    const main = VerifyForm({ visit, ownKey: this.ownKey(visit) });
+    const main = VerifyForm({ visit, ownKey: this.communityPublicKey(visit) });
     return this.pages.show(visit, { title: visit.words.caseFiles.verify.title, main });
   }
 
@@ -44,15 +44,15 @@ export class VerifyPages {
   ): Promise<Html> {
     this.limits.take('case-file-check', request, CHECKS_AN_HOUR);
     const file = sent ? (await readUploadBytes(sent.content, UPLOAD)).toString('base64') : '';
-    const ownKey = this.ownKey(visit);
-    const key = visit.sent('key')?.replaceAll(/\s/g, '') || (ownKey ?? '');
+    const ownKey = this.communityPublicKey(visit);
+    const key = visit.submittedField('key')?.replaceAll(/\s/g, '') || (ownKey ?? '');
     const summary = await this.inquiries.answer(caseFileCheck, { file, key }, { by: 'verify', asOf: visit.position });
     const report = rejectIfUnreadable(() => buildCaseFileReport(summary, visit.say.language));
     const main = VerifiedPage({ visit, report, otherKey: key === ownKey ? undefined : key });
     return this.pages.show(visit, { title: visit.words.caseFiles.verify.title, main, refreshesItself: true });
   }
 
-  private ownKey({ community }: Visit): string | undefined {
-    return community && formatPublicKey(this.proofs.key());
+  private communityPublicKey({ community }: Visit): string | undefined {
+    return community && formatPublicKey(this.proofs.publicKey());
   }
 }

@@ -5,10 +5,13 @@ import { FileField } from '#web/kit/file.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Outcome, ProofLists } from './proven.tsx';
+import { CaseFileOutcome, ProofLists } from './proven.tsx';
 import type { Report } from './report.ts';
 
-/** `ownKey` is undefined until the community is founded. */
+/**
+ * The form for uploading a case file to verify. `ownKey` is this community's public key, and is undefined until the
+ * community is founded.
+ */
 export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly ownKey: string | undefined }) {
   const words = visit.words.caseFiles.verify;
   const community = visit.community?.name ?? '';
@@ -76,7 +79,7 @@ export function VerifiedPage({ visit, report, otherKey }: VerifiedProps) {
       </p>
       <p class="big">{report.title}</p>
       <p class="verify soft">{report.asOf}</p>
-      <Outcome visit={visit} report={report} />
+      <CaseFileOutcome visit={visit} report={report} />
       <ProofLists visit={visit} report={report} checked={headings.checked} />
       <p class="no-print">
         <ButtonLink variant="secondary" href="/verify">

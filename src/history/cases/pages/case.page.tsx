@@ -1,5 +1,5 @@
 // The page of one case: the outcome and each side's statements, with the subject's history alongside.
-import { answerDeadline, awaitedParties, judgesOf, type CaseRow, type StatementRow } from '../index.ts';
+import { answerDeadline, listPartiesYetToAnswer, judgesOf, type CaseRow, type StatementRow } from '../index.ts';
 import { FINDINGS } from '#governance';
 import { msOf } from '#kernel';
 import { CaseFileLink } from '../../case-files/pages/link.tsx';
@@ -8,7 +8,7 @@ import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { HistoryLines } from '../../record/pages/histories.ts';
-import { History } from '../../record/pages/history.tsx';
+import { HistorySection } from '../../record/pages/history.tsx';
 import type { Visit } from '#web/visit.ts';
 import { StatementFields, UnrepresentedParties } from './parts.tsx';
 import type { Remedy } from './remedy.ts';
@@ -25,10 +25,10 @@ interface Props {
   readonly maySpeak: boolean;
 }
 
-const unheardParties = ({ parties, heard }: CaseRow): readonly string[] =>
+const partiesWithoutStatement = ({ parties, heard }: CaseRow): readonly string[] =>
   parties.filter((party) => !heard.includes(party));
 
-function Opinions({ visit, row }: Props) {
+function JudgesOpinions({ visit, row }: Props) {
   const { opinion } = visit.words.cases;
   return (
     <>
@@ -43,14 +43,14 @@ function Opinions({ visit, row }: Props) {
   );
 }
 
-function Outcome(props: Props) {
+function CaseOutcomeSection(props: Props) {
   const { visit, row, remedy } = props;
   const { outcome } = visit.words.cases;
   if (row.state === 'open') return null;
   return (
     <Section title={outcome.title}>
       <p class="big">{outcome[row.state]({ day: visit.say.day(row.closedAt ?? row.until) })}</p>
-      <Opinions {...props} />
+      <JudgesOpinions {...props} />
       {remedy && (
         <div class="remedy">
           <p>{remedy.text}</p>
@@ -67,18 +67,18 @@ function Outcome(props: Props) {
   );
 }
 
-function Statements({ visit, tables, row, statements }: Props) {
+function StatementsSection({ visit, tables, row, statements }: Props) {
   const { statement: words } = visit.words.cases;
-  const author = ({ by, party }: StatementRow): string => {
+  const formatAuthor = ({ by, party }: StatementRow): string => {
     const name = visit.nameOf(by);
-    if (party === null || party === by) return visit.nameFirst(by);
+    if (party === null || party === by) return visit.capitalisedName(by);
     return name === undefined ? visit.name(party) : words.speaksFor({ name, party: visit.name(party) });
   };
   return (
     <Section title={words.title}>
       {statements.map((one) => (
         <article class={one.party === row.party ? 'said complains' : 'said'}>
-          <h3>{author(one)}</h3>
+          <h3>{formatAuthor(one)}</h3>
           <p class="soft">{visit.say.dayAndTime(one.at)}</p>
           {one.statement === null ? <p class="soft">{words.erased}</p> : <UserText>{one.statement}</UserText>}
           {one.evidence.length > 0 && (
@@ -90,8 +90,10 @@ function Statements({ visit, tables, row, statements }: Props) {
           )}
         </article>
       ))}
-      {unheardParties(row).map((party) => (
-        <p class="soft">{(row.state === 'open' ? words.awaited : words.none)({ party: visit.nameFirst(party) })}</p>
+      {partiesWithoutStatement(row).map((party) => (
+        <p class="soft">
+          {(row.state === 'open' ? words.awaited : words.none)({ party: visit.capitalisedName(party) })}
+        </p>
       ))}
       {row.state === 'open' && <UnrepresentedParties visit={visit} parties={row.parties} />}
     </Section>
@@ -124,13 +126,13 @@ function OpinionForm({ visit, row, mayJudge }: Props) {
   const { opinion: words } = visit.words.cases;
   if (!mayJudge && !wasFormRejected(visit, 'reasons')) return null;
   const earlier = row.opinions.find(({ judge }) => judge === visit.viewer.person);
-  const unheard = unheardParties(row).map((party) => visit.name(party));
+  const unheard = partiesWithoutStatement(row).map((party) => visit.name(party));
   return (
     <div class="yours deed">
       <h2>{earlier ? words.change : words.title}</h2>
       {unheard.length > 0 && (
         <p>
-          <b>{words.unheard({ parties: visit.say.list(unheard), deadline: visit.deadline(row.until) })}</b>
+          <b>{words.unheard({ parties: visit.say.list(unheard), deadline: visit.formatDeadline(row.until) })}</b>
         </p>
       )}
       <PostForm action={`/cases/${row.key}/opinions`}>
@@ -162,16 +164,16 @@ function OpinionForm({ visit, row, mayJudge }: Props) {
 
 function AwaitedAnswers({ visit, row }: Props) {
   const answerBy = answerDeadline(msOf(row.openedAt), row.until);
-  const awaited = awaitedParties(row, answerBy, visit.now).map((party) => visit.name(party));
+  const awaited = listPartiesYetToAnswer(row, answerBy, visit.now).map((party) => visit.name(party));
   if (row.state !== 'open' || judgesOf(row).length === 0 || awaited.length === 0) return null;
   return (
     <p class="wait">
-      {visit.words.cases.bench.waits({ parties: visit.say.list(awaited), deadline: visit.deadline(answerBy) })}
+      {visit.words.cases.bench.waits({ parties: visit.say.list(awaited), deadline: visit.formatDeadline(answerBy) })}
     </p>
   );
 }
 
-function Bench(props: Props) {
+function JudgesSection(props: Props) {
   const { visit, row, maySpeak } = props;
   const { bench, statement, withdraw } = visit.words.cases;
   const judges = judgesOf(row);
@@ -183,15 +185,15 @@ function Bench(props: Props) {
         <p>{bench.drawing}</p>
       ) : judges.length === 0 ? (
         <p>
-          <b>{bench.nobody}</b> {bench.mediator({ deadline: visit.deadline(row.until) })}
+          <b>{bench.nobody}</b> {bench.mediator({ deadline: visit.formatDeadline(row.until) })}
         </p>
       ) : (
         <>
           <p>{bench.drawn[row.office]({ count: judges.length, names: visit.say.list(names) })}</p>
-          <p>{bench.deadline({ deadline: visit.deadline(row.until) })}</p>
+          <p>{bench.deadline({ deadline: visit.formatDeadline(row.until) })}</p>
         </>
       )}
-      <Opinions {...props} />
+      <JudgesOpinions {...props} />
       {!visit.isPast && !maySpeak && !judges.includes(visit.viewer.person ?? '') && (
         <p class="soft">{statement.whoCan}</p>
       )}
@@ -231,15 +233,15 @@ export function CasePage(props: Props) {
       />
       <div class="two">
         <div>
-          <Outcome {...props} />
-          <Statements {...props} />
+          <CaseOutcomeSection {...props} />
+          <StatementsSection {...props} />
           <AwaitedAnswers {...props} />
           <StatementForm {...props} />
           <OpinionForm {...props} />
         </div>
         <div>
-          <Bench {...props} />
-          <History visit={visit} history={history} />
+          <JudgesSection {...props} />
+          <HistorySection visit={visit} history={history} />
           <CaseFileLink visit={visit} kind="case" id={row.key} />
         </div>
       </div>

@@ -1,7 +1,7 @@
 // Pages and forms for cases.
 import { Controller } from '@nestjs/common';
 import { AddCaseStatement, GiveCaseOpinion, OpenCase, WithdrawCase } from '../case.commands.ts';
-import { caseById, casesView, listCases, caseStatements, type CaseRow } from '../index.ts';
+import { caseById, casesView, listCases, listCaseStatements, type CaseRow } from '../index.ts';
 import { CaseOutlooks } from '../outlook.service.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
@@ -13,13 +13,13 @@ import { Histories, type HistoryLines } from '../../record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CasePage } from './case.page.tsx';
-import { ListPage } from './list.page.tsx';
-import { disputedVotes, recentHandovers, ROWS } from './list.ts';
-import { OpeningPage } from './opening.page.tsx';
-import { remedyOf } from './remedy.ts';
+import { CaseListPage } from './list.page.tsx';
+import { listDisputedVotes, listRecentHandovers, ROWS } from './list.ts';
+import { OpenCasePage } from './opening.page.tsx';
+import { suggestRemedy } from './remedy.ts';
 import { readSubjectTables, describeSubject } from './subject.ts';
 
-/** How many of the lot's entries from before the handover are shown. */
+/** A case about a handover also shows this many of the lot's earlier log entries. */
 const ENTRIES_BEFORE_HANDOVER = 10;
 
 /** Placeholder input for the dry runs that find out what the reader may do. */
@@ -45,12 +45,12 @@ export class CasePages {
     const { viewer, query, words } = visit;
     if (!viewer.linked) assertMembersOnly(viewer);
     const tables = await readSubjectTables(visit);
-    const main = ListPage({
+    const main = CaseListPage({
       visit,
       tables,
       cases: listCases(await visit.read(casesView), viewer, {}, { after: query['cursor'] || undefined, limit: ROWS }),
-      votes: await disputedVotes(visit),
-      handovers: recentHandovers(visit, tables.custody),
+      votes: await listDisputedVotes(visit),
+      handovers: listRecentHandovers(visit, tables.custody),
     });
     return this.pages.show(visit, { title: words.cases.title, main });
   }
@@ -59,20 +59,22 @@ export class CasePages {
   async opening(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, query, refused, people, now, words } = visit;
     if (viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const idOf = (name: string) => [refused?.typed.get(name), query[name]].find(isUuid);
-    const named = { lot: idOf('lot'), transfer: idOf('transfer'), refusal: idOf('refusal') };
+    const readIdParam = (name: string) => [refused?.typed.get(name), query[name]].find(isUuid);
+    const named = { lot: readIdParam('lot'), transfer: readIdParam('transfer'), refusal: readIdParam('refusal') };
     const outlook = this.outlooks.preview(named, viewer.person, people, now);
     if (!outlook || visit.isPast) return new SeeOther(visit.to('/cases'));
     const { matter } = outlook;
     if (!viewer.member && !matter.parties.some((party) => [viewer.person, ...viewer.parties].includes(party)))
       assertMembersOnly(viewer);
     const sample = { ...defined(named), statement: SAMPLE.statement };
-    const obstacle = refused ? undefined : await this.obstacleTo(visit, Object.assign(new OpenCase(), sample));
+    const obstacle = refused
+      ? undefined
+      : await this.findRejectionByDryRun(visit, Object.assign(new OpenCase(), sample));
     const subject = describeSubject(visit, await readSubjectTables(visit), matter);
     return this.pages.show(visit, {
       title: words.cases.opening.title,
       section: 'materials',
-      main: OpeningPage({ visit, named, subject, outlook, obstacle }),
+      main: OpenCasePage({ visit, named, subject, outlook, obstacle }),
       ...(obstacle && { status: obstacle.status }),
     });
   }
@@ -87,20 +89,20 @@ export class CasePages {
   async one(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const [row, tables] = [await requireCase(visit), await readSubjectTables(visit)];
-    const may = async (command: object, values: object): Promise<boolean> =>
+    const mayRunCommand = async (command: object, values: object): Promise<boolean> =>
       row.state === 'open' &&
       !visit.isPast &&
-      !(await this.obstacleTo(visit, Object.assign(command, { case: row.key }, values)));
+      !(await this.findRejectionByDryRun(visit, Object.assign(command, { case: row.key }, values)));
     const { statement, ...opinion } = SAMPLE;
     const main = CasePage({
       visit,
       tables,
       row,
-      statements: caseStatements(await visit.read(casesView), row, visit.open),
-      history: await this.historyOf(visit, row),
-      remedy: row.state === 'upheld' ? await remedyOf(visit, tables, row) : undefined,
-      mayJudge: await may(new GiveCaseOpinion(), opinion),
-      maySpeak: await may(new AddCaseStatement(), { statement }),
+      statements: listCaseStatements(await visit.read(casesView), row, visit.open),
+      history: await this.loadSubjectHistory(visit, row),
+      remedy: row.state === 'upheld' ? await suggestRemedy(visit, tables, row) : undefined,
+      mayJudge: await mayRunCommand(new GiveCaseOpinion(), opinion),
+      maySpeak: await mayRunCommand(new AddCaseStatement(), { statement }),
     });
     return this.pages.show(visit, { title: describeSubject(visit, tables, row).title, section: 'materials', main });
   }
@@ -117,8 +119,11 @@ export class CasePages {
     return this.forms.choose(command, acting, `/cases/${command.case}`);
   }
 
-  /** The subject's history. For a handover it includes the lot's earlier entries, such as how it was weighed. */
-  private async historyOf(visit: Visit, { about, subject, lot }: CaseRow): Promise<HistoryLines> {
+  /**
+   * Loads the history of what the case is about. For a handover it adds the lot's earlier entries, such as how the lot
+   * was weighed.
+   */
+  private async loadSubjectHistory(visit: Visit, { about, subject, lot }: CaseRow): Promise<HistoryLines> {
     const own = await this.histories.load(visit, { about: subject });
     const first = own.lines.at(-1);
     if (about !== 'handover' || lot === null || !first || own.before !== undefined) return own;
@@ -130,8 +135,8 @@ export class CasePages {
     return { about: lot, lines: [...own.lines, ...earlier.lines], before: earlier.before };
   }
 
-  private obstacleTo({ viewer }: Visit, command: object): Promise<Rejection | undefined> {
-    return this.commands.refusalOf(command, viewer.person ?? '');
+  private findRejectionByDryRun({ viewer }: Visit, command: object): Promise<Rejection | undefined> {
+    return this.commands.previewRejection(command, viewer.person ?? '');
   }
 }
 

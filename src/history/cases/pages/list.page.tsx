@@ -6,7 +6,7 @@ import type { Page } from '#runtime';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { CaseItems } from './parts.tsx';
+import { CaseListItems } from './parts.tsx';
 import { describeSubject, type SubjectTables } from './subject.ts';
 
 export interface DisputedVote {
@@ -25,7 +25,7 @@ interface Props {
   readonly handovers: readonly TransferRow[];
 }
 
-function Votes({ visit, votes }: Props) {
+function DisputedVotesSection({ visit, votes }: Props) {
   const { list, broughtBy } = visit.words.cases;
   return (
     <Section title={list.votes}>
@@ -45,7 +45,7 @@ function Votes({ visit, votes }: Props) {
   );
 }
 
-function Handovers({ visit, tables, handovers }: Props) {
+function RecentHandoversSection({ visit, tables, handovers }: Props) {
   const { list } = visit.words.cases;
   return (
     <Section title={list.open}>
@@ -65,7 +65,7 @@ function Handovers({ visit, tables, handovers }: Props) {
   );
 }
 
-export function ListPage(props: Props) {
+export function CaseListPage(props: Props) {
   const { visit, tables, cases } = props;
   const { title, list } = visit.words.cases;
   return (
@@ -78,14 +78,14 @@ export function ListPage(props: Props) {
           <Section title={list.material}>
             {cases.rows.length === 0 && <p class="soft">{list.noCases}</p>}
             <ul class="news">
-              <CaseItems visit={visit} tables={tables} rows={cases.rows} />
+              <CaseListItems visit={visit} tables={tables} rows={cases.rows} />
             </ul>
             <Pager visit={visit} next={cases.next} path="/cases" inline button />
           </Section>
-          {visit.viewer.member && <Votes {...props} />}
+          {visit.viewer.member && <DisputedVotesSection {...props} />}
         </div>
         <div>
-          <Handovers {...props} />
+          <RecentHandoversSection {...props} />
         </div>
       </div>
     </div>

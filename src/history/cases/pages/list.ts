@@ -11,7 +11,7 @@ export const ROWS = 25;
 const HANDOVERS = 10;
 
 /** A page of disputed votes, newest first. Empty for non-members. */
-export async function disputedVotes(visit: Visit): Promise<Page<DisputedVote>> {
+export async function listDisputedVotes(visit: Visit): Promise<Page<DisputedVote>> {
   if (!visit.viewer.member) return { rows: [] };
   const [{ opening, dispute }, governance] = [await visit.read(disputesView), await visit.read(protocolStatusView)];
   const page = opening.list({
@@ -28,7 +28,7 @@ export async function disputedVotes(visit: Visit): Promise<Page<DisputedVote>> {
 }
 
 /** The latest completed handovers of the reader and their parties, newest first. */
-export function recentHandovers({ viewer }: Visit, custody: CustodyTables): TransferRow[] {
+export function listRecentHandovers({ viewer }: Visit, custody: CustodyTables): TransferRow[] {
   const rows = [viewer.person ?? '', ...viewer.parties]
     .flatMap((party) => [{ to: party }, { from: party }])
     .flatMap((end) => listTransfers(custody, viewer, { ...end, state: 'accepted', limit: HANDOVERS }).rows);

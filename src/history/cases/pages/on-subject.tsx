@@ -6,8 +6,15 @@ import type { StockParts } from '#custody/lots/pages/custody-pages.ts';
 import type { Visit } from '#web/visit.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { casesView, listCases, isOurPartyInView, sideOf, type CaseRow, type NamedSubject } from '../index.ts';
-import { CaseItems, UnrepresentedParties } from './parts.tsx';
+import {
+  casesView,
+  listCases,
+  isOurPartyInView,
+  findPartySpokenFor,
+  type CaseRow,
+  type NamedSubject,
+} from '../index.ts';
+import { CaseListItems, UnrepresentedParties } from './parts.tsx';
 import { newCasePath, readSubjectTables } from './subject.ts';
 
 const MOST = 10;
@@ -19,16 +26,18 @@ interface Disputable {
   readonly text: string;
 }
 
-const disputableHandover = ({ key, lot, from, owner, to }: TransferRow, text: string): Disputable => ({
+const toDisputableHandover = ({ key, lot, from, owner, to }: TransferRow, text: string): Disputable => ({
   named: { lot, transfer: key },
   entitled: [...new Set([from, owner, to])],
   text,
 });
 
-const casesOn = async (visit: Visit, where: { subject: string } | { lot: string }): Promise<readonly CaseRow[]> =>
-  listCases(await visit.read(casesView), visit.viewer, where, { limit: MOST }).rows;
+const listCasesAbout = async (
+  visit: Visit,
+  where: { subject: string } | { lot: string },
+): Promise<readonly CaseRow[]> => listCases(await visit.read(casesView), visit.viewer, where, { limit: MOST }).rows;
 
-async function casesSection(
+async function renderCasesSection(
   visit: Visit,
   rows: readonly CaseRow[],
   things: readonly Disputable[],
@@ -36,18 +45,21 @@ async function casesSection(
   const { viewer, people, isPast } = visit;
   const { cases: words } = visit.words;
   if (isPast && rows.length === 0) return undefined;
-  // A ruling does not block a new case about a lot, which may have changed since. The form checks that.
+  // An open case blocks a new one. So does a ruling, except on a lot, which may have changed since. The form for
+  // opening a case checks whether it has.
   const blocksNewCase = ({ state, about }: CaseRow): boolean =>
     state === 'open' || (about !== 'lot' && (state === 'upheld' || state === 'rejected'));
-  const isFree = ({ named }: Disputable): boolean =>
+  const allowsNewCase = ({ named }: Disputable): boolean =>
     !rows.some((row) => blocksNewCase(row) && row.subject === (named.refusal ?? named.transfer ?? named.lot));
-  const free = isPast ? [] : things.filter(isFree);
-  const mine = free.filter(({ entitled }) => sideOf(viewer, entitled, isOurPartyInView(people)) !== undefined);
+  const free = isPast ? [] : things.filter(allowsNewCase);
+  const mine = free.filter(
+    ({ entitled }) => findPartySpokenFor(viewer, entitled, isOurPartyInView(people)) !== undefined,
+  );
   return (
     <Section class="cases no-print" title={rows.length > 0 ? words.title : words.dispute.question}>
       {rows.length > 0 && (
         <ul class="news">
-          <CaseItems visit={visit} tables={await readSubjectTables(visit)} rows={rows} />
+          <CaseListItems visit={visit} tables={await readSubjectTables(visit)} rows={rows} />
         </ul>
       )}
       {mine.length > 0 && (
@@ -65,21 +77,24 @@ async function casesSection(
   );
 }
 
-export const casesOnHandover = async (visit: Visit, row: TransferRow) =>
-  casesSection(visit, await casesOn(visit, { subject: row.key }), [
-    disputableHandover(row, visit.words.cases.dispute.handover),
+export const renderHandoverCases = async (visit: Visit, row: TransferRow) =>
+  renderCasesSection(visit, await listCasesAbout(visit, { subject: row.key }), [
+    toDisputableHandover(row, visit.words.cases.dispute.handover),
   ]);
 
-export const casesOnRefusal = async (visit: Visit, { key, party }: RefusedRequest) =>
-  casesSection(visit, await casesOn(visit, { subject: key }), [
+export const renderRefusalCases = async (visit: Visit, { key, party }: RefusedRequest) =>
+  renderCasesSection(visit, await listCasesAbout(visit, { subject: key }), [
     { named: { refusal: key }, entitled: [party], text: visit.words.cases.dispute.refusal },
   ]);
 
-/** Adds cases to a lot's page. People land there after a sale, so it also offers to dispute the latest handover. */
+/**
+ * Adds a cases section to a lot's page. People are sent to that page after a sale, so the section also offers to
+ * dispute the latest handover.
+ */
 export const casesOnLots: StockParts = {
   async onLot(visit, { key: lot, owner, custodian }, tables) {
     const { cases: words } = visit.words;
-    const rows = await casesOn(visit, { lot });
+    const rows = await listCasesAbout(visit, { lot });
     const latest = listTransfers(tables, visit.viewer, { lot, limit: MOST }).rows.find(
       ({ state }) => state !== 'offered',
     );
@@ -91,10 +106,10 @@ export const casesOnLots: StockParts = {
           <a href={visit.to(`/cases/${open.key}`)}>{words.openOnLot}</a>
         </p>
       ),
-      section: await casesSection(
+      section: await renderCasesSection(
         visit,
         rows,
-        latest ? [disputableHandover(latest, words.dispute.latest), itself] : [itself],
+        latest ? [toDisputableHandover(latest, words.dispute.latest), itself] : [itself],
       ),
     };
   },

@@ -18,7 +18,7 @@ interface Props {
   readonly obstacle: Rejection | undefined;
 }
 
-function Outlook({ visit, outlook: { office, judges, until } }: Props) {
+function WhoWouldJudgeNote({ visit, outlook: { office, judges, until } }: Props) {
   const { opening, bench } = visit.words.cases;
   if (judges > 0) return <p>{opening.judges[office]({ count: judges, day: visit.say.end.day(until) })}</p>;
   return (
@@ -37,7 +37,7 @@ function Outlook({ visit, outlook: { office, judges, until } }: Props) {
   );
 }
 
-export function OpeningPage(props: Props) {
+export function OpenCasePage(props: Props) {
   const { visit, named, subject, obstacle } = props;
   const { opening: words, statement, seeCase } = visit.words.cases;
   const back = subject.href ?? '/cases';
@@ -59,7 +59,7 @@ export function OpeningPage(props: Props) {
       )}
       {!obstacle && (
         <PostForm action="/cases" class="case-opening">
-          <Outlook {...props} />
+          <WhoWouldJudgeNote {...props} />
           {Object.entries(defined(named)).map(([name, id]) => (
             <input type="hidden" name={name} value={id} />
           ))}

@@ -1,10 +1,10 @@
 // Pieces that several pages about cases share.
-import { isOurPartyInView, speakersOf, type CaseRow } from '../index.ts';
+import { isOurPartyInView, listSpeakersForParty, type CaseRow } from '../index.ts';
 import { isActiveParty } from '#community';
-import { Attachment } from '#web/kit/file.tsx';
+import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import { privateBuyersPartyId } from '#custody/sales/pages/sale-options.ts';
-import { termEndsFrom, DEFAULT_TERM_INDEX } from '#community/parties/pages/parties.ts';
+import { appointmentEndOptions, DEFAULT_TERM_INDEX } from '#community/parties/pages/parties.ts';
 import type { Visit } from '#web/visit.ts';
 import { describeSubject, type SubjectTables } from './subject.ts';
 
@@ -13,7 +13,7 @@ export function StatementFields({ visit, label }: { readonly visit: Visit; reado
   return (
     <>
       <Field visit={visit} name="statement" label={label} hint={statement.hint} rows={5} required />
-      <Attachment visit={visit} label={statement.file} to="/cases/evidence" />
+      <EvidenceUploadField visit={visit} label={statement.file} to="/cases/evidence" />
     </>
   );
 }
@@ -24,7 +24,7 @@ interface ListProps {
   readonly rows: readonly CaseRow[];
 }
 
-export function CaseItems({ visit, tables, rows }: ListProps) {
+export function CaseListItems({ visit, tables, rows }: ListProps) {
   const { words, say } = visit;
   return (
     <>
@@ -42,8 +42,10 @@ export function CaseItems({ visit, tables, rows }: ListProps) {
 }
 
 /**
- * Lists outside parties with no representative, who cannot be heard until a steward invites them. The invitation omits
- * the right to answer offers, which would stop keepers from recording a sale to them in one step.
+ * Lists the outside parties that have no representative. They cannot give a statement until a steward invites somebody
+ * to represent them.
+ * The invitation does not grant the right to answer offers. With that right, keepers could no longer record a sale to
+ * the party in one step.
  */
 export function UnrepresentedParties({
   visit,
@@ -54,14 +56,19 @@ export function UnrepresentedParties({
 }) {
   const { viewer, people, now, isPast } = visit;
   const { invite } = visit.words.cases;
-  const isAbsent = (id: string): boolean => {
+  const hasNoRepresentative = (id: string): boolean => {
     const party = people.party.get(id);
-    return !!party && isActiveParty(party) && !isOurPartyInView(people)(id) && speakersOf(id, people, now).length === 0;
+    return (
+      !!party &&
+      isActiveParty(party) &&
+      !isOurPartyInView(people)(id) &&
+      listSpeakersForParty(id, people, now).length === 0
+    );
   };
   if (isPast || !viewer.member) return null;
   return (
     <>
-      {parties.filter(isAbsent).map((party) =>
+      {parties.filter(hasNoRepresentative).map((party) =>
         party === privateBuyersPartyId(visit) ? (
           <p class="soft">{invite.shared}</p>
         ) : viewer.roles.includes('steward') ? (
@@ -70,7 +77,7 @@ export function UnrepresentedParties({
               {invite.absent({ party: visit.name(party) })} {invite.gives}
             </p>
             <input type="hidden" name="scope[]" value="requests" />
-            <input type="hidden" name="until" value={termEndsFrom(now)[DEFAULT_TERM_INDEX]} />
+            <input type="hidden" name="until" value={appointmentEndOptions(now)[DEFAULT_TERM_INDEX]} />
             <div class="acts">
               <button class="btn line">{invite.act({ party: visit.name(party) })}</button>
             </div>

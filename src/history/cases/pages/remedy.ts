@@ -1,5 +1,5 @@
-// Suggests the corrections or proposals that would carry out an upheld complaint, since a ruling changes nothing by
-// itself.
+// Suggests what to do after a complaint is upheld: correct the records, or propose a rule change. The ruling itself
+// changes nothing.
 import type { CaseRow } from '../index.ts';
 import { correctionsView, findCorrections, listLotEntries, type DecidingBarrier, type DecidingClause } from '#custody';
 import { protocolStatusView } from '#governance';
@@ -15,7 +15,7 @@ export interface Remedy {
   readonly links: readonly Link[];
 }
 
-async function ruleChangeRemedy(visit: Visit, tables: SubjectTables, { subject }: CaseRow): Promise<Remedy> {
+async function suggestRuleChanges(visit: Visit, tables: SubjectTables, { subject }: CaseRow): Promise<Remedy> {
   const { remedy } = visit.words.cases;
   const [row, governance] = [findRefusal(visit, tables, subject), await visit.read(protocolStatusView)];
   const deciding = new Set([
@@ -29,7 +29,12 @@ async function ruleChangeRemedy(visit: Visit, tables: SubjectTables, { subject }
   };
 }
 
-async function correctionRemedy(visit: Visit, { custody }: SubjectTables, row: CaseRow, lot: string): Promise<Remedy> {
+async function suggestCorrections(
+  visit: Visit,
+  { custody }: SubjectTables,
+  row: CaseRow,
+  lot: string,
+): Promise<Remedy> {
   const { viewer, words, isPast } = visit;
   const { remedy } = words.cases;
   const tables = await visit.read(correctionsView);
@@ -49,11 +54,11 @@ async function correctionRemedy(visit: Visit, { custody }: SubjectTables, row: C
   return { text: remedy.books, links: [{ href, text: remedy.correct, isMain: true }] };
 }
 
-export async function remedyOf(visit: Visit, tables: SubjectTables, row: CaseRow): Promise<Remedy> {
+export async function suggestRemedy(visit: Visit, tables: SubjectTables, row: CaseRow): Promise<Remedy> {
   const { text, links } =
     row.about === 'refusal' || row.lot === null
-      ? await ruleChangeRemedy(visit, tables, row)
-      : await correctionRemedy(visit, tables, row, row.lot);
+      ? await suggestRuleChanges(visit, tables, row)
+      : await suggestCorrections(visit, tables, row, row.lot);
   const propose = { href: '/proposals/new?kind=resolution', text: visit.words.cases.remedy.propose };
   return { text, links: visit.viewer.member && !visit.isPast ? [...links, propose] : links };
 }

@@ -1,10 +1,11 @@
-// The title and link of a case's subject, as far as the reader may see it.
+// The title and link for the handover, lot or refusal that a case is about. Details that the reader may not see are
+// left out.
 import type { CaseRow, NamedSubject } from '../index.ts';
 import { lotById, materialCustodyView, transferById, type CustodyTables } from '#custody';
 import { defenceLogView, findDeniedOffer, findRefusedRequest, type DefenceTables } from '#defence/defence-log';
 import { defined, quantityOf } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
-import { lotNumber, materialInSentence } from '#custody/lots/pages/naming.ts';
+import { formatNonBreakingLotNumber, materialInSentence } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface SubjectLink {
@@ -37,22 +38,25 @@ export function describeSubject(
   const { viewer, words } = visit;
   const { subjects } = words.cases;
   const stuff = materialInSentence(visit, tables.custody, material);
-  const what = (row: { amount: string; unit: string }) =>
+  const formatAmountOfMaterial = (row: { amount: string; unit: string }) =>
     words.materials.of({ amount: formatExactQuantity(visit, quantityOf(row)), material: stuff });
   if (about === 'lot') {
     const href = lotById(tables.custody, viewer, subject) && `/lots/${subject}`;
-    return { title: subjects.lot({ number: lotNumber(subject), material: stuff }), ...defined({ href }) };
+    return {
+      title: subjects.lot({ number: formatNonBreakingLotNumber(subject), material: stuff }),
+      ...defined({ href }),
+    };
   }
   if (about === 'refusal') {
     const row = findRefusal(visit, tables, subject);
     if (!row) return { title: subjects.refusal({ goods: stuff }) };
     return {
-      title: subjects.refusal({ goods: what(row) }),
+      title: subjects.refusal({ goods: formatAmountOfMaterial(row) }),
       href: 'party' in row ? `/refused-requests/${subject}` : '/denied-offers',
     };
   }
   const row = transferById(tables.custody, viewer, subject);
   if (!row) return { title: stuff };
   const href = row.state === 'accepted' ? `/transfers/${subject}/arrival` : `/lots/${row.lot}`;
-  return { title: subjects.handover({ goods: what(row), receiver: visit.name(row.to) }), href };
+  return { title: subjects.handover({ goods: formatAmountOfMaterial(row), receiver: visit.name(row.to) }), href };
 }

@@ -1,5 +1,13 @@
 // Tasks on the Today page for cases: judging one, giving a statement, or reading the outcome.
-import { casesView, listCases, judgesOf, isOurPartyInView, sideOf, type CaseRow, type CaseTables } from '../index.ts';
+import {
+  casesView,
+  listCases,
+  judgesOf,
+  isOurPartyInView,
+  findPartySpokenFor,
+  type CaseRow,
+  type CaseTables,
+} from '../index.ts';
 import { listTransfers } from '#custody';
 import { after } from '#kernel';
 import type { Task } from '#personal/my-page';
@@ -7,17 +15,18 @@ import type { Visit } from '#web/visit.ts';
 import { readSubjectTables, describeSubject, type SubjectTables } from './subject.ts';
 
 const MOST = 50;
-/** How long an outcome stays on Today. */
+/** How long a closed case's outcome stays on the Today page. */
 export const OUTCOME_SHOWN_FOR = { days: 7 };
 /**
- * How long a recorded sale stays on Today. A buyer is often invited only weeks later, when the invoice is questioned.
+ * How long a buyer's Today page asks them to check a sale that a keeper recorded. This is long because buyers are often
+ * given an account only weeks later, when they question the invoice.
  */
 const SALE_SHOWN_FOR = { days: 30 };
 
 function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row: CaseRow): Task | undefined {
   const { viewer, people, now } = visit;
   const { tasks, states } = visit.words.cases;
-  const side = sideOf(viewer, row.parties, isOurPartyInView(people));
+  const side = findPartySpokenFor(viewer, row.parties, isOurPartyInView(people));
   const isJudge = judgesOf(row).includes(viewer.person ?? '');
   const hasActed = viewer.member && row.acted.includes(viewer.person ?? '');
   if (side === undefined && !isJudge && !hasActed) return undefined;
@@ -43,13 +52,13 @@ function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row
   return {
     ...pressing,
     kind: 'cases-to-answer',
-    title: tasks.opened({ party: visit.nameFirst(row.party), subject: title }),
+    title: tasks.opened({ party: visit.capitalisedName(row.party), subject: title }),
     action: tasks.answer,
   };
 }
 
 /** Shows a newly invited buyer the latest sale that a keeper recorded for them. */
-function salesToCheck(visit: Visit, tables: SubjectTables, cases: readonly CaseRow[]): Task[] {
+function buildSaleCheckTasks(visit: Visit, tables: SubjectTables, cases: readonly CaseRow[]): Task[] {
   const { viewer, now } = visit;
   const { tasks } = visit.words.cases;
   if (viewer.member) return [];
@@ -76,5 +85,8 @@ export async function caseTasks(visit: Visit): Promise<Task[]> {
     ...listCases(cases, viewer, { state: 'open' }, { limit: MOST }).rows,
     ...listCases(cases, viewer, {}, { limit: MOST }).rows.filter(({ state }) => state !== 'open'),
   ];
-  return [...rows.flatMap((row) => taskForCase(visit, tables, cases, row) ?? []), ...salesToCheck(visit, tables, rows)];
+  return [
+    ...rows.flatMap((row) => taskForCase(visit, tables, cases, row) ?? []),
+    ...buildSaleCheckTasks(visit, tables, rows),
+  ];
 }

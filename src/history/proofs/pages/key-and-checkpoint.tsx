@@ -5,7 +5,7 @@ import type { Visit } from '#web/visit.ts';
 
 export interface KeyAndCheckpoint {
   readonly key: string;
-  /** As of the visit's position. */
+  /** The signed checkpoint at the log position that the page shows. */
   readonly checkpoint: string;
   /** The service's public URL. */
   readonly site: string;
@@ -16,27 +16,30 @@ export const loadKeyAndCheckpoint = async (
   { position }: Visit,
   site: string,
 ): Promise<KeyAndCheckpoint> => ({
-  key: formatPublicKey(proofs.key()),
-  checkpoint: await proofs.checkpoint(position),
+  key: formatPublicKey(proofs.publicKey()),
+  checkpoint: await proofs.createCheckpoint(position),
   site,
 });
 
-/** Machine-readable text. One tap selects all of it. */
-export const Verbatim = ({ children }: { readonly children: string }) => (
+/** Shows text that must be copied exactly, such as a key or a command. One tap selects all of it. */
+export const CopyableText = ({ children }: { readonly children: string }) => (
   <pre class="verbatim" translate={false}>
     {children}
   </pre>
 );
 
-/** Printed so that whoever runs the service cannot later alter the key or the checkpoint. */
+/**
+ * The key and checkpoint for printed documents. With a paper copy, people can tell if whoever runs the service later
+ * changes the key or the history.
+ */
 export function PrintedKeyAndCheckpoint({ visit, seal }: { readonly visit: Visit; readonly seal: KeyAndCheckpoint }) {
   const { proofs: words } = visit.words;
   return (
     <div class="on-paper printed-seal">
       <h2>{words.key}</h2>
-      <Verbatim>{seal.key}</Verbatim>
+      <CopyableText>{seal.key}</CopyableText>
       <h2>{words.checkpoint({ entries: visit.say.number(visit.position) })}</h2>
-      <Verbatim>{seal.checkpoint}</Verbatim>
+      <CopyableText>{seal.checkpoint}</CopyableText>
       <p>{words.onPaper({ address: `${seal.site}/record/key?asOf=${visit.position}` })}</p>
     </div>
   );

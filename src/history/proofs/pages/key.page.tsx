@@ -2,7 +2,7 @@
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Verbatim, type KeyAndCheckpoint } from './key-and-checkpoint.tsx';
+import { CopyableText, type KeyAndCheckpoint } from './key-and-checkpoint.tsx';
 
 const FILE = 'checkpoint.txt';
 
@@ -18,18 +18,18 @@ export function KeyPage({ visit, seal }: { readonly visit: Visit; readonly seal:
       <div class="lead">
         <Section title={words.checkpoint({ entries: say.number(position) })}>
           <p>{words.checkpointIs}</p>
-          <Verbatim>{seal.checkpoint}</Verbatim>
+          <CopyableText>{seal.checkpoint}</CopyableText>
           <ButtonLink href={`/record/checkpoint?asOf=${position}`} download={FILE}>
             {words.save}
           </ButtonLink>
         </Section>
         <Section title={words.key}>
           <p>{words.keyIs}</p>
-          <Verbatim>{seal.key}</Verbatim>
+          <CopyableText>{seal.key}</CopyableText>
         </Section>
         <Section title={words.later}>
           <p>{words.witness}</p>
-          <Verbatim>{`biolithic witness ${seal.site} --key ${seal.key} --keep ${FILE}`}</Verbatim>
+          <CopyableText>{`biolithic witness ${seal.site} --key ${seal.key} --keep ${FILE}`}</CopyableText>
           <p>{words.limits}</p>
         </Section>
       </div>

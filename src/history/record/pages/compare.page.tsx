@@ -7,7 +7,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Fact, Facts } from './facts.ts';
 import { recordPath, type Line, type HistoryLines } from './histories.ts';
-import { Entries } from './history.tsx';
+import { LogEntriesByDay } from './history.tsx';
 import type { Subject } from './subjects.ts';
 
 export interface Moment {
@@ -72,7 +72,7 @@ function SelectedEntries({ visit, seen }: Props) {
   );
 }
 
-function Changes({ visit, seen: { earlier, later } }: Props) {
+function ChangedFactsTable({ visit, seen: { earlier, later } }: Props) {
   const { compare } = visit.words.record;
   const [before, after] = [earlier.facts, later.facts];
   if (!before || !after)
@@ -124,7 +124,7 @@ export function ComparePage(props: Props) {
       <MomentPicker {...props} />
       <SelectedEntries {...props} />
       <Section class="lead" title={record.compare.changed}>
-        <Changes {...props} />
+        <ChangedFactsTable {...props} />
       </Section>
       <Section class="lead" title={record.compare.between}>
         <Pager
@@ -136,7 +136,7 @@ export function ComparePage(props: Props) {
           label={record.older}
         />
         {between.lines.length === 0 && <p>{record.nothing}</p>}
-        <Entries visit={visit} lines={between.lines.toReversed()} />
+        <LogEntriesByDay visit={visit} lines={between.lines.toReversed()} />
         <p>
           <a href={visit.to(recordPath({ about }))}>{record.openInRecord}</a>
         </p>

@@ -15,7 +15,7 @@ import { writtenProseOf, describeMeasureEffects } from '#governance/proposals/pa
 import { describeProposalState } from '#governance/proposals/pages/state.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
-import { lotName } from '#custody/lots/pages/naming.ts';
+import { formatLotName } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
 import type { Subject } from './subjects.ts';
@@ -29,7 +29,7 @@ type FactsOf = (visit: Visit, about: string) => Promise<Facts | undefined>;
 const formatOptionalTime = ({ say }: Visit, at: string | null): string | undefined =>
   at === null ? undefined : `${say.full(at)}, ${say.time(at)}`;
 
-const proposalFacts: FactsOf = async (visit, id) => {
+const loadProposalFacts: FactsOf = async (visit, id) => {
   const tables = await visit.read(protocolStatusView);
   const row = findVisibleProposal(tables, visit.viewer, id);
   if (!row) return undefined;
@@ -47,7 +47,7 @@ const proposalFacts: FactsOf = async (visit, id) => {
   };
 };
 
-const protocolFacts: FactsOf = async (visit, about) => {
+const loadProtocolFacts: FactsOf = async (visit, about) => {
   const code = parseSubjectCode(about, 'protocol') ?? '';
   const texts = await visit.read(textsView);
   const [text] = texts.protocolText.list({ where: { protocol: code }, order: 'newest', limit: 1 }).rows;
@@ -55,36 +55,37 @@ const protocolFacts: FactsOf = async (visit, about) => {
   const row = (await visit.read(protocolStatusView)).protocol.get(code);
   const suspended = new Set(((row?.suspended ?? []) as readonly SuspendedClause[]).map(({ clause }) => clause));
   const clauses = text.clauses as readonly Clause[];
-  const inWords = (some: readonly Clause[]): string => some.map((clause) => clauseInWords(visit, clause)).join(' ');
+  const describeClauses = (some: readonly Clause[]): string =>
+    some.map((clause) => clauseInWords(visit, clause)).join(' ');
   const { inForce, notInForce } = visit.words.record.compare;
   return {
     title: text.title,
     state: row ? inForce : notInForce,
     text: text.prose,
-    says: inWords(clauses),
-    suspended: inWords(clauses.filter(({ id }) => suspended.has(id))),
+    says: describeClauses(clauses),
+    suspended: describeClauses(clauses.filter(({ id }) => suspended.has(id))),
     ends: formatOptionalTime(visit, row?.until ?? null),
   };
 };
 
-const lotFacts: FactsOf = async (visit, id) => {
+const loadLotFacts: FactsOf = async (visit, id) => {
   const row = lotById(await visit.read(materialCustodyView), visit.viewer, id);
   return (
     row && {
       material: visit.materialName(row.material),
       amount: formatExactQuantity(visit, quantityOf(row)),
-      owner: visit.nameFirst(row.owner),
-      custodian: visit.nameFirst(row.custodian),
+      owner: visit.capitalisedName(row.owner),
+      custodian: visit.capitalisedName(row.custodian),
       location: row.location,
       source: row.provenance,
-      offeredTo: row.offeredTo === null ? undefined : visit.nameFirst(row.offeredTo),
-      mergedInto: row.mergedInto === null ? undefined : lotName(visit, row.mergedInto),
+      offeredTo: row.offeredTo === null ? undefined : visit.capitalisedName(row.offeredTo),
+      mergedInto: row.mergedInto === null ? undefined : formatLotName(visit, row.mergedInto),
     }
   );
 };
 
 export const FACTS: Readonly<Record<NonNullable<Subject['kind']>, FactsOf>> = {
-  proposal: proposalFacts,
-  protocol: protocolFacts,
-  lot: lotFacts,
+  proposal: loadProposalFacts,
+  protocol: loadProtocolFacts,
+  lot: loadLotFacts,
 };

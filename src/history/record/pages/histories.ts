@@ -1,6 +1,6 @@
-// Loads entries of the record for a page, as sentences.
+// Loads log entries for a page, and turns each into a sentence.
 import { Injectable } from '@nestjs/common';
-import { LogReader, timeOfPosition } from '#http';
+import { LogReader, createPositionTimeLookup } from '#http';
 import { timingOf, type Timing } from '#custody';
 import { defined, instantOf, type Recorded } from '#kernel';
 import type { Sentence } from '#messages';
@@ -43,7 +43,7 @@ function describeBallotRun(visit: Visit, things: RecordNames, about: string | un
   const { ballots } = visit.words.record;
   const { position, after, proposals, count, isCut } = run;
   const to = visit.to(recordPath({ about, after, before: position + 1, ballots: 'each' }));
-  const titles = proposals.flatMap((proposal) => things.proposal(proposal)?.text ?? []);
+  const titles = proposals.flatMap((proposal) => things.proposalLink(proposal)?.text ?? []);
   return ballots.cast({
     ballots: { text: ballots.count({ count, isCut }), to },
     count,
@@ -52,10 +52,11 @@ function describeBallotRun(visit: Visit, things: RecordNames, about: string | un
 }
 
 /**
- * Hides bookings that repeat a correction. The correction takes the position of its last booking, where the amount
- * actually changed.
+ * A correction is logged both as itself and as bookings on the lot. This hides those bookings, so that it is listed
+ * once.
+ * The correction takes the log position of its last booking, where the amount actually changed.
  */
-function withoutRepeats(lines: readonly Line[]): Line[] {
+function withoutRepeatedBookings(lines: readonly Line[]): Line[] {
   const repeated = findRepeatedBookings(lines.flatMap(({ event }) => event ?? []).toReversed());
   const bookedAt = new Map([...repeated].map(([booking, correction]) => [correction, booking]));
   return lines
@@ -73,14 +74,14 @@ export class Histories {
   /** The latest entries that the reader may see, by default up to the visit's position. */
   async load(visit: Visit, given: Partial<RecordQuery>): Promise<HistoryLines> {
     const told = await this.loadLines(visit, given);
-    return { ...told, lines: withoutRepeats(told.lines) };
+    return { ...told, lines: withoutRepeatedBookings(told.lines) };
   }
 
   private async loadLines(visit: Visit, given: Partial<RecordQuery>): Promise<HistoryLines> {
     const asked = { limit: PAGE, ...given, upTo: Math.min(given.upTo ?? Infinity, visit.position) };
-    const { entries, runs, before } = await this.record.page(visit.viewer, asked);
+    const { entries, runs, before } = await this.record.readPage(visit.viewer, asked);
     const [tell, things] = [await createEventDescriber(visit), await RecordNames.of(visit)];
-    const timeAt = timeOfPosition(this.log);
+    const timeAt = createPositionTimeLookup(this.log);
     const lines: Line[] = [
       ...entries.map((event) => ({
         position: event.position,
@@ -99,15 +100,15 @@ export class Histories {
   }
 
   /**
-   * The previous and next entries about a subject, for stepping through its history on its own page.
-   * @param since the first position at which that page exists
+   * The previous and next log entries about a subject, so that the reader can step through its history on its own page.
+   * @param since the log position from which that page exists
    */
-  async replay(visit: Visit, about: string, since = 0): Promise<Replay> {
+  async loadReplayControls(visit: Visit, about: string, since = 0): Promise<Replay> {
     const path = recordPath({ about });
     if (!visit.isPast) return { path };
     const { lines } = await this.loadLines(visit, { about, after: Math.max(0, since - 1), limit: 2 });
     const previous = lines.find(({ position, event }) => event && position < visit.position)?.position;
-    const next = await this.record.next(visit.viewer, about, visit.position);
+    const next = await this.record.findNextPosition(visit.viewer, about, visit.position);
     return { path, latest: lines[0]?.sentence, previous, next };
   }
 }

@@ -4,7 +4,7 @@ import { instantOf } from '#kernel';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { BothDates } from '#web/kit/timing.tsx';
+import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { recordPath, type Line, type HistoryLines } from './histories.ts';
 
@@ -15,7 +15,7 @@ interface EntriesProps {
   readonly actions?: (line: Line) => ComponentChildren;
 }
 
-export function Entries({ visit, lines, actions }: EntriesProps) {
+export function LogEntriesByDay({ visit, lines, actions }: EntriesProps) {
   const { say } = visit;
   return (
     <div class="entries">
@@ -30,7 +30,7 @@ export function Entries({ visit, lines, actions }: EntriesProps) {
                   <p>
                     <Phrase of={line.sentence} />
                   </p>
-                  <BothDates visit={visit} timing={line.timing} />
+                  <HappenedAndRecordedDates visit={visit} timing={line.timing} />
                   {actions && <p class="actions">{actions(line)}</p>}
                 </div>
               </li>
@@ -43,13 +43,13 @@ export function Entries({ visit, lines, actions }: EntriesProps) {
 }
 
 /** A section with a subject's latest entries, oldest first. Load them with `Histories.load`. */
-export function History({ visit, history }: { readonly visit: Visit; readonly history: HistoryLines }) {
+export function HistorySection({ visit, history }: { readonly visit: Visit; readonly history: HistoryLines }) {
   const { record } = visit.words;
   const { about, lines, before } = history;
   return (
     <Section title={record.history}>
       <Pager visit={visit} next={before} path="/record" query={{ about }} param="before" label={record.older} />
-      {lines.length === 0 ? <p>{record.nothing}</p> : <Entries visit={visit} lines={lines.toReversed()} />}
+      {lines.length === 0 ? <p>{record.nothing}</p> : <LogEntriesByDay visit={visit} lines={lines.toReversed()} />}
       <p>
         <a href={visit.to(recordPath({ about }))}>{record.openInRecord}</a>
       </p>

@@ -4,7 +4,7 @@ import { findVisibleProposal, protocolStatusView, regenerateTitles, type Governa
 import type { Marked } from '#messages';
 import { nameInSentence } from '#web/kit/clause.ts';
 import { findRuleLink } from '#web/kit/rules.ts';
-import { lotNumber } from '#custody/lots/pages/naming.ts';
+import { formatNonBreakingLotNumber } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
 
 export const shortId = (id: string): string => id.slice(0, 8);
@@ -28,13 +28,13 @@ export class RecordNames {
   }
 
   /** The name of a person, a party or the community. */
-  name(id: string): string {
+  displayName(id: string): string {
     const { visit } = this;
     const isPerson = visit.people.party.get(id) === undefined && id !== visit.community?.community;
     return this.anonymous && isPerson ? shortId(id) : (visit.nameOf(id) ?? visit.words.people.somebody);
   }
 
-  proposal(id: string): Marked | undefined {
+  proposalLink(id: string): Marked | undefined {
     const { viewer, words, say } = this.visit;
     const row = findVisibleProposal(this.governance, viewer, id);
     if (!row) return undefined;
@@ -42,14 +42,14 @@ export class RecordNames {
     return { text: words.people.said({ text: title }), to: `/proposals/${id}` };
   }
 
-  /** Also accepts the id of a barrier. */
-  protocol(code: string): Marked | undefined {
+  /** The title and link of a protocol, given its code. Also accepts the id of a barrier. */
+  protocolLink(code: string): Marked | undefined {
     const rule = findRuleLink(this.governance, code);
     return rule && { text: this.visit.words.people.said({ text: rule.title }), to: rule.to };
   }
 
-  /** The lot's bare number, as printed on its label. */
-  lot = (id: string): Marked => ({ text: lotNumber(id), to: `/lots/${id}` });
+  /** A link to the lot. Its text is just the lot's number, as printed on its label. */
+  lot = (id: string): Marked => ({ text: formatNonBreakingLotNumber(id), to: `/lots/${id}` });
 
   /** The material's name, in the form used in the middle of a sentence. */
   material = (code: string): string => nameInSentence(this.visit.words, this.custody.material.get(code)?.name ?? code);

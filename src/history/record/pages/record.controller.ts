@@ -1,6 +1,6 @@
-// The pages of the record.
+// The pages for browsing the record, and for comparing something at two points in time.
 import { Controller } from '@nestjs/common';
-import { LogReader, notFound, SeeOther, timeOfPosition, type Html } from '#http';
+import { LogReader, notFound, SeeOther, createPositionTimeLookup, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -13,7 +13,7 @@ import { searchPeople, findRecordSubject, searchSubjects } from './subjects.ts';
 
 const MOST_MOMENTS = 200;
 
-async function searchChoices(visit: Visit): Promise<RecordPageData['choices']> {
+async function searchTypedFilters(visit: Visit): Promise<RecordPageData['choices']> {
   const [thing, person] = [visit.query[SEARCHES.about]?.trim(), visit.query[SEARCHES.by]?.trim()];
   return {
     ...(thing && { about: { search: thing, options: await searchSubjects(visit, thing) } }),
@@ -38,7 +38,7 @@ export class RecordPages {
   @Page('')
   async record(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { filter, fault } = parseFilter(visit);
-    const choices = await searchChoices(visit);
+    const choices = await searchTypedFilters(visit);
     const typed = Object.entries(choices);
     if (fault === undefined && typed.length > 0 && typed.every(([, { options }]) => options.length === 1)) {
       const meant = Object.fromEntries(typed.map(([name, { options }]) => [name, options[0]?.id]));
@@ -58,7 +58,10 @@ export class RecordPages {
     });
   }
 
-  /** By default, compares the oldest selectable entry with the present. */
+  /**
+   * Compares a proposal, protocol or lot at two points in time. By default, these are the oldest entry on offer and the
+   * present.
+   */
   @Page('compare')
   async compare(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const about = parseFilter(visit).filter.about ?? '';
@@ -71,12 +74,12 @@ export class RecordPages {
       positionFromQuery(visit, 'from') ?? latest.lines.at(-1)?.position ?? visit.position,
       positionFromQuery(visit, 'to') ?? visit.position,
     ];
-    const momentAt = async (position: number): Promise<Moment> => ({
+    const loadMomentAt = async (position: number): Promise<Moment> => ({
       position,
-      time: position === visit.position ? visit.say.now : timeOfPosition(this.log)(position),
-      facts: await factsOf(visit.at(position), about),
+      time: position === visit.position ? visit.say.now : createPositionTimeLookup(this.log)(position),
+      facts: await factsOf(visit.atPosition(position), about),
     });
-    const [earlier, later] = [await momentAt(Math.min(...picked)), await momentAt(Math.max(...picked))];
+    const [earlier, later] = [await loadMomentAt(Math.min(...picked)), await loadMomentAt(Math.max(...picked))];
     const between = await this.histories.load(visit, { about, after: earlier.position, upTo: later.position });
     return this.pages.show(visit, {
       title: visit.words.record.compare.title,

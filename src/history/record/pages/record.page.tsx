@@ -7,7 +7,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Filter } from './filter.ts';
 import { recordPath, type Line, type HistoryLines } from './histories.ts';
-import { Entries } from './history.tsx';
+import { LogEntriesByDay } from './history.tsx';
 import type { Subject } from './subjects.ts';
 
 /** A name typed into a filter, and the things or people that match it. */
@@ -21,7 +21,7 @@ export interface RecordPageData {
   readonly fault: string | undefined;
   readonly subject: Subject | undefined;
   readonly choices: Partial<Record<'about' | 'by', Choice>>;
-  /** Undefined while the filter is invalid or a typed name is still ambiguous. */
+  /** The matching entries. Undefined while the filter is invalid or a typed name is still ambiguous. */
   readonly told: HistoryLines | undefined;
 }
 
@@ -43,7 +43,7 @@ function pathWithFilters(
   return visit.to(recordPath({ about, by, from, to, ...typed, ...changes }));
 }
 
-function Picker(props: Props & { readonly name: keyof typeof SEARCHES; readonly chosen: string | undefined }) {
+function NameFilterField(props: Props & { readonly name: keyof typeof SEARCHES; readonly chosen: string | undefined }) {
   const { visit, seen, name, chosen } = props;
   const { filters } = visit.words.record;
   const field = SEARCHES[name];
@@ -63,7 +63,7 @@ function Picker(props: Props & { readonly name: keyof typeof SEARCHES; readonly 
   );
 }
 
-function Filters(props: Props) {
+function RecordFilterForm(props: Props) {
   const { visit, seen } = props;
   const { filters, thisMatter } = visit.words.record;
   const { about, by, from, to } = seen.filter;
@@ -73,8 +73,10 @@ function Filters(props: Props) {
         <summary>{filters.title}</summary>
         <form class="record-filters" action="/record" role="search">
           {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
-          <Picker {...props} name="about" chosen={about && (seen.subject?.name ?? thisMatter)} />
-          {visit.viewer.person !== undefined && <Picker {...props} name="by" chosen={by && visit.nameFirst(by)} />}
+          <NameFilterField {...props} name="about" chosen={about && (seen.subject?.name ?? thisMatter)} />
+          {visit.viewer.person !== undefined && (
+            <NameFilterField {...props} name="by" chosen={by && visit.capitalisedName(by)} />
+          )}
           <Field visit={visit} name="from" type="date" label={filters.from} value={visit.query['from']} />
           <Field visit={visit} name="to" type="date" label={filters.to} value={visit.query['to']} />
           <div class="acts">
@@ -86,7 +88,7 @@ function Filters(props: Props) {
   );
 }
 
-function Choices(props: Props & { readonly name: keyof typeof SEARCHES }) {
+function MatchingNamesList(props: Props & { readonly name: keyof typeof SEARCHES }) {
   const { visit, seen, name } = props;
   const { filters } = visit.words.record;
   const choice = seen.choices[name];
@@ -105,7 +107,7 @@ function Choices(props: Props & { readonly name: keyof typeof SEARCHES }) {
   );
 }
 
-function Actions({ visit, seen: { subject }, line: { position, event } }: Props & { readonly line: Line }) {
+function EntryLinks({ visit, seen: { subject }, line: { position, event } }: Props & { readonly line: Line }) {
   const { record, proofs } = visit.words;
   return (
     <>
@@ -121,14 +123,14 @@ function Actions({ visit, seen: { subject }, line: { position, event } }: Props 
   );
 }
 
-function Results(props: Props & { readonly told: HistoryLines }) {
+function RecordResults(props: Props & { readonly told: HistoryLines }) {
   const { visit, seen, told } = props;
   const { record } = visit.words;
   const { lines, before } = told;
   return (
     <section>
       {lines.length === 0 && <p>{record.nothing}</p>}
-      <Entries visit={visit} lines={lines} actions={(line) => <Actions {...props} line={line} />} />
+      <LogEntriesByDay visit={visit} lines={lines} actions={(line) => <EntryLinks {...props} line={line} />} />
       <p class="acts no-print">
         <Pager
           visit={visit}
@@ -147,7 +149,7 @@ function Results(props: Props & { readonly told: HistoryLines }) {
   );
 }
 
-function Heading({ visit, seen: { filter, subject } }: Props) {
+function RecordHeading({ visit, seen: { filter, subject } }: Props) {
   const { words, viewer } = visit;
   const { record } = words;
   if (filter.about === undefined)
@@ -187,13 +189,13 @@ export function RecordPage(props: Props) {
   const { visit, seen } = props;
   return (
     <div class="record">
-      <Heading {...props} />
+      <RecordHeading {...props} />
       {seen.fault !== undefined && <p class="wrong">{seen.fault}</p>}
       <div class="lead">
-        <Choices {...props} name="about" />
-        <Choices {...props} name="by" />
-        <Filters {...props} />
-        {seen.told && <Results {...props} told={seen.told} />}
+        <MatchingNamesList {...props} name="about" />
+        <MatchingNamesList {...props} name="by" />
+        <RecordFilterForm {...props} />
+        {seen.told && <RecordResults {...props} told={seen.told} />}
       </div>
       <p class="soft">
         <a href="/record/key">{visit.words.proofs.link}</a>

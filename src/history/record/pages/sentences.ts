@@ -23,7 +23,10 @@ type Templates = Readonly<Record<string, string>>;
 const LINK_OR_SLOT = /(\[[^\]]+\]\([^)]+\)|\{\w+\})/;
 const LINK = /^\[(.+)\]\((.+)\)$/;
 const SLOT = /\{(\w+)\}/g;
-/** A fallback label mentions the first of these properties that the event has. */
+/**
+ * An event without a sentence template is shown as a short label. The label names the first of these properties that
+ * the event has.
+ */
 const SUBJECT_PROPERTIES = ['proposal', 'protocol', 'lot', 'facility', 'party', 'person', 'material'];
 const LOTS = ['lot', 'part', 'into'];
 
@@ -56,16 +59,16 @@ class SentenceBuilder {
     this.data = { ...(event.data as Data), actor: event.actor };
   }
 
-  sentence(templates: Templates): Sentence {
+  buildSentence(templates: Templates): Sentence {
     const { actor, type } = this.event;
     const { record, people } = this.visit.words;
     const [first = '', ...rest] = this.fillTemplate(templates) ?? this.fallbackLabel();
-    const isSigned = !isUuid(actor) || this.named.has(actor) || this.things.name(actor) === people.somebody;
+    const isSigned = !isUuid(actor) || this.named.has(actor) || this.things.displayName(actor) === people.somebody;
     const signed = type === 'CorrectionMade' ? record.confirmedBy : record.enteredBy;
     return [
       first === people.somebody ? record.somebody : first,
       ...rest,
-      ...(isSigned ? [] : [` ${signed({ name: this.things.name(actor) })}`]),
+      ...(isSigned ? [] : [` ${signed({ name: this.things.displayName(actor) })}`]),
     ];
   }
 
@@ -87,12 +90,12 @@ class SentenceBuilder {
     const act = label === undefined ? actName(words, type) : undefined;
     const called = label ?? act ?? type.replace(/(?<=[a-z])[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
     const name = SUBJECT_PROPERTIES.find((one) => typeof this.data[one] === 'string' && this.data[one] !== actor);
-    const subject = name === 'lot' ? this.namedLot() : name && this.renderPlaceholder(name);
-    const who = act !== undefined && isUuid(actor) ? [this.name(actor), ': '] : [];
+    const subject = name === 'lot' ? this.describeLot() : name && this.renderPlaceholder(name);
+    const who = act !== undefined && isUuid(actor) ? [this.nameAndRemember(actor), ': '] : [];
     return [...who, called, ...(subject === undefined ? [] : [' (', subject, ')']), '.'];
   }
 
-  private namedLot(): Part {
+  private describeLot(): Part {
     const lot = this.things.lot(this.data['lot'] as string);
     return { ...lot, text: this.visit.words.materials.number({ number: lot.text }) };
   }
@@ -111,20 +114,20 @@ class SentenceBuilder {
     const value = valueAt(this.data, name);
     if (typeof value === 'number') return visit.say.number(value);
     if (isQuantity(value)) return formatExactQuantity(visit, value);
-    if (Array.isArray(value)) return visit.say.list(value.filter(isUuid).map((id) => this.name(id)));
+    if (Array.isArray(value)) return visit.say.list(value.filter(isUuid).map((id) => this.nameAndRemember(id)));
     if (typeof value !== 'string') return undefined;
-    if (name === 'proposal') return things.proposal(value) ?? shortId(value);
-    if (name.endsWith('protocol')) return things.protocol(value) ?? value;
+    if (name === 'proposal') return things.proposalLink(value) ?? shortId(value);
+    if (name.endsWith('protocol')) return things.protocolLink(value) ?? value;
     if (name === 'material') return things.material(value);
     if (name === 'role') return (visit.words.clauses.roles as Templates)[value];
     if (LOTS.includes(name)) return things.lot(value);
-    if (name === 'actor' || isUuid(value)) return this.name(value);
+    if (name === 'actor' || isUuid(value)) return this.nameAndRemember(value);
     return INSTANT.test(value) ? `${visit.say.full(value)}, ${visit.say.time(value)}` : value;
   }
 
-  private name(id: string): string {
+  private nameAndRemember(id: string): string {
     this.named.add(id);
-    return this.things.name(id);
+    return this.things.displayName(id);
   }
 
   /** Formats the amount and material. Handover events do not carry the amount, so it is taken from the transfer. */
@@ -148,9 +151,9 @@ class SentenceBuilder {
 export async function createEventDescriber(visit: Visit, { anonymous = false } = {}): Promise<DescribeEvent> {
   const things = await RecordNames.of(visit, anonymous);
   const templates = eventTextsOf(visit.words).recordSentences;
-  const placed = (part: Part): Part => {
+  const adjustLink = (part: Part): Part => {
     if (typeof part === 'string' || part.to === undefined) return part;
     return anonymous ? part.text : { ...part, to: visit.to(part.to) };
   };
-  return (event) => new SentenceBuilder(visit, things, event).sentence(templates).map(placed);
+  return (event) => new SentenceBuilder(visit, things, event).buildSentence(templates).map(adjustLink);
 }

@@ -1,36 +1,39 @@
 // The subjects that have a history in the record: their names, their pages, and searching for them by name.
 import { findLotUnchecked, findEmptyLotByNumber, searchLots } from '#custody';
 import { defenceLogView, findRefusedRequest, findSabotageReport } from '#defence/defence-log';
-import { listProposals, protocolHistory, textsView } from '#governance';
+import { listProposals, listProtocolVersions, textsView } from '#governance';
 import { incidentById, incidentsView } from '#defence/incidents';
 import { isUuid } from '#kernel';
-import { aboutMaterial, aboutProtocol, parseSubjectCode } from '../index.ts';
-import { publishedStory, storiesView } from '#chronicle/stories';
+import { materialSubjectKey, protocolSubjectKey, parseSubjectCode } from '../index.ts';
+import { findPublishedStory, storiesView } from '#chronicle/stories';
 import { incidentTitle } from '#defence/incidents/pages/subject.ts';
 import { findPeople, filterByName, type Named } from '#web/kit/members.ts';
-import { lotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
+import { formatLotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
 import { RecordNames } from './record-names.ts';
 
 export interface Subject {
   readonly name: string;
-  /** The subject's own page, if that page can show past states. */
+  /** The path of the subject's own page, if that page can show past states. */
   readonly path?: string;
-  /** The first position at which the page exists. Set if the log mentions the subject earlier than that. */
+  /**
+   * The log position from which the subject's page exists. Set only if the log can mention the subject earlier than
+   * that.
+   */
   readonly since?: number;
   /** Set if the subject can be compared between two points in time. */
   readonly kind?: 'proposal' | 'protocol' | 'lot';
 }
 
-async function protocolSubject(visit: Visit, things: RecordNames, code: string): Promise<Subject | undefined> {
-  const [first] = protocolHistory(await visit.read(textsView), code, { limit: 1 }).rows;
-  const name = things.protocol(code)?.text;
+async function findProtocolSubject(visit: Visit, things: RecordNames, code: string): Promise<Subject | undefined> {
+  const [first] = listProtocolVersions(await visit.read(textsView), code, { limit: 1 }).rows;
+  const name = things.protocolLink(code)?.text;
   return first && name !== undefined
     ? { name, path: `/protocols/${code}`, since: first.from, kind: 'protocol' }
     : undefined;
 }
 
-async function defenceSubject(visit: Visit, id: string): Promise<Subject | undefined> {
+async function findDefenceSubject(visit: Visit, id: string): Promise<Subject | undefined> {
   const { viewer, words } = visit;
   const incident = incidentById(await visit.read(incidentsView), viewer, id);
   if (incident) return { name: incidentTitle(visit, incident), path: `/incidents/${id}` };
@@ -47,22 +50,25 @@ async function defenceSubject(visit: Visit, id: string): Promise<Subject | undef
 export async function findRecordSubject(visit: Visit, about: string): Promise<Subject | undefined> {
   const things = await RecordNames.of(visit);
   const protocol = parseSubjectCode(about, 'protocol');
-  if (protocol !== undefined) return protocolSubject(visit, things, protocol);
+  if (protocol !== undefined) return findProtocolSubject(visit, things, protocol);
   if (!isUuid(about)) {
     const material = things.custody.material.get(parseSubjectCode(about, 'material') ?? '');
     return material && { name: material.name };
   }
-  const proposal = things.proposal(about);
+  const proposal = things.proposalLink(about);
   if (proposal) return { name: proposal.text, path: `/proposals/${about}`, kind: 'proposal' };
   if (findLotUnchecked(things.custody, about))
-    return { name: lotName(visit, about), path: `/lots/${about}`, kind: 'lot' };
+    return { name: formatLotName(visit, about), path: `/lots/${about}`, kind: 'lot' };
   const transfer = things.transferRow(about);
   if (transfer)
-    return { name: visit.words.record.handover({ lot: lotName(visit, transfer.lot) }), path: `/transfers/${about}` };
-  const story = publishedStory(await visit.read(storiesView), about);
+    return {
+      name: visit.words.record.handover({ lot: formatLotName(visit, transfer.lot) }),
+      path: `/transfers/${about}`,
+    };
+  const story = findPublishedStory(await visit.read(storiesView), about);
   if (story) return { name: story.title, path: `/stories/${about}`, since: story.since };
   const name = visit.nameOf(about);
-  return name === undefined ? defenceSubject(visit, about) : { name };
+  return name === undefined ? findDefenceSubject(visit, about) : { name };
 }
 
 /** The maximum number of search results of each kind. */
@@ -77,19 +83,23 @@ export async function searchSubjects(visit: Visit, search: string): Promise<Name
   const things = await RecordNames.of(visit);
   const { governance, custody } = things;
   const asked = { search, limit: MOST_FOUND };
-  const fitting = (all: readonly Named[]): Named[] => filterByName(all, search).slice(0, MOST_FOUND);
+  const filterBySearch = (all: readonly Named[]): Named[] => filterByName(all, search).slice(0, MOST_FOUND);
   const lots = [...searchLots(custody, viewer, asked).rows, findEmptyLotByNumber(custody, viewer, search) ?? []].flat();
   const protocols = [...(await visit.read(textsView)).protocolTexts.scan()];
   const parties = [...people.party.scan()].filter(({ key }) => viewer.member || viewer.parties.includes(key));
   const found: Readonly<Record<keyof typeof words.record.kinds, readonly Named[]>> = {
     proposal: listProposals(governance, viewer, asked).rows.map(({ key, title }) => ({ id: key, name: title })),
-    protocol: fitting(protocols.map(({ key }) => ({ id: aboutProtocol(key), name: visit.protocolTitle(key) ?? key }))),
-    material: fitting([...custody.material.scan()].map(({ key, name }) => ({ id: aboutMaterial(key), name }))),
-    party: fitting(parties.map(({ key, name }) => ({ id: key, name }))),
+    protocol: filterBySearch(
+      protocols.map(({ key }) => ({ id: protocolSubjectKey(key), name: visit.protocolTitle(key) ?? key })),
+    ),
+    material: filterBySearch(
+      [...custody.material.scan()].map(({ key, name }) => ({ id: materialSubjectKey(key), name })),
+    ),
+    party: filterBySearch(parties.map(({ key, name }) => ({ id: key, name }))),
     person: await findPeople(visit, search, undefined, MOST_FOUND),
     lot: lots.map((row) => ({
       id: row.key,
-      name: `${lotName(visit, row.key)}, ${describeMaterialAmount(visit, custody, row)}`,
+      name: `${formatLotName(visit, row.key)}, ${describeMaterialAmount(visit, custody, row)}`,
     })),
   };
   return Object.entries(found).flatMap(([kind, some]) =>

@@ -1,5 +1,5 @@
-// Sends alerts. An obligation runner uses it in place of the command executor. It returns as soon as it has claimed a
-// round and sends in the background, so a slow receiver delays neither the other receivers nor the next alarm.
+// Sends alerts. The obligation runner calls it as if it were the command executor. It returns as soon as it has claimed
+// a round, and then sends in the background. So a slow receiver delays neither the other receivers nor the next alarm.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readCommunity, communityView, pickNoticeLanguage } from '#community';
 import { protocolStatusView } from '#governance';
@@ -13,7 +13,7 @@ import {
 } from '../../notices/index.ts';
 import { runInSteps, type CommandExecutor, type Secrets, type Submission, type Views } from '#runtime';
 import type { RecordDeliveries, TakeAlertRound } from '../alert.commands.ts';
-import { lengthOfRound, staleAt, type AlertOwed, type Delivery, type Outcome } from '../alert.ts';
+import { roundDurationMs, alertExpiryOf, type AlertOwed, type Delivery, type Outcome } from '../alert.ts';
 import { alertsView } from '../alerts.view.ts';
 import { buildPushMessage, buildWebhookPayload } from './messages.ts';
 import { RESPONSE_TIMEOUT_MS } from './http-post.ts';
@@ -30,9 +30,9 @@ export interface DispatcherParts {
   readonly clock: Clock;
   readonly site: { readonly url: string };
   readonly webhooks: readonly WebhookTarget[];
-  /** Id of this run of the service. */
+  /** A unique id for this process, which changes every time the service starts. */
   readonly run: string;
-  /** Reports an error in the service itself, not at a receiver. The next round retries. */
+  /** Called with errors in the service itself, as opposed to failures at a receiver. The next round tries again. */
   readonly failed: (error: unknown) => void;
 }
 
@@ -67,15 +67,17 @@ export class Dispatcher {
   readonly commandNamed = (_name: string, body: object): object => body;
 
   /**
-   * @returns the log position of the claimed round. It is 0 if nobody is waiting, and the obligation then stays open
-   * until the alert is obsolete.
+   * Claims a round of the alert and starts sending.
+   * @returns the log position of the claim. If the first round has no receivers, nothing is claimed and it is 0. The
+   * obligation then stays open until the alert is obsolete.
    * @throws Rejection AlertTakenElsewhere
    */
   async execute({ command, commandId }: Submission): Promise<{ readonly position: number }> {
     const { owed } = command as TakeAlertRound;
     const errands = await this.prepareSends(owed);
     if (owed.round === 1 && errands.length === 0) return { position: 0 };
-    // Use an id unique to this run. With the obligation's own id, every replica would believe it had claimed the round.
+    // Derive a command id that is unique to this process. The obligation's id is the same on every replica, so each
+    // would take another's claim for its own retry, and all would send.
     const id = derivedId(commandId, this.parts.run);
     const taken = await this.runCommand('TakeAlertRound', { owed }, id);
     const sending = this.sendAll(owed, errands, id)
@@ -117,7 +119,7 @@ export class Dispatcher {
 
     const { facts } = about;
     const place = { timeZone: here.timeZone, url: site.url };
-    const send = async (to: Receiver): Promise<Outcome> => {
+    const sendToReceiver = async (to: Receiver): Promise<Outcome> => {
       if ('webhook' in to)
         return sendWebhook(
           to.webhook,
@@ -136,17 +138,20 @@ export class Dispatcher {
       return this.push.send({ endpoint, p256dh, auth }, buildPushMessage(owed, facts, language, place, clock.now()));
     };
     const receivers = await runInSteps(findWaitingReceivers(owed, about, alerts, webhooks));
-    return receivers.map((to) => ({ to, send: () => send(to) }));
+    return receivers.map((to) => ({ to, send: () => sendToReceiver(to) }));
   }
 
-  /** Records results as they arrive, so that a page can show them while a slow receiver is still pending. */
+  /**
+   * Sends to all receivers in batches. Results are recorded as they arrive, so that a page can show them while a slow
+   * receiver is still pending.
+   */
   private async sendAll(owed: AlertOwed, errands: readonly PendingSend[], id: string): Promise<void> {
     const { clock } = this.parts;
-    const lastStart = clock.monotonic() + lengthOfRound(owed.round) - MARGIN;
+    const lastStart = clock.monotonic() + roundDurationMs(owed.round) - MARGIN;
     const answers: Delivery[] = [];
     const underWay = new Set<Promise<void>>();
     let [begun, settled, records] = [0, 0, 0];
-    const begin = (errand: PendingSend): void => {
+    const startSend = (errand: PendingSend): void => {
       const { to } = errand;
       const sending = this.trySend(owed, errand).then((outcome) => {
         underWay.delete(sending);
@@ -157,20 +162,23 @@ export class Dispatcher {
       underWay.add(sending);
       begun += 1;
     };
-    const mayBegin = () => begun < errands.length && !this.stopping && clock.monotonic() < lastStart;
+    const mayStartMoreSends = () => begun < errands.length && !this.stopping && clock.monotonic() < lastStart;
     do {
-      if (mayBegin()) errands.slice(begun, begun + BATCH).forEach(begin);
-      await (mayBegin() ? sleep(PACE) : Promise.race([sleep(PACE), Promise.all(underWay)]));
+      if (mayStartMoreSends()) errands.slice(begun, begun + BATCH).forEach(startSend);
+      await (mayStartMoreSends() ? sleep(PACE) : Promise.race([sleep(PACE), Promise.all(underWay)]));
       const body: RecordDeliveries = { owed, deliveries: answers.splice(0), isLast: settled === errands.length };
       if (body.deliveries.length > 0 || body.isLast)
         await this.runCommand('RecordDeliveries', body, derivedId(id, String((records += 1))));
       if (body.isLast) return;
-    } while (mayBegin() || underWay.size > 0 || answers.length > 0);
+    } while (mayStartMoreSends() || underWay.size > 0 || answers.length > 0);
   }
 
-  /** Never throws: one person's missing key must not stop the alarm from reaching the others. */
+  /**
+   * Sends to one receiver, and never throws. An error for one person, such as a missing key, must not stop the alarm
+   * from reaching the others.
+   */
   private async trySend(owed: AlertOwed, { to, send }: PendingSend): Promise<Outcome> {
-    if (this.parts.clock.now() >= staleAt(owed)) return { cause: 'Expired' };
+    if (this.parts.clock.now() >= alertExpiryOf(owed)) return { cause: 'Expired' };
     try {
       const outcome = await send();
       if (outcome.cause === 'Gone' && 'person' in to) await this.dropSubscription(to.person, to.receiver);

@@ -1,6 +1,6 @@
 // One HTTP POST to a receiver of alerts. Redirects are not followed, and the answer's body is ignored.
 import type { Agent } from 'node:http';
-import { clientFor } from '#outbound';
+import { httpClientFor } from '#outbound';
 
 /** How long a receiver has to answer, in ms. */
 export const RESPONSE_TIMEOUT_MS = 10_000;
@@ -13,13 +13,13 @@ export interface PostRequest {
 }
 
 /** @returns the HTTP status, or the error if there was no response */
-export function post(
+export function sendHttpPost(
   { url, headers, body, agent }: PostRequest,
   timeoutMs = RESPONSE_TIMEOUT_MS,
 ): Promise<number | Error> {
   const options = { method: 'POST', headers, agent, signal: AbortSignal.timeout(timeoutMs) };
   return new Promise((resolve) => {
-    clientFor(new URL(url))
+    httpClientFor(new URL(url))
       .request(url, options, (response) => resolve(response.resume().statusCode ?? 0))
       .on('error', resolve)
       .end(body);

@@ -1,9 +1,9 @@
-// Builds an alert's text from the wording of its email. It names nobody, because other people can read lock screens and
-// chat rooms.
+// Builds push messages and webhook payloads, using the same wording as the notice's email. They never name a person,
+// because other people can read lock screens and chat rooms.
 import { defined, msOf } from '#kernel';
 import type { Language } from '#messages';
 import { composeNoticeText, type Facts, type SiteInfo } from '../../notices/index.ts';
-import { staleAt, type AlertOwed } from '../alert.ts';
+import { alertExpiryOf, type AlertOwed } from '../alert.ts';
 import type { PushMessage } from './web-push.ts';
 
 const isUrgent = ({ kind, facts }: AlertOwed): boolean => kind === 'alarm' || facts?.['occasion'] === 'incident';
@@ -11,11 +11,11 @@ const isUrgent = ({ kind, facts }: AlertOwed): boolean => kind === 'alarm' || fa
 const DAY = 86_400_000;
 
 /**
- * Until when the push service keeps a message for an offline phone. Calls for help and vote reminders stay useful until
- * their deadline.
+ * The time, in ms, until which the push service should keep a message for an offline phone. Calls for help and vote
+ * reminders are kept until their deadline, but for a day at most.
  */
 const pushExpiryOf = (owed: AlertOwed, { at }: Facts, now: number): number =>
-  owed.kind === 'alarm' || at === undefined ? staleAt(owed) : Math.min(msOf(at), now + DAY);
+  owed.kind === 'alarm' || at === undefined ? alertExpiryOf(owed) : Math.min(msOf(at), now + DAY);
 
 export function buildPushMessage(
   owed: AlertOwed,
@@ -34,7 +34,8 @@ export function buildPushMessage(
 
 export function buildWebhookPayload(owed: AlertOwed, facts: Facts, language: Language, place: SiteInfo): object {
   const { kind, subject, since } = owed;
-  // Use the neutral wording: "You have not voted yet" would be wrong in a shared chat room.
+  // For a vote reminder, use the text that announces the vote. The reminder's own text, "You have not voted yet", would
+  // be wrong in a shared chat room.
   const [title, body] = composeNoticeText(
     kind === 'vote-closes' ? 'vote-opens' : kind,
     facts,

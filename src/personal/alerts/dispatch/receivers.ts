@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import { msOf } from '#kernel';
 import type { AddressedNotice } from '../../notices/index.ts';
 import type { AlertOwed, Delivery } from '../alert.ts';
-import { devicesOf } from '../alerts.queries.ts';
+import { pushDevicesOf } from '../alerts.queries.ts';
 import type { AlertTables, Device } from '../alerts.view.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 
@@ -28,19 +28,23 @@ export function* findWaitingReceivers(
   webhooks: readonly WebhookTarget[],
 ): Generator<undefined, readonly Receiver[]> {
   const waiting: Receiver[] = [];
-  const add = (receiver: string, to: { webhook: WebhookTarget } | { person: string; device?: Device }): void => {
+  const addIfWaiting = (
+    receiver: string,
+    to: { webhook: WebhookTarget } | { person: string; device?: Device },
+  ): void => {
     const before = tables.delivery.get(`${alert}/${receiver}`);
     if (!before || before.cause === 'Unavailable') waiting.push({ receiver, wasTried: before !== undefined, ...to });
   };
   for (const webhook of webhooks)
-    if (webhook.kinds.includes(kind)) add(hash('sha256', `${webhook.secret} ${webhook.url}`).slice(0, 16), { webhook });
+    if (webhook.kinds.includes(kind))
+      addIfWaiting(hash('sha256', `${webhook.secret} ${webhook.url}`).slice(0, 16), { webhook });
   let read = 0;
   for (const { key: person } of persons?.map((key) => ({ key })) ?? tables.subscriber.scan()) {
     if (++read % STEP === 0) yield;
     if (!concerns(person)) continue;
-    const devices = devicesOf(tables, person).filter(({ at }) => msOf(at) <= msOf(since));
-    for (const device of devices) add(device.subscription, { person, device });
-    if (persons && devices.length === 0 && round === 1) add(person, { person });
+    const devices = pushDevicesOf(tables, person).filter(({ at }) => msOf(at) <= msOf(since));
+    for (const device of devices) addIfWaiting(device.subscription, { person, device });
+    if (persons && devices.length === 0 && round === 1) addIfWaiting(person, { person });
   }
   return waiting;
 }

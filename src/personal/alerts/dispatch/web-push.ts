@@ -2,11 +2,11 @@
 import { createECDH, type ECDH } from 'node:crypto';
 import type { Agent } from 'node:https';
 import { systemClock } from '#kernel';
-import { isPublicHttps, isRefusedAddress, publicAgent } from '#outbound';
+import { isPublicHttps, isRefusedAddress, createPublicOnlyAgent } from '#outbound';
 import type { Outcome } from '../alert.ts';
-import { isSuccess, post } from './http-post.ts';
+import { isSuccess, sendHttpPost } from './http-post.ts';
 
-/** Names the service-wide key that is used as the private VAPID key. */
+/** The name of the service-wide secret that is used as the private VAPID key. */
 export const PUSH_KEY = 'push';
 
 /** A decrypted subscription. */
@@ -24,7 +24,7 @@ export interface PushMessage {
   readonly seconds: number;
 }
 
-/** Generates a new pair if no private key is given. */
+/** Builds the P-256 key pair for a private key, or generates a new pair if none is given. */
 export function createPushKeyPair(privateKey?: Uint8Array): ECDH {
   const pair = createECDH('prime256v1');
   if (privateKey) pair.setPrivateKey(privateKey);
@@ -35,7 +35,10 @@ export function createPushKeyPair(privateKey?: Uint8Array): ECDH {
 /** The public key that browsers subscribe with, in base64url. */
 export const publicPushKey = (key: Uint8Array): string => createPushKeyPair(key).getPublicKey('base64url');
 
-/** Every message gets a new key pair and salt. Only tests pass them in, to reproduce the RFC's example. */
+/**
+ * Encrypts a push message (RFC 8291) with a new key pair and salt. Only tests pass `privateKey` and `salt`, to
+ * reproduce the RFC's example.
+ */
 export async function encryptPushPayload(
   text: string,
   { p256dh, auth }: Omit<PushTarget, 'endpoint'>,
@@ -46,14 +49,17 @@ export async function encryptPushPayload(
   return ece.encrypt(Buffer.from(text), { version: 'aes128gcm', dh: p256dh, authSecret: auth, privateKey, salt });
 }
 
-function outcomeOf(answer: number | Error): Outcome {
+function toPushOutcome(answer: number | Error): Outcome {
   if (typeof answer !== 'number') return { cause: isRefusedAddress(answer) ? 'NotPublic' : 'Unavailable' };
   if (isSuccess(answer)) return {};
   if (answer === 404 || answer === 410) return { cause: 'Gone', status: answer };
   return { cause: answer === 408 || answer === 429 || answer >= 500 ? 'Unavailable' : 'Refused', status: answer };
 }
 
-/** How long a token is reused, in seconds. It is valid for twice as long. RFC 8292 allows a day. */
+/**
+ * How long a VAPID token is reused, in seconds. The token is valid for twice as long, which is within the one day that
+ * RFC 8292 allows.
+ */
 const TOKEN_USE = 6 * 3_600;
 
 export class WebPush {
@@ -72,8 +78,8 @@ export class WebPush {
     if (!isPublicHttps(target.endpoint)) return { cause: 'NotPublic' };
     const { href, origin } = new URL(target.endpoint);
     const [agent, authorization, body] = await Promise.all([
-      (this.agent ??= publicAgent()),
-      this.authorization(origin),
+      (this.agent ??= createPublicOnlyAgent()),
+      this.getAuthorizationHeader(origin),
       encryptPushPayload(JSON.stringify(payload), target),
     ]);
     const headers = {
@@ -83,15 +89,18 @@ export class WebPush {
       ttl: String(seconds),
       urgency: isUrgent ? 'high' : 'normal',
     };
-    return outcomeOf(await post({ url: href, headers, body, agent }));
+    return toPushOutcome(await sendHttpPost({ url: href, headers, body, agent }));
   }
 
   async close(): Promise<void> {
     (await this.agent)?.destroy();
   }
 
-  /** Uses the real time even if the service's clock is simulated, because the push service checks the expiry. */
-  private authorization(origin: string): Promise<string> {
+  /**
+   * Returns the VAPID Authorization header for a push service, from a cache if possible. It uses the real time even if
+   * our clock is simulated, because the push service checks the token's expiry.
+   */
+  private getAuthorizationHeader(origin: string): Promise<string> {
     const now = Math.floor(systemClock.now() / 1000);
     if (this.tokens.expiry - now < TOKEN_USE) this.tokens = { expiry: now + 2 * TOKEN_USE, byOrigin: new Map() };
     const { expiry, byOrigin } = this.tokens;

@@ -1,10 +1,13 @@
 // Sends Standard Webhooks. The operator chooses the addresses, so local ones, such as a siren's, are allowed.
 import { systemClock } from '#kernel';
 import type { Outcome } from '../alert.ts';
-import { isSuccess, post } from './http-post.ts';
+import { isSuccess, sendHttpPost } from './http-post.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 
-/** Every failure can be retried except 410, which means that the receiver wants no more. */
+/**
+ * Posts one signed webhook. Every failure is reported as retryable, except HTTP 410, which means that the receiver
+ * wants no more.
+ */
 export async function sendWebhook({ url, secret }: WebhookTarget, id: string, payload: object): Promise<Outcome> {
   const { Webhook } = await import('standardwebhooks');
   const body = JSON.stringify(payload);
@@ -16,7 +19,7 @@ export async function sendWebhook({ url, secret }: WebhookTarget, id: string, pa
     'webhook-timestamp': String(Math.floor(now / 1000)),
     'webhook-signature': new Webhook(secret).sign(id, new Date(now), body),
   };
-  const status = await post({ url, headers, body: Buffer.from(body) });
+  const status = await sendHttpPost({ url, headers, body: Buffer.from(body) });
   if (typeof status !== 'number') return { cause: 'Unavailable' };
   return isSuccess(status) ? {} : { cause: status === 410 ? 'Refused' : 'Unavailable', status };
 }

@@ -8,10 +8,10 @@ import { defined, maySee } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { MyPages } from '../../my-page/pages/my-page.controller.ts';
-import { isKnownReader, entryPathFor } from '#community/people/pages/way-in.ts';
+import { isKnownReader, redirectPathForUnknownReader } from '#community/people/pages/way-in.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { UndeliveredPage } from './undelivered.page.tsx';
+import { UndeliveredAlertsPage } from './undelivered.page.tsx';
 
 const SECTION = '/my-page#alerts';
 
@@ -25,14 +25,14 @@ export class AlertPages {
 
   @Page('alerts')
   async list(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
+    if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
     if (!maySee(visit.viewer, ['community'])) throw edgeRejections.RoleRequired({ roles: ['member', 'auditor'] });
     const { subject, cursor } = visit.query;
     const page = listUndeliveredAlerts(await visit.read(alertsView), {
       limit: 100,
       ...defined({ subject, after: cursor }),
     });
-    const main = UndeliveredPage({ visit, page, subject });
+    const main = UndeliveredAlertsPage({ visit, page, subject });
     return this.pages.show(visit, { title: visit.words.alerts.undelivered.title, section: 'defence', main });
   }
 
@@ -48,7 +48,7 @@ export class AlertPages {
     return this.forms.carryOut(command, acting, SECTION);
   }
 
-  /** The page that holds these forms, shown again if one is refused. */
+  /** Renders My page, which holds these forms. It is shown again if a submission is rejected. */
   mine(visit: Visit): Promise<Html | SeeOther> {
     return this.modules.get(MyPages, { strict: false }).mine(visit);
   }

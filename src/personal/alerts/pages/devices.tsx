@@ -1,5 +1,6 @@
-// The section of My page that switches alerts on and off. The script shows the parts that fit this browser.
-import { devicesOf, type AlertTables } from '../index.ts';
+// The section of My page that switches alerts on and off. A script shows only the parts that apply to the reader's
+// browser.
+import { pushDevicesOf, type AlertTables } from '../index.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { ListedDevice } from '../../my-page/pages/my-page-data.ts';
@@ -10,7 +11,7 @@ export interface PushFacts {
   readonly publicKey: string;
 }
 
-function SwitchOff({ subscription, label, name }: { subscription: string; label: string; name?: string }) {
+function SwitchOffButton({ subscription, label, name }: { subscription: string; label: string; name?: string }) {
   return (
     <ActionButton action={`/my-page/push/${subscription}/end`} variant="link" aria-label={name}>
       {label}
@@ -18,7 +19,7 @@ function SwitchOff({ subscription, label, name }: { subscription: string; label:
   );
 }
 
-export function AlertDevices({
+export function AlertDevicesSection({
   visit,
   push: { tables, publicKey },
   browsers,
@@ -29,7 +30,7 @@ export function AlertDevices({
 }) {
   const { devices: words } = visit.words.alerts;
   const { signedInBy } = visit;
-  const devices = devicesOf(tables, visit.viewer.person ?? '');
+  const devices = pushDevicesOf(tables, visit.viewer.person ?? '');
   const here = devices.find(({ signIn }) => signIn !== undefined && signIn === signedInBy);
   const others = devices.filter((one) => one !== here);
   return (
@@ -42,7 +43,7 @@ export function AlertDevices({
             <p>
               <b>{words.on}</b>
             </p>
-            <SwitchOff subscription={here.subscription} label={words.switchOffHere} />
+            <SwitchOffButton subscription={here.subscription} label={words.switchOffHere} />
           </div>
         )}
         <p data-when="unsupported" hidden={here !== undefined}>
@@ -75,7 +76,11 @@ export function AlertDevices({
                   <b>{name}</b>
                   {words.since({ day: visit.say.day(at) })}
                 </span>
-                <SwitchOff subscription={subscription} label={words.switchOff} name={`${words.switchOff}: ${name}`} />
+                <SwitchOffButton
+                  subscription={subscription}
+                  label={words.switchOff}
+                  name={`${words.switchOff}: ${name}`}
+                />
               </li>
             );
           })}

@@ -1,6 +1,6 @@
 // Shows how many people and webhooks the alerts about an incident or a call have reached. It counts only confirmed
 // deliveries.
-import { reachOf, listUndeliveredAlerts, type AlertTables } from '../index.ts';
+import { countAlertReach, listUndeliveredAlerts, type AlertTables } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
 export function AlertReach({
@@ -13,7 +13,7 @@ export function AlertReach({
   readonly subject: string;
 }) {
   const { reached: words } = visit.words.alerts;
-  const { people, webhooks } = reachOf(alerts, subject);
+  const { people, webhooks } = countAlertReach(alerts, subject);
   const hasFailures = listUndeliveredAlerts(alerts, { subject, limit: 1 }).rows.length > 0;
   const nobody = alerts.ended.get(subject) ? words.nobody : <b>{words.nobodyYet}</b>;
   return (

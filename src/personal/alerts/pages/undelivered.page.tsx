@@ -21,12 +21,12 @@ function UndeliveredRow({ visit, row }: { readonly visit: Visit; readonly row: U
         {words.causes[cause]}
         {status !== null && ` (HTTP ${status})`}
       </span>
-      <span>{visit.when(at)}</span>
+      <span>{visit.formatDayAndTime(at)}</span>
     </li>
   );
 }
 
-export function UndeliveredPage({
+export function UndeliveredAlertsPage({
   visit,
   page: { rows, next },
   subject,

@@ -10,7 +10,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { ErasurePage } from './erasure.page.tsx';
 
-const pageOf = ({ person }: { readonly person: string }): string => `/persons/${person}/erasure`;
+const erasurePagePath = ({ person }: { readonly person: string }): string => `/persons/${person}/erasure`;
 
 @Controller('persons/:person')
 export class ErasurePages {
@@ -30,7 +30,7 @@ export class ErasurePages {
     if (!people.person.get(person)) notFound('person', person);
     const erasure = (await visit.read(erasuresView)).erasure.get(person);
     const next = erasure?.state === 'requested' ? new ErasePerson() : new RequestErasure();
-    const obstacle = await this.commands.refusalOf(Object.assign(next, { person }), viewer.person);
+    const obstacle = await this.commands.previewRejection(Object.assign(next, { person }), viewer.person);
     const { ownTitle, title } = visit.words.erasure;
     const main = ErasurePage({ visit, person, erasure, obstacle });
     return this.pages.show(visit, { title: isOwn ? ownTitle : title, section: 'people', main });
@@ -39,18 +39,18 @@ export class ErasurePages {
   @Form('erasure-request', 'show')
   @ForLinkedPersons()
   request(@Command(RequestErasure) command: RequestErasure, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, erasurePagePath(command));
   }
 
   @Form('erasure-request/end', 'show')
   @ForLinkedPersons()
   drop(@Command(DropErasureRequest) command: DropErasureRequest, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, erasurePagePath(command));
   }
 
   @Form('erasure', 'show')
   @ForLinkedPersons()
   erase(@Command(ErasePerson) command: ErasePerson, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, erasurePagePath(command));
   }
 }

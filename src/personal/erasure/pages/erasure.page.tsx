@@ -10,14 +10,14 @@ interface Props {
   readonly visit: Visit;
   readonly person: string;
   readonly erasure: { readonly state: string; readonly by: string; readonly at: Instant } | undefined;
-  /** Why the reader cannot take the next step. */
+  /** Why the reader cannot request the erasure or, if it is already requested, carry it out. Undefined if they can. */
   readonly obstacle: Rejection | undefined;
 }
 
 function describeErasureStatus({ visit, person, erasure }: Props): string | undefined {
   if (!erasure) return undefined;
   const { status } = visit.words.erasure;
-  const [by, day] = [visit.nameFirst(erasure.by), visit.say.day(erasure.at)];
+  const [by, day] = [visit.capitalisedName(erasure.by), visit.say.day(erasure.at)];
   if (erasure.state === 'erased')
     return isUuid(erasure.by) ? status.erasedBy({ steward: by, day }) : status.erased({ day });
   if (erasure.state === 'dropped')
@@ -26,7 +26,7 @@ function describeErasureStatus({ visit, person, erasure }: Props): string | unde
   return visit.viewer.person === person ? status.waiting({ day }) : status.requested({ name: by, day });
 }
 
-function Points({ title, points }: { readonly title: string; readonly points: readonly string[] }) {
+function BulletListSection({ title, points }: { readonly title: string; readonly points: readonly string[] }) {
   return (
     <Section title={title}>
       <ul class="news">
@@ -38,7 +38,10 @@ function Points({ title, points }: { readonly title: string; readonly points: re
   );
 }
 
-/** An irreversible step needs a ticked box first, so that a stray tap does nothing. */
+/**
+ * A form with one button. If `tick` is given, the user must first tick a box with that label, so that a stray tap
+ * cannot trigger an irreversible step.
+ */
 function ErasureStepForm({
   action,
   tick,
@@ -65,7 +68,7 @@ function ErasureStepForm({
   );
 }
 
-function RequestSection({ visit, person, obstacle }: Props) {
+function RequestErasureSection({ visit, person, obstacle }: Props) {
   const { own, forOther } = visit.words.erasure;
   if (obstacle) return <p class="big">{refusalText(visit, obstacle)}</p>;
   const isOwn = visit.viewer.person === person;
@@ -84,7 +87,7 @@ function RequestSection({ visit, person, obstacle }: Props) {
   );
 }
 
-function DecisionSection({ visit, person, erasure, obstacle }: Props) {
+function DecideErasureSection({ visit, person, erasure, obstacle }: Props) {
   const { decide: words } = visit.words.erasure;
   const reader = visit.viewer.person;
   return (
@@ -141,11 +144,11 @@ export function ErasurePage(props: Props) {
           </p>
         </section>
       )}
-      {isOpen && <Points title={words.goesTitle} points={words.goes} />}
-      <Points title={words.staysTitle} points={words.stays} />
+      {isOpen && <BulletListSection title={words.goesTitle} points={words.goes} />}
+      <BulletListSection title={words.staysTitle} points={words.stays} />
       {isOpen &&
         !visit.isPast &&
-        (erasure?.state === 'requested' ? <DecisionSection {...props} /> : <RequestSection {...props} />)}
+        (erasure?.state === 'requested' ? <DecideErasureSection {...props} /> : <RequestErasureSection {...props} />)}
     </div>
   );
 }

@@ -15,10 +15,10 @@ interface Props {
 const FIRST_ID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
 
 /**
- * Links to the proposal, party or other member that an action was about. The first id in a stream's name is its
- * subject's.
+ * Links to the proposal, party or member that an action was about. That subject's id is the first id in the name of the
+ * event's stream.
  */
-function Subject({ visit, status, stream }: Omit<Props, 'acts'> & { readonly stream: string }) {
+function ActSubjectLink({ visit, status, stream }: Omit<Props, 'acts'> & { readonly stream: string }) {
   const { viewer, people } = visit;
   const id = FIRST_ID.exec(stream)?.[0];
   if (id === undefined || id === viewer.person) return null;
@@ -37,10 +37,10 @@ function ActList({ visit, acts, status }: Props) {
           <b>{actName(visit.words, what)}</b>
           {onBehalfOf === null ? '' : ` ${mine.inNameOf({ party: visit.name(onBehalfOf) })}`}
           <span>
-            {visit.when(at)}
+            {visit.formatDayAndTime(at)}
             {by === visit.viewer.person ? '' : `, ${mine.byOperator}`}
           </span>
-          <Subject visit={visit} status={status} stream={stream} />
+          <ActSubjectLink visit={visit} status={status} stream={stream} />
         </li>
       ))}
     </ul>

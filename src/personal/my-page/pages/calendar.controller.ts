@@ -2,14 +2,14 @@
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, PublicUrl, Secrets, SeeOther, type Html } from '#http';
 import { GiveCalendarAddress, RevokeCalendarAddress } from '../calendar-address.commands.ts';
-import { CALENDAR_KEY, calendarAddressesView, calendarSecret, findCalendarOwner } from '../index.ts';
+import { CALENDAR_KEY, calendarAddressesView, calendarUrlSegment, findCalendarOwner } from '../index.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CalendarPage } from './calendar.page.tsx';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
-import { isKnownReader, entryPathFor } from '#community/people/pages/way-in.ts';
+import { isKnownReader, redirectPathForUnknownReader } from '#community/people/pages/way-in.ts';
 
 const PATH = '/my-page/calendar/addresses';
 
@@ -24,12 +24,12 @@ export class CalendarPages {
 
   @Page('')
   async addresses(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
+    if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
     if (visit.isPast) return new SeeOther(visit.to('/my-page'));
     const tables = await visit.read(calendarAddressesView);
     const { rows } = tables.address.list({ where: { person: visit.viewer.person }, order: 'newest' });
     const addresses = rows.map(({ key: address, label }) => {
-      const secret = calendarSecret(this.secrets.key(CALENDAR_KEY), address);
+      const secret = calendarUrlSegment(this.secrets.key(CALENDAR_KEY), address);
       const url =
         findCalendarOwner(tables, secret) && `${shareableOriginOf(visit.origin, this.site)}/calendars/${secret}`;
       return { address, url, label: label === null ? undefined : visit.open(label) };

@@ -7,7 +7,10 @@ import type { Visit } from '#web/visit.ts';
 interface Address {
   readonly address: string;
   readonly label: string | undefined;
-  /** undefined if the link stopped working when the reader recovered their access on a new device. */
+  /**
+   * The link's URL. Undefined if it no longer works, because the reader has since recovered their account on a new
+   * device.
+   */
   readonly url: string | undefined;
 }
 

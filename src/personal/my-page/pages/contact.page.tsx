@@ -7,7 +7,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { nameOfLanguage } from '#web/kit/locales.ts';
 
-export function AddressForm({ visit }: { readonly visit: Visit }) {
+export function EmailAddressForm({ visit }: { readonly visit: Visit }) {
   const {
     signIn,
     joining: { letters },
@@ -27,7 +27,7 @@ interface CodeProps {
   readonly awaiting: NonNullable<ContactShown['awaiting']>;
   /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
-  /** True if the last confirmation code is unusable. */
+  /** True if the last confirmation code has expired or was never emailed. */
   readonly needsNewCode: boolean;
 }
 
@@ -48,13 +48,13 @@ function ResendCodeForm({ visit, address }: { readonly visit: Visit; readonly ad
       </PostForm>
       <details>
         <summary>{letters.other}</summary>
-        <AddressForm visit={visit} />
+        <EmailAddressForm visit={visit} />
       </details>
     </div>
   );
 }
 
-export function CodeForm({ visit, awaiting: { address, until }, isPosted, needsNewCode }: CodeProps) {
+export function ConfirmEmailForm({ visit, awaiting: { address, until }, isPosted, needsNewCode }: CodeProps) {
   const {
     joining: { letters },
   } = visit.words;
@@ -79,7 +79,7 @@ export function CodeForm({ visit, awaiting: { address, until }, isPosted, needsN
       </PostForm>
       <details>
         <summary>{letters.other}</summary>
-        <AddressForm visit={visit} />
+        <EmailAddressForm visit={visit} />
       </details>
     </div>
   );
@@ -164,7 +164,7 @@ function NoticePreferencesForm({ visit, notices: { off, optional, language } }: 
   );
 }
 
-export function LetterSettingsPage({
+export function EmailSettingsPage({
   visit,
   notices,
   isPosted,
@@ -192,12 +192,12 @@ export function LetterSettingsPage({
             <Section title={letters.where}>
               {state === 'refused' && <p>{mine.cameBack({ address: address ?? '' })}</p>}
               {awaiting ? (
-                <CodeForm visit={visit} awaiting={awaiting} isPosted={isPosted} needsNewCode={needsNewCode} />
+                <ConfirmEmailForm visit={visit} awaiting={awaiting} isPosted={isPosted} needsNewCode={needsNewCode} />
               ) : (
                 <>
                   {state === 'none' && <p>{mine.noAddress}</p>}
                   {state === 'in-use' && <p>{letters.another}</p>}
-                  <AddressForm visit={visit} />
+                  <EmailAddressForm visit={visit} />
                 </>
               )}
               {(state !== 'none' || awaiting) && (

@@ -15,7 +15,7 @@ import {
   type Somebody,
 } from '#community';
 import { delegationsOf, type DelegationShown, type DelegationTables } from '#governance';
-import { myParties, type MyParty } from '../index.ts';
+import { listRepresentedParties, type MyParty } from '../index.ts';
 
 /** How many recent actions My page shows. The rest are on a separate page. */
 const RECENT_ACTS_SHOWN = 8;
@@ -36,8 +36,8 @@ export interface MyPageDataTables {
 }
 
 /**
- * `hasWords` says whether an event type has a label. Events that follow automatically from others have none, and are
- * left out.
+ * Loads the data for My page. `hasWords` says whether an event type has a label. Events without one are side effects of
+ * other actions, and are left out of the recent actions.
  */
 export function loadMyPageData(
   tables: MyPageDataTables,
@@ -50,7 +50,7 @@ export function loadMyPageData(
     member: readMember(tables.community, viewer, open, person),
     suspension: readOwnSuspension(tables.community, person),
     relinking: relinkingOf(tables.community, person),
-    parties: myParties(tables, viewer),
+    parties: listRepresentedParties(tables, viewer),
     delegations: delegationsOf(tables.delegations, person, { limit: 100 }).rows,
     acts: listActsOfPerson(tables.acts, person, { limit: 5 * RECENT_ACTS_SHOWN })
       .rows.filter(({ what }) => hasWords(what))

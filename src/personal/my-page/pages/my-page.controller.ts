@@ -35,13 +35,13 @@ import type { Visit } from '#web/visit.ts';
 import { actName } from '#web/words/event-texts.ts';
 import { ActsPage } from './acts.page.tsx';
 import { SignInMailer } from '#community/people/pages/sign-in-mailer.ts';
-import { LetterSettingsPage } from './contact.page.tsx';
-import { joiningStepsOf } from '#community/people/pages/joining.ts';
+import { EmailSettingsPage } from './contact.page.tsx';
+import { listJoiningSteps } from '#community/people/pages/joining.ts';
 import { listOwnDevices, loadMyPageData } from './my-page-data.ts';
 import { EndOthers, WantNotices } from './my-page.commands.ts';
-import { MyPage, NextDevicePage } from './my-page.page.tsx';
+import { MyPage, SignInAnotherDevicePage } from './my-page.page.tsx';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
-import { isKnownReader, entryPathFor } from '#community/people/pages/way-in.ts';
+import { isKnownReader, redirectPathForUnknownReader } from '#community/people/pages/way-in.ts';
 
 const PATH = '/my-page';
 
@@ -63,7 +63,7 @@ export class MyPages {
 
   @Page('my-page')
   async mine(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
+    if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
     const { viewer, people, words, open } = visit;
     const [acts, delegations, notices, status, alerts] = await Promise.all([
       visit.read(actsView),
@@ -97,19 +97,19 @@ export class MyPages {
         devices: listOwnDevices(devices, visit.signedInBy),
         push: { tables: alerts, publicKey: publicPushKey(this.secrets.key(PUSH_KEY)) },
         tasks: viewer.member ? [] : await caseTasks(visit),
-        steps: mine.member?.status === 'applied' ? joiningStepsOf(visit, 'member') : [],
+        steps: mine.member?.status === 'applied' ? listJoiningSteps(visit, 'member') : [],
       }),
     });
   }
 
   @Page('my-page/notices')
   async letters(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
+    if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
     const notices = readOwnNotices(await visit.read(noticesView), this.secrets, visit.viewer.person);
     return this.pages.show(visit, {
       title: visit.words.joining.mine.letters,
       scripts: ['code'],
-      main: LetterSettingsPage({
+      main: EmailSettingsPage({
         visit,
         notices,
         isPosted: this.post.means !== 'file',
@@ -120,19 +120,19 @@ export class MyPages {
 
   @Page('my-page/next-device')
   async nextDevice(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
+    if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
     const link = this.comingBack.createLink(visit.viewer.person);
-    const url = shareableOriginOf(visit.origin, this.site) + this.comingBack.pathOf(link);
+    const url = shareableOriginOf(visit.origin, this.site) + this.comingBack.buildLinkPath(link);
     return this.pages.show(visit, {
       title: visit.words.joining.mine.nextDevice,
       alone: true,
-      main: NextDevicePage({ visit, url, until: link.until }),
+      main: SignInAnotherDevicePage({ visit, url, until: link.until }),
     });
   }
 
   @Page('my-page/acts')
   async acts(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
+    if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
     const { viewer, query, words } = visit;
     const { rows, next } = listActsOfPerson(await visit.read(actsView), viewer.person, {
       limit: 100,
@@ -173,7 +173,7 @@ export class MyPages {
   end(@Command(SignOut) command: SignOut, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(
       command,
-      acting.as(this.standing.signedInAs(acting.actor, command.signIn)),
+      acting.as(this.standing.findSignInOwner(acting.actor, command.signIn)),
       `${PATH}#devices`,
     );
   }
@@ -186,11 +186,11 @@ export class MyPages {
     @Acting() acting: Acting,
     @Req() request: FastifyRequest,
   ): Promise<SeeOther> {
-    const here = this.browsers.proven(request)?.signIn;
+    const here = this.browsers.readVerifiedCookie(request)?.signIn;
     for (const { signIn } of this.standing.devicesOf(acting.actor)) {
       if (signIn !== here)
         await this.commands.run(Object.assign(new SignOut(), { signIn }), {
-          ...acting.as(this.standing.signedInAs(acting.actor, signIn)),
+          ...acting.as(this.standing.findSignInOwner(acting.actor, signIn)),
           commandId: derivedId(acting.commandId, signIn),
         });
     }

@@ -3,23 +3,23 @@ import type { MemberShown } from '#community';
 import { findVisibleProposal, type GovernanceTables } from '#governance';
 import type { ContactShown } from '../../notices/index.ts';
 import type { Task } from '../index.ts';
-import { AlertDevices, type PushFacts } from '../../alerts/pages/devices.tsx';
+import { AlertDevicesSection, type PushFacts } from '../../alerts/pages/devices.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { NoEmailWarning } from '#web/kit/no-letters.tsx';
-import { Qr } from '#web/kit/qr.tsx';
-import { scopeInWords } from '#web/kit/scope.ts';
+import { QrCode } from '#web/kit/qr.tsx';
+import { describeDelegationScope } from '#web/kit/scope.ts';
 import { RequestMaterialLink, mayRequestMaterial } from '#custody/handovers/pages/ask-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { TaskList } from '#web/today/tasks.page.tsx';
 import { describeRoles } from '#web/kit/roles.ts';
 import type { Visit } from '#web/visit.ts';
 import { RecentActs } from './acts.page.tsx';
-import { AddressForm, CodeForm } from './contact.page.tsx';
+import { EmailAddressForm, ConfirmEmailForm } from './contact.page.tsx';
 import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import type { ListedDevice, MyPageData } from './my-page-data.ts';
-import { Steps, type Step } from '#community/people/pages/steps.tsx';
+import { ProgressSteps, type Step } from '#community/people/pages/steps.tsx';
 
 interface MyPageProps {
   readonly visit: Visit;
@@ -29,7 +29,7 @@ interface MyPageProps {
   readonly push: PushFacts;
   /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
-  /** True if the confirmation code for a new address is unusable. */
+  /** True if the confirmation code for a new address has expired or was never emailed. */
   readonly needsNewCode: boolean;
   /** Whether to warn a steward that the service cannot send email. */
   readonly noLetters: boolean;
@@ -42,11 +42,14 @@ interface MyPageProps {
    * link by email.
    */
   readonly isOnlyWayIn: boolean;
-  /** For outsiders, who arrive here from their invitation: the sale or case that they were invited for. */
+  /**
+   * The reader's tasks in custody cases. Set only for non-members, such as a party's representative, who land on this
+   * page after accepting their invitation.
+   */
   readonly tasks: readonly Task[];
 }
 
-/** For example: `You are a member and a steward.` */
+/** The page's heading, such as `You are a member and a steward.` */
 function MembershipHeadline({
   visit,
   member,
@@ -71,7 +74,10 @@ function MembershipHeadline({
   );
 }
 
-/** Shows what others have decided about the reader, and how the reader can respond. */
+/**
+ * Shows decisions about the reader (a suspension, a refusal, a relinking or a striking off), with forms to appeal
+ * against them or stop them.
+ */
 function DecisionsAboutReader({
   visit,
   mine: { member, suspension, relinking },
@@ -111,7 +117,7 @@ function DecisionsAboutReader({
       )}
       {relinking?.effectiveAt && (
         <Section class="yours" title={mine.relinked}>
-          <p>{mine.relinkedFrom({ when: visit.when(relinking.effectiveAt) })}</p>
+          <p>{mine.relinkedFrom({ when: visit.formatDayAndTime(relinking.effectiveAt) })}</p>
           <ActionButton action="/my-page/relinking/end" values={{ person }} wide>
             {mine.notMe}
           </ActionButton>
@@ -119,7 +125,7 @@ function DecisionsAboutReader({
       )}
       {member?.endsAt && (
         <Section class="yours" title={mine.gone}>
-          <p>{mine.goneFrom({ when: visit.deadline(member.endsAt) })}</p>
+          <p>{mine.goneFrom({ when: visit.formatDeadline(member.endsAt) })}</p>
           <ActionButton action="/my-page/striking/end" values={{ person }} wide>
             {mine.stillHere}
           </ActionButton>
@@ -149,11 +155,13 @@ function ContactSection({
         </p>
       )}
       {state === 'refused' && <p>{mine.cameBack({ address: address ?? '' })}</p>}
-      {awaiting && <CodeForm visit={visit} awaiting={awaiting} isPosted={isPosted} needsNewCode={needsNewCode} />}
+      {awaiting && (
+        <ConfirmEmailForm visit={visit} awaiting={awaiting} isPosted={isPosted} needsNewCode={needsNewCode} />
+      )}
       {!awaiting && state !== 'in-use' && !visit.isPast && (
         <>
           <p>{mine.noAddress}</p>
-          <AddressForm visit={visit} />
+          <EmailAddressForm visit={visit} />
         </>
       )}
       <p class="apart">
@@ -163,7 +171,11 @@ function ContactSection({
   );
 }
 
-function Devices({ visit, devices, isOnlyWayIn }: Pick<MyPageProps, 'visit' | 'devices' | 'isOnlyWayIn'>) {
+function SignedInDevicesSection({
+  visit,
+  devices,
+  isOnlyWayIn,
+}: Pick<MyPageProps, 'visit' | 'devices' | 'isOnlyWayIn'>) {
   const { mine } = visit.words.joining;
   const signOut = (
     <ActionButton action="/sign-out" variant="link">
@@ -177,7 +189,7 @@ function Devices({ visit, devices, isOnlyWayIn }: Pick<MyPageProps, 'visit' | 'd
           <li>
             <span>
               <b>{device ?? mine.browser}</b>
-              {isThis ? mine.thisOne : mine.since({ when: visit.when(since) })}
+              {isThis ? mine.thisOne : mine.since({ when: visit.formatDayAndTime(since) })}
             </span>
             {isThis ? (
               !isOnlyWayIn && signOut
@@ -214,7 +226,13 @@ function Devices({ visit, devices, isOnlyWayIn }: Pick<MyPageProps, 'visit' | 'd
   );
 }
 
-function ActingFor({ visit, parties }: { readonly visit: Visit; readonly parties: MyPageData['parties'] }) {
+function RepresentedPartiesSection({
+  visit,
+  parties,
+}: {
+  readonly visit: Visit;
+  readonly parties: MyPageData['parties'];
+}) {
   const { mine } = visit.words.joining;
   return (
     <Section title={mine.parties}>
@@ -233,12 +251,13 @@ function ActingFor({ visit, parties }: { readonly visit: Visit; readonly parties
   );
 }
 
-function Delegations({
+function DelegationsSection({
   visit,
   delegations,
   status,
 }: Pick<MyPageProps, 'visit' | 'status'> & { readonly delegations: MyPageData['delegations'] }) {
-  const titleOf = (proposal: string): string => findVisibleProposal(status, visit.viewer, proposal)?.title ?? '';
+  const proposalTitleOf = (proposal: string): string =>
+    findVisibleProposal(status, visit.viewer, proposal)?.title ?? '';
   const { mine } = visit.words.joining;
   return (
     <Section id="delegations" title={mine.delegations}>
@@ -246,7 +265,7 @@ function Delegations({
         {delegations.map(({ to, scope, givenAt }) => (
           <li>
             <b>{visit.name(to)}</b>
-            <span>{scopeInWords(visit, scope, titleOf)}</span>
+            <span>{describeDelegationScope(visit, scope, proposalTitleOf)}</span>
             <span>{mine.givenOn({ day: visit.say.day(givenAt) })}</span>
           </li>
         ))}
@@ -328,17 +347,19 @@ export function MyPage({
           {!visit.isPast && <DecisionsAboutReader visit={visit} mine={mine} />}
           {steps.length > 0 && (
             <Section title={joining.join.next}>
-              <Steps steps={steps} done={0} />
+              <ProgressSteps steps={steps} done={0} />
             </Section>
           )}
-          {visit.viewer.member && !visit.isPast && <AlertDevices visit={visit} push={push} browsers={devices} />}
+          {visit.viewer.member && !visit.isPast && <AlertDevicesSection visit={visit} push={push} browsers={devices} />}
           <ContactSection visit={visit} contact={contact} isPosted={isPosted} needsNewCode={needsNewCode} />
           {mine.acts.length > 0 && <RecentActs visit={visit} acts={mine.acts} status={status} />}
         </div>
         <div>
-          {!visit.isPast && <Devices visit={visit} devices={devices} isOnlyWayIn={isOnlyWayIn} />}
-          {mine.parties.length > 0 && <ActingFor visit={visit} parties={mine.parties} />}
-          {mine.delegations.length > 0 && <Delegations visit={visit} delegations={mine.delegations} status={status} />}
+          {!visit.isPast && <SignedInDevicesSection visit={visit} devices={devices} isOnlyWayIn={isOnlyWayIn} />}
+          {mine.parties.length > 0 && <RepresentedPartiesSection visit={visit} parties={mine.parties} />}
+          {mine.delegations.length > 0 && (
+            <DelegationsSection visit={visit} delegations={mine.delegations} status={status} />
+          )}
           <AccountLinks visit={visit} member={mine.member} />
         </div>
       </div>
@@ -347,7 +368,7 @@ export function MyPage({
 }
 
 /** Shows a QR code for signing in on another device. Whoever scans it is signed in as the reader. */
-export function NextDevicePage({
+export function SignInAnotherDevicePage({
   visit,
   url,
   until,
@@ -367,7 +388,7 @@ export function NextDevicePage({
       </h1>
       <section class="yours">
         <LocalOnlyWarning visit={visit} url={url} />
-        <Qr text={url} label={link.label} />
+        <QrCode text={url} label={link.label} />
         <p>{mine.scanHow({ time: visit.say.end.time(until) })}</p>
       </section>
       <details>

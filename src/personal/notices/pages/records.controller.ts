@@ -7,10 +7,10 @@ import { listRecordedNotices, noticesView } from '../index.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { DisclosuresPage, UnreachedPage } from './records.page.tsx';
-import { isKnownReader, entryPathFor } from '#community/people/pages/way-in.ts';
+import { DisclosuresPage, UndeliveredNoticesPage } from './records.page.tsx';
+import { isKnownReader, redirectPathForUnknownReader } from '#community/people/pages/way-in.ts';
 
-const pagingOf = ({ query: { cursor } }: Visit) => ({ limit: 100, ...(cursor ? { after: cursor } : {}) });
+const readPagingOptions = ({ query: { cursor } }: Visit) => ({ limit: 100, ...(cursor ? { after: cursor } : {}) });
 
 @Controller()
 export class RecordPages {
@@ -22,27 +22,31 @@ export class RecordPages {
 
   @Page('notices')
   async unreached(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
+    if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
     const { viewer, words } = visit;
     const roles = ['steward', 'auditor'] as const;
     if (!roles.some((role) => viewer.roles.includes(role))) throw edgeRejections.RoleRequired({ roles });
-    // Without email, a notice counts as served when it has only been written to a file, so list those too.
+    // Without a mail server, a notice counts as served once it is written to a file, although nobody has received it.
+    // So list those notices too.
     const state = this.post.means === 'file' ? {} : { state: 'failed' };
-    const { rows: all, next } = listRecordedNotices(await visit.read(noticesView), { ...pagingOf(visit), ...state });
+    const { rows: all, next } = listRecordedNotices(await visit.read(noticesView), {
+      ...readPagingOptions(visit),
+      ...state,
+    });
     const rows = all.filter((row) => row.state === 'failed' || row.by === 'file');
     const persons = rows.map(({ person }) => person);
     await this.disclosures.record(viewer, 'notice', persons);
-    const main = UnreachedPage({ visit, rows, next });
+    const main = UndeliveredNoticesPage({ visit, rows, next });
     return this.pages.show(visit, { title: words.membership.unreached.title, section: 'people', main });
   }
 
   @Page('disclosures')
   async disclosed(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
+    if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
     const { viewer, query, words } = visit;
     if (viewer.roles.includes('auditor')) await this.disclosures.record(viewer, 'disclosures');
     const matter = COMMON_MATTERS.find((one) => one === query['matter']);
-    const asked = { ...pagingOf(visit), ...(matter && { matter }) };
+    const asked = { ...readPagingOptions(visit), ...(matter && { matter }) };
     const { rows, next } = listDisclosures(await visit.read(disclosuresView), viewer, asked);
     const main = DisclosuresPage({ visit, rows, next, matter });
     return this.pages.show(visit, { title: words.membership.disclosures.title, main });

@@ -15,7 +15,7 @@ type Disclosure = ReturnType<typeof listDisclosures>['rows'][number];
 const whyUndelivered = ({ state, cause }: ServiceRow) =>
   state !== 'failed' ? 'filed' : cause === 'NoAddress' ? 'noAddress' : cause === 'Unavailable' ? 'down' : 'bounced';
 
-export function UnreachedPage({ visit, rows, next }: Listed<ServiceRow>) {
+export function UndeliveredNoticesPage({ visit, rows, next }: Listed<ServiceRow>) {
   const { membership, joining } = visit.words;
   const { unreached: words } = membership;
   const kinds: Readonly<Partial<Record<NoticeKind, string>>> = { ...joining.letters.of, ...words.kinds };
@@ -36,7 +36,9 @@ export function UnreachedPage({ visit, rows, next }: Listed<ServiceRow>) {
             ) : (
               <b>{visit.name(row.person)}</b>
             )}
-            <span>{words.about({ kind: kinds[row.kind as NoticeKind] ?? row.kind, when: visit.when(row.at) })}</span>
+            <span>
+              {words.about({ kind: kinds[row.kind as NoticeKind] ?? row.kind, when: visit.formatDayAndTime(row.at) })}
+            </span>
             <span>{words.causes[whyUndelivered(row)]}</span>
           </li>
         ))}
@@ -46,7 +48,10 @@ export function UnreachedPage({ visit, rows, next }: Listed<ServiceRow>) {
   );
 }
 
-/** `matter` narrows the list to one kind of information that concerns all members. */
+/**
+ * The page that lists who has read confidential information. If `matter` is set, it lists only that kind, such as
+ * imported registers.
+ */
 export function DisclosuresPage({
   visit,
   rows,
@@ -71,7 +76,8 @@ export function DisclosuresPage({
             <b>{visit.name(reader)}</b>
             <span>
               {words.matters[read as DisclosedMatter]}
-              {person !== null && person !== visit.viewer.person && ` (${visit.name(person)})`}, {visit.when(at)}
+              {person !== null && person !== visit.viewer.person && ` (${visit.name(person)})`},{' '}
+              {visit.formatDayAndTime(at)}
             </span>
           </li>
         ))}

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { communityRejections, readCommunity, communityView, pickNoticeLanguage, type Somebody } from '#community';
 import { callerOf, ForLinkedPersons, HourlyLimits, Post, Secrets, SeeOther, Views, type Html } from '#http';
-import { readOwnNotices, noticesView, testLetter, testLetterRejections } from '../index.ts';
+import { readOwnNotices, noticesView, composeTestEmail, testLetterRejections } from '../index.ts';
 import { MailUnavailable, type Delivery } from '#runtime';
 import { Form } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -41,13 +41,13 @@ export class TestLetters {
     const community = readCommunity(people);
     const spoken = pickNoticeLanguage(language, community?.language ?? null);
     const delivery = await this.post
-      .send({ id: `test-${randomUUID()}`, to, language: spoken, ...testLetter(spoken, community?.name ?? '') })
+      .send({ id: `test-${randomUUID()}`, to, language: spoken, ...composeTestEmail(spoken, community?.name ?? '') })
       .catch(deferIfMailUnavailable);
     if (delivery.outcome !== 'sent') throw testLetterRejections.LetterNotTaken({ cause: delivery.cause });
     return new SeeOther('/my-page/notices?tested#test');
   }
 
-  /** The page that contains the form, shown again if the test is refused. */
+  /** Renders the email settings page, which holds the form. It is shown again if the test is rejected. */
   letters(visit: Visit): Promise<Html | SeeOther> {
     return this.modules.get(MyPages, { strict: false }).letters(visit);
   }

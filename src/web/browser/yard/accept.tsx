@@ -9,13 +9,13 @@ import {
   exceeds,
   FieldError,
   fieldClass,
-  Heading,
+  YardScreenHeading,
   isAboveZero,
   minus,
   renderOptions,
   plus,
   AmountInput,
-  Submit,
+  YardSubmitButton,
   TextInput,
   validateText,
   useForm,
@@ -85,7 +85,7 @@ function AmountBreakdown({ say, offer, fields }: Arrival & { readonly fields: Fi
   const surplus = exceeds(arrived, offered)
     ? words.surplus({ amount: say.amount(minus(arrived, offered)) })
     : words.allThere;
-  const share = ({ amount }: Quantity) =>
+  const percentWidthOf = ({ amount }: Quantity) =>
     `${(100 * Number(amount)) / Math.max(Number(offered.amount), Number(arrived.amount))}%`;
   const parts = [
     [words.accepted, accepted],
@@ -99,9 +99,9 @@ function AmountBreakdown({ say, offer, fields }: Arrival & { readonly fields: Fi
         <b>{isAboveZero(missing) ? words.short({ amount: say.amount(missing) }) : surplus}</b>
       </p>
       <svg class="roll" aria-hidden="true">
-        <rect width={share(arrived)} height="100%" fill="url(#p-no)" />
-        <rect width={share(accepted)} height="100%" fill={patternFillOf(offer.material)} />
-        <rect x={share(arrived)} width={share(missing)} height="100%" class="yard-missing" />
+        <rect width={percentWidthOf(arrived)} height="100%" fill="url(#p-no)" />
+        <rect width={percentWidthOf(accepted)} height="100%" fill={patternFillOf(offer.material)} />
+        <rect x={percentWidthOf(arrived)} width={percentWidthOf(missing)} height="100%" class="yard-missing" />
       </svg>
       <dl class="key">
         {parts.map(([name, part]) => (
@@ -125,7 +125,7 @@ function RefusalReasons({
   readonly form: Form;
 }) {
   const chosen = form.fields['reason'];
-  const option = (reason: string) => (
+  const renderReasonOption = (reason: string) => (
     <label class="tick-box">
       <input type="radio" name="reason" checked={reason === chosen} onChange={() => form.set({ reason })} />
       {reason}
@@ -137,7 +137,7 @@ function RefusalReasons({
         {words.why}
         <FieldError form={form} name="reason" />
       </legend>
-      <div class="yard-reasons">{[...words.reasons, words.otherReason].map(option)}</div>
+      <div class="yard-reasons">{[...words.reasons, words.otherReason].map(renderReasonOption)}</div>
       {chosen === words.otherReason && <TextInput form={form} name="ownReason" label={words.ownReason} />}
     </fieldset>
   );
@@ -165,7 +165,7 @@ export function AcceptForm({ offer, photo: taken, ...screen }: FormScreen & Arri
   const { refused, accepted } = parseAmounts({ say, offer }, form.fields);
   return (
     <form onSubmit={form.submit}>
-      <Heading say={say} title={words.title({ giver: offer.giver })} />
+      <YardScreenHeading say={say} title={words.title({ giver: offer.giver })} />
       {offer.hold && <p class="wrong">{offer.hold}</p>}
       <AmountInput form={form} label={areCompatibleUnits(unit, 'KGM') ? scale : howMuch}>
         {say.unit(unit)}
@@ -202,7 +202,7 @@ export function AcceptForm({ offer, photo: taken, ...screen }: FormScreen & Arri
         {refused && words.goesBack({ giver: offer.giver })}
       </p>
       {offer.needsSecond && <p class="wait">{entries.needsSecond}</p>}
-      <Submit text={words.act({ amount: accepted ? say.amount(accepted) : '' })} />
+      <YardSubmitButton text={words.act({ amount: accepted ? say.amount(accepted) : '' })} />
     </form>
   );
 }

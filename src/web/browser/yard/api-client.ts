@@ -4,7 +4,7 @@ import { YARD_DATA, type Entry, type Outcome, type Yard, type YardWords } from '
 const TIMEOUT_MS = 20_000;
 const PHOTO_TIMEOUT_MS = 180_000;
 
-/** HTTP statuses for which a retry would not help. `BAD_CONTENT` holds those that blame the request's body. */
+/** HTTP statuses that mean the request's body is at fault. */
 const BAD_CONTENT = [400, 413, 415, 422];
 const FINAL = [...BAD_CONTENT, 403, 404, 409];
 
@@ -23,7 +23,7 @@ export async function fetchYard(): Promise<{
 }
 
 /** Returns the JSON response, or the HTTP status if the request is permanently refused. */
-async function post<T>(
+async function postOrStatus<T>(
   path: string,
   headers: Record<string, string>,
   body: Blob | string,
@@ -36,14 +36,14 @@ async function post<T>(
 }
 
 export async function sendEntry({ key, keeper, at, draft, photo }: Entry, words: YardWords): Promise<Outcome> {
-  const refused = (status: number, badContent: string): Outcome => ({
+  const toRefusedOutcome = (status: number, badContent: string): Outcome => ({
     state: 'refused',
     why: BAD_CONTENT.includes(status) ? badContent : `${words.entries.turnedAway} (HTTP ${status})`,
   });
   const filed =
     photo &&
-    (await post<{ hash: string }>('/evidence', { 'idempotency-key': `${key}-photo` }, photo, PHOTO_TIMEOUT_MS));
-  if (typeof filed === 'number') return refused(filed, words.entries.badPhoto);
+    (await postOrStatus<{ hash: string }>('/evidence', { 'idempotency-key': `${key}-photo` }, photo, PHOTO_TIMEOUT_MS));
+  if (typeof filed === 'number') return toRefusedOutcome(filed, words.entries.badPhoto);
   const entry = {
     ...draft,
     keeper,
@@ -52,6 +52,6 @@ export async function sendEntry({ key, keeper, at, draft, photo }: Entry, words:
   };
   // This is a page route, not an API route, so the router only finds it if `accept` includes HTML.
   const headers = { accept: 'application/json, text/html', 'content-type': 'application/json', 'idempotency-key': key };
-  const outcome = await post<Outcome>('/yard/entries', headers, JSON.stringify(entry), TIMEOUT_MS);
-  return typeof outcome === 'number' ? refused(outcome, words.entries.unreadable) : outcome;
+  const outcome = await postOrStatus<Outcome>('/yard/entries', headers, JSON.stringify(entry), TIMEOUT_MS);
+  return typeof outcome === 'number' ? toRefusedOutcome(outcome, words.entries.unreadable) : outcome;
 }

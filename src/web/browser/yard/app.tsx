@@ -3,11 +3,11 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { ButtonLink } from '../../kit/button-link.tsx';
 import { MaterialPatterns } from '../../kit/material.tsx';
 import {
-  FindLot,
-  Heading,
-  Home,
+  FindLotScreen,
+  YardScreenHeading,
+  YardHomeScreen,
   isChangeable,
-  TakeIn,
+  TakeInScreen,
   createYardFormats,
   type Entry,
   type Fields,
@@ -15,8 +15,8 @@ import {
   type YardFormats,
 } from '#custody/intake/pages/screens';
 import { AcceptForm } from './accept.tsx';
-import { Camera } from './camera.tsx';
-import { DiscardButton, Entries } from './entries.tsx';
+import { LotLabelScanner } from './camera.tsx';
+import { DiscardButton, OutboxEntries } from './entries.tsx';
 import { resolveLotId, predictYard } from './expected.ts';
 import { OfferForm } from './offer.tsx';
 import type { Outbox } from './outbox.ts';
@@ -50,7 +50,7 @@ function EntryForm({
   }));
   const save = (filled: FilledForm) => commit(() => (entry ? outbox.change(entry, filled) : outbox.add(filled)));
   const screen = { yard, say, save, typed: { ...typed, into } };
-  if (id === undefined) return <TakeIn {...screen} />;
+  if (id === undefined) return <TakeInScreen {...screen} />;
   const [offer, held] = [
     yard.offers.find((one) => one.id === id && one.mayAccept),
     yard.lots.find((one) => one.id === id),
@@ -60,11 +60,13 @@ function EntryForm({
   if (entry)
     return (
       <>
-        <Heading say={say} title={say.what(entry.draft)} />
+        <YardScreenHeading say={say} title={say.what(entry.draft)} />
         <p class="big">{say.words.entries.lotGone}</p>
       </>
     );
-  return <FindLot yard={yard} say={say} hrefOf={handOverHref} title={say.words.offer.title} sought={say.label(id)} />;
+  return (
+    <FindLotScreen yard={yard} say={say} hrefOf={handOverHref} title={say.words.offer.title} sought={say.label(id)} />
+  );
 }
 
 function EditEntry(props: Props & { readonly entry: Entry }) {
@@ -87,7 +89,7 @@ function EditEntry(props: Props & { readonly entry: Entry }) {
   );
 }
 
-const SignedOut = ({
+const SignedOutScreen = ({
   outbox,
   say: {
     words: { entries: words },
@@ -118,21 +120,21 @@ function CurrentScreen({ url, go, typed, ...props }: Props & { url: URL; go: (hr
   if (entry) return <EditEntry {...props} entry={entry} />;
   if (lot || url.pathname === '/yard/take-in')
     return <EntryForm {...props} lot={lot} typed={{ material, into, ...facilityFieldsFrom(url), ...typed }} />;
-  if (outbox.connection === 'signed-out') return <SignedOut {...props} />;
+  if (outbox.connection === 'signed-out') return <SignedOutScreen {...props} />;
   const listing = { yard: predictYard(outbox.yard, outbox.entries), say, hrefOf: handOverHref };
-  if (url.pathname === '/yard/hand-over') return <FindLot {...listing} title={say.words.offer.title} />;
+  if (url.pathname === '/yard/hand-over') return <FindLotScreen {...listing} title={say.words.offer.title} />;
   if (url.pathname === '/yard/scan') {
     return (
-      <FindLot {...listing} title={say.words.scan.title}>
-        <Camera say={say} found={(id) => go(handOverHref(id))} />
-      </FindLot>
+      <FindLotScreen {...listing} title={say.words.scan.title}>
+        <LotLabelScanner say={say} found={(id) => go(handOverHref(id))} />
+      </FindLotScreen>
     );
   }
   const offlineSince = outbox.connection === 'offline' ? outbox.yard.now : undefined;
   return (
-    <Home {...listing} offlineSince={offlineSince}>
-      <Entries {...props} yard={outbox.yard} />
-    </Home>
+    <YardHomeScreen {...listing} offlineSince={offlineSince}>
+      <OutboxEntries {...props} yard={outbox.yard} />
+    </YardHomeScreen>
   );
 }
 
@@ -152,7 +154,7 @@ export function App({ outbox, typed }: { readonly outbox: Outbox; readonly typed
     if (url !== first) document.querySelector<HTMLElement>('.yard h1')?.focus();
   }, [address]);
 
-  async function commit(change: () => Promise<boolean | void>): Promise<void> {
+  async function saveAndGoHome(change: () => Promise<boolean | void>): Promise<void> {
     // Ignore a double tap, which would create the entry twice.
     if (isSaving.current) return;
     isSaving.current = true;
@@ -176,7 +178,7 @@ export function App({ outbox, typed }: { readonly outbox: Outbox; readonly typed
         typed={url === first ? typed : {}}
         outbox={outbox}
         say={say}
-        commit={commit}
+        commit={saveAndGoHome}
       />
     </>
   );

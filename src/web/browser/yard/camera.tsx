@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { YardFormats } from '#custody/intake/pages/screens';
 import { toCameraFailure, scanQrCodes, type CameraFailure } from './scanner.ts';
 
-export function Camera({
+export function LotLabelScanner({
   say: {
     words: { scan: words },
   },

@@ -1,6 +1,6 @@
 // Lists the entries stored on this phone, each with its status.
 import { ButtonLink } from '../../kit/button-link.tsx';
-import { Swatch } from '../../kit/material.tsx';
+import { MaterialSwatch } from '../../kit/material.tsx';
 import {
   isChangeable,
   isPending,
@@ -14,7 +14,7 @@ import type { Outbox } from './outbox.ts';
 
 interface Props extends Screen {
   readonly outbox: Outbox;
-  /** Stores a change, and returns to the first screen. */
+  /** Saves a change to the outbox, and returns to the yard's home screen. */
   readonly commit: (change: () => Promise<boolean | void>) => void;
 }
 
@@ -52,7 +52,7 @@ function recordHrefOf({ outbox, entry: { status, draft } }: EntryProps): string 
 }
 
 /** Summarises an entry. If the load was corrected later, shows the corrected amount. */
-function Summary(props: EntryProps) {
+function EntrySummary(props: EntryProps) {
   const {
     yard,
     say,
@@ -83,13 +83,13 @@ function Summary(props: EntryProps) {
   );
 }
 
-function Row(props: EntryProps) {
+function EntryRow(props: EntryProps) {
   const { say, entry } = props;
   const href = recordHrefOf(props);
-  const text = <Summary {...props} />;
+  const text = <EntrySummary {...props} />;
   return (
     <li>
-      <Swatch code={entry.draft.material} />
+      <MaterialSwatch code={entry.draft.material} />
       {href ? <a href={href}>{text}</a> : <span>{text}</span>}
       {isChangeable(entry) && <a href={`/yard?entry=${entry.order}`}>{say.words.entries.change}</a>}
     </li>
@@ -98,9 +98,10 @@ function Row(props: EntryProps) {
 
 export function DiscardButton({ say, outbox, commit, entry }: Omit<EntryProps, 'yard'>) {
   const { drop, reallyDrop } = say.words.entries;
-  const ask = () => confirm(reallyDrop({ goods: say.what(entry.draft) })) && commit(() => outbox.change(entry, null));
+  const confirmAndDiscard = () =>
+    confirm(reallyDrop({ goods: say.what(entry.draft) })) && commit(() => outbox.change(entry, null));
   return (
-    <button class="as-link" onClick={ask}>
+    <button class="as-link" onClick={confirmAndDiscard}>
       {drop}
     </button>
   );
@@ -114,7 +115,7 @@ function StockCountQuestion({
 }: EntryProps & { readonly question: CountQuestion; readonly why: string }) {
   const { say, outbox, commit, entry } = props;
   const { draft, fields } = entry;
-  const answer = (inCount: 'yes' | 'no') => {
+  const renderAnswerButton = (inCount: 'yes' | 'no') => {
     const answered = { draft: { ...draft, body: { ...draft.body, inCount } }, fields };
     return (
       <button class="btn line" onClick={() => commit(() => outbox.change(entry, answered))}>
@@ -130,15 +131,15 @@ function StockCountQuestion({
       </p>
       <p>{why}</p>
       <div class="acts">
-        {answer('yes')}
-        {answer('no')}
+        {renderAnswerButton('yes')}
+        {renderAnswerButton('no')}
         <a href={`/yard?entry=${entry.order}`}>{say.words.entries.change}</a>
       </div>
     </div>
   );
 }
 
-function Refusal(props: EntryProps) {
+function RefusedEntryAlert(props: EntryProps) {
   const { say, outbox, commit, entry } = props;
   const { entries: words } = say.words;
   if (entry.status.state !== 'refused') return null;
@@ -172,14 +173,14 @@ function Refusal(props: EntryProps) {
   );
 }
 
-export function Entries(props: Props) {
+export function OutboxEntries(props: Props) {
   const {
     outbox: { entries, ofOthers, opensOffline, isPersistent, hasUnrecorded },
     say: {
       words: { entries: words },
     },
   } = props;
-  const list = (title: string, belongs: (entry: Entry) => boolean) =>
+  const renderEntryList = (title: string, belongs: (entry: Entry) => boolean) =>
     entries.some(belongs) && (
       <>
         <h2>{title}</h2>
@@ -188,7 +189,7 @@ export function Entries(props: Props) {
             .filter(belongs)
             .toReversed()
             .map((entry) => (
-              <Row key={entry.order} {...props} entry={entry} />
+              <EntryRow key={entry.order} {...props} entry={entry} />
             ))}
         </ul>
       </>
@@ -196,11 +197,11 @@ export function Entries(props: Props) {
   return (
     <>
       {entries.map((entry) => (
-        <Refusal key={entry.order} {...props} entry={entry} />
+        <RefusedEntryAlert key={entry.order} {...props} entry={entry} />
       ))}
-      {list(words.waiting, isPending)}
-      {list(words.openMatters, ({ status }) => status.state === 'open-matter')}
-      {list(words.recorded, ({ status }) => status.state === 'recorded')}
+      {renderEntryList(words.waiting, isPending)}
+      {renderEntryList(words.openMatters, ({ status }) => status.state === 'open-matter')}
+      {renderEntryList(words.recorded, ({ status }) => status.state === 'recorded')}
       {ofOthers > 0 && <p class="yard-note">{words.ofOthers({ count: ofOthers })}</p>}
       {!opensOffline && <p class="yard-note soft">{words.keepOpen}</p>}
       {!isPersistent && <p class={hasUnrecorded ? 'yard-note' : 'yard-note soft small'}>{words.mayBeCleared}</p>}

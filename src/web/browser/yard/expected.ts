@@ -34,7 +34,7 @@ const updateLotQuantity = ({ lots }: Yard, id: string, newQuantity: (lot: YardLo
     .map((lot) => (lot.id === id ? { ...lot, quantity: newQuantity(lot) } : lot))
     .filter((lot) => lot.id !== id || isAboveZero(lot.quantity));
 
-const requestsAfter = ({ requests }: Yard, { body, quantity }: Entry['draft']): Yard['requests'] =>
+const requestsAfterOffer = ({ requests }: Yard, { body, quantity }: Entry['draft']): Yard['requests'] =>
   requests
     .filter(({ id }) => id !== body['request'] || body['moreToCome'])
     .map((request) => (request.id === body['request'] ? { ...request, sent: [...request.sent, quantity] } : request));
@@ -51,7 +51,7 @@ function applyEntry(yard: Yard, { draft, fields }: Entry, id: string): Yard {
   if (kind === 'offer')
     return {
       ...yard,
-      requests: requestsAfter(yard, draft),
+      requests: requestsAfterOffer(yard, draft),
       lots: updateLotQuantity(yard, id, (lot) => minus(lot.quantity, quantity)),
     };
   if (kind === 'acceptance') {
@@ -81,9 +81,9 @@ function applyEntry(yard: Yard, { draft, fields }: Entry, id: string): Yard {
 }
 
 export function predictYard(known: Yard, entries: readonly Entry[]): Yard {
-  const isNews = (entry: Entry) =>
+  const isNotYetReflected = (entry: Entry) =>
     isPending(entry) || (entry.status.state === 'recorded' && entry.status.position > known.position);
   return entries
-    .filter(isNews)
+    .filter(isNotYetReflected)
     .reduce((yard, entry) => applyEntry(addNewMaterial(yard, entry.draft), entry, lotIdOfEntry(entry, entries)), known);
 }

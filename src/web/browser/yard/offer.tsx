@@ -4,12 +4,12 @@ import {
   toCheckResult,
   SelectInput,
   exceeds,
-  Heading,
+  YardScreenHeading,
   minus,
   NEW_NAME_OPTION,
   renderOptions,
   AmountInput,
-  Submit,
+  YardSubmitButton,
   TextInput,
   validateText,
   CheckboxInput,
@@ -22,7 +22,7 @@ import {
   type Screen,
   type YardLot,
 } from '#custody/intake/pages/screens';
-import { OpenRequest, requestFieldsOfOffer } from './request.tsx';
+import { OpenRequestField, requestFieldsOfOffer } from './request.tsx';
 
 /** A handover to an outside party is hard to correct, so the keeper must say who will own the material. */
 const mustChooseOwner = ({ yard }: Screen, lot: YardLot, { to = '' }: Fields): boolean =>
@@ -88,7 +88,7 @@ export function OfferForm({
     quantity && (exceeds(held, quantity) ? words.stays({ amount: say.amount(minus(held, quantity)) }) : words.allGoes);
   return (
     <form onSubmit={form.submit}>
-      <Heading say={say} title={words.title} />
+      <YardScreenHeading say={say} title={words.title} />
       {lot.hold && <p class="wrong">{lot.hold}</p>}
       <AmountInput form={form} label={words.amount}>
         {say.unit(held.unit)}
@@ -105,7 +105,7 @@ export function OfferForm({
       </SelectInput>
       {to === NEW_NAME_OPTION && <TextInput form={form} name="newParty" label={words.partyName} />}
       {yard.withoutAccount?.includes(to) && <p class="hint">{words.noAccount}</p>}
-      <OpenRequest yard={yard} say={say} lot={lot} form={form} />
+      <OpenRequestField yard={yard} say={say} lot={lot} form={form} />
       {mustChoose && <OwnershipChoice say={say} form={form} />}
       <div class="field">
         {yard.actsFor.includes(lot.owner) && !mustChoose && (
@@ -115,7 +115,7 @@ export function OfferForm({
         <span class="hint">{words.hasLeftHint}</span>
       </div>
       <BackdateInput form={form} summary={words.earlier} label={words.when} />
-      <Submit text={quantity ? words.act({ goods: say.what({ material, quantity }) }) : words.title} />
+      <YardSubmitButton text={quantity ? words.act({ goods: say.what({ material, quantity }) }) : words.title} />
       <p class="foot">
         <a href={`/yard/take-in?material=${material}&into=${id}`}>{words.addLoad}</a>
         {!isOffline && !id.startsWith(TEMPORARY_LOT_PREFIX) && (

@@ -22,7 +22,10 @@ const CLOCK_OFFSET_KEY = 'yard-clock';
 
 const isOnRecord = ({ status }: Entry): boolean => status.state === 'recorded' || status.state === 'open-matter';
 
-/** Returns false where `navigator.storage` is missing: over plain HTTP and in some builds of WebKit. */
+/**
+ * Asks the browser to make storage persistent, or whether it already is. Returns false where `navigator.storage` is
+ * missing: over plain HTTP, and in some builds of WebKit.
+ */
 async function askStorage(question: 'persist' | 'persisted'): Promise<boolean> {
   const { storage } = navigator as { readonly storage?: Partial<StorageManager> };
   return (await storage?.[question]?.().catch(() => false)) ?? false;
@@ -83,17 +86,20 @@ export class Outbox {
    * @returns false if the entry was sent in the meantime
    */
   async change({ order }: Entry, filled: FilledForm | null): Promise<boolean> {
-    // A handover that was already sent needs a new key: its attempt or photo may have been recorded under the old one.
-    // An intake keeps its key, because later entries refer to it.
-    const keyOf = ({ key, draft, status }: Entry) =>
+    // A handover that was already sent needs a new idempotency key, because the server may have recorded its refusal or
+    // its photo under the old one. An intake keeps its key, because later entries identify its lot by that key.
+    const keyForResend = ({ key, draft, status }: Entry) =>
       draft.kind === 'intake' || status.state === 'waiting' ? key : newIdempotencyKey();
     return this.requeue(
       order,
-      (stored) => filled && { ...stored, ...filled, key: keyOf(stored), status: { state: 'waiting' } },
+      (stored) => filled && { ...stored, ...filled, key: keyForResend(stored), status: { state: 'waiting' } },
     );
   }
 
-  /** Resends a refused entry, flagged so that a second refusal is recorded as an open matter. */
+  /**
+   * Resends a refused entry, marked as material that has already moved. If the server refuses it again, it records an
+   * open matter instead of dropping it.
+   */
   resendAsMoved({ order }: Entry): Promise<boolean> {
     return this.requeue(order, (stored) => ({
       ...stored,
@@ -127,25 +133,27 @@ export class Outbox {
   /** Fetches the yard first to test the connection. Offline, no entry is marked as sent, so all stay editable. */
   private async syncOnce(): Promise<void> {
     await this.load();
-    await this.refresh();
+    await this.refreshYard();
     if (this.connection !== 'online') return;
-    if (!this.hasPending) return this.prune();
+    if (!this.hasPending) return this.removeOldRecordedEntries();
     for (const entry of this.entries.filter(isPending)) {
       if (entry.order === this.held) break;
-      if (!isHeldUp(entry, this.entries)) await this.deliver(entry.order);
+      if (!isHeldUp(entry, this.entries)) await this.deliverEntry(entry.order);
     }
-    await this.refresh();
+    await this.refreshYard();
   }
 
-  private async deliver(order: number): Promise<void> {
+  private async deliverEntry(order: number): Promise<void> {
     const isSent = ({ status }: Entry) => status.state === 'sent';
     // A phone whose clock has jumped must not date an entry in the future.
-    const asSent = (entry: Entry): Entry => ({
+    const markAsSent = (entry: Entry): Entry => ({
       ...entry,
       at: Math.min(entry.at, this.yard.now),
       status: { state: 'sent' },
     });
-    const entry = await this.store.replace(order, isPending, (stored) => (isSent(stored) ? stored : asSent(stored)));
+    const entry = await this.store.replace(order, isPending, (stored) =>
+      isSent(stored) ? stored : markAsSent(stored),
+    );
     if (!entry) return;
     try {
       const status = await sendEntry(entry, this.words);
@@ -159,7 +167,7 @@ export class Outbox {
     }
   }
 
-  private async refresh(): Promise<void> {
+  private async refreshYard(): Promise<void> {
     const { yard, html, headers } = await fetchYard();
     await forgetCopiesExcept(yard?.keeper.id);
     if (yard?.keeper.id !== this.yard.keeper.id) {
@@ -175,7 +183,7 @@ export class Outbox {
     );
   }
 
-  private async prune(): Promise<void> {
+  private async removeOldRecordedEntries(): Promise<void> {
     const old = (await this.store.all()).filter(
       (entry) => isOnRecord(entry) && entry.at < this.yard.now - KEEP_RECORDED_MS,
     );

@@ -12,13 +12,19 @@ import {
   type YardRequest,
 } from '#custody/intake/pages/screens';
 
-/** Returns undefined if the request names a lot instead of a quantity, or if the units are incompatible. */
+/**
+ * How much of a request is still to be delivered. Returns undefined if the request names a lot instead of a quantity,
+ * or if the units are incompatible.
+ */
 const outstandingQuantity = ({ quantity, sent }: YardRequest) =>
   quantity && sent.every(({ unit }) => areCompatibleUnits(unit, quantity.unit))
     ? sent.reduce(minus, quantity)
     : undefined;
 
-/** Finds the oldest request that the lot can fill. By default it stays open until a load covers the remainder. */
+/**
+ * Finds the recipient's oldest open request that this lot can fill. Unless the keeper chooses otherwise, the request is
+ * closed only if this load covers all that is still wanted.
+ */
 function matchRequest({ yard, say }: Screen, lot: YardLot, fields: Fields) {
   const request = yard.requests.find(
     (one) => one.party === fields['to'] && one.material === lot.material && (one.lot ?? lot.id) === lot.id,
@@ -38,7 +44,7 @@ export function requestFieldsOfOffer(screen: Screen, lot: YardLot, fields: Field
   return found && found.answer !== 'apart' ? { request: found.request.id, moreToCome: found.answer === 'more' } : {};
 }
 
-export function OpenRequest({ lot, form, ...screen }: Screen & { readonly lot: YardLot; readonly form: Form }) {
+export function OpenRequestField({ lot, form, ...screen }: Screen & { readonly lot: YardLot; readonly form: Form }) {
   const found = matchRequest(screen, lot, form.fields);
   if (!found) return null;
   const {

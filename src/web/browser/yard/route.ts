@@ -3,20 +3,20 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 
 export function useRoute(): readonly [url: URL, go: (href: string, how?: 'pushState' | 'replaceState') => void] {
   const [url, setUrl] = useState(() => new URL(location.href));
-  const arrive = () => setUrl(new URL(location.href));
-  function go(href: string, how: 'pushState' | 'replaceState' = 'pushState'): void {
+  const syncUrlFromLocation = () => setUrl(new URL(location.href));
+  function navigate(href: string, how: 'pushState' | 'replaceState' = 'pushState'): void {
     history[how](null, '', href);
     scrollTo({ top: 0, behavior: 'instant' });
-    arrive();
+    syncUrlFromLocation();
   }
   useLayoutEffect(() => {
-    addEventListener('popstate', arrive);
+    addEventListener('popstate', syncUrlFromLocation);
     addEventListener('click', (event) => {
       const link = (event.target as Element).closest<HTMLAnchorElement>('.yard a[href^="/yard"]:not([target])');
       if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
-      go(link.href);
+      navigate(link.href);
     });
   }, []);
-  return [url, go];
+  return [url, navigate];
 }

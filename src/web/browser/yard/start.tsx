@@ -9,7 +9,10 @@ import { EntryStore } from './store.ts';
 /** How often the outbox retries and refreshes the yard's data. */
 const SYNC_INTERVAL_MS = 30_000;
 
-/** On a slow network, the keeper may have started typing before the script loaded. */
+/**
+ * Reads what has been typed into the server-rendered form. On a slow network, the keeper may have started before this
+ * script loaded.
+ */
 function readTypedFields(root: Element): Fields {
   const form = root.querySelector<HTMLFormElement>('form[method=post]');
   const typed: Record<string, string> = {};

@@ -220,9 +220,9 @@ describe('a crowd behind one address', () => {
     while (!(await Promise.all(Array.from({ length: 100 }, refused))).includes(true));
 
     const reports = town.service.service.edge.app.get(LiveReports);
-    const report = reports.report.bind(reports);
+    const report = reports.buildReport.bind(reports);
     let made = 0;
-    reports.report = (...asked) => {
+    reports.buildReport = (...asked) => {
       made += 1;
       return report(...asked);
     };

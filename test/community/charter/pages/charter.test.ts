@@ -6,7 +6,7 @@ import { RULE_GROUPS } from '#community/charter/pages/charter.page.tsx';
 import { InputError, type Input } from '#community/charter/pages/inputs.tsx';
 import { describeCharterRule } from '#community/charter/pages/sentences.ts';
 import { SETTINGS } from '#community/charter/pages/settings.tsx';
-import { withSuggestions } from '#community/charter/pages/suggested-rules.ts';
+import { withSuggestedRules } from '#community/charter/pages/suggested-rules.ts';
 import { wordsIn } from '#web/words';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
@@ -108,7 +108,7 @@ describe('a value that its field accepts is within the charter’s bounds', () =
       ['days', 'hours', 'minutes'].flatMap((unit) => {
         const value = input.read((part) => (part === 'unit' ? unit : text), 'en', undefined);
         if (value instanceof InputError) return [];
-        const rules = JSON.parse(JSON.stringify(withSuggestions(FOUNDING_RULES)));
+        const rules = JSON.parse(JSON.stringify(withSuggestedRules(FOUNDING_RULES)));
         const path = setting.split('.');
         const last = path.pop() ?? '';
         path.reduce((tree, key) => (tree[key] ??= {}), rules)[last] = value;

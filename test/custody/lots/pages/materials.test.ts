@@ -5,9 +5,9 @@ import { materialCustodyView, type Balances, type CustodyTables, type LinkRow, t
 import { after, msOf, type Event, type Instant, type Viewer } from '#kernel';
 import { toPlainText } from '#messages';
 import { patternStyleOf } from '#web/kit/material.tsx';
-import { placeLabels, staysOf, axisTicks } from '#custody/lots/pages/custody-timeline.ts';
+import { placeLabels, splitIntoStays, axisTicks } from '#custody/lots/pages/custody-timeline.ts';
 import {
-  changesSince,
+  describeEventsSinceViewedTime,
   lotHeadingOf,
   custodyTimelineMarks,
   describeOrigin,
@@ -161,7 +161,7 @@ describe('the record of who signed', () => {
       ],
       bindings: [],
     };
-    expect(changesSince(as(MEMBER, { asOf: 20 }), [], present).map(({ text }) => text)).toEqual([
+    expect(describeEventsSinceViewedTime(as(MEMBER, { asOf: 20 }), [], present).map(({ text }) => text)).toEqual([
       'It went to Carnival Ground.',
       'It went to Tidal Carriers, and is still there.',
     ]);
@@ -180,7 +180,7 @@ describe('the custody bar', () => {
 
   test('has a segment for each stay, and the ownership bar has one for each owner', () => {
     expect(
-      staysOf(chain, 'custodian', until).map(({ party: who, at, part }) => [
+      splitIntoStays(chain, 'custodian', until).map(({ party: who, at, part }) => [
         who,
         Math.round(at * 100),
         Math.round(part * 100),
@@ -191,20 +191,20 @@ describe('the custody bar', () => {
       ['tidal', 80, 0],
       ['ground', 80, 20],
     ]);
-    expect(staysOf(chain, 'owner', until)).toMatchObject([{ party: COMMUNITY, at: 0, part: 1 }]);
-    expect(staysOf([], 'owner', until)).toEqual([]);
+    expect(splitIntoStays(chain, 'owner', until)).toMatchObject([{ party: COMMUNITY, at: 0, part: 1 }]);
+    expect(splitIntoStays([], 'owner', until)).toEqual([]);
   });
 
   test('has labels above it, and below it for segments that are too short', () => {
-    expect(placeLabels(staysOf(chain, 'custodian', until), () => 'Carnival Ground')?.map(({ label }) => label)).toEqual(
-      ['above', 'above', 0, 'above'],
-    );
+    expect(
+      placeLabels(splitIntoStays(chain, 'custodian', until), () => 'Carnival Ground')?.map(({ label }) => label),
+    ).toEqual(['above', 'above', 0, 'above']);
   });
 
   test('uses a list instead when there are too many labels', () => {
     const many = Array.from({ length: 12 }, (_, n) => link(`party-${n}`, days(80 + n)));
     expect(
-      placeLabels(staysOf([intake, ...many], 'custodian', until), (who) => `The place called ${who}`),
+      placeLabels(splitIntoStays([intake, ...many], 'custodian', until), (who) => `The place called ${who}`),
     ).toBeUndefined();
   });
 

@@ -58,11 +58,11 @@ class KeptLive {
       advance: () => {},
       monotonic: () => 0,
     });
-    views.forEach((view, slot) => this.projection?.take({ view: view.name, path: this.pathOf(view), slot }, how));
+    views.forEach((view, slot) => this.projection?.addFile({ view: view.name, path: this.pathOf(view), slot }, how));
   }
 
   follow(): void {
-    while (this.projection?.step(this.memory.log.head().position) === 'applied');
+    while (this.projection?.projectOnePage(this.memory.log.head().position) === 'applied');
   }
 
   stop(): void {

@@ -93,7 +93,7 @@ describe('views that follow the log', () => {
       data: { chore: 'mend' },
     });
     const again = await place.happens(owed('sweep', '2026-06-01T00:00:00.000Z'));
-    const list = await live.owed(again);
+    const list = await live.readOpenObligations(again);
     expect(list.position).toBe(again);
     // The sweep came first, and is owed anew.
     expect([...list.owed]).toEqual([

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import {
   countMembersAt,
   LAST_ID,
-  membersAt,
+  readMembersInRange,
   type HistoryRange,
   type HistorySource,
 } from '#engine/runtime/views/history-query.ts';
@@ -110,8 +110,8 @@ function grown(moves: Iterable<{ list: number; id: number; step: number }>) {
   let position = 1;
   for (const { list, id, step } of moves) {
     position += step;
-    if (memory.toggle(list, id, position) === 'entered') tree.enter(list, id, position);
-    else tree.leave(list, id, position);
+    if (memory.toggle(list, id, position) === 'entered') tree.addToList(list, id, position);
+    else tree.removeFromList(list, id, position);
     nodes.rest();
   }
   return { nodes, memory, head: position };
@@ -145,7 +145,7 @@ function agree({ nodes, memory, head }: ReturnType<typeof grown>, lists: number,
 }
 
 const idsAt = (source: HistorySource, range: HistoryRange, limit = Infinity, descending = false) =>
-  membersAt(source, range, limit, descending).map(({ id }) => id);
+  readMembersInRange(source, range, limit, descending).map(({ id }) => id);
 
 const evenly = (head: number, n: number) => Array.from({ length: n }, (_, i) => Math.floor((i * (head + 2)) / (n - 1)));
 

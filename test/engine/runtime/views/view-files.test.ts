@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
 import { backupLog, logFileIn, restoreLog } from '#event-log';
-import { rebuildViews, viewFilesStatus, ViewsLocked, type LiveViews } from '#runtime';
+import { rebuildViews, readViewFileStatuses, ViewsLocked, type LiveViews } from '#runtime';
 import { diary, yard } from '../../../support/registry-views.ts';
 import { settled } from '../../../contract/requests.ts';
 import { temporaryDirectory } from '../../../support/temporary.ts';
@@ -217,12 +217,12 @@ describe('the directory of the views', () => {
 
   test('reports the positions of its files, whether or not it is locked', async () => {
     const later = await place.happens(stored('later', 'ada'));
-    expect(viewFilesStatus(place.offline).map(({ state, position, lag }) => [state, position, lag])).toEqual(
+    expect(readViewFileStatuses(place.offline).map(({ state, position, lag }) => [state, position, lag])).toEqual(
       Array(4).fill(['there', later - 1, 1]),
     );
     truncateSync(place.fileOf('yard'), 10_000);
     rmSync(place.fileOf('diary'));
-    expect(viewFilesStatus(place.offline).slice(0, 2)).toEqual([
+    expect(readViewFileStatuses(place.offline).slice(0, 2)).toEqual([
       {
         name: 'yard',
         version: 1,

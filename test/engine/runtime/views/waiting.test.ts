@@ -131,7 +131,7 @@ test('obligations are reported as of the requested position or later', async () 
   for (let n = 0; n < 20; n++) {
     const position = await place.happens(owed(`chore ${n}`));
     keys.push(`chore ${n}`);
-    const list = await live.owed(position);
+    const list = await live.readOpenObligations(position);
     expect([list.position, [...list.owed].map(({ key }) => key)]).toEqual([position, keys]);
   }
 });

@@ -5,7 +5,7 @@ import { describeProposalStatus } from '#governance/proposals/pages/board.page.t
 import { describeProposalEffect, proposalHeadlineOf } from '#governance/proposals/pages/effect.ts';
 import { describeVoteStanding } from '#governance/proposals/pages/proposal.ts';
 import { explainProposalStatus, describeProposalState } from '#governance/proposals/pages/state.ts';
-import { stepsAhead } from '#governance/proposals/pages/timeline.ts';
+import { listUpcomingSteps } from '#governance/proposals/pages/timeline.ts';
 import { loadBallotsPage } from '#governance/voting/pages/voters.ts';
 import { whyCannotDispute } from '#governance/disputes/pages/dispute.ts';
 import { after } from '#kernel';
@@ -138,7 +138,7 @@ describe('the state of the vote', () => {
 });
 
 describe('what comes next', () => {
-  const ahead = (events: readonly object[]) => stepsAhead(reader({ now: OPENS }), seen(...events).row);
+  const ahead = (events: readonly object[]) => listUpcomingSteps(reader({ now: OPENS }), seen(...events).row);
 
   test('is the late swing, and then the close', () => {
     expect(ahead(inVoting).map((step) => step.text)).toEqual([

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, test } from '@jest/globals';
 import { sealBallot } from '#governance';
-import { seal, sealWith } from '#web/browser/seal.ts';
+import { seal, sealWithContentKey } from '#web/browser/seal.ts';
 import { encodeChoice } from '#governance/voting/pages/choice.ts';
 
 interface Vector {
@@ -38,9 +38,11 @@ test('the browser seals it as the service does, and as the documented vector say
   const { vote, voter, length, threshold, keys, ballot, contentKey, choice } = JSON.parse(vector) as Vector;
   const key = Uint8Array.from(Buffer.from(contentKey, 'base64url'));
   const trustees = keys.map((one) => ({ trustee: '', key: one }));
-  expect(await sealWith(key, { length, threshold, trustees }, { vote, voter }, choice)).toBe(ballot);
+  expect(await sealWithContentKey(key, { length, threshold, trustees }, { vote, voter }, choice)).toBe(ballot);
   const alone = { length, threshold: 1, trustees: trustees.slice(0, 1) };
-  expect(await sealWith(key, alone, { vote, voter }, 'no')).toBe(await sealBallot(alone, { vote, voter }, 'no', key));
+  expect(await sealWithContentKey(key, alone, { vote, voter }, 'no')).toBe(
+    await sealBallot(alone, { vote, voter }, 'no', key),
+  );
 });
 
 describe('when the browser’s cryptography fails', () => {
@@ -63,7 +65,7 @@ describe('when the browser’s cryptography fails', () => {
     const keys = failing(1);
     const ballot = await seal(sealing, whose, 'yes');
     expect(keys[1]).not.toEqual(keys[0]);
-    expect(ballot).toBe(await sealWith(keys[1] as Uint8Array<ArrayBuffer>, sealing, whose, 'yes'));
+    expect(ballot).toBe(await sealWithContentKey(keys[1] as Uint8Array<ArrayBuffer>, sealing, whose, 'yes'));
   });
 
   test('every time, sealing gives up', async () => {

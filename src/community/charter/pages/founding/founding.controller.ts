@@ -1,5 +1,5 @@
-// The founding pages. The first founder starts the community and invites the others. It comes into force when the last
-// one accepts.
+// The founding pages. The first founder starts the community and invites the other founders. The community comes into
+// force when the last of them accepts the charter.
 import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { applyRulesChange, readFoundingProgress, INVITATION_KEY, joinPath } from '#community';
@@ -27,7 +27,13 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { FoundingFormPage, FoundedPage, FormingPage, NoCommunityPage, type Seat } from './founding.page.tsx';
+import {
+  FoundingFormPage,
+  FoundingCompletePage,
+  FoundingProgressPage,
+  NoCommunityPage,
+  type Seat,
+} from './founding.page.tsx';
 import { PRESETS } from './presets.ts';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 
@@ -59,14 +65,14 @@ export class FoundingPages {
         section: 'people',
         alone: true,
         scripts: ['share'],
-        main: FormingPage({ visit, shown, seats: this.seatsFor(visit) }),
+        main: FoundingProgressPage({ visit, shown, seats: this.listOpenInvitationLinks(visit) }),
       });
     const { founders = [] } = visit.community ?? {};
     if (visit.viewer.person !== undefined && founders.includes(visit.viewer.person))
       return this.pages.show(visit, {
         title: '',
         section: 'people',
-        main: FoundedPage({ visit, founders: founders.length }),
+        main: FoundingCompletePage({ visit, founders: founders.length }),
       });
     if (visit.community) return new SeeOther('/');
     if (visit.viewer.person === undefined)
@@ -96,13 +102,13 @@ export class FoundingPages {
     const rules = { ...chosen, ...defined({ publicity }) };
     await this.commands.run(await validation.transform({ ...fields, rules }, { type: 'custom' }), acting);
     // The author of the charter accepts it automatically.
-    return this.agreed({ ...acting, commandId: derivedId(acting.commandId, 'acceptance') });
+    return this.acceptCharterAndRedirect({ ...acting, commandId: derivedId(acting.commandId, 'acceptance') });
   }
 
   @Form('founding/acceptance', 'founding')
   @ForLinkedPersons()
   accept(@Command(AcceptCharter) _: AcceptCharter, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.agreed(acting);
+    return this.acceptCharterAndRedirect(acting);
   }
 
   @Form('founding/invitations/:invitation/replacement', 'founding')
@@ -114,7 +120,7 @@ export class FoundingPages {
     return this.forms.carryOut(command, acting, PATH);
   }
 
-  private async agreed(acting: Acting): Promise<SeeOther> {
+  private async acceptCharterAndRedirect(acting: Acting): Promise<SeeOther> {
     const { position } = await this.commands.run(new AcceptCharter(), acting);
     // Wait for the follow-up work: the last acceptance turns the founders into members.
     await this.obligations.settled(position);
@@ -122,7 +128,7 @@ export class FoundingPages {
     return new SeeOther(PATH);
   }
 
-  private seatsFor(visit: Visit): Seat[] {
+  private listOpenInvitationLinks(visit: Visit): Seat[] {
     const open = readFoundingProgress(visit.people, visit.viewer)?.open ?? [];
     const site = shareableOriginOf(visit.origin, this.site);
     return open.map(({ invitation, expiresAt }) => ({

@@ -1,6 +1,6 @@
 // The founding pages: the form that starts a community, and its progress while founders are still missing.
 import type { FoundingShown } from '#community';
-import { labelsOf } from '../settings.tsx';
+import { rulesFormLabels } from '../settings.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Checkbox, Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
@@ -9,8 +9,8 @@ import type { Visit } from '#web/visit.ts';
 import { languageOptions, nameOfLanguage, cityOfTimeZone, timeZoneOptions } from '#web/kit/locales.ts';
 import { UserText } from '#web/kit/written.tsx';
 import { ShareableLink } from '#community/people/pages/link.tsx';
-import { Steps } from '#community/people/pages/steps.tsx';
-import { Presets } from './presets.page.tsx';
+import { ProgressSteps } from '#community/people/pages/steps.tsx';
+import { RulePresetChoice } from './presets.page.tsx';
 import { PRESETS } from './presets.ts';
 import { PublicityChoice } from './publicity.tsx';
 
@@ -41,7 +41,7 @@ interface FormProps {
   readonly timeZone: string;
 }
 
-function LanguageAndZone({ visit, timeZone }: FormProps) {
+function LanguageAndTimeZoneFields({ visit, timeZone }: FormProps) {
   const { founding } = visit.words;
   const { language } = visit.say;
   return (
@@ -77,7 +77,10 @@ export function FoundingFormPage({ visit, timeZone }: FormProps) {
         <b>{founding.start}</b>
       </h1>
       <p class="big">{founding.yours}</p>
-      <ErrorSummary visit={visit} labels={Object.assign({}, labels, ...PRESETS.map((form) => labelsOf(visit, form)))} />
+      <ErrorSummary
+        visit={visit}
+        labels={Object.assign({}, labels, ...PRESETS.map((form) => rulesFormLabels(visit, form)))}
+      />
       <PostForm action="/founding">
         <Field visit={visit} name="name" label={labels.name} required />
         <Field
@@ -96,7 +99,7 @@ export function FoundingFormPage({ visit, timeZone }: FormProps) {
           value={founding.charterText}
           required
         />
-        <Presets visit={visit} />
+        <RulePresetChoice visit={visit} />
         <Checkbox
           visit={visit}
           name="foundersAreKeepers:boolean"
@@ -122,14 +125,14 @@ export function FoundingFormPage({ visit, timeZone }: FormProps) {
             max={100}
             required
           />
-          <LanguageAndZone visit={visit} timeZone={timeZone} />
+          <LanguageAndTimeZoneFields visit={visit} timeZone={timeZone} />
         </details>
         <div class="acts">
           <button class="btn wide">{founding.begin}</button>
         </div>
       </PostForm>
       <h2>{founding.next}</h2>
-      <Steps steps={founding.steps} done={0} />
+      <ProgressSteps steps={founding.steps} done={0} />
     </div>
   );
 }
@@ -140,7 +143,7 @@ export interface Seat {
   readonly url: string;
 }
 
-/** The first founder's list of invitations with their links. Only the first is expanded. */
+/** Shows the first founder the invitation links for the other founders. All but the first link are collapsed. */
 function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly seats: readonly Seat[] }) {
   const { founding } = visit.words;
   const { link } = visit.words.joining;
@@ -186,7 +189,7 @@ function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly 
 }
 
 /** Shown once every founder has accepted, with the next steps. */
-export function FoundedPage({ visit, founders }: { readonly visit: Visit; readonly founders: number }) {
+export function FoundingCompletePage({ visit, founders }: { readonly visit: Visit; readonly founders: number }) {
   const { founding } = visit.words;
   const [all, begun] = founding.begun({
     founders: founding.few({ count: founders }),
@@ -197,7 +200,7 @@ export function FoundedPage({ visit, founders }: { readonly visit: Visit; readon
       <h1>
         {all} <b>{begun}</b>
       </h1>
-      <Steps steps={founding.steps} done={2} />
+      <ProgressSteps steps={founding.steps} done={2} />
       <p class="acts">
         <ButtonLink href="/">{founding.nextSteps}</ButtonLink>
         <ButtonLink variant="secondary" href="/members">
@@ -208,7 +211,7 @@ export function FoundedPage({ visit, founders }: { readonly visit: Visit; readon
   );
 }
 
-export function FormingPage({
+export function FoundingProgressPage({
   visit,
   shown,
   seats,

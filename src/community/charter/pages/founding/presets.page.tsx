@@ -5,7 +5,7 @@ import { FieldGroup } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { PRESETS } from './presets.ts';
 
-export function Presets({ visit }: { readonly visit: Visit }) {
+export function RulePresetChoice({ visit }: { readonly visit: Visit }) {
   const { founding, disputes } = visit.words;
   const chosen = visit.refused?.typed.get('preset') ?? PRESETS[0].name;
   return (

@@ -3,7 +3,7 @@ import { FOUNDING_RULES } from '#community';
 import type { RulesForm, Setting } from '../settings.tsx';
 import { USUAL_EMERGENCY } from '../suggested-rules.ts';
 
-/** The settings that founders can adjust on the form. Changing any other takes a vote. */
+/** The settings that founders can adjust on the founding form. The others can only be changed later, by a vote. */
 const settings: readonly Setting[] = [
   'reading',
   'voting',

@@ -1,8 +1,11 @@
-// The founders' choice of what may be public.
+// The part of the founding form where founders choose what the community may publish.
 import { Checkbox, FieldGroup } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
-/** Naming a company can get a community into trouble, so founders have to choose that themselves. */
+/**
+ * Which boxes are ticked by default. `names` is not, because publishing a company's name can get a community into
+ * trouble.
+ */
 const SUGGESTED = [
   ['totals', true],
   ['names', false],

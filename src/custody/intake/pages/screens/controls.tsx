@@ -84,7 +84,7 @@ export const FieldError = ({ form, name }: Pick<Control, 'form' | 'name'>) =>
 
 export const fieldClass = ({ faults }: Form, name: string): string => (faults[name] ? 'field bad' : 'field');
 
-const Labelled = ({ form, name, label, children }: Control) => (
+const LabelledField = ({ form, name, label, children }: Control) => (
   <div class={fieldClass(form, name)}>
     <label for={name}>{label}</label>
     <FieldError form={form} name={name} />
@@ -93,28 +93,28 @@ const Labelled = ({ form, name, label, children }: Control) => (
 );
 
 export const TextInput = ({ isNumber, ...control }: Control & { readonly isNumber?: boolean }) => (
-  <Labelled {...control}>
+  <LabelledField {...control}>
     <input
       class="f"
       {...inputProps(control.form, control.name)}
       inputMode={isNumber ? 'decimal' : 'text'}
       autocomplete="off"
     />
-  </Labelled>
+  </LabelledField>
 );
 
 export const renderOptions = (all: readonly Named[]) => all.map(({ id, name }) => <option value={id}>{name}</option>);
 
 export const SelectInput = ({ children, ...control }: Control) => (
-  <Labelled {...control}>
+  <LabelledField {...control}>
     <select class="f" {...inputProps(control.form, control.name)}>
       {children}
     </select>
-  </Labelled>
+  </LabelledField>
 );
 
 /** A select whose last option reveals a text field, using only CSS. With no options, only the field is shown. */
-export function ChoiceOrNew({
+export function SelectOrNewInput({
   known,
   textName,
   say,
@@ -150,7 +150,7 @@ export function CheckboxInput({ form, name, label, value = 'yes' }: Control & { 
   );
 }
 
-/** The field for backdating an entry. It starts collapsed unless filled in, and re-rendering does not reset that. */
+/** The field for backdating an entry. It starts open only if it has a value. Later renders do not open or close it. */
 export function BackdateInput({
   form,
   summary,
@@ -161,10 +161,10 @@ export function BackdateInput({
   return (
     <details open={startsOpen}>
       <summary>{summary}</summary>
-      <Labelled form={form} name="when" label={label}>
+      <LabelledField form={form} name="when" label={label}>
         {children}
         <input class="f" type="datetime-local" {...inputProps(form, 'when')} />
-      </Labelled>
+      </LabelledField>
     </details>
   );
 }
@@ -172,23 +172,23 @@ export function BackdateInput({
 /** The large amount field. `children` shows the unit. */
 export const AmountInput = ({ form, label, children }: Omit<Control, 'name'>) => (
   <div class="yard-scale">
-    <Labelled form={form} name="amount" label={label}>
+    <LabelledField form={form} name="amount" label={label}>
       <div>
         <input {...inputProps(form, 'amount')} inputMode="decimal" autocomplete="off" placeholder="0" />
         {children}
       </div>
-    </Labelled>
+    </LabelledField>
   </div>
 );
 
-export const Heading = ({ say, title }: { readonly say: YardFormats; readonly title: string }) => (
+export const YardScreenHeading = ({ say, title }: { readonly say: YardFormats; readonly title: string }) => (
   <div class="yard-bar">
     <h1 tabindex={-1}>{title}</h1>
     <a href="/yard">{say.words.back}</a>
   </div>
 );
 
-export const Submit = ({ text }: { readonly text: string }) => (
+export const YardSubmitButton = ({ text }: { readonly text: string }) => (
   <div class="yard-go">
     <button class="btn wide">{text}</button>
   </div>

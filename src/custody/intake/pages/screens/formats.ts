@@ -15,17 +15,20 @@ export interface Screen {
 export function createYardFormats({ timeZone, units, materials, recipients }: Yard, words: YardWords) {
   const { locale } = words;
   const numbers = new Intl.NumberFormat(locale, { maximumFractionDigits: 9 });
-  const number = ({ amount }: Quantity): string => numbers.format(Number(amount));
-  const unit = (code: Unit, many = true): string => units[code]?.[many ? 1 : 0] ?? code;
-  const amount = (quantity: Quantity): string =>
-    `${number(quantity)}\u00a0${unit(quantity.unit, quantity.amount !== '1')}`;
+  const formatNumber = ({ amount }: Quantity): string => numbers.format(Number(amount));
+  const formatUnit = (code: Unit, many = true): string => units[code]?.[many ? 1 : 0] ?? code;
+  const formatQuantity = (quantity: Quantity): string =>
+    `${formatNumber(quantity)}\u00a0${formatUnit(quantity.unit, quantity.amount !== '1')}`;
   return {
     words,
-    number,
-    unit,
-    amount,
+    number: formatNumber,
+    unit: formatUnit,
+    amount: formatQuantity,
     what: ({ quantity, material }: Pick<YardLot, 'quantity' | 'material'>): string =>
-      words.of({ amount: amount(quantity), material: materials.find(({ id }) => id === material)?.stuff ?? material }),
+      words.of({
+        amount: formatQuantity(quantity),
+        material: materials.find(({ id }) => id === material)?.stuff ?? material,
+      }),
     label: (lot: string): string =>
       lot.startsWith(TEMPORARY_LOT_PREFIX) ? words.lots.noNumber : `${lot.slice(0, 4)} ${lot.slice(4, 8)}`,
     name: (party: string | undefined, otherwise = words.somebody): string =>

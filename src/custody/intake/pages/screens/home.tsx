@@ -4,7 +4,10 @@ import { WaitingList } from '#custody/lots/pages/waiting.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { LotList, type Listing } from './lots.tsx';
 
-/** More would push the phone's own entries off the screen. The rest are listed under Hand over. */
+/**
+ * How many arriving lots the home screen shows. More would push the phone's own entries off the screen. The rest are on
+ * the "Hand over" screen.
+ */
 const LATEST_ARRIVALS = 3;
 
 const GROUND = 'M2 30h36M2 38h36';
@@ -24,7 +27,7 @@ const ActionTile = ({ href, icon, text }: Readonly<Record<'href' | 'icon' | 'tex
 );
 
 /** `children` is the list of entries stored on this phone. */
-export function Home({
+export function YardHomeScreen({
   offlineSince,
   children,
   ...listing

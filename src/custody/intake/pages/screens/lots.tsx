@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { matchesSearch } from '#engine/kernel/search';
-import { Swatch } from '#web/kit/material.tsx';
-import { Heading } from './controls.tsx';
+import { MaterialSwatch } from '#web/kit/material.tsx';
+import { YardScreenHeading } from './controls.tsx';
 import { isAboveZero } from './sums.ts';
 import type { Screen } from './formats.ts';
 import type { YardLot, YardOffer } from './yard.ts';
@@ -22,9 +22,9 @@ export function LotList({
   lots,
 }: Listing & { readonly title: string; readonly lots: readonly (YardLot | YardOffer)[] }) {
   if (lots.length === 0) return null;
-  const row = (lot: YardLot | YardOffer) => (
+  const renderLotRow = (lot: YardLot | YardOffer) => (
     <li key={lot.id}>
-      <Swatch code={lot.material} />
+      <MaterialSwatch code={lot.material} />
       <a href={hrefOf(lot.id)}>
         <b>{say.what(lot)}</b> {say.label(lot.id)},{' '}
         {'giver' in lot ? say.words.lots.from({ giver: lot.giver }) : lot.location}
@@ -35,14 +35,14 @@ export function LotList({
   return (
     <>
       <h2>{title}</h2>
-      <ul class="yard-rows">{lots.slice(0, MOST_SHOWN).map(row)}</ul>
+      <ul class="yard-rows">{lots.slice(0, MOST_SHOWN).map(renderLotRow)}</ul>
       {lots.length > MOST_SHOWN && <p class="soft">{say.words.lots.more({ count: lots.length - MOST_SHOWN })}</p>}
     </>
   );
 }
 
 /** `children` is the camera view, if any. */
-export function FindLot({
+export function FindLotScreen({
   title,
   sought = '',
   children,
@@ -52,13 +52,13 @@ export function FindLot({
   const { lots: words } = say.words;
   const [search, setSearch] = useState(sought);
   const isFound = matchesSearch(search);
-  const fits = (lot: YardLot) => {
+  const lotMatchesSearch = (lot: YardLot) => {
     const material = yard.materials.find(({ id }) => id === lot.material);
     const number = [say.label(lot.id), lot.id.slice(0, 8)];
     return isFound([...number, say.what(lot), material?.wasteCode, lot.location].join(', '));
   };
-  const arriving = yard.offers.filter((offer) => offer.mayAccept && fits(offer));
-  const held = yard.lots.filter((lot) => isAboveZero(lot.quantity) && fits(lot));
+  const arriving = yard.offers.filter((offer) => offer.mayAccept && lotMatchesSearch(offer));
+  const held = yard.lots.filter((lot) => isAboveZero(lot.quantity) && lotMatchesSearch(lot));
   const nothing =
     search === '' ? (
       words.none
@@ -69,7 +69,7 @@ export function FindLot({
     );
   return (
     <>
-      <Heading say={say} title={title} />
+      <YardScreenHeading say={say} title={title} />
       {children}
       <form action="/lots" class="field" role="search" onSubmit={(event) => event.preventDefault()}>
         <label for="search">{words.search}</label>

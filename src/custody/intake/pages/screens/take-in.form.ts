@@ -10,19 +10,24 @@ export const INTAKE_UNITS = ['KGM', 'TNE', 'LTR', 'MTQ', 'H87'] as const;
 /** The placeholder option in the list of sources. It cannot be empty, because the empty value means a new source. */
 export const UNCHOSEN = ':unchosen';
 
-const unitIn = (fields: Fields) => INTAKE_UNITS.find((unit) => unit === fields['unit']) ?? 'KGM';
+const selectedUnit = (fields: Fields) => INTAKE_UNITS.find((unit) => unit === fields['unit']) ?? 'KGM';
 
 /**
- * Without scripts the list cannot react to the choice of material, so it starts with this many heaps of any material.
+ * How many heaps to list before a material is chosen. They can be of any material, because without JavaScript the list
+ * cannot update when one is chosen.
  */
 const FIRST_HEAPS = 30;
 
-/** Nothing can be added to a heap that is on hold. */
-export function heapsFor(yard: Yard, fields: Fields): readonly YardLot[] {
+/**
+ * The heaps that the load in the form could be added to. Heaps on hold are left out, because nothing can be added to
+ * them.
+ */
+export function heapsThatCanTakeLoad(yard: Yard, fields: Fields): readonly YardLot[] {
   const lots = yard.lots.filter(({ hold }) => !hold);
   if (!fields['material']) return lots.slice(0, FIRST_HEAPS);
   return lots.filter(
-    ({ material, quantity }) => material === fields['material'] && areCompatibleUnits(quantity.unit, unitIn(fields)),
+    ({ material, quantity }) =>
+      material === fields['material'] && areCompatibleUnits(quantity.unit, selectedUnit(fields)),
   );
 }
 
@@ -54,12 +59,13 @@ export function withIntakeDefaults(yard: Yard, typed: Fields): Fields {
   const material = isNew ? undefined : chosen;
   const custodian = typed['custodian'] ?? (custodianFollowsPlace(yard) ? '' : yard.custodians[0]?.id);
   const holder = custodian || yard.custodians[0]?.id;
-  const placeOf = (host?: string) => yard.places.find(({ party }) => party === host)?.id;
-  const place = placeOf(holder) ?? (holder === yard.keeper.id ? placeOf(yard.owners[0]?.id) : undefined);
+  const firstPlaceOfParty = (host?: string) => yard.places.find(({ party }) => party === host)?.id;
+  const place =
+    firstPlaceOfParty(holder) ?? (holder === yard.keeper.id ? firstPlaceOfParty(yard.owners[0]?.id) : undefined);
   const source = yard.sources.length > 0 && !typed['newSource'] ? UNCHOSEN : '';
   const fields = { unit: material?.unit ?? 'KGM', source, place, custodian, owner: yard.owners[0]?.id, ...typed };
   const code = isNew ? NEW_NAME_OPTION : material?.id;
-  const fitting = heapsFor(yard, { ...fields, material: code }).map(({ id }) => id);
+  const fitting = heapsThatCanTakeLoad(yard, { ...fields, material: code }).map(({ id }) => id);
   const into = [typed['into'], ...(material ? yard.heaps : [])].find(
     (id) => id === '' || (id !== undefined && fitting.includes(id)),
   );
@@ -67,7 +73,7 @@ export function withIntakeDefaults(yard: Yard, typed: Fields): Fields {
 }
 
 export function calculateWeights({ yard, say }: Screen, fields: Fields) {
-  const unit = unitIn(fields);
+  const unit = selectedUnit(fields);
   const isWeighed = areCompatibleUnits(unit, 'KGM');
   const gross = say.read(fields['amount'], unit);
   const listed = yard.tares.find(({ id }) => id === fields['tare'])?.mass;
@@ -86,7 +92,7 @@ export function checkIntake(screen: Screen, fields: Fields): CheckResult {
   const { unit, isWeighed, gross, tare, net, question } = calculateWeights(screen, fields);
   const { into, place } = fields;
   const { material, newMaterial } = readMaterialFields(yard, fields);
-  const heap = heapsFor(yard, fields).find(({ id }) => id === into);
+  const heap = heapsThatCanTakeLoad(yard, fields).find(({ id }) => id === into);
   const provenance = fields['source'] || fields['newSource']?.trim();
   const newPlace = heap || place ? undefined : (fields['newPlace'] ?? '').trim();
   const lacksTare = isWeighed && Boolean(fields['tare']) && !tare;

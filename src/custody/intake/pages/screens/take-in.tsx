@@ -4,13 +4,13 @@ import { patternFillOf } from '#web/kit/material.tsx';
 import {
   inputProps,
   SelectInput,
-  ChoiceOrNew,
+  SelectOrNewInput,
   FieldError,
   fieldClass,
-  Heading,
+  YardScreenHeading,
   renderOptions,
   AmountInput,
-  Submit,
+  YardSubmitButton,
   TextInput,
   CheckboxInput,
   useForm,
@@ -22,7 +22,7 @@ import {
   withIntakeDefaults,
   checkIntake,
   custodianFollowsPlace,
-  heapsFor,
+  heapsThatCanTakeLoad,
   INTAKE_UNITS,
   UNCHOSEN,
   calculateWeights,
@@ -34,7 +34,7 @@ type SectionProps = Screen & { readonly form: Form };
 
 const FIRST_MATERIALS = 6;
 
-const NewMaterial = ({ yard, say, form, label }: SectionProps & { readonly label: string }) => (
+const NewMaterialFields = ({ yard, say, form, label }: SectionProps & { readonly label: string }) => (
   <div class="yard-new-material">
     <TextInput form={form} name="newMaterial" label={label} />
     {yard.protectedHint && <p class="hint">{yard.protectedHint}</p>}
@@ -42,18 +42,18 @@ const NewMaterial = ({ yard, say, form, label }: SectionProps & { readonly label
   </div>
 );
 
-function Materials({ yard, say, form }: SectionProps) {
+function MaterialPicker({ yard, say, form }: SectionProps) {
   const { materials, mayAdd } = yard;
   const { takeIn: words } = say.words;
   if (materials.length === 0)
     return (
       <>
         <input type="hidden" name="material" value={NEW_NAME_OPTION} />
-        <NewMaterial yard={yard} say={say} form={form} label={words.material} />
+        <NewMaterialFields yard={yard} say={say} form={form} label={words.material} />
       </>
     );
   const chosen = form.fields['material'];
-  const tile = ({ id, name }: Named) => (
+  const renderMaterialTile = ({ id, name }: Named) => (
     <label>
       <svg aria-hidden="true">
         <rect width="100%" height="100%" fill={id === NEW_NAME_OPTION ? 'none' : patternFillOf(id)} />
@@ -77,15 +77,15 @@ function Materials({ yard, say, form }: SectionProps) {
         <FieldError form={form} name="material" />
       </legend>
       <div class="yard-tiles">
-        {(more.length > 0 ? materials.slice(0, FIRST_MATERIALS) : [...materials, ...other]).map(tile)}
+        {(more.length > 0 ? materials.slice(0, FIRST_MATERIALS) : [...materials, ...other]).map(renderMaterialTile)}
       </div>
       {more.length > 0 && (
         <details open={[...more, ...other].some(({ id }) => id === chosen)}>
           <summary>{say.words.takeIn.more({ count: more.length })}</summary>
-          <div class="yard-tiles">{[...more, ...other].map(tile)}</div>
+          <div class="yard-tiles">{[...more, ...other].map(renderMaterialTile)}</div>
         </details>
       )}
-      {mayAdd && <NewMaterial yard={yard} say={say} form={form} label={words.materialName} />}
+      {mayAdd && <NewMaterialFields yard={yard} say={say} form={form} label={words.materialName} />}
     </fieldset>
   );
 }
@@ -114,7 +114,7 @@ function ConfirmLargeAmount({ yard, say, form }: SectionProps) {
   );
 }
 
-const Tare = ({
+const TareFields = ({
   yard,
   say: {
     words: { takeIn: words },
@@ -135,9 +135,9 @@ const Tare = ({
   </div>
 );
 
-function Destination({ yard, say, form }: SectionProps) {
+function DestinationFields({ yard, say, form }: SectionProps) {
   const { takeIn: words } = say.words;
-  const heaps = heapsFor(yard, form.fields);
+  const heaps = heapsThatCanTakeLoad(yard, form.fields);
   return (
     <>
       {(heaps.length > 0 || form.faults['into']) && (
@@ -149,7 +149,14 @@ function Destination({ yard, say, form }: SectionProps) {
         </SelectInput>
       )}
       <div class="yard-new-heap">
-        <ChoiceOrNew form={form} say={say} name="place" textName="newPlace" label={words.place} known={yard.places} />
+        <SelectOrNewInput
+          form={form}
+          say={say}
+          name="place"
+          textName="newPlace"
+          label={words.place}
+          known={yard.places}
+        />
         <details>
           <summary>{words.whose}</summary>
           <SelectInput form={form} name="custodian" label={words.custodian}>
@@ -166,7 +173,7 @@ function Destination({ yard, say, form }: SectionProps) {
 }
 
 /** `children` holds the extra elements that the form needs when it is posted to the server. */
-export function TakeIn({ children, ...screen }: FormScreen & { readonly children?: ComponentChildren }) {
+export function TakeInScreen({ children, ...screen }: FormScreen & { readonly children?: ComponentChildren }) {
   const { yard, say, cameBack } = screen;
   const { takeIn: words } = say.words;
   const form = useForm(
@@ -179,7 +186,7 @@ export function TakeIn({ children, ...screen }: FormScreen & { readonly children
   const part = { yard, say, form };
   const recent = yard.sources.map((name) => ({ id: name, name }));
   const sources = recent.length > 0 ? [{ id: UNCHOSEN, name: say.words.offer.choose }, ...recent] : [];
-  const heading = <Heading say={say} title={words.title} />;
+  const heading = <YardScreenHeading say={say} title={words.title} />;
   if (yard.materials.length === 0 && !yard.mayAdd)
     return (
       <>
@@ -199,14 +206,14 @@ export function TakeIn({ children, ...screen }: FormScreen & { readonly children
       <div aria-live="polite">
         <ConfirmLargeAmount {...part} />
       </div>
-      <Materials {...part} />
-      <ChoiceOrNew form={form} say={say} name="source" textName="newSource" label={words.source} known={sources} />
-      {isWeighed && <Tare {...part} unit={say.unit(unit)} />}
-      <Destination {...part} />
+      <MaterialPicker {...part} />
+      <SelectOrNewInput form={form} say={say} name="source" textName="newSource" label={words.source} known={sources} />
+      {isWeighed && <TareFields {...part} unit={say.unit(unit)} />}
+      <DestinationFields {...part} />
       <BackdateInput form={form} summary={words.earlier} label={words.when}>
         <span class="hint">{words.whenHint}</span>
       </BackdateInput>
-      <Submit
+      <YardSubmitButton
         text={
           screen.save && net && material && material !== NEW_NAME_OPTION
             ? words.act({ goods: say.what({ quantity: net, material }) })

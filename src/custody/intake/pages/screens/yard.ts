@@ -25,8 +25,8 @@ export interface YardLot {
   readonly owner: string;
   readonly custodian: string;
   /**
-   * Why the lot is on hold, in the keeper's language. It stays listed, since the hold may end while the phone is
-   * offline.
+   * Why the lot is on hold, in the keeper's language. A lot on hold is still listed, because the hold may end while the
+   * phone is offline.
    */
   readonly hold?: string | undefined;
 }
@@ -50,7 +50,7 @@ export interface YardRequest {
   readonly id: string;
   readonly party: string;
   readonly material: string;
-  /** A request names a lot or a quantity. */
+  /** The id of the requested lot, or null if the request is for a quantity instead. */
   readonly lot: string | null;
   readonly quantity: Quantity | null;
   readonly sent: readonly Quantity[];
@@ -66,7 +66,7 @@ export interface Yard {
   readonly units: Partial<Record<Unit, readonly [one: string, many: string]>>;
   /** Sorted with the most used first. */
   readonly materials: readonly YardMaterial[];
-  /** The parties that a new load's custodian and owner can be chosen from. */
+  /** The parties that can be chosen as a new load's custodian. */
   readonly custodians: readonly Named[];
   readonly owners: readonly Named[];
   readonly actsFor: readonly string[];
@@ -80,8 +80,8 @@ export interface Yard {
   /** A hint that tells the keeper which materials are protected by protocols. */
   readonly protectedHint?: string | undefined;
   /**
-   * `places`, `sources` and `heaps` list the keeper's last choice first. A facility with no place is listed under its
-   * own id.
+   * The places where a load can be unloaded, with the keeper's last choice first. A facility that has no place yet is
+   * listed too, under its party id.
    */
   readonly places: readonly (Named & { readonly party: string })[];
   readonly sources: readonly string[];

@@ -42,10 +42,11 @@ export function DescriptionPage(seen: FacilityPageProps) {
   } = seen;
   const { facilities: words, types, states } = visit.words.custody.runs;
   const { type, state, place, takes = [], capacity } = description ?? {};
-  const isOurs = (party: string) => party === facility || (party === visit.community?.community && visit.viewer.member);
+  const isEligiblePlaceOwner = (party: string) =>
+    party === facility || (party === visit.community?.community && visit.viewer.member);
   const [own] = custody.place.scan({ party: facility });
   const places = sortByName(custody.place.scan())
-    .filter(({ key, party }) => key === place || isOurs(party))
+    .filter(({ key, party }) => key === place || isEligiblePlaceOwner(party))
     .map((one) => [one.key, one.name] as const);
   return (
     <>
@@ -64,7 +65,7 @@ export function DescriptionPage(seen: FacilityPageProps) {
             <SavedValue label={words.type} text={type && types[type]} />
             <SavedValue label={words.state} text={state && states[state]} />
             <SavedValue label={words.place} text={places.find(([key]) => key === place)?.[1]} />
-            <SavedValue label={words.capacity} text={capacity && visit.amount(capacity)} />
+            <SavedValue label={words.capacity} text={capacity && visit.formatQuantity(capacity)} />
             <SavedValue label={words.takes} text={visit.say.list(takes.map((code) => materialName(seen, code)))} />
           </EditGuard>
           <Select

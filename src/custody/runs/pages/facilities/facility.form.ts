@@ -16,7 +16,7 @@ export class FilledFacility extends OnFacility {
   @IsIn(FACILITY_STATES)
   readonly state!: FacilityState;
 
-  /** The facility's own id means a new place named after the facility. */
+  /** The place's id. Sending the facility's own id instead creates a new place named after the facility. */
   @Optional()
   @IsIdOrNew()
   readonly place?: string;
@@ -37,7 +37,7 @@ export class FilledFacility extends OnFacility {
   readonly capacity?: string;
 }
 
-/** Omits the place, which may have to be registered first. */
+/** Builds the command without its place. The caller adds the place, because it may have to be registered first. */
 export function toDescribeFacilityCommand(
   visit: Visit,
   { facility, type, state, takes, capacity }: FilledFacility,

@@ -9,7 +9,7 @@ import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
-import { mayEditRecipes, mayManageFacility, mayMove } from '../permissions.ts';
+import { mayEditRecipes, mayManageFacility, mayMoveMaterialFor } from '../permissions.ts';
 import { describeAmounts, MassBar, EmptyListNotice, type ProductionPageProps } from '../shared.tsx';
 import { findSupplyLots, WaitingLoads } from './supply.page.tsx';
 
@@ -17,15 +17,15 @@ export interface FacilityPageProps extends ProductionPageProps {
   readonly facility: FacilityShown;
 }
 
-const stockOf = ({ custody, facility }: FacilityPageProps) =>
+const listFacilityStock = ({ custody, facility }: FacilityPageProps) =>
   [...custody.holding.scan({ custodian: facility.facility })].map((row) => ({
     material: row.material,
     quantity: quantityOf(row),
     mass: massOf(quantityOf(row)) ?? NO_MASS,
   }));
 
-const canRun = ({ visit, facility }: FacilityPageProps): boolean =>
-  mayMove(visit, facility.facility) && (facility.description?.state ?? 'in-use') === 'in-use';
+const canRecordRun = ({ visit, facility }: FacilityPageProps): boolean =>
+  mayMoveMaterialFor(visit, facility.facility) && (facility.description?.state ?? 'in-use') === 'in-use';
 
 function summariseFacility({ visit, custody, facility: { description, name } }: FacilityPageProps): string {
   const { facilities, types, states } = visit.words.custody.runs;
@@ -49,7 +49,7 @@ function CapacityBar(seen: FacilityPageProps) {
     facility: { description },
   } = seen;
   const words = visit.words.custody.runs.facilities;
-  const stock = stockOf(seen);
+  const stock = listFacilityStock(seen);
   const [held, capacity] = [totalMass(stock), description?.capacity];
   const hasRoom = capacity && compare(held, capacity) <= 0;
   return (
@@ -59,12 +59,12 @@ function CapacityBar(seen: FacilityPageProps) {
         segments={stock.map(({ material, mass }) => ({ mass, fill: patternFillOf(material) }))}
       />
       <p>
-        {words.holds({ mass: visit.amount(held) })}{' '}
+        {words.holds({ mass: visit.formatQuantity(held) })}{' '}
         {capacity &&
           (hasRoom ? (
-            words.fits({ mass: visit.amount(capacity) })
+            words.fits({ mass: visit.formatQuantity(capacity) })
           ) : (
-            <b>{words.overfull({ mass: visit.amount(capacity) })}</b>
+            <b>{words.overfull({ mass: visit.formatQuantity(capacity) })}</b>
           ))}
       </p>
     </>
@@ -80,7 +80,9 @@ export function FacilitiesPage({
   return (
     <>
       <MaterialPatterns
-        codes={facilities.flatMap((facility) => stockOf({ ...seen, facility })).map(({ material }) => material)}
+        codes={facilities
+          .flatMap((facility) => listFacilityStock({ ...seen, facility }))
+          .map(({ material }) => material)}
       />
       <h1>
         <b>{words.title}</b>
@@ -110,10 +112,10 @@ export function FacilitiesPage({
 }
 
 /**
- * Shown only to members, who alone can use the yard. A facility without a place passes its own id, and gets a place on
- * its first intake.
+ * The button for taking in a load at this facility. Shown only to members, because only they can use the yard. If the
+ * facility has no place yet, the link passes its party id, and the first intake creates the place.
  */
-export function TakeInHere({ visit, custody, facility: { facility } }: FacilityPageProps) {
+export function TakeInAtFacilityButton({ visit, custody, facility: { facility } }: FacilityPageProps) {
   const [place] = custody.place.scan({ party: facility });
   const query = new URLSearchParams({ place: place?.key ?? facility, custodian: facility, into: '' });
   return visit.viewer.member ? (
@@ -123,7 +125,7 @@ export function TakeInHere({ visit, custody, facility: { facility } }: FacilityP
   ) : null;
 }
 
-function Recipes(seen: FacilityPageProps) {
+function RecipeList(seen: FacilityPageProps) {
   const {
     visit,
     facility: { facility, recipes },
@@ -141,7 +143,7 @@ function Recipes(seen: FacilityPageProps) {
             </span>
             {mayEditRecipes(visit, facility) && (
               <PostForm action={`/facilities/${facility}/recipes/${recipe.recipe}/retirement`} class="acts">
-                {canRun(seen) && (
+                {canRecordRun(seen) && (
                   <ButtonLink variant="secondary" href={`/facilities/${facility}/runs/new?recipe=${recipe.recipe}`}>
                     {words.use}
                   </ButtonLink>
@@ -156,7 +158,7 @@ function Recipes(seen: FacilityPageProps) {
   );
 }
 
-function Runs({ runs, ...seen }: ProductionPageProps & { readonly runs: Page<RunShown> }) {
+function RunList({ runs, ...seen }: ProductionPageProps & { readonly runs: Page<RunShown> }) {
   const { visit } = seen;
   const { facilities: words, runStates } = visit.words.custody.runs;
   return (
@@ -186,7 +188,7 @@ export function FacilityPage(seen: FacilityPageProps & { readonly runs: Page<Run
   } = seen;
   const { facilities: words, form, supply, yields } = visit.words.custody.runs;
   const takes = description?.takes?.map((code) => materialInSentence(visit, custody, code));
-  const stock = stockOf(seen);
+  const stock = listFacilityStock(seen);
   return (
     <>
       <MaterialPatterns codes={stock.map(({ material }) => material)} />
@@ -201,13 +203,13 @@ export function FacilityPage(seen: FacilityPageProps & { readonly runs: Page<Run
       </p>
       <ErrorSummary visit={visit} />
       <p class="acts">
-        {canRun(seen) && <ButtonLink href={`/facilities/${facility}/runs/new`}>{form.title}</ButtonLink>}
-        {canRun(seen) && findSupplyLots(seen).length > 0 && (
+        {canRecordRun(seen) && <ButtonLink href={`/facilities/${facility}/runs/new`}>{form.title}</ButtonLink>}
+        {canRecordRun(seen) && findSupplyLots(seen).length > 0 && (
           <ButtonLink variant="secondary" href={`/facilities/${facility}/runs/new?bring=yes`}>
             {supply.title}
           </ButtonLink>
         )}
-        {canRun(seen) && <TakeInHere {...seen} />}
+        {canRecordRun(seen) && <TakeInAtFacilityButton {...seen} />}
         {mayManageFacility(visit, facility) && (
           <ButtonLink variant="secondary" href={`/facilities/${facility}/description`}>
             {words.edit}
@@ -233,8 +235,8 @@ export function FacilityPage(seen: FacilityPageProps & { readonly runs: Page<Run
         )}
       </Section>
       <div class="two">
-        <Runs {...seen} />
-        <Recipes {...seen} />
+        <RunList {...seen} />
+        <RecipeList {...seen} />
       </div>
     </>
   );

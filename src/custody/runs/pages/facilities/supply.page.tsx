@@ -1,18 +1,21 @@
 // Supplying a facility: the loads that await acceptance, and the form that moves community stock there.
-import { offersTo, type LotRow } from '#custody';
+import { listOpenOffersTo, type LotRow } from '#custody';
 import { whyFacilityCannotTake, type FacilityShown } from '../../index.ts';
 import type { Recipe } from '../../balance.ts';
 import { massOf, quantityOf, type Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { lotNumber, materialInSentence, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
-import { mayMove } from '../permissions.ts';
+import { formatNonBreakingLotNumber, materialInSentence, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
+import { mayMoveMaterialFor } from '../permissions.ts';
 import type { ProductionPageProps } from '../shared.tsx';
 
 type AtFacility = ProductionPageProps & { readonly facility: FacilityShown };
 
-/** Taken from both the oldest and the newest lots: a heap keeps its id, so it is often among the oldest. */
+/**
+ * How many of the oldest lots to list, and how many of the newest. The oldest matter because a heap keeps its id, so a
+ * busy heap is often old.
+ */
 const LOTS_LISTED = 100;
 const MOST_WAITING = 20;
 
@@ -28,7 +31,7 @@ export const isUsableAsInput = (lot: LotRow, facility: FacilityShown, recipe: Re
 /** The community's lots that the reader could bring here. */
 export function findSupplyLots({ visit, custody, facility }: AtFacility, recipe?: Recipe): LotRow[] {
   const custodian = visit.community?.community;
-  if (custodian === undefined || !mayMove(visit, custodian)) return [];
+  if (custodian === undefined || !mayMoveMaterialFor(visit, custodian)) return [];
   const search = { where: { custodian }, limit: LOTS_LISTED };
   const rows = [...custody.lot.list(search).rows, ...custody.lot.list({ ...search, order: 'newest' }).rows];
   return [...new Map(rows.map((row) => [row.key, row])).values()].filter(
@@ -36,21 +39,21 @@ export function findSupplyLots({ visit, custody, facility }: AtFacility, recipe?
   );
 }
 
-export function BringStock({
+export function BringStockForm({
   lots,
   recipe,
   ...seen
 }: AtFacility & { readonly lots: readonly LotRow[]; readonly recipe: Recipe | undefined }) {
   const { visit, custody, facility } = seen;
   const { supply, fields } = visit.words.custody.runs;
-  const label = (lot: LotRow): string => {
+  const formatLotOption = (lot: LotRow): string => {
     const held = visit.words.materials.of({
       amount: formatExactQuantity(visit, displayQuantityOf(lot)),
       material: materialInSentence(visit, custody, lot.material),
     });
-    return `${lot.location}: ${held} (${lotNumber(lot.key)})`;
+    return `${lot.location}: ${held} (${formatNonBreakingLotNumber(lot.key)})`;
   };
-  const options = lots.map((lot) => [lot.key, label(lot)] as const);
+  const options = lots.map((lot) => [lot.key, formatLotOption(lot)] as const);
   const choose = lots.length > 1 ? [['', visit.words.custody.runs.form.choose] as const] : [];
   return (
     <PostForm action={`/facilities/${facility.facility}/supplies`} class="proposing">
@@ -73,8 +76,8 @@ export function BringStock({
 
 export function WaitingLoads({ visit, custody, facility: { facility } }: AtFacility) {
   const { supply } = visit.words.custody.runs;
-  const mayAnswer = mayMove(visit, facility);
-  const offers = visit.viewer.member || mayAnswer ? offersTo(custody, facility, MOST_WAITING) : [];
+  const mayAnswer = mayMoveMaterialFor(visit, facility);
+  const offers = visit.viewer.member || mayAnswer ? listOpenOffersTo(custody, facility, MOST_WAITING) : [];
   if (offers.length === 0) return null;
   return (
     <Section class={mayAnswer ? 'yours' : undefined} title={supply.waiting}>

@@ -8,7 +8,7 @@ import { defined, derivedId, Rejection } from '#kernel';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { Visits } from '#web/visits.ts';
 import { InlineRegistration } from '#custody/lots/pages/inline-registration.ts';
-import { mayMove } from '../permissions.ts';
+import { mayMoveMaterialFor } from '../permissions.ts';
 import type { FacilityPageProps } from './facility.page.tsx';
 import type { FilledSupply } from './supply.form.ts';
 import { displayQuantityOf } from './supply.page.tsx';
@@ -22,11 +22,14 @@ export class FacilitySupply {
     private readonly adding: InlineRegistration,
   ) {}
 
-  /** If a protocol requires a second person or another role to accept, the offer stays open on the facility's pages. */
+  /**
+   * Offers the lot and accepts it. If a protocol requires a second person or another role for the acceptance, the offer
+   * stays open and is shown on the facility's pages.
+   */
   async moveToFacility(seen: FacilityPageProps, { lot, amount }: FilledSupply, acting: Acting): Promise<void> {
     const { visit, custody } = seen;
     const { facility, name, description } = seen.facility;
-    if (!mayMove(visit, facility)) throw runRejections.MayNotRun();
+    if (!mayMoveMaterialFor(visit, facility)) throw runRejections.MayNotRun();
     const row = findLotUnchecked(custody, lot);
     if (!row) throw custodyRejections.NoSuchLot();
     const quantity =

@@ -14,10 +14,10 @@ import { Field, PostForm, Select, SelectOrNew } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditCatalogue } from '#custody/lots/pages/inline-registration.ts';
-import { TakeInHere, type FacilityPageProps } from '../facilities/facility.page.tsx';
-import { BringStock, isUsableAsInput, findSupplyLots, WaitingLoads } from '../facilities/supply.page.tsx';
-import { mayMove } from '../permissions.ts';
-import { lotNumber } from '../refusal.tsx';
+import { TakeInAtFacilityButton, type FacilityPageProps } from '../facilities/facility.page.tsx';
+import { BringStockForm, isUsableAsInput, findSupplyLots, WaitingLoads } from '../facilities/supply.page.tsx';
+import { mayMoveMaterialFor } from '../permissions.ts';
+import { formatRunLotName } from '../refusal.tsx';
 import {
   describeAmounts,
   materialOptions,
@@ -44,24 +44,26 @@ interface LinesProps {
   readonly line: (at: string, n: number) => VNode;
 }
 
-/** Shows the known lines, followed by spare ones that expand one at a time. */
-function Lines({ visit, list, known, line }: LinesProps) {
+/**
+ * Renders the form lines that are already known, followed by empty spare lines that the user can expand one at a time.
+ */
+function ExpandableFormLines({ visit, list, known, line }: LinesProps) {
   const { form, run } = visit.words.custody.runs;
   const shown = Math.max(1, known);
   const names = Array.from({ length: Math.min(shown + SPARE_LINES, MOST_LINES) }, (_, n) => `${list}.${n}`);
   const lines = names.map(line);
-  const spare = (n: number): VNode | false =>
+  const renderSpareLinesFrom = (n: number): VNode | false =>
     n < lines.length && (
       <details class="run-spare" open={names.slice(n).some((at) => isLineFilledIn(visit, at))}>
         <summary>{form.more[list]}</summary>
         {lines[n]}
-        {spare(n + 1)}
+        {renderSpareLinesFrom(n + 1)}
       </details>
     );
   return (
     <Section title={run[list]}>
       {lines.slice(0, shown)}
-      {spare(shown)}
+      {renderSpareLinesFrom(shown)}
     </Section>
   );
 }
@@ -78,7 +80,7 @@ function renderRecipeHint(visit: Visit, recipe: Recipe | undefined, amount: Quan
   );
 }
 
-function Losses({
+function LossFields({
   visit,
   recipe,
   run,
@@ -89,7 +91,7 @@ function Losses({
 }) {
   const { fields, form } = visit.words.custody.runs;
   const losses = (run ?? recipe)?.losses ?? [];
-  const line = (at: string, n: number) => (
+  const renderLossLine = (at: string, n: number) => (
     <fieldset class="run-line">
       <legend class="unseen">{form.loss({ number: n + 1 })}</legend>
       <Field visit={visit} name={`${at}.name`} label={form.lostAs} value={losses[n]?.name} />
@@ -103,27 +105,27 @@ function Losses({
       {renderRecipeHint(visit, recipe, losses[n]?.mass)}
     </fieldset>
   );
-  return <Lines visit={visit} list="losses" known={losses.length} line={line} />;
+  return <ExpandableFormLines visit={visit} list="losses" known={losses.length} line={renderLossLine} />;
 }
 
-function Products({ recipe, protectedHint, ...seen }: NewRun & { readonly recipe: Recipe | undefined }) {
+function ProductFields({ recipe, protectedHint, ...seen }: NewRun & { readonly recipe: Recipe | undefined }) {
   const { visit } = seen;
   const { fields, form } = visit.words.custody.runs;
   const { intake } = visit.words.custody;
   const materials = [['', form.choose] as const, ...materialOptions(seen)];
-  const byRecipe = (at: string, { material, quantity }: Line) => (
+  const renderRecipeProductLine = (at: string, { material, quantity }: Line) => (
     <fieldset class="run-line">
       <legend>
         <b>{materialName(seen, material)}</b>
       </legend>
       <input type="hidden" name={`${at}.material`} value={material} />
-      <Amounts visit={visit} at={at} like={quantity} />
+      <AmountAndMassFields visit={visit} at={at} like={quantity} />
       {renderRecipeHint(visit, recipe, quantity)}
     </fieldset>
   );
-  const line = (at: string, n: number) =>
+  const renderProductLine = (at: string, n: number) =>
     recipe?.outputs[n] ? (
-      byRecipe(at, recipe.outputs[n])
+      renderRecipeProductLine(at, recipe.outputs[n])
     ) : (
       <fieldset class="run-line">
         <legend class="unseen">{form.product({ number: n + 1 })}</legend>
@@ -149,11 +151,13 @@ function Products({ recipe, protectedHint, ...seen }: NewRun & { readonly recipe
         <p class="hint">{form.massHint}</p>
       </fieldset>
     );
-  return <Lines visit={visit} list="outputs" known={recipe?.outputs.length ?? 0} line={line} />;
+  return (
+    <ExpandableFormLines visit={visit} list="outputs" known={recipe?.outputs.length ?? 0} line={renderProductLine} />
+  );
 }
 
 /** An amount field in a fixed unit, plus a weight field if that unit is not a mass. */
-function Amounts({
+function AmountAndMassFields({
   visit,
   at,
   like,
@@ -191,11 +195,11 @@ function InputLotLine({ lot, ...seen }: ProductionPageProps & { readonly lot: Lo
       <legend>
         <b>{materialName(seen, lot.material)}</b>{' '}
         <span class="soft">
-          {lotNumber(visit, lot.key)}
+          {formatRunLotName(visit, lot.key)}
           {owner}
         </span>
       </legend>
-      <Amounts visit={visit} at={`inputs.${lot.key}`} like={quantityOf(lot)} />
+      <AmountAndMassFields visit={visit} at={`inputs.${lot.key}`} like={quantityOf(lot)} />
       <label class="tick-box">
         <input type="checkbox" name={all} checked={isTicked(visit, all)} />
         {visit.words.custody.runs.form.all({ amount: formatExactQuantity(visit, quantityOf(lot)) })}
@@ -205,7 +209,7 @@ function InputLotLine({ lot, ...seen }: ProductionPageProps & { readonly lot: Lo
 }
 
 /** Shows the oldest lot of each material. The others are collapsed and grouped by material. */
-function Inputs({
+function InputLotFields({
   lots,
   recipe,
   ...seen
@@ -216,8 +220,8 @@ function Inputs({
   const shown = lots.length <= LOTS_SHOWN ? lots : oldest.slice(0, recipe?.inputs.length ?? LOTS_SHOWN);
   const others = lots.filter((lot) => !shown.includes(lot));
   const materials = [...new Set(others.map(({ material }) => material))];
-  const lines = (of: readonly LotRow[]) => of.map((lot) => <InputLotLine {...seen} lot={lot} />);
-  const folded = (title: string, of: readonly LotRow[], content = lines(of)) => (
+  const renderLotLines = (of: readonly LotRow[]) => of.map((lot) => <InputLotLine {...seen} lot={lot} />);
+  const renderCollapsedGroup = (title: string, of: readonly LotRow[], content = renderLotLines(of)) => (
     <details open={of.some(({ key }) => isLineFilledIn(visit, `inputs.${key}`))}>
       <summary>
         {title} ({of.length})
@@ -225,23 +229,27 @@ function Inputs({
       {content}
     </details>
   );
-  const byMaterial = (code: string) =>
-    folded(
+  const renderMaterialGroup = (code: string) =>
+    renderCollapsedGroup(
       materialName(seen, code),
       others.filter(({ material }) => material === code),
     );
   return (
     <Section title={run.inputs}>
       <p class="hint">{recipe ? form.takes({ inputs: describeAmounts(seen, recipe.inputs) }) : form.inputsHint}</p>
-      {lines(shown)}
+      {renderLotLines(shown)}
       {others.length > 0 &&
-        folded(form.more.inputs, others, materials.length > 1 ? materials.map(byMaterial) : lines(others))}
+        renderCollapsedGroup(
+          form.more.inputs,
+          others,
+          materials.length > 1 ? materials.map(renderMaterialGroup) : renderLotLines(others),
+        )}
     </Section>
   );
 }
 
 /** The oldest lots at the facility that can be used as inputs. */
-function usableLots({ custody, facility }: FacilityPageProps, recipe: Recipe | undefined): LotRow[] {
+function listUsableInputLots({ custody, facility }: FacilityPageProps, recipe: Recipe | undefined): LotRow[] {
   const lots: LotRow[] = [];
   for (const lot of custody.lot.scan({ custodian: facility.facility }))
     if (isUsableAsInput(lot, facility, recipe) && lots.push(lot) === MOST_LOTS) break;
@@ -249,7 +257,7 @@ function usableLots({ custody, facility }: FacilityPageProps, recipe: Recipe | u
 }
 
 /** The ways to get material to this facility. They are collapsed if it already has usable lots. */
-function Supply({
+function SupplyOptions({
   recipe,
   isEmpty,
   ...seen
@@ -257,7 +265,7 @@ function Supply({
   const { refused, query, words } = seen.visit;
   const { form, supply } = words.custody.runs;
   const stock = findSupplyLots(seen, recipe);
-  const bring = stock.length > 0 && <BringStock {...seen} lots={stock} recipe={recipe} />;
+  const bring = stock.length > 0 && <BringStockForm {...seen} lots={stock} recipe={recipe} />;
   if (!isEmpty)
     return (
       bring && (
@@ -274,7 +282,7 @@ function Supply({
       {bring}
       {seen.visit.viewer.member && <p class="run-new-load">{supply.fromOutside}</p>}
       <p class="acts">
-        <TakeInHere {...seen} />
+        <TakeInAtFacilityButton {...seen} />
       </p>
     </>
   );
@@ -288,17 +296,17 @@ export function NewRunPage(seen: NewRun) {
   } = seen;
   const { form, fields } = visit.words.custody.runs;
   const recipe = recipes.find((one) => one.recipe === (visit.refused?.typed.get('recipe') ?? visit.query['recipe']));
-  const lots = usableLots(seen, recipe);
+  const lots = listUsableInputLots(seen, recipe);
   const entry = (
     <>
       <WaitingLoads {...seen} />
-      <Supply {...seen} recipe={recipe} isEmpty={lots.length === 0} />
+      <SupplyOptions {...seen} recipe={recipe} isEmpty={lots.length === 0} />
       {lots.length > 0 && (
         <PostForm action={`/facilities/${facility}/runs`} class="proposing run-form">
           <input type="hidden" name="recipe" value={recipe?.recipe} />
-          <Inputs {...seen} lots={lots} recipe={recipe} />
-          <Products {...seen} recipe={recipe} />
-          <Losses visit={visit} recipe={recipe} />
+          <InputLotFields {...seen} lots={lots} recipe={recipe} />
+          <ProductFields {...seen} recipe={recipe} />
+          <LossFields visit={visit} recipe={recipe} />
           <BackdateField visit={visit} summary={form.earlier} label={fields.when} />
           <div class="acts">
             <button class="btn">{form.act}</button>
@@ -326,7 +334,11 @@ export function NewRunPage(seen: NewRun) {
         </p>
       )}
       {refusal}
-      {mayMove(visit, facility) ? entry : <NotAllowedNotice visit={visit} refusal={runRejections.MayNotRun()} />}
+      {mayMoveMaterialFor(visit, facility) ? (
+        entry
+      ) : (
+        <NotAllowedNotice visit={visit} refusal={runRejections.MayNotRun()} />
+      )}
     </>
   );
 }
@@ -334,12 +346,12 @@ export function NewRunPage(seen: NewRun) {
 export function RunCorrectionPage(seen: RunPageProps) {
   const { visit, run, refusal } = seen;
   const words = visit.words.custody.runs;
-  const lotLine = (line: LotLine) => (
+  const renderLotLine = (line: LotLine) => (
     <fieldset class="run-line">
       <legend>
-        <b>{materialName(seen, line.material)}</b> <span class="soft">{lotNumber(visit, line.lot)}</span>
+        <b>{materialName(seen, line.material)}</b> <span class="soft">{formatRunLotName(visit, line.lot)}</span>
       </legend>
-      <Amounts visit={visit} at={`lots.${line.lot}`} like={line.quantity} line={line} />
+      <AmountAndMassFields visit={visit} at={`lots.${line.lot}`} like={line.quantity} line={line} />
     </fieldset>
   );
   return (
@@ -352,13 +364,13 @@ export function RunCorrectionPage(seen: RunPageProps) {
       </h1>
       <p class="quote">{words.correction.hint}</p>
       {refusal}
-      {!mayMove(visit, run.facility) ? (
+      {!mayMoveMaterialFor(visit, run.facility) ? (
         <NotAllowedNotice visit={visit} refusal={runRejections.MayNotRun()} />
       ) : (
         <PostForm action={`/runs/${run.run}/corrections`} class="proposing run-form">
-          <Section title={words.run.inputs}>{run.inputs.map(lotLine)}</Section>
-          {run.outputs.length > 0 && <Section title={words.run.outputs}>{run.outputs.map(lotLine)}</Section>}
-          <Losses visit={visit} run={run} />
+          <Section title={words.run.inputs}>{run.inputs.map(renderLotLine)}</Section>
+          {run.outputs.length > 0 && <Section title={words.run.outputs}>{run.outputs.map(renderLotLine)}</Section>}
+          <LossFields visit={visit} run={run} />
           <Field visit={visit} name="reason" label={words.fields.reason} required />
           <div class="acts">
             <button class="btn">{words.correction.act}</button>

@@ -47,7 +47,7 @@ class FilledLine {
 const toFilledLines = ({ value }: { readonly value: Readonly<Record<string, object>> }): FilledLine[] =>
   Object.entries(value).map(([key, line]) => plainToInstance(FilledLine, { ...line, key }));
 
-const Lines = (most: number) =>
+const IsFormLines = (most: number) =>
   applyDecorators(Transform(toFilledLines), ArrayMaxSize(most), ValidateNested({ each: true }));
 
 export class FilledRun extends OnFacility {
@@ -59,21 +59,21 @@ export class FilledRun extends OnFacility {
   @IsText(40)
   readonly when?: string;
 
-  @Lines(MOST_LOTS)
+  @IsFormLines(MOST_LOTS)
   readonly inputs: readonly FilledLine[] = [];
 
-  @Lines(MOST_LINES)
+  @IsFormLines(MOST_LINES)
   readonly outputs: readonly FilledLine[] = [];
 
-  @Lines(MOST_LINES)
+  @IsFormLines(MOST_LINES)
   readonly losses: readonly FilledLine[] = [];
 }
 
 export class FilledRunCorrection extends RunMistake {
-  @Lines(MOST_LOTS + MOST_LINES)
+  @IsFormLines(MOST_LOTS + MOST_LINES)
   readonly lots: readonly FilledLine[] = [];
 
-  @Lines(MOST_LINES)
+  @IsFormLines(MOST_LINES)
   readonly losses: readonly FilledLine[] = [];
 
   @Optional()

@@ -1,5 +1,12 @@
 import type { VNode } from 'preact';
-import { proposedMass, sumLinesByMaterial, totalMass, USUAL_TOLERANCE, type Line, type Loss } from '../../balance.ts';
+import {
+  massExpectedByRecipe,
+  sumLinesByMaterial,
+  totalMass,
+  USUAL_TOLERANCE,
+  type Line,
+  type Loss,
+} from '../../balance.ts';
 import type { ProductionTables, RunShown } from '../../index.ts';
 import type { RunCorrection, RunEvent } from '../../recording/run.ts';
 import { isPositive, massOf } from '#kernel';
@@ -10,8 +17,8 @@ import { Field, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { mayEditRecipes, mayMove, mayConfirmRun } from '../permissions.ts';
-import { lotNumber } from '../refusal.tsx';
+import { mayEditRecipes, mayMoveMaterialFor, mayConfirmRun } from '../permissions.ts';
+import { formatRunLotName } from '../refusal.tsx';
 import { describeAmounts, MassBar, materialName, type ProductionPageProps } from '../shared.tsx';
 
 export interface RunPageProps extends ProductionPageProps {
@@ -26,7 +33,7 @@ const formatLineAmount = (visit: Visit, { quantity, mass }: Line): string =>
     : `${formatExactQuantity(visit, quantity)}, ${formatExactQuantity(visit, mass)}`;
 
 /** Links from a product's lot page to the run that made it. */
-export function MadeIn({ visit, run }: Pick<RunPageProps, 'visit' | 'run'>) {
+export function MadeInRunLink({ visit, run }: Pick<RunPageProps, 'visit' | 'run'>) {
   return (
     <p>
       <a href={visit.to(`/runs/${run.run}`)}>{visit.words.custody.runs.run.madeIn}</a>
@@ -48,7 +55,8 @@ function RunSide({ side, ...seen }: RunPageProps & { readonly side: 'inputs' | '
   ];
   const proposed = recipe
     ? sumLinesByMaterial(recipe[side]).map(
-        ({ material }) => `${materialName(seen, material)} ${visit.amount(proposedMass(recipe, run, side, material))}`,
+        ({ material }) =>
+          `${materialName(seen, material)} ${visit.formatQuantity(massExpectedByRecipe(recipe, run, side, material))}`,
       )
     : [];
   return (
@@ -60,7 +68,7 @@ function RunSide({ side, ...seen }: RunPageProps & { readonly side: 'inputs' | '
             <tr>
               <th scope="row">
                 <b>{materialName(seen, line.material)}</b>{' '}
-                <a href={visit.to(`/lots/${line.lot}`)}>{lotNumber(visit, line.lot)}</a>
+                <a href={visit.to(`/lots/${line.lot}`)}>{formatRunLotName(visit, line.lot)}</a>
               </th>
               <td class="n">{formatLineAmount(visit, line)}</td>
             </tr>
@@ -85,7 +93,7 @@ function WaitingCorrection({ waiting, ...seen }: RunPageProps & { readonly waiti
     run: { losses },
   } = visit.words.custody.runs;
   const corrected = [...waiting.inputs, ...waiting.outputs];
-  const named = (all: readonly Loss[]) =>
+  const formatLosses = (all: readonly Loss[]) =>
     all.map(({ name, mass }) => `${name} ${formatExactQuantity(visit, mass)}`).join(', ') || '–';
   const changes = [
     ...[...run.inputs, ...run.outputs].map((line, n) => [
@@ -93,7 +101,7 @@ function WaitingCorrection({ waiting, ...seen }: RunPageProps & { readonly waiti
       formatLineAmount(visit, line),
       formatLineAmount(visit, corrected[n] ?? line),
     ]),
-    [losses, named(run.losses), named(waiting.losses)],
+    [losses, formatLosses(run.losses), formatLosses(waiting.losses)],
   ].filter(([, before, after]) => before !== after);
   const [path, isSecond] = [`/runs/${run.run}/corrections/${waiting.correction}`, mayConfirmRun(visit, run)];
   const mayDrop = isSecond || (!visit.isPast && waiting.by === visit.viewer.person);
@@ -122,7 +130,7 @@ function WaitingCorrection({ waiting, ...seen }: RunPageProps & { readonly waiti
   );
 }
 
-function Review({ visit, run }: RunPageProps) {
+function ReviewRunForm({ visit, run }: RunPageProps) {
   const { run: words, fields } = visit.words.custody.runs;
   return (
     <PostForm action={`/runs/${run.run}/review`} class="yours deed">
@@ -135,7 +143,7 @@ function Review({ visit, run }: RunPageProps) {
   );
 }
 
-function KeepAsRecipe({ visit, run }: RunPageProps) {
+function SaveAsRecipeForm({ visit, run }: RunPageProps) {
   const { recipes: words, fields } = visit.words.custody.runs;
   return (
     <section class="fold">
@@ -164,7 +172,7 @@ function KeepAsRecipe({ visit, run }: RunPageProps) {
   );
 }
 
-function History({ visit, run: { run }, tables }: RunPageProps) {
+function RunHistory({ visit, run: { run }, tables }: RunPageProps) {
   const { acts, run: words } = visit.words.custody.runs;
   return (
     <Section title={words.history}>
@@ -214,8 +222,8 @@ export function RunPage(seen: RunPageProps) {
       )}
       {refusal}
       {waiting && <WaitingCorrection {...seen} waiting={waiting} />}
-      {!waiting && state === 'unusual' && mayConfirmRun(visit, run) && <Review {...seen} />}
-      {!waiting && stands && mayMove(visit, facility) && (
+      {!waiting && state === 'unusual' && mayConfirmRun(visit, run) && <ReviewRunForm {...seen} />}
+      {!waiting && stands && mayMoveMaterialFor(visit, facility) && (
         <p class="acts">
           <ButtonLink variant="secondary" href={`/runs/${run.run}/corrections/new`}>
             {correction.title}
@@ -230,8 +238,8 @@ export function RunPage(seen: RunPageProps) {
           </div>
         )}
         <div>
-          <History {...seen} />
-          {stands && mayEditRecipes(visit, facility) && <KeepAsRecipe {...seen} />}
+          <RunHistory {...seen} />
+          {stands && mayEditRecipes(visit, facility) && <SaveAsRecipeForm {...seen} />}
         </div>
       </div>
     </>

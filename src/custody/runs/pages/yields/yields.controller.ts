@@ -1,9 +1,10 @@
-// Routes for yields: all the shares, and the account of each district or purpose.
+// Routes for yields (the intake that allocation clauses divide up): an overview of all shares, and the account of each
+// district or purpose.
 import { Controller } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
 import { OfferCustody } from '#custody/lots/lot.commands.ts';
 import { materialCustodyView } from '#custody';
-import { deliveriesTo, yieldShares, type YieldsQuery } from '../../yields/yields.queries.ts';
+import { listDeliveriesTo, listYieldShares, type YieldsQuery } from '../../yields/yields.queries.ts';
 import { Acting, Command, ForLinkedPersons, notFound, Views, type Html, type SeeOther } from '#http';
 import { isUuid } from '#kernel';
 import { IsText } from '#validation';
@@ -42,7 +43,7 @@ export class YieldPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const main = YieldsPage({
       visit,
-      shares: await yieldShares(this.yieldsQuery(visit)),
+      shares: await listYieldShares(this.yieldsQuery(visit)),
       custody: await visit.read(materialCustodyView),
     });
     return this.pages.show(visit, { title: visit.words.custody.runs.yields.title, section: 'materials', main });
@@ -51,8 +52,8 @@ export class YieldPages {
   @Page(':account')
   async account(@Visiting() visit: Visit): Promise<Html> {
     const account = visit.params['account'] ?? '';
-    const shares = (await yieldShares(this.yieldsQuery(visit))).filter((share) => share.account === account);
-    const deliveries = await deliveriesTo(this.yieldsQuery(visit), account, {
+    const shares = (await listYieldShares(this.yieldsQuery(visit))).filter((share) => share.account === account);
+    const deliveries = await listDeliveriesTo(this.yieldsQuery(visit), account, {
       after: visit.query['cursor'],
       limit: 20,
     });

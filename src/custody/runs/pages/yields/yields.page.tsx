@@ -5,14 +5,14 @@ import { isPositive, isUuid, massOf, quantityOf } from '#kernel';
 import type { Page } from '#runtime';
 import { AmountField } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { formatDuration, humaniseCode, shareInWords } from '#web/kit/clause.ts';
+import { formatDuration, humaniseCode, formatPercentOrFraction } from '#web/kit/clause.ts';
 import { PostForm, Select } from '#web/kit/form.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeMaterialAmount } from '#custody/lots/pages/naming.ts';
-import { mayMove } from '../permissions.ts';
-import { lotNumber } from '../refusal.tsx';
+import { mayMoveMaterialFor } from '../permissions.ts';
+import { formatRunLotName } from '../refusal.tsx';
 import { describeAmounts, MassBar, materialName, EmptyListNotice, type ProductionPageProps } from '../shared.tsx';
 
 interface YieldsPageProps extends ProductionPageProps {
@@ -30,7 +30,7 @@ interface AccountPageProps extends YieldsPageProps {
 export const accountName = (visit: Visit, account: string): string =>
   isUuid(account) ? visit.name(account) : humaniseCode(account).replace(/^./, (letter) => letter.toUpperCase());
 
-function Share({ visit, share }: { readonly visit: Visit; readonly share: YieldShare }) {
+function ShareProgress({ visit, share }: { readonly visit: Visit; readonly share: YieldShare }) {
   const words = visit.words.custody.runs.yields;
   return (
     <>
@@ -45,20 +45,20 @@ function Share({ visit, share }: { readonly visit: Visit; readonly share: YieldS
         {(['delivered', 'claimed', 'left'] as const).map((part) => (
           <div>
             <dt>{words[part]}</dt>
-            <dd>{visit.amount(share[part])}</dd>
+            <dd>{visit.formatQuantity(share[part])}</dd>
           </div>
         ))}
         <div>
-          <dt>{words.due({ fraction: shareInWords(visit, share.share) })}</dt>
-          <dd>{visit.amount(share.due)}</dd>
+          <dt>{words.due({ fraction: formatPercentOrFraction(visit, share.share) })}</dt>
+          <dd>{visit.formatQuantity(share.due)}</dd>
         </div>
       </dl>
     </>
   );
 }
 
-/** Shows the materials and total amount that an allocation clause shares out. */
-function Pool({
+/** Shows the materials that an allocation clause divides among recipients, and their total amount. */
+function AllocationPoolHeading({
   share: { materials, yielded, days, protocol, title },
   ...seen
 }: ProductionPageProps & { readonly share: YieldShare }) {
@@ -70,7 +70,7 @@ function Pool({
         {materials === 'all' ? words.everything : visit.say.list(materials.map((code) => materialName(seen, code)))}
       </h2>
       <p class="soft">
-        {words.pool({ mass: visit.amount(yielded), period: formatDuration(visit, { days }) })}{' '}
+        {words.pool({ mass: visit.formatQuantity(yielded), period: formatDuration(visit, { days }) })}{' '}
         <a href={visit.to(`/protocols/${protocol}`)}>{title}</a>
       </p>
     </>
@@ -80,7 +80,7 @@ function Pool({
 export function YieldsPage(seen: YieldsPageProps) {
   const { visit, shares } = seen;
   const words = visit.words.custody.runs.yields;
-  const sameClause = ({ protocol, clause }: YieldShare) =>
+  const sharesUnderSameClause = ({ protocol, clause }: YieldShare) =>
     shares.filter((share) => share.protocol === protocol && share.clause === clause);
   return (
     <>
@@ -94,16 +94,16 @@ export function YieldsPage(seen: YieldsPageProps) {
         </p>
       )}
       {shares
-        .filter((share) => sameClause(share)[0] === share)
+        .filter((share) => sharesUnderSameClause(share)[0] === share)
         .map((first) => (
           <section class="lead yield-shares">
-            <Pool {...seen} share={first} />
-            {sameClause(first).map((share) => (
+            <AllocationPoolHeading {...seen} share={first} />
+            {sharesUnderSameClause(first).map((share) => (
               <>
                 <h3>
                   <a href={visit.to(`/yields/${share.account}`)}>{accountName(visit, share.account)}</a>
                 </h3>
-                <Share visit={visit} share={share} />
+                <ShareProgress visit={visit} share={share} />
               </>
             ))}
           </section>
@@ -112,8 +112,8 @@ export function YieldsPage(seen: YieldsPageProps) {
   );
 }
 
-/** The community's lots that could be used to deliver the rest of a share. */
-function availableLots({ visit, custody, shares }: AccountPageProps): LotRow[] {
+/** The community's lots that could be used to deliver what this account has not yet received of its allocation. */
+function listDeliverableLots({ visit, custody, shares }: AccountPageProps): LotRow[] {
   if (!visit.viewer.member || !visit.community) return [];
   const owner = visit.community.community;
   const open = shares.filter(({ left }) => isPositive(left)).map(({ materials }) => materials);
@@ -128,9 +128,12 @@ function availableLots({ visit, custody, shares }: AccountPageProps): LotRow[] {
 function ClaimForm(seen: AccountPageProps) {
   const { visit, custody, account } = seen;
   const { yields: words, fields } = visit.words.custody.runs;
-  const lots = availableLots(seen);
-  const inHand = lots.filter(({ owner, custodian }) => mayMove(visit, owner) && mayMove(visit, custodian));
-  const label = (lot: LotRow) => `${describeMaterialAmount(visit, custody, lot)}, ${lotNumber(visit, lot.key)}`;
+  const lots = listDeliverableLots(seen);
+  const inHand = lots.filter(
+    ({ owner, custodian }) => mayMoveMaterialFor(visit, owner) && mayMoveMaterialFor(visit, custodian),
+  );
+  const formatLotOption = (lot: LotRow) =>
+    `${describeMaterialAmount(visit, custody, lot)}, ${formatRunLotName(visit, lot.key)}`;
   if (lots.length === 0) return null;
   return inHand.length === 0 ? (
     <Section title={words.available}>
@@ -138,7 +141,7 @@ function ClaimForm(seen: AccountPageProps) {
       <ul class="news">
         {lots.map((lot) => (
           <li>
-            <a href={visit.to(`/lots/${lot.key}`)}>{label(lot)}</a>
+            <a href={visit.to(`/lots/${lot.key}`)}>{formatLotOption(lot)}</a>
             <span>{visit.name(lot.custodian)}</span>
           </li>
         ))}
@@ -147,7 +150,12 @@ function ClaimForm(seen: AccountPageProps) {
   ) : (
     <Section title={words.claim}>
       <PostForm action={`/yields/${account}/claims`}>
-        <Select visit={visit} name="lot" label={fields.lot} options={inHand.map((lot) => [lot.key, label(lot)])} />
+        <Select
+          visit={visit}
+          name="lot"
+          label={fields.lot}
+          options={inHand.map((lot) => [lot.key, formatLotOption(lot)])}
+        />
         <AmountField visit={visit} name="amount" label={fields.amount} unit="KGM" required />
         {isUuid(account) ? (
           <input type="hidden" name="to" value={account} />
@@ -183,8 +191,8 @@ export function AccountPage(seen: AccountPageProps) {
       {shares.length === 0 && <EmptyListNotice visit={visit} text={words.noShare} />}
       {shares.map((share) => (
         <section class="lead">
-          <Pool {...seen} share={share} />
-          <Share visit={visit} share={share} />
+          <AllocationPoolHeading {...seen} share={share} />
+          <ShareProgress visit={visit} share={share} />
         </section>
       ))}
       <div class="two">

@@ -9,7 +9,7 @@ export interface BatchOnPage {
   readonly agreed?: {
     readonly officers: readonly string[];
     readonly papers: number;
-    /** null in a secret vote. */
+    /** The number of papers for each choice. Null in a secret vote. */
     readonly counted: readonly PaperCount[] | null;
     readonly invalid: number;
     readonly drawn: number;
@@ -22,7 +22,7 @@ export interface BatchOnPage {
   readonly scan?: string;
 }
 
-export async function batchesOf(visit: Visit, { row, station }: AtStation): Promise<BatchOnPage[]> {
+export async function loadStationBatches(visit: Visit, { row, station }: AtStation): Promise<BatchOnPage[]> {
   const { batch, counting } = await visit.read(pollingView);
   const defence = await visit.read(defenceLogView);
   const vote = currentVoteKey(row);
@@ -42,7 +42,10 @@ export async function batchesOf(visit: Visit, { row, station }: AtStation): Prom
   return [...batches.values()].toSorted((a, b) => a.code.localeCompare(b.code, 'en', { numeric: true }));
 }
 
-/** Batches are numbered, so that two officers who start on the same bundle give it the same code. */
+/**
+ * The lowest batch number not yet in use. Numbering the batches ensures that two officers who start on the same bundle
+ * give it the same code.
+ */
 export function nextBatchCode(batches: readonly BatchOnPage[]): string {
   const taken = new Set(batches.map(({ code }) => code));
   let number = 1;
@@ -51,8 +54,8 @@ export function nextBatchCode(batches: readonly BatchOnPage[]): string {
 }
 
 /**
- * Whether another officer has already provided the scan. Two counts match only if they name the same scan, so the
- * second officer reuses it.
+ * Whether another officer has already provided the scan of this batch. Two counts match only if they refer to the same
+ * scan, so the second officer reuses the first one's.
  */
-export const isScanSettled = ({ viewer }: Visit, { enteredBy }: BatchOnPage): boolean =>
+export const hasOtherOfficersScan = ({ viewer }: Visit, { enteredBy }: BatchOnPage): boolean =>
   enteredBy.some((officer) => officer !== viewer.person);

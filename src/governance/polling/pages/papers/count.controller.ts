@@ -11,7 +11,7 @@ import {
   ForLinkedPersons,
   SeeOther,
   SentFile,
-  takeForm,
+  applyFormToRequest,
   submittedFieldsOf,
   type FileContent,
   type Html,
@@ -22,7 +22,7 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { batchesOf, isScanSettled, type BatchOnPage } from './batches.ts';
+import { loadStationBatches, hasOtherOfficersScan, type BatchOnPage } from './batches.ts';
 import { electionOf } from './choices.ts';
 import { parsePaperCount, countPiles } from './count.form.ts';
 import { BatchCountPage, MORE_PILES } from './count.page.tsx';
@@ -39,12 +39,15 @@ async function loadBatch(visit: Visit) {
   const at = await loadStationSubject(visit);
   if (!at.station.isMine) throw pollingRejections.NotAnOfficer();
   const { batch: code = '' } = visit.params;
-  const batch: BatchOnPage = (await batchesOf(visit, at)).find((one) => one.code === code) ?? { code, enteredBy: [] };
+  const batch: BatchOnPage = (await loadStationBatches(visit, at)).find((one) => one.code === code) ?? {
+    code,
+    enteredBy: [],
+  };
   return { at, batch, isCorrection: visit.path.endsWith(`/batches/${code}/correction`) };
 }
 
-/** Returns undefined for the empty file that a browser sends when none was chosen. */
-async function hashOf({ content }: FileContent): Promise<string | undefined> {
+/** The SHA-256 of an uploaded file. Returns undefined for the empty file that a browser sends when none was chosen. */
+async function hashUploadedFile({ content }: FileContent): Promise<string | undefined> {
   const hash = createHash('sha256');
   let size = 0;
   for await (const chunk of content as AsyncIterable<Buffer>) {
@@ -64,12 +67,12 @@ export class BatchPages {
 
   @Page('')
   count(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    return this.show(visit);
+    return this.showCountForm(visit);
   }
 
   @Page('correction')
   correction(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    return this.show(visit);
+    return this.showCountForm(visit);
   }
 
   @FileForm('', 'count')
@@ -80,7 +83,7 @@ export class BatchPages {
     @SentFile() file: FileContent | undefined,
     @Acting() acting: Acting,
   ) {
-    return this.submit(visit, request, file, acting);
+    return this.submitCount(visit, request, file, acting);
   }
 
   @FileForm('correction', 'correction')
@@ -91,14 +94,18 @@ export class BatchPages {
     @SentFile() file: FileContent | undefined,
     @Acting() acting: Acting,
   ) {
-    return this.submit(visit, request, file, acting);
+    return this.submitCount(visit, request, file, acting);
   }
 
-  private async show(visit: Visit, sent: TypedValues | undefined = visit.refused?.typed): Promise<Html | SeeOther> {
+  private async showCountForm(
+    visit: Visit,
+    sent: TypedValues | undefined = visit.refused?.typed,
+  ): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to((await loadStationSubject(visit)).href));
     const { at, batch, isCorrection } = await loadBatch(visit);
-    // A submitted form is always shown again rather than redirected, so that nothing typed is lost.
+    // Redirect if the batch cannot be counted or corrected now. Never redirect a submitted form, because the typed
+    // figures would be lost.
     if (!sent && (pollingPhaseOf(at.row) !== 'counting' || isCorrection !== (batch.agreed !== undefined)))
       return new SeeOther(at.href);
     const typed = sent ?? new Map<string, string>();
@@ -111,15 +118,15 @@ export class BatchPages {
     });
   }
 
-  private async submit(visit: Visit, request: FastifyRequest, file: FileContent | undefined, acting: Acting) {
+  private async submitCount(visit: Visit, request: FastifyRequest, file: FileContent | undefined, acting: Acting) {
     const { at, batch, isCorrection } = await loadBatch(visit);
     const uploaded =
-      file && (at.row.privacy === 'secret' ? await hashOf(file) : await this.storeScan(file, acting, visit));
+      file && (at.row.privacy === 'secret' ? await hashUploadedFile(file) : await this.storeScan(file, acting, visit));
     // Keep the scan's hash in the form, so that the officer need not upload it again if the form is refused.
-    if (uploaded) takeForm(request, [...submittedFieldsOf(request), ['scan', uploaded]]);
+    if (uploaded) applyFormToRequest(request, [...submittedFieldsOf(request), ['scan', uploaded]]);
     const typed = new Map(submittedFieldsOf(request).filter(([name, value]) => name !== 'scan' || value !== ''));
-    if (typed.has(MORE_PILES)) return this.show(visit, typed);
-    const scan = isScanSettled(visit, batch) ? batch.scan : (typed.get('scan') ?? batch.scan);
+    if (typed.has(MORE_PILES)) return this.showCountForm(visit, typed);
+    const scan = hasOtherOfficersScan(visit, batch) ? batch.scan : (typed.get('scan') ?? batch.scan);
     const body = { ...visit.params, ...parsePaperCount(visit, typed, electionOf(at.row)), scan };
     const command = isCorrection
       ? await asCorrection.transform({ ...body, reason: typed.get('reason') || undefined }, { type: 'custom' })
@@ -129,8 +136,9 @@ export class BatchPages {
 
   private async storeScan(file: FileContent, acting: Acting, { viewer }: Visit): Promise<string | undefined> {
     try {
-      return (await this.evidence.file(file, { ...acting, commandId: derivedId(acting.commandId, 'scan') }, viewer))
-        .hash;
+      return (
+        await this.evidence.fileEvidence(file, { ...acting, commandId: derivedId(acting.commandId, 'scan') }, viewer)
+      ).hash;
     } catch (error) {
       if (error instanceof Rejection && error.name === 'EvidenceEmpty') return undefined;
       throw error;

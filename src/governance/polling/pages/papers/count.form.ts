@@ -9,20 +9,20 @@ import { markableOptionsOf, choicesWithoutOption } from './choices.ts';
 
 const MAX_PAPERS = 1_000_000;
 
-export const choiceField = (choice: string): string => `papers.${choice}`;
-export const pileField = (pile: number): string => `pile.${pile}.papers`;
-export const optionField = (pile: number, option: string): string => `pile.${pile}.options.${option}`;
+export const choiceFieldName = (choice: string): string => `papers.${choice}`;
+export const pileFieldName = (pile: number): string => `pile.${pile}.papers`;
+export const optionFieldName = (pile: number, option: string): string => `pile.${pile}.options.${option}`;
 
 /** How many piles the form had when it was sent. */
 export function countPiles(typed: TypedValues): number {
   let piles = 0;
-  while (typed.has(pileField(piles))) piles += 1;
+  while (typed.has(pileFieldName(piles))) piles += 1;
   return piles;
 }
 
 function choiceOfPile(typed: TypedValues, election: ChooseOne, pile: number): string | undefined {
   const marked = markableOptionsOf(election).flatMap((option) => {
-    const value = typed.get(optionField(pile, option));
+    const value = typed.get(optionFieldName(pile, option));
     return value ? [[option, value] as const] : [];
   });
   if (marked.length === 0) return undefined;
@@ -35,12 +35,12 @@ function choiceOfPile(typed: TypedValues, election: ChooseOne, pile: number): st
 }
 
 /**
- * An empty field counts as zero.
+ * Parses the numbers of papers that an officer typed into the count form. An empty field counts as zero.
  * @throws Rejection MalformedRequest, naming every invalid field
  */
 export function parsePaperCount({ say }: Visit, typed: TypedValues, election: ChooseOne | undefined) {
   const problems: PropertyProblem[] = [];
-  const note = (property: string, code: string, limit?: number) =>
+  const addProblem = (property: string, code: string, limit?: number) =>
     problems.push({
       property,
       problem: limit === undefined ? code : `at most ${limit}`,
@@ -48,24 +48,26 @@ export function parsePaperCount({ say }: Visit, typed: TypedValues, election: Ch
       [CONSTRAINT]: limitConstraint(code, limit),
     });
 
-  function numberIn(field: string): number {
+  function parseNumberField(field: string): number {
     const text = typed.get(field)?.trim() || '0';
     const number = Number(parseAmount(text, say.language));
-    if (!Number.isInteger(number) || number < 0) note(field, 'isInt');
-    else if (number > MAX_PAPERS) note(field, 'max', MAX_PAPERS);
+    if (!Number.isInteger(number) || number < 0) addProblem(field, 'isInt');
+    else if (number > MAX_PAPERS) addProblem(field, 'max', MAX_PAPERS);
     else return number;
     return 0;
   }
 
-  const counted = new Map(choicesWithoutOption(election).map((choice) => [choice, numberIn(choiceField(choice))]));
-  for (let pile = 0; election && typed.has(pileField(pile)); pile += 1) {
-    const [choice, papers] = [choiceOfPile(typed, election, pile), numberIn(pileField(pile))];
+  const counted = new Map(
+    choicesWithoutOption(election).map((choice) => [choice, parseNumberField(choiceFieldName(choice))]),
+  );
+  for (let pile = 0; election && typed.has(pileFieldName(pile)); pile += 1) {
+    const [choice, papers] = [choiceOfPile(typed, election, pile), parseNumberField(pileFieldName(pile))];
     if (choice === undefined) {
-      if (papers > 0) note(`pile.${pile}`, 'missing');
-    } else if (!typed.get(pileField(pile))?.trim()) note(pileField(pile), 'missing');
+      if (papers > 0) addProblem(`pile.${pile}`, 'missing');
+    } else if (!typed.get(pileFieldName(pile))?.trim()) addProblem(pileFieldName(pile), 'missing');
     else counted.set(choice, (counted.get(choice) ?? 0) + papers);
   }
-  const [invalid, drawn] = [numberIn('invalid'), numberIn('drawn')];
+  const [invalid, drawn] = [parseNumberField('invalid'), parseNumberField('drawn')];
   if (problems.length > 0) throw edgeRejections.MalformedRequest({ problems });
   const papers: PaperCount[] = [...counted].flatMap(([choice, many]) => (many > 0 ? [{ choice, papers: many }] : []));
   return { papers, invalid, drawn };

@@ -5,9 +5,9 @@ import { FileField } from '#web/kit/file.tsx';
 import { Checkbox, Field, FieldGroup, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { SubpageHeading } from '../heading.tsx';
-import { isScanSettled, type BatchOnPage } from './batches.ts';
+import { hasOtherOfficersScan, type BatchOnPage } from './batches.ts';
 import { describePaperChoice, electionOf, markableOptionsOf, choicesWithoutOption } from './choices.ts';
-import { choiceField, optionField, pileField } from './count.form.ts';
+import { choiceFieldName, optionFieldName, pileFieldName } from './count.form.ts';
 import type { AtStation } from './station.ts';
 
 /** The name of the button that asks for more piles. */
@@ -32,7 +32,12 @@ const PaperCountField = ({
   <Field {...field} value={typed.get(field.name)} inputMode="numeric" autocomplete="off" />
 );
 
-function Pile({ visit, typed, election, pile }: Filled & { readonly election: ChooseOne; readonly pile: number }) {
+function PileFields({
+  visit,
+  typed,
+  election,
+  pile,
+}: Filled & { readonly election: ChooseOne; readonly pile: number }) {
   const { count } = visit.words.polling;
   const options = markableOptionsOf(election);
   const places = [['', '–'] as const, ...options.map((_, i) => [String(i + 1), String(i + 1)] as const)];
@@ -45,7 +50,11 @@ function Pile({ visit, typed, election, pile }: Filled & { readonly election: Ch
         hint={count.pileHint[election.method]}
       >
         {options.map((option) => {
-          const field = { visit, name: optionField(pile, option), label: describePaperChoice(visit, election, option) };
+          const field = {
+            visit,
+            name: optionFieldName(pile, option),
+            label: describePaperChoice(visit, election, option),
+          };
           return election.method === 'approval' ? (
             <Checkbox {...field} checked={typed.has(field.name)} />
           ) : (
@@ -53,7 +62,7 @@ function Pile({ visit, typed, election, pile }: Filled & { readonly election: Ch
           );
         })}
       </FieldGroup>
-      <PaperCountField visit={visit} typed={typed} name={pileField(pile)} label={count.inPile} />
+      <PaperCountField visit={visit} typed={typed} name={pileFieldName(pile)} label={count.inPile} />
     </section>
   );
 }
@@ -61,7 +70,7 @@ function Pile({ visit, typed, election, pile }: Filled & { readonly election: Ch
 /** The file field must come last, because the server does not read fields that follow a file. */
 function ScanField({ visit, typed, at, batch }: Props) {
   const { count } = visit.words.polling;
-  if (isScanSettled(visit, batch)) return <p class="soft rest">{count.scanSettled}</p>;
+  if (hasOtherOfficersScan(visit, batch)) return <p class="soft rest">{count.scanSettled}</p>;
   const kept = typed.get('scan');
   const isNeeded = (kept ?? batch.scan) === undefined;
   // The scan of a secret vote is only hashed, so it can have any size.
@@ -81,13 +90,13 @@ export function BatchCountPage(props: Props) {
   const { count } = visit.words.polling;
   const election = electionOf(at.row);
   const plain = choicesWithoutOption(election).map(
-    (choice) => [choiceField(choice), describePaperChoice(visit, election, choice)] as const,
+    (choice) => [choiceFieldName(choice), describePaperChoice(visit, election, choice)] as const,
   );
   const piles = Array.from({ length: election ? props.piles : 0 }, (_, pile) => pile);
   const labels = Object.fromEntries([
     ...plain,
     ...piles.flatMap((pile) =>
-      [`pile.${pile}`, pileField(pile)].map((name) => [name, count.pile({ number: pile + 1 })] as const),
+      [`pile.${pile}`, pileFieldName(pile)].map((name) => [name, count.pile({ number: pile + 1 })] as const),
     ),
     ...(['invalid', 'drawn', 'reason', 'scan'] as const).map((name) => [name, count[name]] as const),
   ]);
@@ -104,7 +113,7 @@ export function BatchCountPage(props: Props) {
       <PostForm action={visit.path} enctype="multipart/form-data">
         <ErrorSummary visit={visit} labels={labels} />
         <div class="figures">
-          {election && piles.map((pile) => <Pile visit={visit} typed={typed} election={election} pile={pile} />)}
+          {election && piles.map((pile) => <PileFields visit={visit} typed={typed} election={election} pile={pile} />)}
           {election && (
             <button class="btn line" name={MORE_PILES} value="yes" formnovalidate>
               {count.morePiles}

@@ -3,7 +3,7 @@ import { ActionButton } from '#web/kit/action-button.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { PeopleSearchForm } from '../find.tsx';
+import { PeopleSearchForm } from '../people-search.tsx';
 import { MAX_VOTERS_FOUND, type Desk, type Voter } from './desk.ts';
 
 interface Props {
@@ -18,7 +18,7 @@ function describeVoterState(visit: Visit, { state }: Voter): string | undefined 
     case 'expected':
       return undefined;
     case 'marked':
-      return desk.markedAt({ when: visit.when(state.at) });
+      return desk.markedAt({ when: visit.formatDayAndTime(state.at) });
     case 'elsewhere':
       return desk.elsewhere({ station: state.station });
     case 'stated':
@@ -60,7 +60,7 @@ function VoterActions({ visit, href, voter: { id, state } }: Props & { readonly 
   );
 }
 
-const Voters = ({ visit, href, voters }: Props & { readonly voters: readonly Voter[] }) => (
+const DeskVoterList = ({ visit, href, voters }: Props & { readonly voters: readonly Voter[] }) => (
   <ul class="news roster">
     {voters.map((voter) => (
       <li>
@@ -83,7 +83,7 @@ export function DeskPanel({ visit, href, desk }: Props & { readonly desk: Desk }
       {toConfirm.length > 0 && (
         <Section class="yours" title={words.toConfirm}>
           <p>{words.confirmHint}</p>
-          <Voters visit={visit} href={href} voters={toConfirm} />
+          <DeskVoterList visit={visit} href={href} voters={toConfirm} />
         </Section>
       )}
       <section>
@@ -94,12 +94,12 @@ export function DeskPanel({ visit, href, desk }: Props & { readonly desk: Desk }
           most={search === '' ? Infinity : MAX_VOTERS_FOUND}
         />
         {hasNamesakes && <p>{words.namesakes}</p>}
-        <Voters visit={visit} href={href} voters={found} />
+        <DeskVoterList visit={visit} href={href} voters={found} />
         <p class="soft small">{words.replaces}</p>
       </section>
       {search === '' && latest.length > 0 && (
         <Section title={words.latest}>
-          <Voters visit={visit} href={href} voters={latest} />
+          <DeskVoterList visit={visit} href={href} voters={latest} />
         </Section>
       )}
     </>

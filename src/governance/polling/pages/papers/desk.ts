@@ -21,8 +21,8 @@ import type { Visit } from '#web/visit.ts';
 import type { AtStation } from './station.ts';
 
 /**
- * The maximum number of search results; more would not help at the desk. A community smaller than this is listed in
- * full.
+ * The maximum number of search results, since a longer list would not help an officer at the desk. If the community has
+ * fewer members than this, the desk lists them all without a search.
  */
 export const MAX_VOTERS_FOUND = 20;
 const RECENT_MARKS_SHOWN = 5;
@@ -41,7 +41,10 @@ export interface Voter {
 
 export interface Desk {
   readonly search: string;
-  /** The search results. Without a search, the reader's own unconfirmed marks come first. */
+  /**
+   * The search results. If nothing was searched for, the list starts with the voters whom the reader has marked and no
+   * other officer has confirmed.
+   */
   readonly found: readonly Voter[];
   /** Marks made by another officer, for the reader to confirm. */
   readonly toConfirm: readonly Voter[];
@@ -63,7 +66,7 @@ export async function loadOfficerDesk(
   const vote = currentVoteKey(row);
   const here = { vote, station: station.code };
 
-  function stateOf(id: string): VoterState {
+  function voterStateOf(id: string): VoterState {
     const [mark, stated] = [onPaper.get(ballotKey(vote, id)), polling.statedMark.get(ballotKey(vote, id))];
     if (mark && mark.station !== station.code)
       return { is: 'elsewhere', station: polling.station.get(stationKey(vote, mark.station))?.name ?? mark.station };
@@ -74,7 +77,8 @@ export async function loadOfficerDesk(
     if (mark) return { is: 'marked', at: mark.markedAt };
     return { is: isOnProposalRoll(row, id, admissionsOf(people, id)) ? 'expected' : 'not-on-roll' };
   }
-  const voters = (ids: readonly string[]): Voter[] => [...new Set(ids)].map((id) => ({ id, state: stateOf(id) }));
+  const toVoters = (ids: readonly string[]): Voter[] =>
+    [...new Set(ids)].map((id) => ({ id, state: voterStateOf(id) }));
 
   const search = searchQueryOf(visit);
   const byNumber = search === '' ? [] : findByMemberNumber(people, registerKey, search);
@@ -93,8 +97,8 @@ export async function loadOfficerDesk(
   const others = found.filter((id) => !toConfirm.includes(id) && !latest.includes(id));
   return {
     search,
-    found: voters(search === '' ? [...own, ...others] : found),
-    toConfirm: voters(toConfirm),
-    latest: voters(latest),
+    found: toVoters(search === '' ? [...own, ...others] : found),
+    toConfirm: toVoters(toConfirm),
+    latest: toVoters(latest),
   };
 }

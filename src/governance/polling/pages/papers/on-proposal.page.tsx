@@ -1,19 +1,19 @@
-// On a proposal's page: its polling stations.
+// The section of a proposal's page that lists its polling stations.
 import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { pollingPhaseOf, proposedStationsOf, stationsOf, stationsPath, takesNewStations } from './station.ts';
+import { pollingPhaseOf, loadProposedStations, loadStations, stationsPath, takesNewStations } from './station.ts';
 import { describePollingPhase, StationActions, StationList } from './stations.page.tsx';
 
 export async function renderStationsSection(visit: Visit, row: ProposalRow) {
   if (row.frozenAt === null || row.meeting !== null) return null;
   const words = visit.words.polling.stations;
-  const stations = await stationsOf(visit, row);
+  const stations = await loadStations(visit, row);
   const isMember = maySee(visit.viewer, ['community']);
   const isWanted = isMember && (takesNewStations(row) || pollingPhaseOf(row) === 'counting');
   if (stations.length === 0 && !isWanted) return null;
-  const isWaiting = (await proposedStationsOf(visit, row)).length > 0;
+  const isWaiting = (await loadProposedStations(visit, row)).length > 0;
   return (
     <Section class="procedure" title={words.title}>
       {stations.length > 0 && pollingPhaseOf(row) === 'counting' && <p>{describePollingPhase(visit, row)}</p>}

@@ -1,4 +1,4 @@
-// Forms on which stewards name a polling station's officers, and an officer or steward ends the count.
+// The forms on which stewards appoint a polling station's officers, and the form that ends the count of paper ballots.
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsUUID } from 'class-validator';
 import { CloseCanvass, OpenStation } from '../../polling.commands.ts';
 import { isAboutViewer, type ProposalRow } from '#governance';
@@ -12,7 +12,7 @@ import { findPeople } from '#web/kit/members.ts';
 import { stationsPath, loadStationSubject } from './station.ts';
 
 /** Members who can sign in, except the reader, arbiters, the proposer and anybody the proposal is about. */
-const possibleOfficers = (visit: Visit, search: string | undefined, { row }: { readonly row: ProposalRow }) =>
+const findEligibleOfficers = (visit: Visit, search: string | undefined, { row }: { readonly row: ProposalRow }) =>
   findPeople(
     visit,
     search,
@@ -50,7 +50,7 @@ export const newStationForm = commandForm(NewStation, {
   section: 'decisions',
   subject: loadProposalSubject,
   text: (words) => words.polling.stations.add,
-  pickers: { officers: possibleOfficers },
+  pickers: { officers: findEligibleOfficers },
   sample: () => ({ name: '-', officers: [] }),
   sends: (filled) => Object.assign(new OpenStation(), filled, { station: stationCodeOf(filled.name) }),
   next: ({ proposal }) => stationsPath(proposal),
@@ -61,7 +61,7 @@ export const officersForm = commandForm(OpenStation, {
   section: 'decisions',
   subject: loadStationSubject,
   text: ({ polling: { stations } }) => ({ ...stations.add, title: stations.change }),
-  pickers: { officers: possibleOfficers },
+  pickers: { officers: findEligibleOfficers },
   saved: ({ station: { name, officers } }) => ({ name, officers }),
   next: ({ proposal }) => stationsPath(proposal),
 });

@@ -12,7 +12,7 @@ import { describePaperChoice, electionOf } from './choices.ts';
 import { DeskPanel } from './desk.page.tsx';
 import type { Desk } from './desk.ts';
 import { batchPath, pollingPhaseOf, type AtStation, type StationOnPage } from './station.ts';
-import { namesOf, describePollingPhase, describeStationProgress, StationActions } from './stations.page.tsx';
+import { formatNameList, describePollingPhase, describeStationProgress, StationActions } from './stations.page.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -47,13 +47,13 @@ function BatchFigures({ visit, at, batch: { agreed, scanFile, enteredBy } }: Bat
         </tbody>
       </table>
       <p class="soft">
-        {maySee(viewer, ['community']) && batches.agreedBy({ names: namesOf(visit, officers) })}{' '}
+        {maySee(viewer, ['community']) && batches.agreedBy({ names: formatNameList(visit, officers) })}{' '}
         {counted === null && batches.secret}{' '}
         {hasScan && <EvidenceLink visit={visit} file={scanFile} text={batches.scan} />}
       </p>
       {corrections.map(({ at: when, reasons }) => (
         <UserText class="soft">
-          {batches.corrected({ when: visit.when(when) })}{' '}
+          {batches.corrected({ when: visit.formatDayAndTime(when) })}{' '}
           {[...new Set(reasons)].map((text) => words.people.said({ text })).join(' ')}
         </UserText>
       ))}
@@ -61,14 +61,14 @@ function BatchFigures({ visit, at, batch: { agreed, scanFile, enteredBy } }: Bat
   );
 }
 
-function Batch({ visit, at, batch }: BatchProps) {
+function BatchSection({ visit, at, batch }: BatchProps) {
   const { batches: words, count } = visit.words.polling;
   const { code, agreed, enteredBy } = batch;
   const href = batchPath(at.row.key, at.station.code, code);
   const hasEntered = enteredBy.includes(visit.viewer.person ?? '');
   const isWaiting = isCounting(at) && enteredBy.length > 0;
   const isMyTurn = isWaiting && (enteredBy.length > 1 || !hasEntered);
-  const names = namesOf(visit, enteredBy);
+  const names = formatNameList(visit, enteredBy);
   const byOne = hasEntered ? words.enteredByYou : (agreed ? words.correctedBy : words.enteredBy)({ name: names });
   const enter = hasEntered ? words.countAgain : words.count;
   return (
@@ -86,7 +86,7 @@ function Batch({ visit, at, batch }: BatchProps) {
   );
 }
 
-function Batches({ visit, at, batches }: Props & { readonly batches: readonly BatchOnPage[] }) {
+function BatchList({ visit, at, batches }: Props & { readonly batches: readonly BatchOnPage[] }) {
   const words = visit.words.polling.batches;
   const { row, station } = at;
   const left = station.marked - station.papers;
@@ -96,7 +96,7 @@ function Batches({ visit, at, batches }: Props & { readonly batches: readonly Ba
       {batches
         .filter(({ agreed }) => agreed || isCounting(at))
         .map((batch) => (
-          <Batch visit={visit} at={at} batch={batch} />
+          <BatchSection visit={visit} at={at} batch={batch} />
         ))}
       {isCounting(at) && left > 0 && (
         <section>
@@ -142,11 +142,11 @@ export function StationPage({ visit, at, desk, batches, stations }: Props & Stat
       </p>
       <ErrorSummary visit={visit} />
       {desk && <DeskPanel visit={visit} href={station.href} desk={desk} />}
-      <Batches visit={visit} at={at} batches={batches} />
+      <BatchList visit={visit} at={at} batches={batches} />
       {isCounted && <StationActions visit={visit} row={row} stations={stations} />}
       {maySee(viewer, ['community']) && (
         <p class="soft rest">
-          {words.officers({ names: namesOf(visit, station.officers) })}.{' '}
+          {words.officers({ names: formatNameList(visit, station.officers) })}.{' '}
           {!station.isMine && phase !== 'over' && words.onlyOfficers}
         </p>
       )}

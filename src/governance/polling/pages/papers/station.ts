@@ -57,8 +57,11 @@ async function toStationOnPage(visit: Visit, proposal: string, row: StationRow):
   };
 }
 
-/** A meeting's tellers are also stored as a station. They are left out here, because the meeting's page shows them. */
-export async function stationsOf(visit: Visit, row: ProposalRow): Promise<StationOnPage[]> {
+/**
+ * Loads a vote's polling stations. Returns none for a vote taken at a meeting: its tellers are stored as a station, but
+ * the meeting's page shows them.
+ */
+export async function loadStations(visit: Visit, row: ProposalRow): Promise<StationOnPage[]> {
   if (row.meeting !== null) return [];
   const { station } = await visit.read(pollingView);
   return Promise.all(
@@ -69,10 +72,10 @@ export async function stationsOf(visit: Visit, row: ProposalRow): Promise<Statio
 export type ProposedStation = StationProposal & { readonly station: string };
 
 /**
- * Stations that wait for a second steward's agreement. After the polls close, only existing stations can still get new
- * officers.
+ * Loads the stations that one steward has proposed and a second has yet to agree to. After the polls close, no station
+ * can be added, so only proposals to change an existing station's officers are returned.
  */
-export async function proposedStationsOf(visit: Visit, row: ProposalRow): Promise<ProposedStation[]> {
+export async function loadProposedStations(visit: Visit, row: ProposalRow): Promise<ProposedStation[]> {
   const phase = pollingPhaseOf(row);
   if (phase === 'over' || row.meeting !== null || !maySee(visit.viewer, ['community'])) return [];
   const { proposedStation, station: opened } = await visit.read(pollingView);

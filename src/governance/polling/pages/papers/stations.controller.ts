@@ -8,14 +8,14 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { batchesOf } from './batches.ts';
+import { loadStationBatches } from './batches.ts';
 import { loadOfficerDesk } from './desk.ts';
 import { StationPage } from './station.page.tsx';
 import {
   pollingPhaseOf,
-  proposedStationsOf,
+  loadProposedStations,
   stationPath,
-  stationsOf,
+  loadStations,
   stationsPath,
   loadStationSubject,
 } from './station.ts';
@@ -33,7 +33,7 @@ export class StationPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const of = await loadProposalSubject(visit);
     const { row } = of;
-    const [stations, proposed] = await Promise.all([stationsOf(visit, row), proposedStationsOf(visit, row)]);
+    const [stations, proposed] = await Promise.all([loadStations(visit, row), loadProposedStations(visit, row)]);
     return this.pages.show(visit, {
       title: visit.words.polling.stations.title,
       section: 'decisions',
@@ -52,7 +52,7 @@ export class StationPages {
     const at = await loadStationSubject(visit);
     const isAtDesk = at.station.isMine && pollingPhaseOf(at.row) === 'voting';
     const desk = isAtDesk ? await loadOfficerDesk(visit, at, this.secrets.key(REGISTER_KEY)) : undefined;
-    const [batches, stations] = await Promise.all([batchesOf(visit, at), stationsOf(visit, at.row)]);
+    const [batches, stations] = await Promise.all([loadStationBatches(visit, at), loadStations(visit, at.row)]);
     return this.pages.show(visit, {
       title: at.title,
       section: 'decisions',

@@ -1,4 +1,4 @@
-// A vote's polling stations, and those that wait for a second steward.
+// The page that lists a vote's polling stations, including proposed ones that still need a second steward's agreement.
 import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import type { Subject } from '#web/command-form/form.page.tsx';
@@ -15,7 +15,7 @@ interface Props {
   readonly stations: readonly StationOnPage[];
 }
 
-export const namesOf = (visit: Visit, people: readonly string[]): string =>
+export const formatNameList = (visit: Visit, people: readonly string[]): string =>
   visit.say.list(people.map((one) => visit.name(one)));
 
 const isSteward = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.roles.includes('steward');
@@ -25,9 +25,9 @@ export function describePollingPhase(visit: Visit, row: ProposalRow): string {
   const { phase } = visit.words.polling.stations;
   const { opensAt, closesAt, canvassUntil } = row;
   const now = pollingPhaseOf(row);
-  if (now === 'ahead' && opensAt !== null) return phase.ahead({ when: visit.when(opensAt) });
-  if (now === 'voting' && closesAt !== null) return phase.voting({ until: visit.deadline(closesAt) });
-  if (now === 'counting' && canvassUntil !== null) return phase.counting({ until: visit.deadline(canvassUntil) });
+  if (now === 'ahead' && opensAt !== null) return phase.ahead({ when: visit.formatDayAndTime(opensAt) });
+  if (now === 'voting' && closesAt !== null) return phase.voting({ until: visit.formatDeadline(closesAt) });
+  if (now === 'counting' && canvassUntil !== null) return phase.counting({ until: visit.formatDeadline(canvassUntil) });
   return row.frozenAt === null ? phase.notCalled : phase.over;
 }
 
@@ -51,7 +51,7 @@ export function StationList({ visit, row, stations }: Props) {
         <li>
           <a href={visit.to(one.href)}>{one.name}</a>
           {maySee(visit.viewer, ['community']) && (
-            <span>{words.officers({ names: namesOf(visit, one.officers) })}</span>
+            <span>{words.officers({ names: formatNameList(visit, one.officers) })}</span>
           )}
           {pollingPhaseOf(row) !== 'ahead' && <span>{describeStationProgress(visit, row, one)}</span>}
         </li>
@@ -97,7 +97,7 @@ function ProposedStationSection({
   const mayAgree = isSteward(visit) && ![steward, ...officers].includes(visit.viewer.person ?? '');
   return (
     <Section class={mayAgree ? 'yours' : undefined} title={name}>
-      <p>{words.proposed({ steward: visit.name(steward), officers: namesOf(visit, officers) })}</p>
+      <p>{words.proposed({ steward: visit.name(steward), officers: formatNameList(visit, officers) })}</p>
       {mayAgree ? (
         <PostForm action={stationPath(row.key, station)}>
           <input type="hidden" name="name" value={name} />

@@ -6,7 +6,7 @@ import { commandForm } from '#web/command-form/command-form.ts';
 import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import type { Visit } from '#web/visit.ts';
 import { ObjectionText } from './objections.page.tsx';
-import { objectionsPath, openRollOf } from './open-roll.ts';
+import { objectionsPath, loadOpenRoll } from './open-roll.ts';
 
 /**
  * Loads the person named in the URL. The objection is `not-entitled` if they are on the roll, and `missing` if they are
@@ -16,7 +16,7 @@ async function loadRollEntry(visit: Visit) {
   const { title, href, row } = await loadProposalSubject(visit);
   const { person = '' } = visit.params;
   const name = visit.nameOf(person) ?? notFound('person', person);
-  const says: ObjectionKind = (await openRollOf(visit, row)).includes(person) ? 'not-entitled' : 'missing';
+  const says: ObjectionKind = (await loadOpenRoll(visit, row)).includes(person) ? 'not-entitled' : 'missing';
   const details = <p class="big">{visit.words.polling.roll.says[says]({ name })}</p>;
   return { title, href: visit.viewer.member ? objectionsPath(row.key) : href, says, details };
 }
@@ -24,7 +24,7 @@ async function loadRollEntry(visit: Visit) {
 async function loadObjection(visit: Visit) {
   assertMembersOnly(visit.viewer);
   const { title, row } = await loadProposalSubject(visit);
-  const objection = (await openRollOf(visit, row)).objections.find(({ id }) => id === visit.params['objection']);
+  const objection = (await loadOpenRoll(visit, row)).objections.find(({ id }) => id === visit.params['objection']);
   if (!objection) throw objectionRejections.NoSuchObjection();
   const details = (
     <section class="procedure lead">
@@ -56,7 +56,7 @@ export const findingForm = commandForm(FindOnObjection, {
   section: 'decisions',
   subject: loadObjection,
   text: (words) => words.polling.roll.find,
-  // A steward can change their mind, but cannot give the same finding twice.
+  // The dry run must use a finding that this steward has not just given, because repeating a finding is refused.
   sample: ({ objection: { findings } }, { viewer }) => {
     const own = findings.findLast(({ steward }) => steward === viewer.person);
     return { finding: own?.finding === 'upheld' ? 'rejected' : 'upheld', reason: '-' } as const;

@@ -5,7 +5,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { MOST_LISTED, type Named } from '#web/kit/members.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { PeopleSearchForm } from '../find.tsx';
+import { PeopleSearchForm } from '../people-search.tsx';
 import { SubpageHeading } from '../heading.tsx';
 import {
   objectionsPath,
@@ -24,30 +24,36 @@ interface Props {
 
 export function describeInspectionStage(visit: Visit, stage: InspectionStage): string {
   const words = visit.words.polling.roll.stage;
-  return 'until' in stage ? words[stage.is]({ until: visit.deadline(stage.until) }) : words[stage.is];
+  return 'until' in stage ? words[stage.is]({ until: visit.formatDeadline(stage.until) }) : words[stage.is];
 }
 
 export function ObjectionText({ visit, objection }: { readonly visit: Visit; readonly objection: ObjectionOnPage }) {
   const { words, open } = visit;
   const { roll } = words.polling;
   const { by, person, says, grounds, findings } = objection;
-  const quoted = (text: string | undefined): string => (text === undefined ? roll.erased : words.people.said({ text }));
+  const quoteOrErased = (text: string | undefined): string =>
+    text === undefined ? roll.erased : words.people.said({ text });
   return (
     <>
       <h2>{roll.says[says]({ name: visit.name(person) })}</h2>
       <UserText>
-        {visit.name(by)}: {quoted(open(grounds))}
+        {visit.name(by)}: {quoteOrErased(open(grounds))}
       </UserText>
       {findings.map(({ steward, finding, reasons, reason }) => (
         <UserText>
-          {roll.found[finding]({ name: visit.name(steward) })} {quoted(reasons === undefined ? reason : open(reasons))}
+          {roll.found[finding]({ name: visit.name(steward) })}{' '}
+          {quoteOrErased(reasons === undefined ? reason : open(reasons))}
         </UserText>
       ))}
     </>
   );
 }
 
-function Objection({ visit, of, objection }: Pick<Props, 'visit' | 'of'> & { readonly objection: ObjectionOnPage }) {
+function ObjectionSection({
+  visit,
+  of,
+  objection,
+}: Pick<Props, 'visit' | 'of'> & { readonly objection: ObjectionOnPage }) {
   const { roll } = visit.words.polling;
   const { id, state, findings, mayFind } = objection;
   const isMyTurn = mayFind && !findings.some(({ steward }) => steward === visit.viewer.person);
@@ -108,7 +114,7 @@ export function ObjectionsPage(props: Props) {
         {describeInspectionStage(visit, stage)} {objections.length === 0 && words.noObjections}
       </p>
       {objections.map((objection) => (
-        <Objection visit={visit} of={of} objection={objection} />
+        <ObjectionSection visit={visit} of={of} objection={objection} />
       ))}
       {'until' in stage && <RollSearch {...props} />}
     </div>

@@ -1,11 +1,11 @@
-// On a proposal's page: the inspection of its roll, and provisional ballots.
+// The sections of a proposal's page for the inspection of its roll and for provisional ballots.
 import { pollingView, currentVoteKey, type AllowedProposalActions, type ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeInspectionStage } from './objections.page.tsx';
-import { requiresRollInspection, objectionsPath, objectionFormPath, openRollOf } from './open-roll.ts';
+import { requiresRollInspection, objectionsPath, objectionFormPath, loadOpenRoll } from './open-roll.ts';
 import { ClaimText } from './provisional.page.tsx';
 import { loadOwnProvisionalClaim, provisionalPath } from './provisional.ts';
 
@@ -21,7 +21,7 @@ export async function renderRollInspection(visit: Visit, row: ProposalRow, { fre
   const isMember = maySee(viewer, ['community']);
   if (!isMember && !hasMemberRecord(visit)) return null;
   const words = visit.words.polling.roll;
-  const { stage, objections, includes } = await openRollOf(visit, row);
+  const { stage, objections, includes } = await loadOpenRoll(visit, row);
   const isDue = requiresRollInspection(visit, row);
   if (isMember ? !isDue && objections.length === 0 : !isDue || stage.is !== 'open') return null;
   const mayOpen = !isPast && isDue && stage.is === 'unopened' && (freeze || viewer.roles.includes('steward'));

@@ -21,7 +21,7 @@ export interface ObjectionOnPage {
   readonly person: string;
   readonly says: ObjectionKind;
   readonly state: ClaimState;
-  /** Encrypted. */
+  /** The reasons for the objection, encrypted. */
   readonly grounds: string;
   readonly findings: readonly (ObjectionFound & { readonly finding: ObjectionFinding })[];
   readonly mayFind: boolean;
@@ -50,7 +50,7 @@ export const objectionFormPath = (proposal: string, person: string): string =>
 export const requiresRollInspection = ({ community }: Visit, { state }: ProposalRow): boolean =>
   state === 'deliberation' && msOfDuration(community?.rules.objections ?? {}) > 0;
 
-export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRoll> {
+export async function loadOpenRoll(visit: Visit, row: ProposalRow): Promise<OpenRoll> {
   const { viewer, now } = visit;
   const { person: reader = '', parties } = viewer;
   const [votes, tables] = await Promise.all([visit.read(protocolStatusView), visit.read(pollingView)]);
@@ -78,7 +78,7 @@ export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRo
       };
     });
 
-  function stage(): InspectionStage {
+  function currentStage(): InspectionStage {
     if (row.frozenAt !== null) return { is: 'fixed' };
     if (!laid || now >= laid.holds) return { is: 'unopened' };
     if (now < laid.until) return { is: 'open', until: laid.until };
@@ -87,16 +87,16 @@ export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRo
       : { is: 'checked', until: laid.holds };
   }
 
-  const upheld = (kind: ObjectionKind) =>
+  const subjectsOfUpheldObjections = (kind: ObjectionKind) =>
     objections.filter(({ state, says }) => state === 'upheld' && says === kind).map(({ person }) => person);
   // The roll as of the earliest moment at which the vote can be called.
   const roll = laid && {
     at: { position: laid.since, time: msOf(laid.until) },
     membershipBeforeFreeze: visit.community?.rules.membershipBeforeFreeze ?? {},
-    corrections: { added: upheld('missing'), struck: upheld('not-entitled') },
+    corrections: { added: subjectsOfUpheldObjections('missing'), struck: subjectsOfUpheldObjections('not-entitled') },
   };
   return {
-    stage: stage(),
+    stage: currentStage(),
     objections,
     includes: (person) =>
       roll !== undefined && hasVote(roll, person, { admissions: admissionsOf(visit.people, person) }),
@@ -105,4 +105,4 @@ export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRo
 
 /** Whether calling the vote would be refused now, because the roll has not been checked yet. */
 export const awaitsInspection = async (visit: Visit, row: ProposalRow): Promise<boolean> =>
-  requiresRollInspection(visit, row) && (await openRollOf(visit, row)).stage.is !== 'checked';
+  requiresRollInspection(visit, row) && (await loadOpenRoll(visit, row)).stage.is !== 'checked';

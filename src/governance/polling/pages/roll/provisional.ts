@@ -16,7 +16,7 @@ import type { Visit } from '#web/visit.ts';
 
 export interface OwnClaim {
   readonly mayCast: boolean;
-  /** The grounds and the findings' reasons are encrypted. */
+  /** The reader's claim, if they made one. Its grounds and the stewards' reasons are still encrypted. */
   readonly claim?: { readonly state: ClaimState; readonly grounds: string; readonly findings: readonly FindingShown[] };
 }
 

@@ -10,7 +10,7 @@ import {
   Command,
   ForLinkedPersons,
   SeeOther,
-  takeForm,
+  applyFormToRequest,
   submittedFieldsOf,
   type Html,
 } from '#http';
@@ -25,7 +25,7 @@ import { searchQueryOf } from '#web/kit/find.tsx';
 import { findPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { ObjectionsPage } from './objections.page.tsx';
-import { requiresRollInspection, openRollOf } from './open-roll.ts';
+import { requiresRollInspection, loadOpenRoll } from './open-roll.ts';
 import { ProvisionalPage } from './provisional.page.tsx';
 import { loadOwnProvisionalClaim } from './provisional.ts';
 
@@ -48,7 +48,7 @@ export class RollPages {
   async objections(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     assertMembersOnly(visit.viewer);
     const of = await loadProposalSubject(visit);
-    const [roll, people] = await Promise.all([openRollOf(visit, of.row), findPeople(visit, searchQueryOf(visit))]);
+    const [roll, people] = await Promise.all([loadOpenRoll(visit, of.row), findPeople(visit, searchQueryOf(visit))]);
     if (!requiresRollInspection(visit, of.row) && roll.objections.length === 0) return new SeeOther(visit.to(of.href));
     return this.pages.show(visit, {
       title: visit.words.polling.roll.title,
@@ -78,7 +78,7 @@ export class RollPages {
     const { proposal, grounds } = filled;
     const choice = encodeChoice(filled) || undefined;
     // Keep the choice, so that a refused form shows the same options ticked or ranked.
-    if (choice) takeForm(request, [...submittedFieldsOf(request), ['choice', choice]]);
+    if (choice) applyFormToRequest(request, [...submittedFieldsOf(request), ['choice', choice]]);
     const command = await asProvisionalBallot.transform({ proposal, choice, grounds }, { type: 'custom' });
     return this.forms.carryOut(command as CastProvisionalBallot, acting, `/proposals/${proposal}`);
   }

@@ -1,7 +1,7 @@
 // The page for proposing a new text for a protocol in force.
 import type { Sheet } from './fields/sheet.ts';
 import type { TextForm } from './text.fields.tsx';
-import { MembersOnly, ProposalErrorSummary, ProposalForm } from './text.page.tsx';
+import { CannotProposeNotice, ProposalErrorSummary, ProposalForm } from './text.page.tsx';
 
 export function ChangeProtocolPage({ sheet, title, form }: { sheet: Sheet; title: string; form: TextForm }) {
   const { visit } = sheet;
@@ -16,7 +16,7 @@ export function ChangeProtocolPage({ sheet, title, form }: { sheet: Sheet; title
         {changing.change.headline[0]} <b>{changing.change.headline[1]}</b>
       </h1>
       {!visit.viewer.member || visit.isPast ? (
-        <MembersOnly visit={visit} />
+        <CannotProposeNotice visit={visit} />
       ) : (
         <>
           <ProposalErrorSummary visit={visit} />

@@ -49,7 +49,7 @@ function describeProtectedMaterials({ choices, words, visit }: Sheet): string | 
     : undefined;
 }
 
-/** A list input in which each item grants something to one outside party. */
+/** A list input in which each item is an exemption for one outside party, such as a quota or a mandate. */
 function perPartyListInput<T extends { readonly party: string }>(
   sheet: Sheet,
   words: { readonly title: string; readonly hint: string; readonly add: string; readonly remove: string },
@@ -131,7 +131,7 @@ function clauseInput(sheet: Sheet): Input<Clause> {
   const which = { materials: materialsInput(sheet, { label: words.which }) };
   const freesProducts = checkboxInput(sheet, words.frees);
   const exempt = { exceptions: anyPartiesInput(sheet, { label: words.exempt }) };
-  const second = (before?: Role) =>
+  const secondPersonRoleInput = (before?: Role) =>
     selectInput(sheet, { label: words.second }, roleOptions(sheet, before && [before]), 'keeper');
   return inputByKind<Clause>(sheet, words.add, {
     untouchable: () => untouchableClauseInput(sheet),
@@ -142,7 +142,11 @@ function clauseInput(sheet: Sheet): Input<Clause> {
         { label: words.exceptions, inputs: { ...exempt, freesProducts } },
       ),
     'two-person': () =>
-      groupInput(sheet, { ...which, second: { ...second(), show: (at, was) => second(was).show(at) }, freesProducts }),
+      groupInput(sheet, {
+        ...which,
+        second: { ...secondPersonRoleInput(), show: (at, was) => secondPersonRoleInput(was).show(at) },
+        freesProducts,
+      }),
     dwell: () =>
       groupInput(
         sheet,
@@ -182,7 +186,10 @@ function assignClauseIds(all: readonly Clause[], before: readonly Clause[]): rea
   });
 }
 
-/** A protocol needs at least one clause: without any it would enforce nothing. */
+/**
+ * The input for a protocol's list of clauses. It requires at least one, because a protocol without clauses would
+ * enforce nothing.
+ */
 export function clauseListInput(sheet: Sheet): Input<readonly Clause[]> {
   const { visit } = sheet;
   const words = sheet.words.clauses;

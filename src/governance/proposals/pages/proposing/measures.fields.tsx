@@ -19,11 +19,11 @@ export type EditMode = 'open' | 'settled' | 'option';
 type MeasureOfKind<K extends SingleMeasure['kind']> = Extract<SingleMeasure, { kind: K }>;
 
 function officeInput(sheet: Sheet, standing: EditMode): Input<Office> {
-  const input = (before?: Office) => {
+  const inputIncludingOffice = (before?: Office) => {
     const offices = roleOptions(sheet, before && [before]).filter(([role]) => role !== 'member') as Options<Office>;
     return (standing === 'option' ? selectInput : radioInput)(sheet, { label: sheet.words.measures.role }, offices);
   };
-  return { ...input(), show: (at, before) => input(before).show(at) };
+  return { ...inputIncludingOffice(), show: (at, before) => inputIncludingOffice(before).show(at) };
 }
 
 function barrierInput(sheet: Sheet): Input<MeasureOfKind<'raise-barrier'>> {
@@ -48,15 +48,19 @@ function barrierInput(sheet: Sheet): Input<MeasureOfKind<'raise-barrier'>> {
 export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<SingleMeasure> {
   const { measures: words } = sheet.words;
   const until = lastDayInput(sheet, { label: words.lastDay });
-  const untilAVote = (label: string) => lastDayInput(sheet, { label, hint: words.untilAVote, isOptional: true });
-  const unlessSettled = <T,>(input: Input<T>): Input<T> => (standing === 'settled' ? lockedInput(input) : input);
+  const optionalEndDateInput = (label: string) =>
+    lastDayInput(sheet, { label, hint: words.untilAVote, isOptional: true });
+  const lockIfSettled = <T,>(input: Input<T>): Input<T> => (standing === 'settled' ? lockedInput(input) : input);
 
-  /** Builds the input for a measure that has a subject. The subject's field comes first. */
-  const about =
+  /**
+   * Builds the input for a measure that is about something existing, such as a member, party or protocol. The field for
+   * choosing that subject comes first.
+   */
+  const inputWithSubject =
     <K extends SingleMeasure['kind']>(kind: K, inputs: Inputs<MeasureOfKind<K>> = {}) =>
     (): Input<MeasureOfKind<K>> => {
       const rest = groupInput<MeasureOfKind<K>>(sheet, inputs);
-      const subject = unlessSettled(subjectInput(sheet, subjectChoicesFor(sheet, kind) as Subject));
+      const subject = lockIfSettled(subjectInput(sheet, subjectChoicesFor(sheet, kind) as Subject));
       return {
         fill: (measure, at) => [...subject.fill(measure, at), ...rest.fill(measure, at)],
         read(at, before) {
@@ -69,34 +73,35 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
 
   const partyKinds = PARTY_KINDS.map((kind) => [kind, words.partyKind[kind]] as const);
   return inputByKind<SingleMeasure>(sheet, sheet.words.question.join(' '), {
-    'adopt-protocol': () => groupInput(sheet, { clauses: clauseListInput(sheet), until: untilAVote(words.lastDay) }),
-    'repeal-protocol': about('repeal-protocol'),
+    'adopt-protocol': () =>
+      groupInput(sheet, { clauses: clauseListInput(sheet), until: optionalEndDateInput(words.lastDay) }),
+    'repeal-protocol': inputWithSubject('repeal-protocol'),
     // Rule changes are written on the charter's page. This form leaves them unchanged.
     'change-rules': () => groupInput(sheet, {}),
-    'grant-role': about('grant-role', {
-      role: unlessSettled(officeInput(sheet, standing)),
-      until: untilAVote(words.term),
+    'grant-role': inputWithSubject('grant-role', {
+      role: lockIfSettled(officeInput(sheet, standing)),
+      until: optionalEndDateInput(words.term),
     }),
-    'recall-role': about('recall-role'),
-    'expel-member': about('expel-member'),
+    'recall-role': inputWithSubject('recall-role'),
+    'expel-member': inputWithSubject('expel-member'),
     'register-party': () =>
       groupInput(sheet, {
         name: textInput(sheet, { label: words.partyName }, 200),
         partyKind: radioInput(sheet, { label: words.partyKind.label }, partyKinds, 'external'),
       }),
-    'ally-party': about('ally-party'),
-    'expel-party': about('expel-party'),
+    'ally-party': inputWithSubject('ally-party'),
+    'expel-party': inputWithSubject('expel-party'),
     'raise-barrier': () => barrierInput(sheet),
-    'lift-barrier': about('lift-barrier'),
+    'lift-barrier': inputWithSubject('lift-barrier'),
     'mandate-rally': () =>
       groupInput(sheet, {
         purpose: textInput(sheet, { label: words.purpose }, 2_000, 2),
         place: textInput(sheet, { label: words.place }, 500),
         until,
       }),
-    'ratify-emergency': about('ratify-emergency'),
-    'ratify-suspension': about('ratify-suspension', { until }),
-    'repeat-hold': about('repeat-hold'),
+    'ratify-emergency': inputWithSubject('ratify-emergency'),
+    'ratify-suspension': inputWithSubject('ratify-suspension', { until }),
+    'repeat-hold': inputWithSubject('repeat-hold'),
     resolution: () => groupInput(sheet, {}),
   });
 }

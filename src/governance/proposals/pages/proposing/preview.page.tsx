@@ -9,7 +9,7 @@ import {
   type AllowedProposalActions,
   type ProposalRow,
 } from '#governance';
-import { Origin } from '#chronicle/adoption/pages/origin.tsx';
+import { AdoptedFromNote } from '#chronicle/adoption/pages/origin.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -26,7 +26,7 @@ function countRefusalsByParty({ cases }: Preview): readonly (readonly [party: st
 /** How many parties are listed before the rest are collapsed. */
 const MAX_PARTIES_SHOWN = 8;
 
-const sum = (counts: Preview['judged']): number => Object.values(counts).reduce((a, b) => a + b, 0);
+const sumCounts = (counts: Preview['judged']): number => Object.values(counts).reduce((a, b) => a + b, 0);
 
 function DryRunResults({ visit, tried }: { readonly visit: Visit; readonly tried: Preview }) {
   const {
@@ -35,10 +35,10 @@ function DryRunResults({ visit, tried }: { readonly visit: Visit; readonly tried
     },
     say,
   } = visit;
-  const [refused, judged] = [sum(tried.refused), sum(tried.judged)];
+  const [refused, judged] = [sumCounts(tried.refused), sumCounts(tried.judged)];
   if (judged === 0) return <p class="soft apart">{words.nothingMoved}</p>;
   const hit = countRefusalsByParty(tried);
-  const rows = (some: typeof hit) => (
+  const renderPartyList = (some: typeof hit) => (
     <ul class="news">
       {some.map(([party, times]) => (
         <li>
@@ -51,7 +51,7 @@ function DryRunResults({ visit, tried }: { readonly visit: Visit; readonly tried
   return (
     <Section title={words.title}>
       <p class="soft">{words.since({ day: say.day(tried.since) })}</p>
-      {refused === 0 ? <p class="big">{words.nobody}</p> : rows(hit.slice(0, MAX_PARTIES_SHOWN))}
+      {refused === 0 ? <p class="big">{words.nobody}</p> : renderPartyList(hit.slice(0, MAX_PARTIES_SHOWN))}
       {hit.length > MAX_PARTIES_SHOWN && (
         <details>
           <summary>
@@ -60,7 +60,7 @@ function DryRunResults({ visit, tried }: { readonly visit: Visit; readonly tried
               formatted: say.number(hit.length - MAX_PARTIES_SHOWN),
             })}
           </summary>
-          {rows(hit.slice(MAX_PARTIES_SHOWN))}
+          {renderPartyList(hit.slice(MAX_PARTIES_SHOWN))}
         </details>
       )}
       {judged > refused && <p>{words.others({ count: judged - refused, formatted: say.number(judged - refused) })}</p>}
@@ -120,7 +120,7 @@ export function ProposalPreviewPage({ visit, row, headline, says, tried, possibl
           <p class="big">{text}</p>
         ))}
         <UserText class="soft">{row.prose}</UserText>
-        <Origin visit={visit} origin={originOfMeasure(row.measure as Measure)} />
+        <AdoptedFromNote visit={visit} origin={originOfMeasure(row.measure as Measure)} />
       </Section>
       {tried && <DryRunResults visit={visit} tried={tried} />}
       {!tried && row.kind === 'adopt-protocol' && <p class="big">{decisions.tried.membersOnly}</p>}

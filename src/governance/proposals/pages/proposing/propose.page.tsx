@@ -5,7 +5,7 @@ import type { Sheet } from './fields/sheet.ts';
 import { startingPointPath, measureKindOfStart, STARTING_POINTS, type StartingPoint } from './starts.tsx';
 import { whyNothingToPropose } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
-import { MembersOnly, ProposalErrorSummary, ProposalForm } from './text.page.tsx';
+import { CannotProposeNotice, ProposalErrorSummary, ProposalForm } from './text.page.tsx';
 
 const hasNoProtocol = ({ choices }: Sheet): boolean => choices.governance.protocol.count() === 0;
 
@@ -38,7 +38,7 @@ export function ChooseProposalKindPage({ sheet }: { readonly sheet: Sheet }) {
         {words.question[0]} <b>{words.question[1]}</b>
       </h1>
       {!visit.viewer.member || visit.isPast ? (
-        <MembersOnly visit={visit} />
+        <CannotProposeNotice visit={visit} />
       ) : (
         <div class="two starts">
           <section>

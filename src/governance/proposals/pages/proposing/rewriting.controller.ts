@@ -6,7 +6,7 @@ import {
   measureSubjectOf,
   proposalActionsFor,
   findVisibleProposal,
-  revisionFor,
+  findVisibleRevision,
   textsView,
   type GovernanceTables,
   type Measure,
@@ -43,7 +43,8 @@ async function loadProposalToRewrite(sheet: Sheet) {
   // A refused form is shown again against the latest revision.
   const textRevision = (!visit.refused && Number(sheet.get('textRevision'))) || row.textRevision;
   const { title, prose, measure, topic, requires, privacy } =
-    revisionFor(await visit.read(textsView), visit.viewer, proposal, textRevision) ?? notFound('proposal', proposal);
+    findVisibleRevision(await visit.read(textsView), visit.viewer, proposal, textRevision) ??
+    notFound('proposal', proposal);
   const stated = Object.entries({ title, prose, measure, topic, requires, privacy }).filter(([, one]) => one !== null);
   const before = Object.fromEntries(stated) as unknown as ProposedText;
   const isSettled = !['draft', 'submitted'].includes(row.state);
@@ -77,8 +78,8 @@ export class RewritingPages {
     if (sheet.isEdit) return this.render(sheet, 'revisions');
     const { proposal, row, before, form } = await loadProposalToRewrite(sheet);
     const text = form.read(sheet);
-    // If the subject is unchanged, keep the original charter revision, so that the text cannot overwrite a change that
-    // its writer has not read.
+    // If the proposal is still about the same thing, keep the charter revision that it was first based on. Using the
+    // current revision could overwrite a change that the writer has not read.
     const basis = measureSubjectOf(text.measure) === measureSubjectOf(before.measure) ? {} : sheet.writtenAgainst;
     const command = await toValidatedCommand(ReviseProposal, { proposal, ...text, ...basis });
     return this.forms.edit(command, acting, `/proposals/${proposal}`, { visit: sheet.visit, saved: row.textRevision });

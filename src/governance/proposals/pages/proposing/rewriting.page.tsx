@@ -56,7 +56,7 @@ export function RewritingPage({
   const words = rewriting[how];
   const at = `/proposals/${row.key}`;
   const measure = row.measure as Measure;
-  // The form cannot edit rule changes or a settled subject, so the page shows them as text.
+  // The form cannot edit rule changes, or the subject of an admitted proposal. The page shows those as text instead.
   const isFixed = sheet.get('kind') === 'change-rules' || (isSettled && subjectChoicesFor(sheet, measure.kind));
   return (
     <>

@@ -10,8 +10,8 @@ import { loadProposalChoices } from './fields/choices.ts';
 import { applyEdit, Sheet, type Entry } from './fields/sheet.ts';
 
 /**
- * The most clauses, options, quotas and mandates in one form. Each renders its own lists, so more would make the page
- * huge.
+ * The maximum number of clauses, options, quotas and mandates in one form. Each one renders its own lists of materials
+ * and parties, so more would make the page huge.
  */
 const MAX_PARTS = 200;
 

@@ -27,14 +27,14 @@ export function subjectChoicesFor(sheet: Sheet, kind: Measure['kind']): Subject 
   const { visit, choices } = sheet;
   const words = sheet.words.subjects;
   const { governance, mandates } = choices;
-  const name = ([id = '']: Ids): string => visit.name(id);
-  const titleOf = ([code = '']: Ids): string => findRuleLink(governance, code)?.title ?? humaniseCode(code);
-  const outsiders = () =>
+  const nameOfFirstId = ([id = '']: Ids): string => visit.name(id);
+  const protocolTitleOf = ([code = '']: Ids): string => findRuleLink(governance, code)?.title ?? humaniseCode(code);
+  const listOutsiderIds = () =>
     [...listActiveParties(visit, 'external'), ...listActiveParties(visit, 'carrier')].map(({ id }) => id);
   switch (kind) {
     case 'grant-role':
     case 'expel-member':
-      return { ...words.member, keys: ['person'], choices: choices.members.map(({ id }) => [id]), name };
+      return { ...words.member, keys: ['person'], choices: choices.members.map(({ id }) => [id]), name: nameOfFirstId };
     case 'recall-role':
       return {
         ...words.holder,
@@ -45,19 +45,19 @@ export function subjectChoicesFor(sheet: Sheet, kind: Measure['kind']): Subject 
         name: ([person = '', role]) => `${visit.name(person)}: ${sheet.words.roles[role as Office][0]}`,
       };
     case 'ally-party': {
-      const others = outsiders().filter((id) => visit.people.party.get(id)?.standing !== 'allied');
-      return { ...words.party, keys: ['party'], choices: others.map((id) => [id]), name };
+      const others = listOutsiderIds().filter((id) => visit.people.party.get(id)?.standing !== 'allied');
+      return { ...words.party, keys: ['party'], choices: others.map((id) => [id]), name: nameOfFirstId };
     }
     case 'expel-party': {
-      const all = [...outsiders(), ...listActiveParties(visit, 'facility').map(({ id }) => id)];
-      return { ...words.party, keys: ['party'], choices: all.map((id) => [id]), name };
+      const all = [...listOutsiderIds(), ...listActiveParties(visit, 'facility').map(({ id }) => id)];
+      return { ...words.party, keys: ['party'], choices: all.map((id) => [id]), name: nameOfFirstId };
     }
     case 'repeal-protocol':
       return {
         ...words.protocol,
         keys: ['protocol'],
         choices: [...governance.protocol.scan()].map(({ key }) => [key]),
-        name: titleOf,
+        name: protocolTitleOf,
       };
     case 'lift-barrier':
       return {
@@ -85,7 +85,7 @@ export function subjectChoicesFor(sheet: Sheet, kind: Measure['kind']): Subject 
         name([code = '', id]) {
           const clauses = (governance.protocol.get(code)?.clauses ?? []) as readonly Clause[];
           const clause = clauses.find((one) => one.id === id);
-          return clause ? `${titleOf([code])}: ${clauseInWords(visit, clause)}` : titleOf([code]);
+          return clause ? `${protocolTitleOf([code])}: ${clauseInWords(visit, clause)}` : protocolTitleOf([code]);
         },
       };
     case 'repeat-hold':
@@ -104,8 +104,8 @@ export const subjectIdsOf = ({ keys }: Subject, measure: object): Ids =>
   keys.map((key) => (measure as Readonly<Record<string, string>>)[key] as string);
 
 /**
- * Explains that there is no possible subject for this kind of proposal, or returns undefined. An empty search result
- * does not count.
+ * A message saying that this kind of proposal has no possible subject, such as no barrier to lift. Undefined if there
+ * is one, or if the list is empty only because of a search.
  */
 export function whyNothingToPropose(sheet: Sheet, kind: Measure['kind']): string | undefined {
   const subject = subjectChoicesFor(sheet, kind);
@@ -113,35 +113,37 @@ export function whyNothingToPropose(sheet: Sheet, kind: Measure['kind']): string
 }
 
 /**
- * A single drop-down list, even for a subject with two properties. The field is then named after the first and holds
- * both, as in `copper/kept-here`.
+ * The drop-down list for choosing a proposal's subject. Some subjects need two ids, such as a protocol and a clause.
+ * The one field then holds both, as in `copper/kept-here`, and is named after the first.
  */
 export function subjectInput(sheet: Sheet, subject: Subject): Input<object> {
   const { keys, label, none, choices, name } = subject;
-  const fieldOf = (at: string): string => fieldPath(at, keys[0] as string);
-  const typed = (at: string): string =>
+  const subjectFieldName = (at: string): string => fieldPath(at, keys[0] as string);
+  const submittedValueAt = (at: string): string =>
     keys
       .map((key) => sheet.get(fieldPath(at, key)))
       .filter(Boolean)
       .join('/');
   // Show the current subject even if it is no longer offered, or it would be dropped silently.
-  const offered = (before?: object) =>
+  const choicesIncludingCurrent = (before?: object) =>
     new Map([...choices, ...(before ? [subjectIdsOf(subject, before)] : [])].map((ids) => [ids.join('/'), ids]));
   return {
-    fill: (measure, at) => [[fieldOf(at), subjectIdsOf(subject, measure).join('/')]],
+    fill: (measure, at) => [[subjectFieldName(at), subjectIdsOf(subject, measure).join('/')]],
     read(at, before) {
-      const ids = offered(before).get(typed(at));
-      return ids ? Object.fromEntries(keys.map((key, n) => [key, ids[n]])) : sheet.addError(fieldOf(at), label, 'isIn');
+      const ids = choicesIncludingCurrent(before).get(submittedValueAt(at));
+      return ids
+        ? Object.fromEntries(keys.map((key, n) => [key, ids[n]]))
+        : sheet.addError(subjectFieldName(at), label, 'isIn');
     },
     show(at, before) {
-      const options = [...offered(before)].map(([value, ids]) => [value, name(ids)] as const);
+      const options = [...choicesIncludingCurrent(before)].map(([value, ids]) => [value, name(ids)] as const);
       return (
         <Select
           visit={sheet.visit}
-          name={fieldOf(at)}
+          name={subjectFieldName(at)}
           label={label}
           hint={options.length === 0 ? none : undefined}
-          value={typed(at)}
+          value={submittedValueAt(at)}
           options={[['', sheet.words.choose], ...options]}
           required
         />

@@ -49,14 +49,14 @@ function assignProtocolCode<M extends Measure>(sheet: Sheet, measure: M, title: 
   const code = slugify(title);
   const isFree =
     code !== '' && sheet.choices.governance.milestone.list({ where: { about: code }, limit: 1 }).rows.length === 0;
-  // Submitting the same form twice must give the same code.
+  // Derive the suffix from the idempotency key, so that submitting the same form twice gives the same code.
   const suffix = hash('sha256', sheet.get('idempotency-key')).slice(0, 4);
   return { ...measure, protocol: isFree ? code : `${code || 'protocol'}-${suffix}` };
 }
 
 /**
- * A measure with its title and prose. Their fields are not nested, so that a URL can prefill them with
- * `?kind=…&person=…`.
+ * The input for a measure together with its title and prose. Their fields are not nested, so that a URL can prefill
+ * them with `?kind=…&person=…`.
  */
 function measureWithWordingInput<M extends Measure>(sheet: Sheet, measure: Input<M>): Input<ProposedText<M>> {
   return {
@@ -97,7 +97,7 @@ function assignOptionCodes(options: readonly Option[], before: readonly Option[]
 /** Whether an earlier option gives the same person the same role, for the same term. */
 function isDuplicateCandidate(sheet: Sheet, at: string): boolean {
   if (sheet.get(fieldPath(at, 'kind')) !== 'grant-role' || sheet.isBlank(fieldPath(at, 'person'))) return false;
-  const isSame = (other: string): boolean =>
+  const isSameCandidate = (other: string): boolean =>
     ['kind', 'person', 'role', 'until'].every(
       (name) => sheet.get(fieldPath(other, name)) === sheet.get(fieldPath(at, name)),
     );
@@ -105,7 +105,7 @@ function isDuplicateCandidate(sheet: Sheet, at: string): boolean {
     sheet
       .keysUnder('options')
       .map((n) => fieldPath('options', n))
-      .find(isSame) !== at
+      .find(isSameCandidate) !== at
   );
 }
 
@@ -138,12 +138,19 @@ function chooseOneInput(sheet: Sheet): Input<ChooseOne> {
     ),
     adding(next, present) {
       // The next option is most likely of the same kind as the last, and for the same role.
-      const like = (name: string): Entry => [fieldPath(next, name), sheet.get(fieldPath(present.at(-1) ?? next, name))];
-      const isLike = !['', 'change-rules'].includes(like('kind')[1]);
+      const copyFromLastOption = (name: string): Entry => [
+        fieldPath(next, name),
+        sheet.get(fieldPath(present.at(-1) ?? next, name)),
+      ];
+      const isLike = !['', 'change-rules'].includes(copyFromLastOption('kind')[1]);
       return (
         <div class="another">
           <EditButton
-            edit={isLike ? [like('kind'), like('role')] : [[fieldPath(next, 'kind'), 'resolution']]}
+            edit={
+              isLike
+                ? [copyFromLastOption('kind'), copyFromLastOption('role')]
+                : [[fieldPath(next, 'kind'), 'resolution']]
+            }
             look="btn line"
           >
             {words.add}
@@ -188,8 +195,8 @@ const measureKindsOf = (sheet: Sheet): string[] => [
 ];
 
 /**
- * Offers the privacy levels that the charter allows. If the writer keeps the charter's default, the proposal stores
- * none.
+ * The input for ballot privacy, offering the levels that the charter allows. If the writer keeps the charter's default,
+ * the proposal stores no level.
  */
 function privacyInput(sheet: Sheet): Input<Privacy> {
   const words = sheet.words.voting;
@@ -201,8 +208,8 @@ function privacyInput(sheet: Sheet): Input<Privacy> {
   const allowed = PRIVACIES.filter(
     (one) => one === sheet.get('privacy') || privacyOf({ ...like, privacy: one }, rules),
   );
-  const isUnstated = (one: Privacy): boolean => one === privacyOf(like, rules) && one !== sheet.get('privacy');
-  const options = allowed.map((one) => [isUnstated(one) ? '' : one, ...words.privacy[one]] as const);
+  const isImplicitDefault = (one: Privacy): boolean => one === privacyOf(like, rules) && one !== sheet.get('privacy');
+  const options = allowed.map((one) => [isImplicitDefault(one) ? '' : one, ...words.privacy[one]] as const);
   return radioInput(sheet, { label: words.privacy.label, isOptional: true }, options) as Input<Privacy>;
 }
 
@@ -221,26 +228,26 @@ function votingSettingsInput(sheet: Sheet): Input<Pick<ProposedText, 'privacy' |
 
 /** Builds the form for a proposal's text. `before` is the text being rewritten, if any. */
 export function proposalTextForm(standing: EditMode, before?: ProposedText) {
-  const parts = (sheet: Sheet) => ({
+  const buildInputs = (sheet: Sheet) => ({
     main: measureWithWordingInput(sheet, anyMeasureInput(sheet, standing)),
     vote: votingSettingsInput(sheet),
   });
   return {
     /** Returns the sheet prefilled with the earlier text. */
     filled(sheet: Sheet): Sheet {
-      const { main, vote } = parts(sheet);
+      const { main, vote } = buildInputs(sheet);
       return before ? sheet.with([...main.fill(before, ''), ...vote.fill(before, '')]) : sheet;
     },
-    /** @throws Rejection naming every invalid field */
+    /** Parses the form into a proposal's text. @throws Rejection naming every invalid field */
     read(sheet: Sheet): ProposedText {
-      const { main, vote } = parts(sheet);
+      const { main, vote } = buildInputs(sheet);
       const said = main.read('', before);
       const text = vote.read('', { ...before, ...said });
       sheet.assertValid();
       return text as ProposedText;
     },
     show(sheet: Sheet) {
-      const { main, vote } = parts(sheet);
+      const { main, vote } = buildInputs(sheet);
       const kinds = measureKindsOf(sheet);
       const listsMembers = standing === 'open' || kinds[0] === 'choose-one';
       return (

@@ -34,7 +34,7 @@ export function ProposalForm({ sheet, form, action, lead, children }: ProposalFo
   );
 }
 
-export function MembersOnly({ visit }: { readonly visit: Visit }) {
+export function CannotProposeNotice({ visit }: { readonly visit: Visit }) {
   const { membersOnly, signIn, past } = visit.words.decisions.proposing;
   return (
     <>

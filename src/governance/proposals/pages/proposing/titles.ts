@@ -1,6 +1,6 @@
-// Generates titles for proposals that are fully described by their subject.
-import { generatedTitle, regenerateTitles, type Measure, type ProposedText } from '#governance';
-import { excerpt } from '#web/kit/excerpt.ts';
+// Generates titles for proposals that need no wording of their own, such as one to repeal a protocol.
+import { generateTitle, regenerateTitles, type Measure, type ProposedText } from '#governance';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Sheet } from './fields/sheet.ts';
 import { subjectIdsOf, subjectChoicesFor } from './subjects.fields.tsx';
 
@@ -14,11 +14,11 @@ export const needsTitle = ({ words }: Sheet, kind: string): boolean =>
 
 /** Titles are public, so a title about a member contains no name. Pages insert the name for readers who may see it. */
 export function generateProposalTitle(sheet: Sheet, measure: Measure): string | undefined {
-  if ('person' in measure) return generatedTitle(measure, sheet.visit.say.language);
+  if ('person' in measure) return generateTitle(measure, sheet.visit.say.language);
   if (needsTitle(sheet, measure.kind)) return undefined;
   const subject = subjectChoicesFor(sheet, measure.kind);
   const name = 'name' in measure ? measure.name : subject?.name(subjectIdsOf(subject, measure).slice(0, 1));
-  const shortName = excerpt(name ?? '', MAX_NAME_LENGTH);
+  const shortName = shortenToExcerpt(name ?? '', MAX_NAME_LENGTH);
   return sheet.words.titles[measure.kind as keyof Sheet['words']['titles']]({ title: shortName, party: shortName });
 }
 

@@ -13,8 +13,8 @@ import type { Visit } from '#web/visit.ts';
 import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
 
 /**
- * The form's fields. The lists of the barrier's scope are at the top level. Leaving materials or parties empty means
- * all of them.
+ * The fields of the barrier form. Unlike the command, it has materials, parties and exceptions at the top level, not
+ * under `scope`. Leaving materials or parties empty means all of them.
  */
 class FilledOrder {
   @IsText(200)

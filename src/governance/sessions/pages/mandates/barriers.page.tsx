@@ -20,22 +20,22 @@ export function describeBarrierScope({ visit, custody }: Props, barrier: Barrier
   const { words, say } = visit;
   const { barriers } = words.guardians;
   const { materials, parties, exceptions } = barrier.scope as BarrierScope;
-  const names = (ids: readonly string[]): string => say.list(ids.map((id) => visit.name(id)));
+  const formatNames = (ids: readonly string[]): string => say.list(ids.map((id) => visit.name(id)));
   return [
     materials === 'all'
       ? barriers.allMaterials
       : barriers.materials({ names: say.list(materials.map((code) => materialInSentence(visit, custody, code))) }),
-    parties === 'all-external' ? barriers.allOutsiders : barriers.parties({ names: names(parties) }),
-    ...(exceptions.length > 0 ? [barriers.except({ names: names(exceptions) })] : []),
+    parties === 'all-external' ? barriers.allOutsiders : barriers.parties({ names: formatNames(parties) }),
+    ...(exceptions.length > 0 ? [barriers.except({ names: formatNames(exceptions) })] : []),
   ].join(' ');
 }
 
 function describeBarrierState(visit: Visit, { state, until, liftedUntil }: Barrier): string {
   const { barriers } = visit.words.guardians;
-  if (until <= visit.now && state !== 'lifted') return barriers.ended({ when: visit.deadline(until) });
-  if (state === 'raised') return barriers.stands({ until: visit.deadline(until) });
+  if (until <= visit.now && state !== 'lifted') return barriers.ended({ when: visit.formatDeadline(until) });
+  if (state === 'raised') return barriers.stands({ until: visit.formatDeadline(until) });
   const returns = liftedUntil !== null && liftedUntil < until && visit.now < liftedUntil;
-  return returns ? barriers.liftedUntil({ until: visit.deadline(liftedUntil) }) : barriers.lifted;
+  return returns ? barriers.liftedUntil({ until: visit.formatDeadline(liftedUntil) }) : barriers.lifted;
 }
 
 /** Links to order or propose a barrier, depending on what the reader may do. */
@@ -103,9 +103,9 @@ export function BarrierPage({
         <UserText class="quote">{visit.words.people.said({ text: reasons })}</UserText>
         <p class="foot">
           {orderedBy === null ? (
-            <a href={visit.to(`/proposals/${key}`)}>{barriers.byVote({ when: visit.when(raisedAt) })}</a>
+            <a href={visit.to(`/proposals/${key}`)}>{barriers.byVote({ when: visit.formatDayAndTime(raisedAt) })}</a>
           ) : (
-            barriers.byGuardian({ name: visit.name(orderedBy), when: visit.when(raisedAt) })
+            barriers.byGuardian({ name: visit.name(orderedBy), when: visit.formatDayAndTime(raisedAt) })
           )}
           {liftedBy !== null && <a href={visit.to(`/proposals/${liftedBy}`)}>{barriers.liftingVote}</a>}
           {state === 'raised' && visit.now < until && visit.viewer.member && (
@@ -124,7 +124,7 @@ export function BarrierPage({
         <section>
           <RatificationStatus visit={visit} decision={decision} />
           {decision.key === key && barrier.ifRatified !== null && barrier.ifRatified > until && visit.now < until && (
-            <p class="soft rest">{barriers.ifRatified({ until: visit.deadline(barrier.ifRatified) })}</p>
+            <p class="soft rest">{barriers.ifRatified({ until: visit.formatDeadline(barrier.ifRatified) })}</p>
           )}
         </section>
       ))}

@@ -22,7 +22,7 @@ export class MandatePages {
   async barriers(@Visiting() visit: Visit): Promise<Html> {
     const [{ barrier }, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustodyView)]);
     const main = BarriersPage({ visit, custody, page: barrier.list(newestFirstPaging(visit)) });
-    return this.show(visit, visit.words.guardians.barriers.title, main);
+    return this.showDefencePage(visit, visit.words.guardians.barriers.title, main);
   }
 
   @Page('barriers/:barrier')
@@ -30,14 +30,14 @@ export class MandatePages {
     const [mandates, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustodyView)]);
     const { barrier: id = '' } = visit.params;
     const barrier = mandates.barrier.get(id) ?? notFound('barrier', id);
-    return this.show(visit, barrier.title, BarrierPage({ visit, custody, mandates, barrier }));
+    return this.showDefencePage(visit, barrier.title, BarrierPage({ visit, custody, mandates, barrier }));
   }
 
   @Page('rallies')
   async rallies(@Visiting() visit: Visit): Promise<Html> {
     const mandates = await visit.read(mandatesView);
     const main = RalliesPage({ visit, mandates, page: mandates.rally.list(newestFirstPaging(visit)) });
-    return this.show(visit, visit.words.guardians.rallies.title, main);
+    return this.showDefencePage(visit, visit.words.guardians.rallies.title, main);
   }
 
   @Page('emergency-decisions')
@@ -51,10 +51,10 @@ export class MandatePages {
       const title = (raised ?? proposal.get(row.key))?.title ?? '';
       return { ...row, title, href: `${raised ? '/barriers' : '/proposals'}/${row.key}` };
     });
-    return this.show(visit, visit.words.guardians.emergencies.title, EmergenciesPage({ visit, page }));
+    return this.showDefencePage(visit, visit.words.guardians.emergencies.title, EmergenciesPage({ visit, page }));
   }
 
-  private show(visit: Visit, title: string, main: ComponentChildren): Html {
+  private showDefencePage(visit: Visit, title: string, main: ComponentChildren): Html {
     return this.pages.show(visit, { title, section: 'defence', main });
   }
 }

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { EMERGENCY_DECISION_KINDS, mandatesView } from '#governance';
 import type { Page, ReaderOf } from '#runtime';
-import { CallForRally } from '#defence/calls-for-help/pages/section.tsx';
+import { RallyHelpButton } from '#defence/calls-for-help/pages/section.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -70,7 +70,8 @@ export function RatificationStatus({ visit, decision }: Props & { readonly decis
   return (
     <>
       <p>
-        {deed} {visit.now < until ? words.expires({ until: visit.deadline(until) }) : words.expired} {words.notAgain}
+        {deed} {visit.now < until ? words.expires({ until: visit.formatDeadline(until) }) : words.expired}{' '}
+        {words.notAgain}
       </p>
       {mayPropose(visit) && (
         <div class="acts">
@@ -83,7 +84,7 @@ export function RatificationStatus({ visit, decision }: Props & { readonly decis
   );
 }
 
-export const ProposeRally = ({ visit }: Props) =>
+export const ProposeRallyLink = ({ visit }: Props) =>
   mayPropose(visit) ? (
     <ButtonLink variant="secondary" href={newProposalPath({ kind: 'mandate-rally' })}>
       {visit.words.guardians.rallies.propose}
@@ -97,7 +98,7 @@ export function RalliesPage({
 }: Props & { readonly page: Page<MandateRow<'rally'>>; readonly mandates: Mandates }) {
   const { rallies } = visit.words.guardians;
   return (
-    <MandateList visit={visit} text={rallies} page={page} acts={<ProposeRally visit={visit} />}>
+    <MandateList visit={visit} text={rallies} page={page} acts={<ProposeRallyLink visit={visit} />}>
       {({ key, title, purpose, place, until }) => {
         const decision = mandates.decision.get(key);
         return (
@@ -106,10 +107,10 @@ export function RalliesPage({
               <a href={visit.to(`/proposals/${key}`)}>{title}</a>
             </h2>
             <p>
-              <b>{(visit.now < until ? rallies.on : rallies.over)({ place, until: visit.deadline(until) })}</b>
+              <b>{(visit.now < until ? rallies.on : rallies.over)({ place, until: visit.formatDeadline(until) })}</b>
             </p>
             <UserText>{purpose}</UserText>
-            {visit.now < until && <CallForRally visit={visit} rally={key} />}
+            {visit.now < until && <RallyHelpButton visit={visit} rally={key} />}
             {decision && <RatificationStatus visit={visit} decision={decision} />}
           </>
         );

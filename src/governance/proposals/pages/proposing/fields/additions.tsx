@@ -11,7 +11,10 @@ import { fieldPath, type Problem, type Sheet } from './sheet.ts';
 const ADDITIONS = ['material', 'external', 'carrier'] as const;
 export type Addition = (typeof ADDITIONS)[number];
 
-/** No code or id begins with an underscore, so these field names cannot clash with a checkbox's. */
+/**
+ * The prefix for the fields that add a new material or party. It starts with an underscore, which no code or id does,
+ * so it cannot clash with a checkbox's name.
+ */
 const additionFieldPrefix = (at: string, what: Addition): string => fieldPath(at, `_${what}`);
 const NEW_NAME = new RegExp(`^(.+)\\._(${ADDITIONS.join('|')})\\.name$`);
 
@@ -21,7 +24,10 @@ export const existingChoicesFor = ({ choices }: Sheet, what: Addition): readonly
 const typedName = (sheet: Sheet, at: string, what: Addition): string =>
   sheet.get(fieldPath(additionFieldPrefix(at, what), 'name')).trim();
 
-/** The code or id for the name typed as new, once it is registered. Typing an existing name selects that entry. */
+/**
+ * Looks up the material or party whose name the writer typed into the "add" field, and returns its code or id.
+ * Undefined until it is registered. A name that already exists matches the existing entry.
+ */
 export function findAddedId(sheet: Sheet, at: string, what: Addition): string | undefined {
   const typed = typedName(sheet, at, what).toLowerCase();
   return typed === ''

@@ -12,7 +12,7 @@ export const SEARCH = 'search';
 
 export interface Choices {
   readonly materials: readonly Named[];
-  /** Includes carriers. */
+  /** The outside parties, including carriers. */
   readonly outsiders: readonly Named[];
   readonly members: readonly Named[];
   readonly governance: GovernanceTables;
@@ -20,8 +20,8 @@ export interface Choices {
   readonly holds: HoldTables;
 }
 
-/** Members who are already selected stay in the list, whatever the search. */
-async function membersFor(visit: Visit, typed: ReadonlyMap<string, string>): Promise<readonly Named[]> {
+/** The members to offer in the form: those who match the search, plus any who are already selected. */
+async function loadMemberChoices(visit: Visit, typed: ReadonlyMap<string, string>): Promise<readonly Named[]> {
   const found = await searchMembers(visit, typed.get(SEARCH)?.trim() || undefined);
   const chosen = [...new Set(typed.values())].filter(
     (id) => isUuid(id) && visit.people.member.get(id)?.status === 'member' && found.every((one) => one.id !== id),
@@ -35,7 +35,7 @@ export async function loadProposalChoices(visit: Visit, typed: ReadonlyMap<strin
     visit.read(protocolStatusView),
     visit.read(mandatesView),
     visit.read(holdsView),
-    membersFor(visit, typed),
+    loadMemberChoices(visit, typed),
   ]);
   return {
     materials: sortByName([...custody.material.scan()].map(({ key, name }) => ({ id: key, name }))),

@@ -11,7 +11,10 @@ interface EditButtonProps {
   readonly children: ComponentChildren;
 }
 
-/** Submits the form only to get it back with this edit applied. */
+/**
+ * A button that edits the form, for example by adding a clause. The server applies the edit and shows the form again,
+ * without saving anything.
+ */
 export const EditButton = ({ edit, look = 'as-link', children }: EditButtonProps) => (
   <button class={look} name={EDIT} value={String(new URLSearchParams(Object.fromEntries(edit)))} formnovalidate>
     {children}
@@ -26,16 +29,19 @@ const itemIndexesOf = (sheet: Sheet, at: string): number[] =>
     .map(Number)
     .toSorted((a, b) => a - b);
 
-/** @param rare rarely needed inputs, which stay collapsed unless one of them is filled in */
+/**
+ * Combines several inputs into one input for an object.
+ * @param rare rarely needed inputs, which stay collapsed unless one of them is filled in
+ */
 export function groupInput<T extends object>(
   sheet: Sheet,
   inputs: Inputs<NoInfer<T>>,
   rare?: { readonly label: string; readonly inputs: Inputs<NoInfer<T>> },
 ): Input<T> {
-  const listed = (some: Inputs<T> = {}) => Object.entries(some as Readonly<Record<string, Input<unknown>>>);
-  const all = [...listed(inputs), ...listed(rare?.inputs)];
-  const shown = (some: Inputs<T>, at: string, before?: T) =>
-    listed(some).map(([key, input]) => input.show(fieldPath(at, key), (before as Values | undefined)?.[key]));
+  const inputEntriesOf = (some: Inputs<T> = {}) => Object.entries(some as Readonly<Record<string, Input<unknown>>>);
+  const all = [...inputEntriesOf(inputs), ...inputEntriesOf(rare?.inputs)];
+  const renderInputs = (some: Inputs<T>, at: string, before?: T) =>
+    inputEntriesOf(some).map(([key, input]) => input.show(fieldPath(at, key), (before as Values | undefined)?.[key]));
   // An empty list item also counts as used, because it must be filled in before the form can be submitted.
   const isUsed = (at: string): boolean =>
     sheet.isJustAdded(at) || !sheet.isBlank(at) || itemIndexesOf(sheet, at).length > 0;
@@ -56,11 +62,11 @@ export function groupInput<T extends object>(
     },
     show: (at, before) => (
       <>
-        {shown(inputs, at, before)}
+        {renderInputs(inputs, at, before)}
         {rare && (
-          <details class="rare" open={listed(rare.inputs).some(([key]) => isUsed(fieldPath(at, key)))}>
+          <details class="rare" open={inputEntriesOf(rare.inputs).some(([key]) => isUsed(fieldPath(at, key)))}>
             <summary>{rare.label}</summary>
-            {shown(rare.inputs, at, before)}
+            {renderInputs(rare.inputs, at, before)}
           </details>
         )}
       </>
@@ -90,7 +96,7 @@ export function inputByKind<T extends { readonly kind: string }>(
   inputs: { readonly [K in T['kind']]: () => Input<Extract<T, { kind: K }>> },
 ): Input<T> {
   const table = inputs as unknown as Readonly<Record<string, () => Input<T>>>;
-  const chosen = (at: string, before?: T) => {
+  const selectedInputAt = (at: string, before?: T) => {
     const kind = sheet.get(fieldPath(at, 'kind'));
     const input = Object.hasOwn(table, kind) ? table[kind]?.() : undefined;
     return { kind, input, same: before?.kind === kind ? before : undefined };
@@ -98,12 +104,12 @@ export function inputByKind<T extends { readonly kind: string }>(
   return {
     fill: (value, at) => [[fieldPath(at, 'kind'), value.kind], ...(table[value.kind]?.().fill(value, at) ?? [])],
     read(at, before) {
-      const { kind, input, same } = chosen(at, before);
+      const { kind, input, same } = selectedInputAt(at, before);
       const value = input ? input.read(at, same) : sheet.addError(fieldPath(at, 'kind'), label, 'isIn');
       return value && { ...value, kind };
     },
     show(at, before) {
-      const { kind, input, same } = chosen(at, before);
+      const { kind, input, same } = selectedInputAt(at, before);
       return (
         <>
           <input type="hidden" name={fieldPath(at, 'kind')} value={kind} />
@@ -128,7 +134,10 @@ interface ListInputOptions<T> {
   readonly fewest?: number;
 }
 
-/** Items keep their indexes when one is removed, so that each still matches its value in the earlier text. */
+/**
+ * An input for a list of items. When an item is removed, the others keep their indexes, so that each can still be
+ * matched with its value in the text being rewritten.
+ */
 export function listInput<T>(
   sheet: Sheet,
   { item, frame, adding, remove, fewest = 0 }: ListInputOptions<T>,
@@ -142,7 +151,7 @@ export function listInput<T>(
     show(at, before = []) {
       const present = itemIndexesOf(sheet, at);
       const next = Math.max(before.length, (present.at(-1) ?? -1) + 1);
-      const fieldsOf = (n: number) => (
+      const renderItemFields = (n: number) => (
         <>
           {item.show(fieldPath(at, n), before[n])}
           {present.length > fewest && (
@@ -154,7 +163,9 @@ export function listInput<T>(
       );
       return (
         <>
-          {present.map((n, place) => frame(fieldsOf(n), { at: fieldPath(at, n), n: place + 1, before: before[n] }))}
+          {present.map((n, place) =>
+            frame(renderItemFields(n), { at: fieldPath(at, n), n: place + 1, before: before[n] }),
+          )}
           {adding(
             fieldPath(at, next),
             present.map((n) => fieldPath(at, n)),

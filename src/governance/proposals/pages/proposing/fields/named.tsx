@@ -11,7 +11,7 @@ import type { FieldSpec, Options } from './values.tsx';
 
 const ALL = '_all';
 
-const Tick = ({ name, label, checked }: { name: string; label: string; checked: boolean }) => (
+const LabelledCheckbox = ({ name, label, checked }: { name: string; label: string; checked: boolean }) => (
   <label class="tick-box option">
     <input type="checkbox" name={name} value="true" checked={checked} />
     {label}
@@ -31,7 +31,7 @@ function checkboxListInput(
   { of, adding, last }: CheckboxListOptions,
 ): Input<readonly string[]> {
   const { visit } = sheet;
-  const ticked = (at: string): string[] => {
+  const tickedIdsAt = (at: string): string[] => {
     const boxes = sheet.keysUnder(at).filter((id) => !id.startsWith('_') && sheet.get(fieldPath(at, id)) !== '');
     const fresh = adding && findAddedId(sheet, at, adding);
     return [...new Set(fresh ? [...boxes, fresh] : boxes)];
@@ -39,13 +39,13 @@ function checkboxListInput(
   return {
     fill: (ids, at) => ids.map((id) => [fieldPath(at, id), 'true']),
     read(at, before = []) {
-      const now = ticked(at);
+      const now = tickedIdsAt(at);
       if (now.length === 0) return asked.isOptional ? undefined : sheet.addError(at, asked.label, 'ticked');
       // Existing entries keep their order, so that the text changes only where the writer changed it.
       return [...before.filter((id) => now.includes(id)), ...now.filter((id) => !before.includes(id))];
     },
     show(at) {
-      const now = ticked(at);
+      const now = tickedIdsAt(at);
       // Show ticked entries even if they are no longer offered, or they would be dropped silently.
       const others = now
         .filter((id) => of.every((one) => one.id !== id))
@@ -54,7 +54,7 @@ function checkboxListInput(
         <FieldGroup visit={visit} name={at} label={asked.label} hint={asked.hint}>
           <div class="ticks">
             {[...of, ...others].map(({ id, name }) => (
-              <Tick name={fieldPath(at, id)} label={name} checked={now.includes(id)} />
+              <LabelledCheckbox name={fieldPath(at, id)} label={name} checked={now.includes(id)} />
             ))}
           </div>
           {adding && <AdditionFields sheet={sheet} at={at} what={adding} />}
@@ -67,12 +67,14 @@ function checkboxListInput(
 
 export function materialsInput(sheet: Sheet, asked: FieldSpec): Input<readonly string[] | 'all'> {
   const isAll = (at: string): boolean => sheet.get(fieldPath(at, ALL)) !== '';
-  const last = (at: string) => <Tick name={fieldPath(at, ALL)} label={sheet.words.allMaterials} checked={isAll(at)} />;
+  const renderAllMaterialsCheckbox = (at: string) => (
+    <LabelledCheckbox name={fieldPath(at, ALL)} label={sheet.words.allMaterials} checked={isAll(at)} />
+  );
   const hint = sheet.choices.materials.length === 0 ? sheet.words.noMaterials : asked.hint;
   const some = checkboxListInput(
     sheet,
     { ...asked, hint, isOptional: true },
-    { of: sheet.choices.materials, adding: 'material', last },
+    { of: sheet.choices.materials, adding: 'material', last: renderAllMaterialsCheckbox },
   );
   return {
     fill: (value, at) => (value === 'all' ? [[fieldPath(at, ALL), 'true']] : some.fill(value, at)),
@@ -100,7 +102,7 @@ export const anyPartiesInput = (sheet: Sheet, asked: FieldSpec): Input<readonly 
     { of: [...listActiveParties(sheet.visit, 'facility'), ...sheet.choices.outsiders], adding: 'external' },
   );
 
-/** The parties that a rule applies to. Ticking none means all outsiders. */
+/** An input for the parties that a rule applies to. Ticking none means all outsiders. */
 export function boundPartiesInput(sheet: Sheet): Input<readonly string[] | 'all-external'> {
   const some = outsidersInput(sheet, sheet.words.bound);
   return {
@@ -112,16 +114,22 @@ export function boundPartiesInput(sheet: Sheet): Input<readonly string[] | 'all-
 
 /** Chooses one outside party. A newly typed name overrides the selection in the list. */
 export function outsiderInput(sheet: Sheet, { label }: FieldSpec): Input<string> {
-  const chosen = (at: string): string => findAddedId(sheet, at, 'external') ?? sheet.get(fieldPath(at, 'id'));
+  const chosenPartyAt = (at: string): string => findAddedId(sheet, at, 'external') ?? sheet.get(fieldPath(at, 'id'));
   return {
     fill: (id, at) => [[fieldPath(at, 'id'), id]],
-    read: (at) => (isUuid(chosen(at)) ? chosen(at) : sheet.addError(fieldPath(at, 'id'), label, 'isIn')),
+    read: (at) => (isUuid(chosenPartyAt(at)) ? chosenPartyAt(at) : sheet.addError(fieldPath(at, 'id'), label, 'isIn')),
     show(at, before) {
       const ids = new Set([...sheet.choices.outsiders.map(({ id }) => id), ...(before ? [before] : [])]);
       const options = [['', sheet.words.choose] as const, ...[...ids].map((id) => [id, sheet.visit.name(id)] as const)];
       return (
         <>
-          <Select visit={sheet.visit} name={fieldPath(at, 'id')} label={label} value={chosen(at)} options={options} />
+          <Select
+            visit={sheet.visit}
+            name={fieldPath(at, 'id')}
+            label={label}
+            value={chosenPartyAt(at)}
+            options={options}
+          />
           <AdditionFields sheet={sheet} at={at} what="external" />
         </>
       );
@@ -157,7 +165,7 @@ export function requirementsInput(sheet: Sheet): Input<readonly string[]> {
     words,
   } = sheet;
   const asked = { ...words.voting.requires, isOptional: true };
-  const offered = (at: string): Named[] => {
+  const listSelectableProposals = (at: string): Named[] => {
     const pending = PENDING.flatMap((state) => governance.proposal.list({ where: { state }, ...NEWEST }).rows);
     const drafts = governance.proposal.find({
       where: { proposer: viewer.person ?? '', state: 'draft' },
@@ -177,20 +185,23 @@ export function requirementsInput(sheet: Sheet): Input<readonly string[]> {
       return ids && ids.length > MAX_REQUIREMENTS ? sheet.addError(at, asked.label, 'max', MAX_REQUIREMENTS) : ids;
     },
     show(at) {
-      const of = offered(at);
+      const of = listSelectableProposals(at);
       return of.length > 0 && checkboxListInput(sheet, asked, { of }).show(at);
     },
   };
 }
 
-/** The chronicler has no powers yet, so that role is offered only if the text already names it. */
+/**
+ * The roles to offer in a form. The chronicler has no powers yet, so that role is offered only if the text being
+ * rewritten already names it.
+ */
 export const roleOptions = ({ words }: Sheet, before: readonly Role[] = []): Options<Role> =>
   ROLES.filter((role) => role !== 'chronicler' || before.includes(role)).map((role) => [role, ...words.roles[role]]);
 
 export function rolesInput(sheet: Sheet, asked: FieldSpec): Input<readonly Role[]> {
-  const some = (before?: readonly Role[]) =>
+  const roleCheckboxesInput = (before?: readonly Role[]) =>
     checkboxListInput(sheet, asked, { of: roleOptions(sheet, before).map(([id, name]) => ({ id, name })) }) as Input<
       readonly Role[]
     >;
-  return { ...some(), show: (at, before) => some(before).show(at) };
+  return { ...roleCheckboxesInput(), show: (at, before) => roleCheckboxesInput(before).show(at) };
 }

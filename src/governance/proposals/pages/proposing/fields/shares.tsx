@@ -20,8 +20,8 @@ const parseBasisPoints = (percent: string): number =>
   /^\d*[.,]?\d{1,2}$/.test(percent) ? Math.round(100 * Number(percent.replace(',', '.'))) : NaN;
 const basisPointsOf = ({ share: { n, d } }: Share): number => Math.floor((WHOLE * n) / d);
 
-/** A share of 0% is ignored, like an empty line. */
-const typedShares = (sheet: Sheet, at: string) =>
+/** Reads the shares typed into the form. A share of 0% is ignored, like an empty line. */
+const parseTypedShares = (sheet: Sheet, at: string) =>
   sheet
     .keysUnder(at)
     .filter((key) => !sheet.isBlank(fieldPath(at, key)))
@@ -31,11 +31,11 @@ const typedShares = (sheet: Sheet, at: string) =>
     }))
     .filter(({ points }) => points !== 0);
 
-/** A purpose is stored as a code, which would truncate a longer name. */
+/** The longest name for a purpose. The name is stored as a code, and a longer one would be truncated. */
 const MAX_PURPOSE_LENGTH = 50;
 
 function validateShares(sheet: Sheet, at: string): string | undefined {
-  const typed = typedShares(sheet, at);
+  const typed = parseTypedShares(sheet, at);
   const names = sheet.keysUnder(at).map((key) => sheet.get(`${at}.${key}.name`).trim());
   if (names.some(({ length }) => length > MAX_PURPOSE_LENGTH)) return 'sharesShort';
   if (typed.length === 0) return 'sharesGiven';
@@ -55,31 +55,31 @@ function ShareLines({ sheet, at }: { readonly sheet: Sheet; readonly at: string 
   const next = Number(typed.at(-1) ?? -1) + 1;
   const lines = [...typed, ...Array.from({ length: SPARE_LINES }, (_, n) => String(next + n))];
   const fault = fieldErrorOf(visit, at);
-  const field = (key: string, part: string) => {
+  const shareFieldProps = (key: string, part: string) => {
     const name = `${at}.${key}.${part}`;
     return { visit, name, value: sheet.get(name) };
   };
-  const percent = (key: string, label: string) => (
-    <Field {...field(key, 'percent')} label={`${label} (%)`} type="number" min={0} max={100} step={0.01} />
+  const renderPercentField = (key: string, label: string) => (
+    <Field {...shareFieldProps(key, 'percent')} label={`${label} (%)`} type="number" min={0} max={100} step={0.01} />
   );
   return (
     <fieldset id={at.replaceAll('.', '-')} class={fault === undefined ? 'field share-lines' : 'field share-lines bad'}>
       <legend>{words.title}</legend>
       <p class="hint">{words.hint}</p>
       {fault !== undefined && <span class="err">{fault}</span>}
-      {[...parties].map((id) => percent(id, visit.name(id)))}
+      {[...parties].map((id) => renderPercentField(id, visit.name(id)))}
       {lines.map((key, n) => (
         <fieldset>
           <legend class="unseen">
             {words.purpose} {n + 1}
           </legend>
           <Field
-            {...field(key, 'name')}
+            {...shareFieldProps(key, 'name')}
             label={words.purpose}
             autocomplete="off"
             autofocus={n === typed.length && sheet.isJustAdded(at)}
           />
-          {percent(key, words.share)}
+          {renderPercentField(key, words.share)}
         </fieldset>
       ))}
       <div class="acts">
@@ -101,7 +101,7 @@ export const sharesInput = (sheet: Sheet): Input<Shares> => ({
     }),
   /** Shares keep their order. An unchanged share keeps its exact fraction, so that a third does not become 33.33%. */
   read(at, before = []) {
-    const typed = typedShares(sheet, at);
+    const typed = parseTypedShares(sheet, at);
     const fault = validateShares(sheet, at);
     if (fault) return sheet.addError(at, sheet.words.clauses.shares.title, fault);
     const all = typed.map(({ to, points }): Share => {

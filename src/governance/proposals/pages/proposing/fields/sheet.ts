@@ -69,7 +69,7 @@ export class Sheet {
     return [...new URLSearchParams(this.typed.get(EDIT)).keys()].some((name) => isUnder(name, at));
   }
 
-  /** The charter's revision when the form was shown, ready to spread into a command. */
+  /** The charter revision that was current when the form was shown, as an object to spread into a command. */
   get writtenAgainst(): { readonly writtenAgainst?: number } {
     return this.isBlank('writtenAgainst') ? {} : { writtenAgainst: Number(this.get('writtenAgainst')) };
   }
@@ -110,7 +110,7 @@ export class Sheet {
     return this.problems.length === 0;
   }
 
-  /** @throws Rejection with all the errors recorded while reading the form */
+  /** Checks that reading the form recorded no errors. @throws Rejection listing all the errors */
   assertValid(): void {
     if (!this.isSound) throw edgeRejections.MalformedRequest({ problems: this.problems });
   }

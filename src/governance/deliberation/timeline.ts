@@ -5,7 +5,7 @@ import { instantOf, type Instant } from '#kernel';
 import { proposalEvents, type ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalStream } from '../proposals/proposal.ts';
 
-export interface Move {
+export interface PhaseChange {
   readonly type: ProposalEvent['type'];
   readonly at: Instant;
   readonly by: string;
@@ -15,12 +15,16 @@ export interface Move {
 
 const TYPES = new Map(
   Object.entries(proposalEvents).flatMap(([type, { wire, upcasters = {} }]) =>
-    [wire, ...Object.keys(upcasters)].map((name) => [name, type as Move['type']] as const),
+    [wire, ...Object.keys(upcasters)].map((name) => [name, type as PhaseChange['type']] as const),
   ),
 );
 
 /** Lists a proposal's phase changes up to a position, oldest first. */
-export const readProposalTimeline = (log: Pick<LogReader, 'readStream'>, proposal: string, upTo: number): Move[] =>
+export const readProposalTimeline = (
+  log: Pick<LogReader, 'readStream'>,
+  proposal: string,
+  upTo: number,
+): PhaseChange[] =>
   log.readStream(proposalStream(proposal), { upTo }).flatMap((event) => {
     const type = event.void ? undefined : TYPES.get(event.type);
     const { reason } = event.data as { readonly reason?: string };
