@@ -7,4 +7,3 @@ export * from './parties/index.ts';
 export * from './people/index.ts';
 export * from './register/index.ts';
 export * from './sheets/index.ts';
-export * from './rejections.ts';

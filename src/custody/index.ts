@@ -16,4 +16,3 @@ export * from './runs/index.ts';
 export * from './sales/index.ts';
 export * from './tickets/index.ts';
 export * from './trust/index.ts';
-export * from './rejections.ts';

@@ -32,7 +32,7 @@ import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from './found
 import { StatedRules } from './rules.commands.ts';
 import { InvitationAnswer } from '../people/invitation.controller.ts';
 import { withInvitationCode, type IssuedInvitation } from '../people/issued-invitation.ts';
-import { communityRejections } from '../rejections.ts';
+import { communityRejections } from '../directory/rejections.ts';
 import { FOUNDING_RULES } from './rules.ts';
 import { arraySchemaOf, responseSchemaFromRow } from '../directory/row-schema.ts';
 import { mintFirstToken, LinkedAnswer } from '../people/token.controller.ts';

@@ -5,7 +5,7 @@ import type { CharterEvent } from './charter.events.ts';
 import { charter, type Charter } from './charter.ts';
 import type { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from './founding.commands.ts';
 import type { Person } from '../people/person.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 import { applyRulesChange, FOUNDING_RULES, findRulesFault } from './rules.ts';
 
 /** The accepted charter counts as certificate no. 1 for every founder. */

@@ -5,7 +5,7 @@ import type { Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import { holdsRole, membership, memberStream } from '../membership/membership.ts';
 import { officeDecider, officeStream } from '../membership/office.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 import { charter, CHARTER_STREAM, type Charter } from './charter.ts';
 import { materialsNamedIn, partiesNamedIn } from './clause.ts';
 

@@ -8,7 +8,7 @@ import {
   type MembershipEvent,
   type Office,
 } from './membership.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { ApplyAnew, LeaveCommunity, RefuseApplication } from './standing.commands.ts';
 
 export interface LeavingContext {

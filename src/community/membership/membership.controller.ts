@@ -41,7 +41,7 @@ import {
 } from '../parties/party.commands.ts';
 import { PARTY_KINDS, PARTY_STANDINGS, SCOPES, type PartyKind, type PartyStanding } from '../parties/party.ts';
 import { Namesakes } from '../register/namesakes.ts';
-import { communityRejections } from '../rejections.ts';
+import { communityRejections } from '../directory/rejections.ts';
 import { arraySchemaOf, responseSchemaFromRow } from '../directory/row-schema.ts';
 import { RefuseApplication } from './standing.commands.ts';
 import { ROLES, type Viewer } from '#kernel';

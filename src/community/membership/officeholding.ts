@@ -3,7 +3,7 @@
 import { accept, decider, refuse, type Act } from '#kernel';
 import { holdsRole, isMember, membership, type Membership, type MembershipEvent, type Office } from './membership.ts';
 import type { EndRole, LayDownRole } from './office.commands.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 
 export interface HoldingContext {
   /** The roles that would have too few holders if this person lost them. */

@@ -11,7 +11,7 @@ import {
   type MembershipEvent,
   type Office,
 } from './membership.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { Entered } from '../people/relinking.events.ts';
 import type { ConfirmStriking, MoveStriking, StopStriking, StrikeMember, StrikeMissing } from './standing.commands.ts';
 import { personIdOf } from './person-id.ts';

@@ -35,7 +35,7 @@ import {
   type Office,
 } from './membership.ts';
 import { officeDecider, officeStream } from './office.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 import type {
   AppealDecision,
   ConfirmSuspension,

@@ -4,7 +4,7 @@ import type { Load } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
 import { isNamedByProtocol, decideRenamingStep, type RenamingContext } from '../charter/renaming.ts';
 import { holdsRole, isMember, membership, memberStream, type Membership } from '../membership/membership.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { RenameParty, RetireParty } from './party.commands.ts';
 import { isKnownParty, party, type KnownParty, type Party, type PartyEvent } from './party.ts';
 import { registrablePartyKinds } from './representation.ts';

@@ -19,7 +19,7 @@ import {
   type PartyEvent,
   type PartyKind,
 } from './party.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 
 export interface RepresentationContext {
   readonly charter: Charter;

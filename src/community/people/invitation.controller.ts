@@ -42,7 +42,7 @@ import { POSTER_ANSWERS_PER_HOUR, deriveInvitationCode, INVITATION_KEY, type Inv
 import { toListOptions } from '../directory/listing.ts';
 import { withInvitationCode, type IssuedInvitation } from './issued-invitation.ts';
 import { PURPOSES } from './person.ts';
-import { communityRejections } from '../rejections.ts';
+import { communityRejections } from '../directory/rejections.ts';
 import { responseSchemaFromRow } from '../directory/row-schema.ts';
 import { mintFirstToken, LinkedAnswer } from './token.controller.ts';
 import { Doc } from '#validation';

@@ -18,7 +18,7 @@ import {
 import { holdsRole, type Membership } from '../membership/membership.ts';
 import { isRegistered, type Party } from '../parties/party.ts';
 import { isLinkedAs, type Person } from './person.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 
 /** Longest term of a representative. */
 const LONGEST_TERM = { days: 3 * 365 };

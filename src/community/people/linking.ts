@@ -5,7 +5,7 @@ import { wantsNotice, type Contact } from './contact.ts';
 import type { Invitation } from './invitation.ts';
 import type { LinkPerson, MintToken } from './person.commands.ts';
 import { isLinked, isLinkedAs, person, type Person, type PersonEvent } from './person.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 
 export interface LinkingContext {
   readonly charter: Charter;

@@ -2,7 +2,7 @@
 // no account.
 import { accept, decider, refuse, type Act } from '#kernel';
 import { holdsRole, type Membership } from '../membership/membership.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { CorrectName } from './naming.commands.ts';
 import { isLinked, person, type Person, type PersonEvent } from './person.ts';
 

@@ -9,7 +9,7 @@ import type { AdmitRegistered } from '../membership/membership.commands.ts';
 import { holdsRole, isBarred, type Membership, type MembershipEvent } from '../membership/membership.ts';
 import type { PersonErased } from './erasure.events.ts';
 import { isIdentityOf, isLinked, person, type Person, type PersonEvent, type PersonId } from './person.ts';
-import { communityRejections as rejections } from '../rejections.ts';
+import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { Entered } from './relinking.events.ts';
 import type {
   ClaimPerson,

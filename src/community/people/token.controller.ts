@@ -16,7 +16,7 @@ import {
 import { derivedId } from '#kernel';
 import { MintToken } from './person.commands.ts';
 import type { PersonEvent } from './person.ts';
-import { communityRejections } from '../rejections.ts';
+import { communityRejections } from '../directory/rejections.ts';
 import { Doc, Optional } from '#validation';
 
 type Minted = Extract<PersonEvent, { type: 'TokenMinted' }>;

@@ -7,7 +7,7 @@ import { Disclosures } from '../people/disclosures.service.ts';
 import { defined, derivedId, Rejection, type Viewer } from '#kernel';
 import type { CommunityTables } from '../directory/community.queries.ts';
 import { communityView, SELF } from '../directory/community.view.ts';
-import { communityRejections } from '../rejections.ts';
+import { communityRejections } from '../directory/rejections.ts';
 import type { Somebody } from '../directory/viewer.ts';
 import { computeImportEffect, findPendingImport, type ImportCounts } from './import.queries.ts';
 import { registerLayoutsView } from './layouts.view.ts';

@@ -25,7 +25,7 @@ import {
 import { Doc, Optional } from '#validation';
 import { readMember } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
-import { communityRejections } from '../rejections.ts';
+import { communityRejections } from '../directory/rejections.ts';
 import type { Viewer } from '#kernel';
 import { assertSteward, RegisterImports } from './register-imports.service.ts';
 import { possibleStoredNumbers } from './card-number.ts';

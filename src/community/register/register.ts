@@ -21,7 +21,7 @@ import type { Encrypted } from '#runtime';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import { holdsRole, type Membership } from '../membership/membership.ts';
 import type { PersonId } from '../people/person.ts';
-import { communityRejections } from '../rejections.ts';
+import { communityRejections } from '../directory/rejections.ts';
 import type { Layout } from '../sheets/index.ts';
 import type {
   BeginImport,

@@ -7,7 +7,7 @@ import { lotStream } from '../lots/lot.events.ts';
 import { lotFold, type HeldLot } from '../lots/lot.ts';
 import { loadAnswerContext } from '../lots/transfer.context.ts';
 import { loadMovementContext } from '../movements/in-hand.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import { MoveContainer, PackLots, RegisterContainer } from './container.commands.ts';
 import type { Container, KnownContainer } from './container.ts';
 import { containerRejections } from './rejections.ts';

@@ -7,7 +7,7 @@ import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import { assertMayChangeLot, type MovementContext } from '../movements/in-hand.ts';
 import { MOST_LOTS, Movement } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import type { MoveContainer, PackLots, RegisterContainer, UnpackLots } from './container.commands.ts';
 import { asUnpacked, containerFold, type Container, type ContainerEvent } from './container.ts';
 import { containerRejections as rejections } from './rejections.ts';

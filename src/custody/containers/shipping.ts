@@ -8,7 +8,7 @@ import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import type { AnswerContext, OfferContext } from '../lots/transfer.context.ts';
 import { offerAnswerDecider, decideAcceptance, decideOffer } from '../lots/transfer.ts';
 import { placeFieldsOf } from '../movements/place.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import type { AcceptContainer, DeclineContainer, OfferContainer, WithdrawContainer } from './container.commands.ts';
 import { asUnpacked, containerFold, type Container, type ContainerEvent } from './container.ts';
 import { containerRejections as rejections } from './rejections.ts';

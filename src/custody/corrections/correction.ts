@@ -21,7 +21,7 @@ import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
 import { Movement } from '../movements/movement.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import {
   toBlockingAct,
   correctionBookings,

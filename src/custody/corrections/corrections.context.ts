@@ -7,7 +7,7 @@ import { loadHolder } from '../lots/holder.ts';
 import { loadIntakeContext } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import { affectedHandoversByAccount } from './correction-effects.ts';
 import type { CorrectionContext, TrailContext } from './correction.ts';
 import { entryPartyOf, loadTrail } from './history.ts';

@@ -7,7 +7,7 @@ import { loadIntakeContext } from '../lots/intake.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { occurredAtField } from '../movements/movement.ts';
 import { placeFold, placeStream } from '../movements/place.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
 import { countStream } from './count.events.ts';
 import { countConfirmationDecider, countDismissalDecider, stockCountDecider, type Line } from './count.ts';

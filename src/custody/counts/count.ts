@@ -23,7 +23,7 @@ import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
 import { requireValidQuantity, Movement } from '../movements/movement.ts';
 import { placeFieldsOf, type Place } from '../movements/place.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import type { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
 import type { Comparison, CountEvent, Outcome } from './count.events.ts';
 import type { lotAsOf, LotBook, Tally } from './lot-book.ts';

@@ -30,7 +30,7 @@ import { massOf, ROLES, type Act, type Instant, type Quantity, type Rejection, t
 import { isOutside, type Holder } from '../lots/holder.ts';
 import type { Passes } from '../lots/lot.events.ts';
 import type { HeldLot } from '../lots/lot.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 
 export interface Violations {
   /** Every clause that forbids the transfer, with its wording. */

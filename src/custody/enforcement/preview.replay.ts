@@ -223,33 +223,15 @@ export class ReplayState {
       }
       case 'MaterialRequested': {
         const { party: id } = event.data;
-        return {
-          act: 'request' as const,
-          moves: event,
-          asked: [
-            {
-              act: 'request' as const,
-              ...this.materialAndQuantityOf(event.data),
-              gets: 'custody' as const,
-              holder: this.holderById(id),
-            },
-          ],
-        };
+        const goods = this.materialAndQuantityOf(event.data);
+        const asked = { act: 'request', ...goods, gets: 'custody', holder: this.holderById(id) } as const;
+        return { act: asked.act, moves: event, asked: [asked] };
       }
       case 'CustodyOffered': {
         const { to, passes } = event.data;
-        return {
-          act: 'offer' as const,
-          moves: event,
-          asked: [
-            {
-              act: 'offer' as const,
-              ...this.materialAndQuantityOf(event.data),
-              gets: passes,
-              holder: this.holderById(to),
-            },
-          ],
-        };
+        const goods = this.materialAndQuantityOf(event.data);
+        const asked = { act: 'offer', ...goods, gets: passes, holder: this.holderById(to) } as const;
+        return { act: asked.act, moves: event, asked: [asked] };
       }
       case 'OfferAccepted': {
         const { lot, material, from, to, passes, transfer, entered } = event.data;

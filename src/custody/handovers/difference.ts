@@ -4,7 +4,7 @@ import type { Membership, PartyId } from '#community';
 import { accept, decider, describeEvents, refuse, type Act, type Event } from '#kernel';
 import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
 import { membersAnd, type LotEvent, type LotId, type TransferId } from '../lots/lot.events.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import type { ExplainDifference } from './difference.commands.ts';
 import { handoverRejections } from './rejections.ts';
 

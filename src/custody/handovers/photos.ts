@@ -3,7 +3,7 @@ import { evidenceRejections, type Membership, type PartyId } from '#community';
 import { accept, decider, describeEvents, refuse, type Act, type Event } from '#kernel';
 import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
 import { membersAnd, type LotEvent, type LotId, type TransferId } from '../lots/lot.events.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import type { AddArrivalPhotos } from './photos.commands.ts';
 import { handoverRejections, MOST_PHOTOS } from './rejections.ts';
 

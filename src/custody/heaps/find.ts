@@ -18,7 +18,7 @@ import { canHold, isOutside } from '../lots/holder.ts';
 import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import { requireValidQuantity } from '../movements/movement.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import { statelessHeapFold, beginLotMovement, type HeapContext } from './heap.ts';
 import type { RecordFind, RecoverTaken } from './heaps.commands.ts';
 import { heapRejections } from './rejections.ts';

@@ -8,7 +8,7 @@ import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
 import { loadMovementContext } from '../movements/in-hand.ts';
 import { movementStream } from '../movements/movement.events.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import { loadDestination } from './destination.ts';
 import { foundMaterialDecider, missingFold } from './find.ts';
 import { mergeDecider, moveDecider, partId, splitDecider } from './heap.ts';

@@ -28,7 +28,7 @@ import {
   type Recorded,
 } from '#kernel';
 import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lots/holder.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import type { DueReport, FileReport, JudgeReport, OweReport } from './report.commands.ts';
 
 export const reportsStream = (party: PartyId): string => `reports-${party}`;

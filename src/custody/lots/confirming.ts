@@ -2,7 +2,7 @@
 // receiver.
 import { isMember } from '#community';
 import { accept, decider, refuse, type Decision } from '#kernel';
-import { custodyRejections as rejections } from '../rejections.ts';
+import { custodyRejections as rejections } from './rejections.ts';
 import { completeRecordedHandover, type RecordedHandoverContext } from '../sales/recorded-handover.ts';
 import { isInNameOf } from './holder.ts';
 import type { ConfirmTransfer } from './lot.commands.ts';

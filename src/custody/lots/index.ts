@@ -15,6 +15,7 @@ export * from './material-custody.queries.ts';
 export * from './material-custody.view.ts';
 export * from './material.ts';
 export * from './may.queries.ts';
+export * from './rejections.ts';
 export * from './request.events.ts';
 export * from './request.ts';
 export { lotNumberOf } from './rows/lot.rows.ts';

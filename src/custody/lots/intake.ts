@@ -21,7 +21,7 @@ import type { RegisterLot } from './lot.commands.ts';
 import type { LotEvent, Method } from './lot.events.ts';
 import { lotFold, type Lot } from './lot.ts';
 import type { Material } from './material.ts';
-import { custodyRejections as rejections } from '../rejections.ts';
+import { custodyRejections as rejections } from './rejections.ts';
 import { allocationClausesFor } from '../limits/yield.ts';
 
 export interface IntakeContext extends Act {

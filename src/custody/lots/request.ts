@@ -18,7 +18,7 @@ import type { LotId, RequestId } from './lot.events.ts';
 import { isEmpty, type HeldLot, type Lot } from './lot.ts';
 import { requireValidQuantity } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
-import { custodyRejections as rejections } from '../rejections.ts';
+import { custodyRejections as rejections } from './rejections.ts';
 import type { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
 import type { RequestContext } from './request.context.ts';
 import { requestFold, type Request, type RequestAnswered, type RequestEvent } from './request.events.ts';

@@ -31,7 +31,7 @@ import type { KeeperEntry, LotEvent, Passes } from './lot.events.ts';
 import { isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot, type OpenOffer } from './lot.ts';
 import { requireValidQuantity, Movement, occurredAtField } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
-import { custodyRejections as rejections } from '../rejections.ts';
+import { custodyRejections as rejections } from './rejections.ts';
 import {
   completeHandover,
   transferFieldsOf,

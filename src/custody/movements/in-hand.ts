@@ -5,7 +5,7 @@ import type { Load } from '#runtime';
 import { actsFor, isInNameOf, loadHolder, type Holder } from '../lots/holder.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import { movementRejections } from './rejections.ts';
 
 export interface MovementContext {

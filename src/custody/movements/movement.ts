@@ -21,7 +21,7 @@ import {
 import { activeHoldsOnLot, rejectionIfOnHold } from '../holds/on-hold.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import { explainCountDifference, type InCount, type LastCount } from './late-entry.ts';
 import type { Booking, InheritedRestrictions, OnLot } from './movement.events.ts';
 import { placeFieldsOf, type Place } from './place.ts';

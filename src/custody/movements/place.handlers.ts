@@ -4,7 +4,7 @@ import { charter, CHARTER_STREAM, holdsRole, membership, memberStream, type Memb
 import { DeciderHandler } from '#http';
 import { accept, decider, refuse, type Act } from '#kernel';
 import { actsFor, canHold, isInNameOf, loadHolder, type Holder } from '../lots/holder.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import { RegisterPlace } from './place.commands.ts';
 import { placeFold, placeStream, type Place, type PlaceEvent } from './place.ts';
 import { movementRejections } from './rejections.ts';

@@ -37,7 +37,7 @@ import {
 } from '../lots/transfer.ts';
 import { Movement } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import { saleRejections as rejections } from './rejections.ts';
 import type { RecordAcceptance, RecordHandover } from './sale.commands.ts';
 

@@ -4,7 +4,7 @@ import { compare, dimensionOf, quantityOf, type Unit } from '#kernel';
 import { findLotUnchecked } from '../lots/lots.queries.ts';
 import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
 import { movementRejections } from '../movements/rejections.ts';
-import { custodyRejections } from '../rejections.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import { splitAnswer } from './matching.ts';
 import type { Destination, Intake } from './ticket-file.events.ts';
 

@@ -4,8 +4,6 @@ import { ticketFileEvents } from './ticket-file.events.ts';
 import { ticketFileResumeProcess } from './ticket-file.process.ts';
 import { ticketFilesView } from './ticket-files.view.ts';
 
-export { SUBHEADINGS } from './reading/tables.ts';
-
 export const ticketsRegistry: Registered = {
   events: [ticketFileEvents],
   views: [ticketFilesView],

@@ -1,7 +1,7 @@
 // Texts for importing files of weighbridge tickets.
 import { message } from '#messages';
 import { FAULTS, type FaultKind } from './reading/findings.ts';
-import { SUBHEADINGS } from './index.ts';
+import { SUBHEADINGS } from './reading/tables.ts';
 import type { TicketMeaning } from './reading/guesses.ts';
 import { columns } from '#community/sheets/texts.ts';
 

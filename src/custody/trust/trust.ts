@@ -19,7 +19,7 @@ import type { LotEvent, LotId } from '../lots/lot.events.ts';
 import { isEmpty, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
 import type { CustodyTables } from '../lots/material-custody.queries.ts';
 import { movementRejections } from '../movements/rejections.ts';
-import { custodyRejections as rejections } from '../rejections.ts';
+import { custodyRejections as rejections } from '../lots/rejections.ts';
 import { transferFieldsOf } from '../lots/receiving.ts';
 import type { GiveUpOwnership, KeepTrust, ListHoldings } from './trust.commands.ts';
 

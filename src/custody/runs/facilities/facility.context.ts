@@ -15,7 +15,7 @@ import type { Load } from '#runtime';
 import { actsFor, isInNameOf, loadHolder, speaksFor } from '../../lots/holder.ts';
 import { requireValidQuantity } from '../../movements/movement.ts';
 import { placeFieldsOf, placeFold, placeStream, type PlaceEvent } from '../../movements/place.ts';
-import { custodyRejections } from '../../rejections.ts';
+import { custodyRejections } from '../../lots/rejections.ts';
 import type { BatchLine } from '../balance.commands.ts';
 import { assertMassBalance, normaliseLosses, withMassInKilograms } from '../balance.ts';
 import { runRejections } from '../rejections.ts';

@@ -9,7 +9,7 @@ import type { AnyLotEvent, HeldLot } from '../../lots/lot.ts';
 import { assertLotUnlocked, type MovementContext } from '../../movements/in-hand.ts';
 import { requireValidQuantity, Movement, occurredAtField } from '../../movements/movement.ts';
 import { movementRejections } from '../../movements/rejections.ts';
-import { custodyRejections } from '../../rejections.ts';
+import { custodyRejections } from '../../lots/rejections.ts';
 import {
   assertMassBalance,
   isWithinTolerance,
