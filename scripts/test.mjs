@@ -1,7 +1,7 @@
-// Runs types, lint and the suites, and ends with a line `N passed, N failed`, or `N passed, N failed, N skipped` where there is no browser.
+// Runs types, lint, knip and the suites, and ends with a line `N passed, N failed`, or `N passed, N failed, N skipped` where there is no browser.
 // Arguments name suites (folders or files under test/): `node scripts/test.mjs contract`. Without any: everything.
 // Flags after the names go to Jest, which then reports by itself: `pages --watch`, `--coverage`, `-t NAME`.
-// `quick`: types, format, lint, and the suites that start no service, process or thread, and open no database.
+// `quick`: types, format, lint, knip, and the suites that start no service, process or thread, and open no database.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statfsSync } from 'node:fs';
 import { getPriority, setPriority, tmpdir } from 'node:os';
@@ -133,6 +133,7 @@ if (flags.length === 0 && (isQuick || names.length === 0)) {
   check('types', 'node', ['node_modules/typescript-native/bin/tsc', '--noEmit']);
   check('format (npm run format fixes it)', 'oxfmt', ['--check']);
   check('lint', 'oxlint', ['--deny-warnings', 'src', 'test', 'scripts']);
+  check('unused code and unlisted dependencies', 'knip', ['--no-progress']);
 }
 // Suites use the build for the pages' assets, and to run the product as a process of its own.
 if (!isQuick) check('build', 'node', ['scripts/build.mjs']);

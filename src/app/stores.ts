@@ -44,7 +44,7 @@ const REGISTRY = new URL(import.meta.url.endsWith('.ts') ? '../registry.ts' : '.
 const SIMULATED_START = '2000-01-01T00:00:00.000Z';
 
 /** One of the service's directories cannot be created or written. */
-export class DirectoryUnwritable extends Error {
+class DirectoryUnwritable extends Error {
   constructor(directory: string, flag: string, cause: unknown) {
     const why = (cause as NodeJS.ErrnoException).code ?? String(cause);
     super(

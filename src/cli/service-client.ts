@@ -120,7 +120,7 @@ export class ServiceClient {
   }
 }
 
-export const interruptedFailure = (): Failure => new Failure('Interrupted', 'stopped', EXIT.interrupted);
+const interruptedFailure = (): Failure => new Failure('Interrupted', 'stopped', EXIT.interrupted);
 
 /** Converts an error response to a `Failure` that carries the rejection's name and explanation. */
 export function replyToFailure({ status, body }: Reply, request: string): Failure {

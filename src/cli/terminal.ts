@@ -25,7 +25,7 @@ export const stripControlCharacters = (text: string): string => text.replaceAll(
 
 let shown = false;
 
-export function clearProgress(): void {
+function clearProgress(): void {
   if (!shown) return;
   shown = false;
   process.stderr.write('\r\u001b[2K');

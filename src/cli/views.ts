@@ -27,7 +27,7 @@ export interface ViewStatusRow {
   readonly progress?: BuildProgress;
 }
 
-export interface ViewsReport {
+interface ViewsReport {
   /** Last position of the log. */
   readonly position: number;
   readonly views: readonly ViewStatusRow[];

@@ -39,7 +39,7 @@ export function quantile(values: readonly number[], q: number): number {
 
 export const median = (values: readonly number[]): number => quantile(values, 0.5);
 
-export const rounded = (value: number): number => Number(value.toPrecision(4));
+const rounded = (value: number): number => Number(value.toPrecision(4));
 
 /** Runs the contenders in turn, `rounds` times, with the order reversed in every other round. */
 export async function interleaved<K extends string>(
@@ -58,7 +58,7 @@ export async function interleaved<K extends string>(
 }
 
 /** Median of the ratios pair by pair: holds when the machine's speed drifts between rounds. */
-export const pairedRatio = (ours: readonly number[], theirs: readonly number[]): number =>
+const pairedRatio = (ours: readonly number[], theirs: readonly number[]): number =>
   median(ours.map((value, round) => value / (theirs[round] ?? Number.NaN)));
 
 export interface Comparison {

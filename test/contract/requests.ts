@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { AppendRequest, EventLog, Guard, StoredEvent } from '#event-log';
 
-export const ACTOR = 'ada';
+const ACTOR = 'ada';
 
 /** One event on a new stream, unless said otherwise. */
 export function request(over: Partial<AppendRequest> = {}): AppendRequest {

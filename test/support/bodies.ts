@@ -95,7 +95,7 @@ export function validBody(given: Schema, schemas: Schemas, name = ''): Json {
 }
 
 /** Names that a body's properties must not pass for known by. */
-export const INHERITED = Object.getOwnPropertyNames(Object.prototype);
+const INHERITED = Object.getOwnPropertyNames(Object.prototype);
 
 export interface Mutated {
   /** What was done to it. */

@@ -8,7 +8,7 @@ export const CLIENT = 'commons';
 export const SECRET = 'changeit';
 
 /** What the issuer does wrong, until it is told otherwise. */
-export interface Faults {
+interface Faults {
   /** Claims of identity tokens that are not as they should be. */
   claims?: JWTPayload;
   /** Signs with a key that it does not publish. */

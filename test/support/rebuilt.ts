@@ -4,7 +4,7 @@ import * as registry from '#registry.ts';
 import { verifyViews, type VerifiedView } from '#runtime';
 
 /** Every view with the rows compared, and its first difference from a rebuild, if there is one. Also beside a running service. */
-export const comparedWithRebuild = (
+const comparedWithRebuild = (
   data: string,
   names?: readonly string[],
   logFile = logFileIn(data),

@@ -5,7 +5,7 @@ import { headOf } from './requests.ts';
 import { startTestService, type ServiceHere, type ServiceHereOptions } from './service.ts';
 
 /** Where the clock starts. */
-export const MORNING = '2147-03-01T09:00:00.000Z';
+const MORNING = '2147-03-01T09:00:00.000Z';
 
 export class SimulatedService {
   readonly service: ServiceHere;

@@ -3,7 +3,7 @@ import { createServer, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import type { MadeCertificate } from './certificate.ts';
 
-export interface Taken {
+interface Taken {
   readonly to: string;
   /** As it came: headers, an empty line, the body. */
   readonly message: string;

@@ -1,6 +1,6 @@
 // A reader of Server-Sent Events, for tests.
 
-export interface SentEvent {
+interface SentEvent {
   readonly id: string;
   readonly event: string;
   readonly data: { readonly position: number; readonly type: string; readonly data: Record<string, unknown> };

@@ -14,7 +14,7 @@ export interface Copy {
 }
 
 /** One to five copies each, of so many commands. */
-export const stormsOf = (commands: number, replicas: number): fc.Arbitrary<Copy[][]> => {
+const stormsOf = (commands: number, replicas: number): fc.Arbitrary<Copy[][]> => {
   const copies = fc.array(fc.record({ to: fc.nat(replicas - 1), cut: fc.nat(3).map((n) => n === 0) }), {
     minLength: 1,
     maxLength: 5,
@@ -30,12 +30,7 @@ export const inStorms = (
 ): Promise<void> => fc.assert(fc.asyncProperty(stormsOf(commands, replicas), send), { numRuns: 1, endOnFailure: true });
 
 /** Sends a request and cuts the connection without reading the reply. */
-export function sendAndCut(
-  url: string,
-  method: string,
-  path: string,
-  { token, key, body }: CallOptions,
-): Promise<void> {
+function sendAndCut(url: string, method: string, path: string, { token, key, body }: CallOptions): Promise<void> {
   const { hostname, port } = new URL(url);
   const text = JSON.stringify(body ?? {});
   return new Promise((resolve) => {

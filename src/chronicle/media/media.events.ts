@@ -6,7 +6,7 @@ import { describeEvents, type Event, type Instant } from '#kernel';
 export const mediumStream = (medium: string): string => `medium-${medium}`;
 
 export const MEDIUM_KINDS = ['picture', 'sound', 'film'] as const;
-export type MediumKind = (typeof MEDIUM_KINDS)[number];
+type MediumKind = (typeof MEDIUM_KINDS)[number];
 
 /**
  * Consent to publish: `agreed` means that everybody who can be recognised has agreed; `nobody` means that nobody can be

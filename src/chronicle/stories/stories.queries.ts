@@ -18,7 +18,7 @@ export const findPublishedStory = ({ story }: StoryTables, id: string) => story.
 export const listPublishedStories = ({ story }: StoryTables, page: RequestedPage = {}) =>
   story.list({ order: 'newest', ...toPageOptions(page) }) as Page<PublishedStory>;
 
-export const mayReadDrafts = (viewer: Viewer): boolean => maySee(viewer, DRAFT_READERS);
+const mayReadDrafts = (viewer: Viewer): boolean => maySee(viewer, DRAFT_READERS);
 
 /** If a published story has no draft, its published version is returned as the starting point for a correction. */
 export function findStoryDraft(tables: StoryTables, viewer: Viewer, id: string): StoryDraft | undefined {

@@ -25,7 +25,7 @@ export interface ResolvedQuote extends Quote {
   readonly latest: Quoted | null;
 }
 
-export type ResolvedMedium = ShownMedium & { readonly number: number };
+type ResolvedMedium = ShownMedium & { readonly number: number };
 
 export type Resolved<S extends Items = PublishedStory | StoryDraft> = Omit<S, keyof Items> & {
   readonly quotes: readonly ResolvedQuote[];

@@ -8,7 +8,7 @@ import { TOTALS } from './totals.ts';
 
 const CODE = /^[A-Za-z0-9][\w.-]{0,99}$/;
 
-export class OutsideClaim implements Claim {
+class OutsideClaim implements Claim {
   @Doc('Who made the claim.')
   @IsText(120)
   readonly by!: string;

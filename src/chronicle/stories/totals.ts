@@ -10,7 +10,7 @@ import type { ReaderOf, Tables, View } from '#runtime';
 export type ReadView = <T extends Tables>(view: View<T>) => Promise<ReaderOf<T>>;
 
 export const MASSES = ['takenIn', 'made', 'handedOut', 'inStock'] as const;
-export type Mass = (typeof MASSES)[number];
+type Mass = (typeof MASSES)[number];
 
 export const TOTALS = [...MASSES, 'refusals', 'deniedOffers'] as const;
 export type Total = (typeof TOTALS)[number];

@@ -2,13 +2,11 @@
 import { hash } from 'node:crypto';
 import { EXIT, Failure } from '../failure.ts';
 
-export const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
-
 /**
  * One line of a play file. In its strings, `{name}` stands for a saved value, `{name+90d}` for a saved time plus 90
  * days, and `{{` for a literal brace.
  */
-export interface PlayLine {
+interface PlayLine {
   /**
    * Who sends the request, as a name that an earlier line defined with `binds` or `founder`. If omitted, the request is
    * sent without a token.

@@ -39,9 +39,9 @@ export interface DisputeRule {
 }
 
 /** A waiting time for each class of proposal. A missing class has no wait. */
-export type TimesByClass = { readonly ordinary?: Duration; readonly charter?: Duration };
+type TimesByClass = { readonly ordinary?: Duration; readonly charter?: Duration };
 
-export interface ContestTimes extends TimesByClass {
+interface ContestTimes extends TimesByClass {
   /**
    * The minimum contest period after a narrow result, for any class of proposal. It applies only if disputes are
    * enabled and the voting period is at least this long, so that a community that votes within hours does not then wait

@@ -80,7 +80,7 @@ export interface Movement extends Composition {
 }
 
 /** Describes how long a party has held a material, so that this can be checked against `dwell` clauses. */
-export interface Stay {
+interface Stay {
   readonly act: 'stay';
   readonly material: string;
   readonly party: string;
@@ -89,7 +89,7 @@ export interface Stay {
 }
 
 /** A check on whether the report that a clause requires is overdue. */
-export interface ReportDue {
+interface ReportDue {
   readonly act: 'due';
   readonly protocol: string;
   readonly clause: string;

@@ -5,12 +5,12 @@ import type { Office } from '../membership/membership.ts';
 import type { PartyId, PartyKind } from '../parties/party.ts';
 import type { PersonId } from '../people/person.ts';
 
-export type OrderOnRole =
+type OrderOnRole =
   /** `until` is when the term of office expires. */
   | { readonly kind: 'grant-role'; readonly person: PersonId; readonly role: Office; readonly until?: Instant }
   | { readonly kind: 'recall-role'; readonly person: PersonId; readonly role: Office };
 
-export type OrderOnMembership = { readonly kind: 'expel-member'; readonly person: PersonId };
+type OrderOnMembership = { readonly kind: 'expel-member'; readonly person: PersonId };
 
 export type OrderOnPerson = OrderOnRole | OrderOnMembership;
 

@@ -20,7 +20,7 @@ export type DecisionClass = (typeof DECISION_CLASSES)[number];
 export const VOTE_CLASSES = [...DECISION_CLASSES, 'emergency'] as const;
 export type VoteClass = (typeof VOTE_CLASSES)[number];
 
-export type DecisionRules = Readonly<Record<DecisionClass, DecisionRule>>;
+type DecisionRules = Readonly<Record<DecisionClass, DecisionRule>>;
 
 /**
  * The charter's rule on delegating votes: whether it is allowed, on which topics, and how many votes a delegate may
@@ -107,7 +107,7 @@ export interface Rules extends EnactmentRules {
 /** The default for `largeDifference`. 500 kg is about one pallet load. */
 export const USUAL_LARGE_DIFFERENCE = 500;
 
-export type RoleMinimum = Readonly<Partial<Record<Office, number>>>;
+type RoleMinimum = Readonly<Partial<Record<Office, number>>>;
 
 /**
  * The number of sponsors, besides the proposer, needed to admit a proposal. It is two if the charter's value is absent

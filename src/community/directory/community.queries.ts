@@ -179,7 +179,7 @@ export function listRollAtFreeze(
 }
 
 /** A person's roles that have a fixed term, sorted by end date. */
-export function listTermsOfOffice(tables: CommunityTables, person: string): Term[] {
+function listTermsOfOffice(tables: CommunityTables, person: string): Term[] {
   const held = [...tables.role.scan({ person })] as { readonly role: string; readonly until: Instant | null }[];
   const terms = held.flatMap(({ role, until }) => (until === null ? [] : [{ role: role as Office, until }]));
   return terms.toSorted((a, b) => (a.until < b.until ? -1 : a.until > b.until ? 1 : a.role < b.role ? -1 : 1));

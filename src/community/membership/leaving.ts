@@ -11,7 +11,7 @@ import {
 import { communityRejections as rejections } from '../directory/rejections.ts';
 import type { ApplyAnew, LeaveCommunity, RefuseApplication } from './standing.commands.ts';
 
-export interface LeavingContext {
+interface LeavingContext {
   /** The membership of the person who sends the command. */
   readonly officer: Membership;
   /** The roles that would have too few holders if this person left. */

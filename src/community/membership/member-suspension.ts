@@ -113,7 +113,7 @@ export const standingEvents = describeEvents<StandingEvent>({
 });
 
 /** A suspension that one steward has proposed. */
-export interface Motion {
+interface Motion {
   /** The log position at which the suspension was proposed. It serves as the motion's id. */
   readonly motion: number;
   readonly by: PersonId;
@@ -142,7 +142,7 @@ export interface MemberSuspension {
 }
 
 /** The start and end of a past suspension, as timestamps in ms. */
-export interface TimeSuspended {
+interface TimeSuspended {
   readonly since: number;
   readonly until: number;
 }

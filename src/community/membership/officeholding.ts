@@ -5,7 +5,7 @@ import { holdsRole, isMember, membership, type Membership, type MembershipEvent,
 import type { EndRole, LayDownRole } from './office.commands.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 
-export interface HoldingContext {
+interface HoldingContext {
   /** The roles that would have too few holders if this person lost them. */
   readonly indispensable: readonly Office[];
 }

@@ -9,7 +9,7 @@ import type { Somebody } from '../directory/viewer.ts';
 import { mapPage } from '../directory/visible-page.ts';
 
 export const SUSPENSION_STATES = ['moved', 'suspended', 'appealed', 'confirmed'] as const;
-export type SuspensionStage = (typeof SUSPENSION_STATES)[number];
+type SuspensionStage = (typeof SUSPENSION_STATES)[number];
 
 export interface JudgesShown {
   readonly seed: string;

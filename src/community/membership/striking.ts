@@ -19,7 +19,7 @@ import type { RegisterEvent } from '../register/register.ts';
 
 const TIME_TO_STOP = { days: 14 };
 
-export interface StrikingContext {
+interface StrikingContext {
   /** The membership of the person who sends the command. */
   readonly officer: Membership;
   /** When the person was imported, if they are a member only through a register. */

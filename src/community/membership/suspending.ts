@@ -46,7 +46,7 @@ import type {
   SettleSuspension,
 } from './standing.commands.ts';
 
-export interface SuspendingContext {
+interface SuspendingContext {
   /** The membership of the person who sends the command. */
   readonly officer: Membership;
   /** The roles that would have too few holders if this person were suspended. */

@@ -113,7 +113,7 @@ export const contactEvents = describeEvents<ContactEvent>({
   },
 });
 
-export const contactRejections = defineRejections({
+const contactRejections = defineRejections({
   TooManyAddresses: [
     409,
     'you have entered five addresses in one day',

@@ -67,7 +67,7 @@ export type Invitation =
     };
 
 /** Copies only the terms out of a larger object. */
-export const pickInvitationTerms = (terms: InvitationTerms): InvitationTerms =>
+const pickInvitationTerms = (terms: InvitationTerms): InvitationTerms =>
   terms.purpose === 'representative'
     ? { purpose: terms.purpose, party: terms.party, scope: terms.scope, until: terms.until }
     : { purpose: terms.purpose };

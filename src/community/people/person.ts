@@ -55,7 +55,7 @@ export const personEvents = describeEvents<PersonEvent>({
   TokenMinted: { wire: 'community.token-minted.v1', visibility: ({ person }) => [{ person }] },
 });
 
-export interface Link {
+interface Link {
   readonly purpose: Purpose;
   readonly invitation?: string;
   readonly party?: string;
@@ -76,7 +76,7 @@ export interface Person {
 }
 
 /** A relinking in progress. One steward starts it, and another confirms it. */
-export interface Relinking {
+interface Relinking {
   readonly relinking: string;
   readonly by: PersonId;
   readonly codeHash: string;

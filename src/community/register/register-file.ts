@@ -19,7 +19,7 @@ import { personIdForNumber, registerRejections } from './register.ts';
  * - namesake: a member has the same name, and the line does not say whether they are the same person
  * - no-such-member: the member that the line refers to does not exist
  */
-export const ROW_FAULTS = [
+const ROW_FAULTS = [
   'no-number',
   'no-name',
   'too-long',

@@ -8,7 +8,7 @@ const TRIES = 12;
  * Whether the error means that a view is temporarily behind. False if the view has failed, because it will never catch
  * up.
  */
-export const isLagging = (error: unknown): boolean =>
+const isLagging = (error: unknown): boolean =>
   error instanceof Rejection && error.name === 'ViewLagging' && error.details['state'] !== 'failed';
 
 /** Repeats a read for up to a minute while its view is behind. */

@@ -38,7 +38,7 @@ type PlaceCounted = Event<
 >;
 
 /** `supersedes` is the id of an earlier count whose difference for this lot was still waiting for confirmation. */
-export type LotCounted = Event<'LotCounted', Comparison & { readonly supersedes?: string }>;
+type LotCounted = Event<'LotCounted', Comparison & { readonly supersedes?: string }>;
 
 export type CountEvent = PlaceCounted | LotCounted | Event<'CountedLotReviewed', Comparison>;
 

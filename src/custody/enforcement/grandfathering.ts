@@ -57,7 +57,7 @@ export const LAPSE_REASON_SCHEMA = {
 export const HELD_AS = ['owner', 'custodian', 'owner-and-custodian'] as const;
 
 /** A lot that a party owns or holds, but could no longer acquire under the new protocol. */
-export interface Holding {
+interface Holding {
   readonly lot: LotId;
   readonly material: string;
   readonly party: string;
@@ -112,7 +112,7 @@ export const grandfatheringEvents = describeEvents<GrandfatheringEvent>({
   Grandfathered: { wire: 'custody.grandfathered.v1', visibility: 'community' },
 });
 
-export const grandfatheringRejections = defineRejections({
+const grandfatheringRejections = defineRejections({
   ReviewedAlready: [
     409,
     'existing lots have already been checked against this protocol',

@@ -16,7 +16,7 @@ import { ReplayState, isEventOfType, REPLAYED_EVENT_TYPES, type ReplayedEvent } 
 import { PreviewedShares } from './preview.shares.ts';
 import { QUANTITY_EVENTS, type QuantityEvent } from '../movements/quantities.ts';
 
-export const previewRejections = defineRejections({
+const previewRejections = defineRejections({
   NothingToPreview: [422, 'this proposal has no clauses to preview', 'Choose one that adopts a protocol.'],
 });
 

@@ -1,4 +1,3 @@
 // What other features may use of holds.
 export * from './holds.queries.ts';
 export { holdsView } from './holds.view.ts';
-export { activeHoldsOnLot, rejectionIfOnHold } from './on-hold.ts';

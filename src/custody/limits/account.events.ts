@@ -90,7 +90,7 @@ export interface AccountTaking extends Taking {
 }
 
 /** A party's overdue lots. They are split into buckets, so that updates stay fast with tens of thousands of lots. */
-export interface Overdue {
+interface Overdue {
   /** The number of overdue lots under each clause, keyed by `clauseKey`. */
   readonly clauses: Readonly<Record<string, number>>;
   /** The clauses that each lot has exceeded, keyed by lot id and split into buckets by the id's first characters. */

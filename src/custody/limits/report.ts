@@ -62,7 +62,7 @@ export const reportEvents = describeEvents<ReportEvent>({
   ReportMissed: { wire: 'custody.report-missed.v1', visibility: whoMaySeeReport },
 });
 
-export const reportRejections = defineRejections({
+const reportRejections = defineRejections({
   NotTheParty: [
     403,
     'you cannot report for this party',
@@ -112,8 +112,7 @@ function evolve(state: ReportBook, event: Recorded<ReportEvent>): ReportBook {
   }
 }
 
-export const requiresReportFrom = (clause: Reporting, party: PartyId): boolean =>
-  !(clause.exceptions ?? []).includes(party);
+const requiresReportFrom = (clause: Reporting, party: PartyId): boolean => !(clause.exceptions ?? []).includes(party);
 
 /** Finds the duty's clause, if it is in force and applies to the party. */
 export function findReportingClause(charter: Charter, { protocol, clause: id, party }: Duty): Reporting | undefined {
@@ -153,7 +152,7 @@ function reportingPeriodStart(charter: Charter, duty: Duty, last: Instant): Inst
   return since > last ? since : last;
 }
 
-export interface ReportContext {
+interface ReportContext {
   readonly charter: Charter;
   /** The actor's membership. */
   readonly membership: Membership;

@@ -6,7 +6,7 @@ import type { LotEvent } from '../lots/lot.events.ts';
 import { isEmpty, lotFold, type Lot } from '../lots/lot.ts';
 import type { JudgeStay } from './stay.commands.ts';
 
-export const stayRejections = defineRejections({
+const stayRejections = defineRejections({
   NothingToJudge: [
     409,
     'there is no time limit to check for this lot',

@@ -3,9 +3,9 @@ import { holdsRole, material, type Material, type MaterialEvent, type Membership
 import { accept, decider, defineRejections, refuse, type Act } from '#kernel';
 import type { RegisterMaterial } from './material.commands.ts';
 
-export { materialEvents, materialStream, type Material, type MaterialCode, type MaterialEvent } from '#community';
+export { materialEvents, materialStream, type Material, type MaterialEvent } from '#community';
 
-export const materialRejections = defineRejections({
+const materialRejections = defineRejections({
   MaterialAlreadyRegistered: [
     409,
     'the catalogue already has a material with this code',

@@ -20,7 +20,7 @@ import type { custodyRejections } from './rejections.ts';
  * The name of the rejection that the action would get. `AskedAlready` is not a real rejection: a repeated request is
  * allowed, but pointless.
  */
-export type WhyNot = keyof typeof custodyRejections | 'LotIsEmpty' | 'LotIsPacked' | 'LotOnHold' | 'AskedAlready';
+type WhyNot = keyof typeof custodyRejections | 'LotIsEmpty' | 'LotIsPacked' | 'LotOnHold' | 'AskedAlready';
 
 export type May<T = object> = ({ readonly may: true } & T) | { readonly may: false; readonly why: WhyNot };
 

@@ -69,7 +69,7 @@ export const requestFold: Fold<RequestEvent, Request> = {
   evolve: evolveRequest,
 };
 
-export function evolveRequest(state: Request, event: Recorded<RequestEvent>): Request {
+function evolveRequest(state: Request, event: Recorded<RequestEvent>): Request {
   switch (event.type) {
     case 'MaterialRequested': {
       const { request, party, lot, material } = event.data;

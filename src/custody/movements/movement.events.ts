@@ -108,7 +108,7 @@ export type QuantityBooked = Event<
 >;
 
 /** `holds` lists the holds that covered the lot when it was moved. */
-export type LotMoved = Event<
+type LotMoved = Event<
   'LotMoved',
   OnLot & { readonly place: string; readonly location: string; readonly holds?: readonly string[] }
 >;

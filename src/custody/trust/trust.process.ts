@@ -14,7 +14,7 @@ const listingTask = ({ position, data: { person } }: MembershipChange) => ({
   data: { person, changedAt: position },
 });
 
-export const holdingsListingProcess = process<MembershipEvent | HoldingsEvent>()({
+const holdingsListingProcess = process<MembershipEvent | HoldingsEvent>()({
   name: 'holdings-listing',
   version: 1,
   opens: {
@@ -32,7 +32,7 @@ export const holdingsListingProcess = process<MembershipEvent | HoldingsEvent>()
 
 const trustKey = (lot: string, person: string): string => `${lot} ${person}`;
 
-export const trustKeepingProcess = process<HoldingsEvent | LotEvent>()({
+const trustKeepingProcess = process<HoldingsEvent | LotEvent>()({
   name: 'trust-keeping',
   version: 1,
   opens: {

@@ -38,7 +38,7 @@ export const holdingsEvents = describeEvents<HoldingsEvent>({
   HoldingsListed: { wire: 'custody.holdings-listed.v1', visibility: ({ person }) => ['community', { person }] },
 });
 
-export const trustRejections = defineRejections({
+const trustRejections = defineRejections({
   HoldingsListedAlready: [
     409,
     'this person’s lots have already been listed',

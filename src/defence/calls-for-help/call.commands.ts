@@ -4,7 +4,7 @@ import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, ListOf, Optional } from '#validation';
 import { NEED_KINDS, OCCASIONS, type NeedKind, type Occasion } from './call.events.ts';
 
-export const MOST_NEEDS = 20;
+const MOST_NEEDS = 20;
 const LARGEST_AMOUNT = 1_000_000;
 
 export class NeedAsked {

@@ -7,11 +7,11 @@ import { corroborationKey, defenceLogView } from './defence-log.view.ts';
 
 type T = typeof defenceLogView.tables;
 export type DefenceTables = ReaderOf<T>;
-export type AttemptRow = Read<T['attempt']['columns']>;
+type AttemptRow = Read<T['attempt']['columns']>;
 export type DeniedOfferRow = Read<T['deniedOffer']['columns']>;
 export type EvidenceRow = Read<T['evidence']['columns']>;
 export type SabotageRow = Read<T['sabotage']['columns']>;
-export type CorroborationRow = Read<T['corroboration']['columns']>;
+type CorroborationRow = Read<T['corroboration']['columns']>;
 
 /** The neutral term that users see for a siphon attempt, as long as no ruling has confirmed it as one. */
 export const ATTEMPT_LABEL = 'refused request';

@@ -63,7 +63,7 @@ export function findRecordedRefusal(
  * Describes the conditions under which a clause would have allowed the transfer. Leaves out changing the clause by a
  * vote, which is always possible.
  */
-export function describeConditionsToAllow(
+function describeConditionsToAllow(
   clause: Clause,
   { party, passes }: Pick<RecordedRefusal, 'party' | 'passes'>,
 ): string[] {

@@ -2,7 +2,7 @@
 import { IsUUID } from 'class-validator';
 import { Doc, IsInstant, IsText, ListOf, Optional } from '#validation';
 
-export const MOST_ITEMS = 100;
+const MOST_ITEMS = 100;
 
 export class PlannedItem {
   @Doc('What happens.')

@@ -7,7 +7,7 @@ import type { ProgrammeItem } from './gathering.events.ts';
 import type { Announcement, gatheringsView } from './gatherings.view.ts';
 
 export const GATHERING_STATES = ['coming', 'on', 'over', 'cancelled'] as const;
-export type GatheringState = (typeof GATHERING_STATES)[number];
+type GatheringState = (typeof GATHERING_STATES)[number];
 
 export const TIMINGS = ['over', 'now', 'next', 'later'] as const;
 export type TimedItem = ProgrammeItem & { readonly timing: (typeof TIMINGS)[number] };
@@ -35,7 +35,7 @@ function gatheringStateAt({ startsAt, endsAt, cancelledBecause }: Row, now: Inst
  * @param items sorted by start time
  * @param end when the gathering ends
  */
-export function withTimings(items: readonly ProgrammeItem[], end: Instant, now: Instant): TimedItem[] {
+function withTimings(items: readonly ProgrammeItem[], end: Instant, now: Instant): TimedItem[] {
   const nextStartAfter = (at: Instant) => items.find(({ startsAt }) => startsAt > at)?.startsAt;
   const next = nextStartAfter(now);
   return items.map((item) => {

@@ -11,7 +11,7 @@ export type AlarmKind = (typeof ALARM_KINDS)[number];
 export type IncidentKind = (typeof INCIDENT_KINDS)[number];
 
 export const OUTCOMES = ['closed', 'false-alarm'] as const;
-export type Outcome = (typeof OUTCOMES)[number];
+type Outcome = (typeof OUTCOMES)[number];
 
 /** Where an alarm was raised. All three fields are omitted if the alarm has no location. */
 export interface Site {

@@ -33,7 +33,7 @@ export const activeBarriers = ({ barrier }: ReaderOf<typeof mandatesView.tables>
  * The materials stored at a place, sorted by number of lots, largest first. A lot counts as covered if a barrier names
  * its material or anything that it was made from.
  */
-export function materialsStoredAt(
+function materialsStoredAt(
   { stored }: NetworkTables,
   place: NetworkPlaceRow,
   barriers: readonly BarrierRow[],

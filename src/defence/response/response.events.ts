@@ -30,7 +30,7 @@ export type TaskEvent =
   | Event<'IncidentTaskGivenBack', OfTask>
   | Event<'IncidentTaskOverdue', OfTask & { readonly reportBy: Instant }>;
 
-export type CountdownEvent =
+type CountdownEvent =
   | Event<
       'CountdownSet',
       { readonly incident: string; readonly by: string; readonly endsAt: Instant; readonly loss: string }

@@ -4,7 +4,7 @@ import { attemptReportEvents } from './report.ts';
 import { siphoningView } from './siphoning.view.ts';
 
 export * from './patterns.queries.ts';
-export { siphoningRejections, type Channel } from './report.ts';
+export { type Channel } from './report.ts';
 export type { Entry } from './siphoning.tables.ts';
 export { siphoningView, FOLLOW_UP_DAYS } from './siphoning.view.ts';
 export * from './summaries.queries.ts';

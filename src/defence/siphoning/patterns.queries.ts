@@ -8,7 +8,7 @@ export type SiphoningTables = ReaderOf<typeof siphoningTables>;
 export type TallyRow = Read<typeof siphoningTables.tally.columns>;
 
 export const PATTERN_KINDS = ['repeated-tries', 'asked-by-affiliate', 'through-a-member'] as const;
-export type PatternKind = (typeof PATTERN_KINDS)[number];
+type PatternKind = (typeof PATTERN_KINDS)[number];
 
 export interface Pattern {
   readonly kind: PatternKind;

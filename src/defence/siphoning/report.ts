@@ -47,7 +47,7 @@ export const attemptReportEvents = describeEvents<AttemptReportEvent>({
   AttemptReportWithdrawn: { wire: 'defence.attempt-report-withdrawn.v1', visibility: 'community' },
 });
 
-export const siphoningRejections = defineRejections({
+const siphoningRejections = defineRejections({
   MayNotReportAttempt: [403, 'only active members can record an attempt', 'Tell a member what happened.'],
   NoSuchAttemptReport: [404, 'there is no such report', 'It may have been withdrawn already.'],
   NotYourAttemptReport: [

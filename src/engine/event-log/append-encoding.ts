@@ -4,7 +4,7 @@ import { APPEND_LIMIT, STREAM_NAME_LIMIT, type AppendRequest, type Guard } from 
 import { isUuid } from '#kernel';
 
 /** Bytes counted for each event in addition to its JSON: ids, revision and framing. */
-export const EVENT_OVERHEAD = 256;
+const EVENT_OVERHEAD = 256;
 
 export interface EncodedAppend {
   readonly stream: string;

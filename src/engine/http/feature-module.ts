@@ -7,7 +7,7 @@ import { createHandlerClasses, type HandlerClass } from './commands/decider-hand
  * The exports of a `*.handlers.ts` file. Each command that people send has a `@CommandHandler` class. Commands that
  * only the service sends are listed together, using `handles`.
  */
-export type HandlersFile = Readonly<Record<string, HandlerClass | readonly CommandBinding[]>>;
+type HandlersFile = Readonly<Record<string, HandlerClass | readonly CommandBinding[]>>;
 
 export interface FeatureParts {
   /** The feature's entry in registry.ts. */

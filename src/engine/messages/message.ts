@@ -7,7 +7,7 @@ import { createFormat, type Format, type Grammar, type Values } from './format.t
 import { LOCALES } from './languages.ts';
 import { toPlainText, type Sentence } from './sentence.ts';
 
-export type TextFunction = (values?: Values) => unknown;
+type TextFunction = (values?: Values) => unknown;
 
 /** A text's patterns, and how to build its function from them or from their translations. */
 export interface Definition {

@@ -21,8 +21,8 @@ export const delegationStream = (person: string): string => `delegation-${person
 /** What a delegation covers. The most specific one applies: proposal, then topic, then all. */
 export type DelegationScope = 'all' | `topic.${string}` | `proposal.${string}`;
 
-export const TOPIC_SCOPE = /^topic\.([a-z0-9][a-z0-9-]{0,63})$/;
-export const PROPOSAL_SCOPE = /^proposal\.(.{36})$/;
+const TOPIC_SCOPE = /^topic\.([a-z0-9][a-z0-9-]{0,63})$/;
+const PROPOSAL_SCOPE = /^proposal\.(.{36})$/;
 
 export const topicOfScope = (scope: string): string | undefined => TOPIC_SCOPE.exec(scope)?.[1];
 export const proposalOfScope = (scope: string): string | undefined => PROPOSAL_SCOPE.exec(scope)?.[1];

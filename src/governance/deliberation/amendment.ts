@@ -44,7 +44,7 @@ export const amendmentEvents = describeEvents<AmendmentEvent>({
   AmendmentRejected: { wire: 'governance.amendment-rejected.v1', visibility: 'public' },
 });
 
-export const amendmentRejections = defineRejections({
+const amendmentRejections = defineRejections({
   NoSuchAmendment: [404, 'this proposal has no such amendment', 'Check the link, or look for it in the list.'],
   AmendmentOutdated: [
     409,

@@ -66,7 +66,7 @@ export const commentEvents = describeEvents<CommentEvent>({
   CommentRestored: { wire: 'governance.comment-restored.v1', visibility: commentAudience },
 });
 
-export const commentRejections = defineRejections({
+const commentRejections = defineRejections({
   NoSuchComment: [404, 'this proposal has no such comment', 'Check the link, or look for it in the list.'],
   NotTheAuthor: [403, 'only the person who wrote this comment can do this', 'Get in touch with them.'],
   CommentIsWithdrawn: [409, 'this comment was withdrawn by its author', 'Write a new one if there is more to say.'],
@@ -123,7 +123,7 @@ function evolve(state: Comment, event: Recorded<CommentEvent>): Comment {
 
 export const comment = { name: 'comment', initial: { status: 'absent' } as Comment, evolve };
 
-export interface CommentContext {
+interface CommentContext {
   readonly membership: Membership;
   readonly proposal: Proposal;
   /** The representatives of the parties that the measure is about. Loaded only for a steward's ruling. */

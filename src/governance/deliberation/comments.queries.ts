@@ -8,7 +8,7 @@ import { commentsView } from './comments.view.ts';
 
 type T = typeof commentsView.tables;
 export type CommentTables = ReaderOf<T>;
-export type CommentRow = Read<T['comment']['columns']>;
+type CommentRow = Read<T['comment']['columns']>;
 type CommentTextRow = Read<T['commentText']['columns']>;
 
 /** A comment with its texts decrypted. A text is null if the viewer may not read it or its key was destroyed. */
@@ -16,7 +16,7 @@ export type CommentShown = Omit<CommentRow, 'text' | 'appeal'> & {
   readonly text: string | null;
   readonly appeal: string | null;
 };
-export type CommentTextShown = Omit<CommentTextRow, 'text'> & { readonly text: string | null };
+type CommentTextShown = Omit<CommentTextRow, 'text'> & { readonly text: string | null };
 export type CommentPage = CommentShown & { readonly history: Page<CommentTextShown> };
 
 export interface CommentsRead {

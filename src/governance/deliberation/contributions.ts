@@ -40,7 +40,7 @@ export const contributionEvents = describeEvents<ContributionEvent>({
   ContributionEntered: { wire: 'governance.contribution-entered.v1', visibility: 'community' },
 });
 
-export const contributionRejections = defineRejections({
+const contributionRejections = defineRejections({
   TooManyComments: [
     409,
     'you have reached the limit of 100 comments on this proposal',

@@ -41,7 +41,7 @@ export const sponsorEvents = describeEvents<SponsorEvent>({
   SponsorsReached: { wire: 'governance.sponsors-reached.v1', visibility: 'community' },
 });
 
-export const sponsorRejections = defineRejections({
+const sponsorRejections = defineRejections({
   SponsoredAlready: [409, 'you already sponsor this text', 'You do not need to do anything else.'],
   NoSponsorship: [409, 'you are not a sponsor of the current text', 'There is nothing to withdraw.'],
 });
@@ -75,7 +75,7 @@ export const sponsorsOfRevision = (state: Sponsors, textRevision: number): Spons
 
 export const sponsors = { name: 'sponsors', initial: { textRevision: 0, persons: [] } as Sponsors, evolve };
 
-export interface SponsoringContext {
+interface SponsoringContext {
   readonly proposal: Proposal;
   readonly charter: Charter;
   readonly membership: Membership;

@@ -12,7 +12,7 @@ import type { Sponsors } from './sponsoring.ts';
 /** How long only sponsors may take over, counted from the end of the proposer's membership. */
 const SPONSORS_FIRST = { days: 7 };
 
-export const takeoverRejections = defineRejections({
+const takeoverRejections = defineRejections({
   ProposerIsMember: [
     409,
     'you cannot take over this proposal while its proposer is still a member',

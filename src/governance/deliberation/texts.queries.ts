@@ -40,7 +40,7 @@ export const listProtocolVersions = (
   page: RequestedPage,
 ): Page<ProtocolTextRow> => protocolText.list({ where: { protocol }, ...toPageOptions(page) });
 
-export const toComparableRevision = ({
+const toComparableRevision = ({
   title,
   prose,
   measure,

@@ -8,7 +8,7 @@ import { withoutNames } from './generated-titles.ts';
 
 /** How a protocol's text went out of force. */
 export const ENDINGS = ['replaced', 'repealed', 'ended'] as const;
-export type Ending = (typeof ENDINGS)[number];
+type Ending = (typeof ENDINGS)[number];
 
 const tables = {
   /** Proposal revisions, keyed by `textKey`. */

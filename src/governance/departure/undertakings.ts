@@ -63,7 +63,7 @@ export const undertakingsEvents = describeEvents<UndertakingsEvent>({
   HearingsListed: { wire: 'governance.hearings-listed.v1', visibility: () => [] },
 });
 
-export const undertakingsRejections = defineRejections({
+const undertakingsRejections = defineRejections({
   UndertakingsListedAlready: [
     409,
     'this former member’s unfinished business has already been listed',

@@ -29,7 +29,7 @@ import { undertakingSettledEvent } from '../proposals/undertaking.events.ts';
 import type { Certificate, FrozenTerms, EnactmentDelays } from '../voting/certificate.ts';
 import { restartsAfterOutage, outageWatchFlag } from '../voting/extensions.ts';
 
-export const vetoRejections = defineRejections({
+const vetoRejections = defineRejections({
   NoVeto: [
     409,
     'this proposal cannot be vetoed',

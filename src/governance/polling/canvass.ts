@@ -10,7 +10,7 @@ import { isOfficer, countPendingCorrections, type Polling } from './polling.ts';
 import type { PaperDifference } from '../voting/certificate.ts';
 import { restartsAfterOutage } from '../voting/extensions.ts';
 
-export const canvassRejections = defineRejections({
+const canvassRejections = defineRejections({
   CanvassIncomplete: [
     409,
     'the count cannot be closed early yet',

@@ -60,7 +60,7 @@ export const markEvents = describeEvents<MarkEvent>({
   VoterMarkStruck: { wire: 'governance.voter-mark-struck.v1', visibility: 'community' },
 });
 
-export const markRejections = defineRejections({
+const markRejections = defineRejections({
   OwnMark: [403, 'you cannot record or remove the mark for your own vote', 'Ask two other polling officers.'],
   NotMarked: [
     409,

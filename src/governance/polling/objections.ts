@@ -140,7 +140,7 @@ export const objectionRejections = defineRejections({
 const MAX_OBJECTIONS = 5_000;
 const MAX_OBJECTIONS_PER_MEMBER = 20;
 
-export interface Objection {
+interface Objection {
   readonly objection: string;
   readonly by: string;
   readonly person: string;

@@ -42,7 +42,7 @@ export const provisionalEvents = describeEvents<ProvisionalEvent>({
   },
 });
 
-export const provisionalRejections = defineRejections({
+const provisionalRejections = defineRejections({
   NoProvisionalBallots: [
     409,
     'this vote does not take provisional ballots',

@@ -10,7 +10,7 @@ import type { TrusteeKey } from './trustee.ts';
 import type { FrozenTerms } from '../voting/certificate.ts';
 import { SERVICE_TRUSTEE } from './sealing.ts';
 
-export const trusteesRejections = defineRejections({
+const trusteesRejections = defineRejections({
   InvalidTrustees: [
     422,
     'this vote cannot use these trustees',

@@ -1,6 +1,6 @@
 // The view of the keys that trustees have submitted and released for sealed votes.
 import { instantOf } from '#kernel';
-import { temporal, view, type Read, type ReaderOf, type TableReader } from '#runtime';
+import { temporal,view,type ReaderOf } from '#runtime';
 import { voteKey } from '../proposals/ballots.rows.ts';
 import type { GovernanceTables } from '../proposals/queries.ts';
 import type { Sealing } from './sealing.ts';
@@ -34,7 +34,6 @@ export const trusteesView = view<TrusteeEvent>()({
 });
 
 export type TrusteeTables = ReaderOf<typeof tables>;
-export type TrusteeKeyRow = TrusteeTables['trusteeKey'] extends TableReader<infer C> ? Read<C> : never;
 
 /** A closed vote that is waiting for a trustee's key. */
 export interface AwaitedKey {

@@ -95,7 +95,7 @@ class Restriction extends OnMaterials {
   readonly freesProducts?: boolean;
 }
 
-export class StatedMandate implements Mandate {
+class StatedMandate implements Mandate {
   @Doc('Id of the exempt party.')
   @IsUUID()
   readonly party!: string;
@@ -107,7 +107,7 @@ export class StatedMandate implements Mandate {
 
 const MASSES = ['KGM', 'TNE', 'GRM'] as const;
 
-export class StatedMass implements Quantity {
+class StatedMass implements Quantity {
   @Doc('A decimal as text, with up to 15 digits before the point and 9 after.')
   @Matches(AMOUNT, { message: 'amount must be a plain decimal text' })
   readonly amount!: string;
@@ -136,7 +136,7 @@ const IsClauseDuration = (): PropertyDecorator => {
 };
 
 /** The most that a party and its declared affiliates may take between them. */
-export class StatedQuota implements Quota {
+class StatedQuota implements Quota {
   @Doc('Id of a registered party.')
   @IsUUID()
   readonly party!: string;
@@ -150,7 +150,7 @@ export class StatedQuota implements Quota {
   readonly window!: StatedDuration;
 }
 
-export class UntouchableClause extends Restriction implements Untouchable {
+class UntouchableClause extends Restriction implements Untouchable {
   @Doc('Keeps the materials from going to certain parties.')
   @Equals('untouchable')
   readonly kind!: 'untouchable';
@@ -180,7 +180,7 @@ export class UntouchableClause extends Restriction implements Untouchable {
   readonly quotas?: readonly StatedQuota[];
 }
 
-export class CertifiedKeeperClause extends Restriction implements CertifiedKeeper {
+class CertifiedKeeperClause extends Restriction implements CertifiedKeeper {
   @Doc('Lets only people with certain roles receive the materials, at intake or by transfer.')
   @Equals('certified-keeper')
   readonly kind!: 'certified-keeper';
@@ -198,7 +198,7 @@ export class CertifiedKeeperClause extends Restriction implements CertifiedKeepe
   readonly exceptions?: readonly string[];
 }
 
-export class TwoPersonClause extends Restriction implements TwoPerson {
+class TwoPersonClause extends Restriction implements TwoPerson {
   @Doc('Requires a second person to confirm each transfer.')
   @Equals('two-person')
   readonly kind!: 'two-person';
@@ -208,7 +208,7 @@ export class TwoPersonClause extends Restriction implements TwoPerson {
   readonly second!: Role;
 }
 
-export class DwellClause extends OnMaterials implements Dwell {
+class DwellClause extends OnMaterials implements Dwell {
   @Doc('Limits how long the materials may stay with one custodian.')
   @Equals('dwell')
   readonly kind!: 'dwell';
@@ -223,7 +223,7 @@ export class DwellClause extends OnMaterials implements Dwell {
   readonly exceptions?: readonly string[];
 }
 
-export class ReportingClause extends OnMaterials implements Reporting {
+class ReportingClause extends OnMaterials implements Reporting {
   @Doc('Requires regular reports from anyone who holds or receives the materials.')
   @Equals('reporting')
   readonly kind!: 'reporting';
@@ -247,7 +247,7 @@ export class ReportingClause extends OnMaterials implements Reporting {
   readonly exceptions?: readonly string[];
 }
 
-export class StatedShare {
+class StatedShare {
   @Doc('The recipient: a party’s id, or the code of a purpose named in offers.')
   @Matches(/^[a-z0-9][a-z0-9-]{0,63}$/, {
     message: 'to must be a PartyId, or lower-case letters, digits and hyphens, at most 64',
@@ -259,7 +259,7 @@ export class StatedShare {
   readonly share!: StatedFraction;
 }
 
-export class AllocationClause extends OnMaterials implements Allocation {
+class AllocationClause extends OnMaterials implements Allocation {
   @Doc('Limits the share of the intake that goes to each party or purpose.')
   @Equals('allocation')
   readonly kind!: 'allocation';
@@ -275,7 +275,7 @@ export class AllocationClause extends OnMaterials implements Allocation {
   readonly days!: number;
 }
 
-export class StatedClosure {
+class StatedClosure {
   @Doc('How many refused requests get a party barred.')
   @IsInt()
   @Min(1)
@@ -301,7 +301,7 @@ const HasClosesOrHands = (): PropertyDecorator =>
     },
   });
 
-export class BarrierResponseClause extends Restriction implements BarrierResponse {
+class BarrierResponseClause extends Restriction implements BarrierResponse {
   @Doc('Tightens access when someone tries to get the materials out. Give `closes`, `hands` or both.')
   @Equals('barrier-response')
   @HasClosesOrHands()

@@ -29,7 +29,7 @@ export class StatedOrigin implements ProtocolOrigin {
   readonly address?: string;
 }
 
-export class AdoptProtocol {
+class AdoptProtocol {
   @Doc('Enacts a protocol, or replaces its text.')
   @Equals('adopt-protocol')
   readonly kind!: 'adopt-protocol';
@@ -53,7 +53,7 @@ export class AdoptProtocol {
   readonly until?: string;
 }
 
-export class RepealProtocol {
+class RepealProtocol {
   @Doc('Repeals a protocol.')
   @Equals('repeal-protocol')
   readonly kind!: 'repeal-protocol';
@@ -62,7 +62,7 @@ export class RepealProtocol {
   readonly protocol!: string;
 }
 
-export class RatifySuspension {
+class RatifySuspension {
   @Doc('Extends a guardian’s suspension of a clause, to allow time to change it.')
   @Equals('ratify-suspension')
   readonly kind!: 'ratify-suspension';
@@ -79,7 +79,7 @@ export class RatifySuspension {
   readonly until!: string;
 }
 
-export class RepeatHold {
+class RepeatHold {
   @Doc('Puts the lots of an earlier hold on hold again, for 72 hours from the enactment.')
   @Equals('repeat-hold')
   readonly kind!: 'repeat-hold';
@@ -89,7 +89,7 @@ export class RepeatHold {
   readonly hold!: string;
 }
 
-export class ChangeRules {
+class ChangeRules {
   @Doc(
     'Changes the rules. The vote uses the charter’s decision rule or, if that is being changed, the stricter of the old and the new.',
   )
@@ -111,7 +111,7 @@ class OnRole {
   readonly role!: Office;
 }
 
-export class GrantRole extends OnRole {
+class GrantRole extends OnRole {
   @Doc('Elects a member to a role.')
   @Equals('grant-role')
   readonly kind!: 'grant-role';
@@ -122,13 +122,13 @@ export class GrantRole extends OnRole {
   readonly until?: string;
 }
 
-export class RecallRole extends OnRole {
+class RecallRole extends OnRole {
   @Doc('Removes a member from a role immediately.')
   @Equals('recall-role')
   readonly kind!: 'recall-role';
 }
 
-export class ExpelMember {
+class ExpelMember {
   @Doc('Expels a member. The vote uses the same decision rule as a rule change.')
   @Equals('expel-member')
   readonly kind!: 'expel-member';
@@ -138,7 +138,7 @@ export class ExpelMember {
   readonly person!: string;
 }
 
-export class RegisterPartyByVote {
+class RegisterPartyByVote {
   @Doc('Registers a party.')
   @Equals('register-party')
   readonly kind!: 'register-party';
@@ -158,19 +158,19 @@ class OnParty {
   readonly party!: string;
 }
 
-export class AllyParty extends OnParty {
+class AllyParty extends OnParty {
   @Doc('Makes a party an ally.')
   @Equals('ally-party')
   readonly kind!: 'ally-party';
 }
 
-export class ExpelParty extends OnParty {
+class ExpelParty extends OnParty {
   @Doc('Expels a party. It may keep or hand over what it holds, but receives nothing more.')
   @Equals('expel-party')
   readonly kind!: 'expel-party';
 }
 
-export class Resolution {
+class Resolution {
   @Doc('Adopts a statement, with nothing for the service to enforce.')
   @Equals('resolution')
   readonly kind!: 'resolution';

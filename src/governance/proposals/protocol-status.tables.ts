@@ -137,7 +137,7 @@ export const tables = {
   ...presenceTables,
 };
 
-export const MILESTONES = ['vote-decided', 'protocol-enacted', 'protocol-ended', 'barrier-raised'] as const;
+const MILESTONES = ['vote-decided', 'protocol-enacted', 'protocol-ended', 'barrier-raised'] as const;
 export type Milestone = (typeof MILESTONES)[number];
 
 /** A guardian's veto, with the time it was cast. */

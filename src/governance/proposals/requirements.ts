@@ -8,7 +8,7 @@ import type { ProposedText } from './measure.ts';
 import { proposalFold, proposalStream, type Proposal } from './proposal.ts';
 import type { ProposalState } from './machine.ts';
 
-export const requirementRejections = defineRejections({
+const requirementRejections = defineRejections({
   CannotBeRequired: [
     422,
     'this proposal depends on one that does not exist or can no longer be enacted',

@@ -7,7 +7,7 @@ import { isPresent, presence, type Presence, type PresenceEvent } from './presen
 import { findActiveSession, type Session, type Sessions } from './session.events.ts';
 import { sessionRejections } from './session.rejections.ts';
 
-export const presenceRejections = defineRejections({
+const presenceRejections = defineRejections({
   PresentAlready: [409, 'you have already checked in', 'You do not need to do anything else.'],
   CameTooOften: [
     409,

@@ -50,7 +50,7 @@ export interface MinutedProposal {
 type At = Pick<Entry, 'position' | 'time'>;
 
 /** The latest note on an agenda item's outcome. */
-export interface Note extends At {
+interface Note extends At {
   readonly item: AgendaItem;
   readonly note: string;
 }

@@ -3,7 +3,7 @@ import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsInt, IsUUID, Max, Min } fro
 import { Doc, IsInstant, IsText, ListOf, Optional } from '#validation';
 import { SESSION_KINDS, type SessionKind } from './session.events.ts';
 
-export class StatedItem {
+class StatedItem {
   @Doc('The subject to discuss.')
   @IsText(500)
   readonly words!: string;

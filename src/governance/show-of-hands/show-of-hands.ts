@@ -58,7 +58,7 @@ export const meetingRejections = defineRejections({
 });
 
 /** The minimum notice that members get of a show of hands. */
-export const HANDS_NOTICE = { days: 3 };
+const HANDS_NOTICE = { days: 3 };
 
 /** The earliest start of a session that could decide a proposal by a show of hands, if the proposal were frozen now. */
 export function earliestShowOfHandsTime({ reading }: Rules, now: Instant): Instant {

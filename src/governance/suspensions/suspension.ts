@@ -36,7 +36,7 @@ import type { EndSuspension, SuspendClause } from './suspension.commands.ts';
  */
 const MAX_SUSPENSION = { hours: 72 };
 
-export const suspensionRejections = defineRejections({
+const suspensionRejections = defineRejections({
   NoSuchClause: [422, 'the protocol in force has no such clause', 'Choose a clause from its current text.'],
   SuspendedBefore: [
     409,

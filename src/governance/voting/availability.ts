@@ -49,7 +49,7 @@ export const availabilityEvents = describeEvents<AvailabilityEvent>({
 });
 
 /** A period without heartbeats, in log time, and the position of the heartbeat that ended it. */
-export interface Gap {
+interface Gap {
   readonly from: Instant;
   readonly to: Instant;
   readonly endedAt: number;

@@ -117,7 +117,7 @@ export type Ballot =
       readonly casts: number;
     };
 
-export interface VotingContext {
+interface VotingContext {
   readonly proposal: Proposal;
   readonly membership: Membership;
   /** The polling station at which the voter was marked as having voted on paper. */

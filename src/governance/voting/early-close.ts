@@ -21,7 +21,7 @@ import { withProposalInPhase, proposalRejections } from '../proposals/rejections
 import type { BallotEvent } from './ballot.ts';
 import type { EarlyClose, FrozenTerms } from './certificate.ts';
 
-export const earlyCloseRejections = defineRejections({
+const earlyCloseRejections = defineRejections({
   NoEarlyClose: [
     409,
     'this vote cannot be closed early',

@@ -98,7 +98,7 @@ export const electionCounts = objectOf<ElectionCounts>({
   abstain: count('The number of abstentions.'),
   election: { ...election, description: 'How the options fared.' },
 });
-export const unopenedCount = objectOf<UnopenedCount>({
+const unopenedCount = objectOf<UnopenedCount>({
   unopened: count('Sealed ballots that were not opened in time.'),
 });
 export const delegation = {

@@ -6,7 +6,7 @@ import { voteKey } from '../proposals/ballots.rows.ts';
 import { proveRollEntry, readRoll, buildRollTree, type RollEntry, type RollTree } from './roll.ts';
 import { readFrozenProposal, type RollSealQuery } from './roll-seal.ts';
 
-export const rollEntryRejections = defineRejections({
+const rollEntryRejections = defineRejections({
   RollDiffers: [
     409,
     'the roll in the log does not match the one sealed before the vote',

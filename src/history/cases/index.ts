@@ -8,7 +8,7 @@ export * from './case.events.ts';
 export * from './case.ts';
 export * from './cases.queries.ts';
 export * from './cases.view.ts';
-export { toNamedSubject, type NamedSubject } from './matter.ts';
+export { type NamedSubject } from './matter.ts';
 export { isOurPartyInView, findPartySpokenFor, listSpeakersForParty } from './sides.ts';
 
 export const casesRegistry: Registered = {

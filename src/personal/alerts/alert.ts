@@ -78,7 +78,7 @@ export const alertEvents = describeEvents<AlertEvent>({
   AlertSent: { wire: 'alerts.alert-sent.v1', visibility: ({ kind }) => (kind === 'alarm' ? ['community'] : []) },
 });
 
-export const alertRejections = defineRejections({
+const alertRejections = defineRejections({
   AlertTakenElsewhere: [
     409,
     'another replica is sending this alert',

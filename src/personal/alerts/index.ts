@@ -4,8 +4,6 @@ import { alertEvents } from './alert.ts';
 import { alertingProcess } from './alerts.process.ts';
 import { alertsView } from './alerts.view.ts';
 import { subscriptionEvents } from './subscription.ts';
-
-export type { Failure } from './alert.ts';
 export { alertingProcess } from './alerts.process.ts';
 export * from './alerts.queries.ts';
 export { alertsView, type AlertTables } from './alerts.view.ts';

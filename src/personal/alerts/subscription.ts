@@ -39,7 +39,7 @@ export const subscriptionEvents = describeEvents<SubscriptionEvent>({
   PushSwitchedOff: { wire: 'alerts.push-switched-off.v1', visibility: visibleToOwner },
 });
 
-export const subscriptionRejections = defineRejections({
+const subscriptionRejections = defineRejections({
   TooManyAlertDevices: [409, 'you already get alerts on ten devices', 'Switch them off on one of those first.'],
   AlertsAlreadyOff: [404, 'alerts are already off on that device', 'You do not need to do anything else.'],
 });

@@ -32,7 +32,7 @@ export const calendarAddressEvents = describeEvents<CalendarAddressEvent>({
   CalendarAddressRevoked: { wire: 'my-page.calendar-address-revoked.v1', visibility: visibleToOwner },
 });
 
-export const calendarRejections = defineRejections({
+const calendarRejections = defineRejections({
   TooManyCalendarAddresses: [
     409,
     'you have reached the limit of ten calendar addresses',

@@ -56,7 +56,7 @@ export const act = objectOf<ActShown>({
   by: text('Who acted: a person’s id, or the service or its operator.'),
   onBehalfOf: textOrNull('Id of the party they acted for, if any.'),
 });
-export const acts = {
+const acts = {
   type: 'object',
   properties: {
     rows: { ...listOf(act), description: 'The entries on this page.' },

@@ -13,7 +13,7 @@ import {
  * Who signed the receipt. `with-another-key` means that the signature is valid but not from our current key. Either the
  * service has lost its old key, or somebody else made the receipt.
  */
-export type Signature = 'ours' | 'with-another-key' | 'not-valid';
+type Signature = 'ours' | 'with-another-key' | 'not-valid';
 
 export interface CheckedReceipt {
   readonly statement: Statement;

@@ -166,7 +166,7 @@ export function parseLetterId(id: string): {
 
 export const bounceStream = (contact: string): string => `returned-${contact}`;
 
-export const returnRejections = defineRejections({
+const returnRejections = defineRejections({
   ReturnedBefore: [409, 'mail to this address has already been stopped', 'You do not need to do anything else.'],
 });
 
@@ -206,7 +206,7 @@ export const postEvents = describeEvents<PostEvent>({
   PostHeld: { wire: 'notices.post-held.v1', visibility: () => [{ role: 'steward' }] },
 });
 
-export const postRejections = defineRejections({
+const postRejections = defineRejections({
   PostHeldElsewhere: [
     409,
     'another replica is sending the notices right now',

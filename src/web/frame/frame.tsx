@@ -6,7 +6,7 @@ import { PastBar, presentPath, type Replay } from './past-bar.tsx';
 import type { Strata } from './strata.ts';
 
 /** Parts of the navigation, with the address that each begins at. */
-export const SECTIONS = {
+const SECTIONS = {
   today: '/',
   yard: '/yard',
   decisions: '/proposals',
@@ -16,7 +16,7 @@ export const SECTIONS = {
   stories: '/stories',
   record: '/record',
 } as const;
-export type Section = keyof typeof SECTIONS;
+type Section = keyof typeof SECTIONS;
 
 export interface Shown {
   /** Of the window; the community's name follows it. */
@@ -44,7 +44,7 @@ export interface Shown {
 }
 
 /** What messengers and social networks show of a link to the page. The addresses are absolute. */
-export interface LinkPreview {
+interface LinkPreview {
   readonly url: string;
   readonly description: string;
   readonly picture?: { readonly url: string; readonly alt: string };

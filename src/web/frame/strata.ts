@@ -4,10 +4,10 @@ import { Injectable } from '@nestjs/common';
 import { LogReader, createPositionTimeLookup } from '#http';
 
 export const KINDS = ['community', 'governance', 'custody', 'defence'] as const;
-export type Kind = (typeof KINDS)[number];
+type Kind = (typeof KINDS)[number];
 
 /** Entries of mostly one kind, from after one position to another. */
-export interface Layer {
+interface Layer {
   readonly kind: Kind;
   readonly from: number;
   readonly to: number;

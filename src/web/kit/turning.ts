@@ -7,7 +7,7 @@ import type { Visit } from '../visit.ts';
  * The smallest number of further no votes that would defeat a proposal that is currently passing. Undefined if it would
  * still pass even if all remaining voters said no.
  */
-export function countNoVotesToDefeat({ rule, roll, yes, no, abstain, outstanding }: VoteOutlook): number | undefined {
+function countNoVotesToDefeat({ rule, roll, yes, no, abstain, outstanding }: VoteOutlook): number | undefined {
   const passesWithMoreNoVotes = (more: number): boolean =>
     decideVoteOutcome(rule, { yes, no: no + more, abstain, roll }) === 'passed';
   if (passesWithMoreNoVotes(outstanding)) return undefined;

@@ -20,7 +20,7 @@ interface Of {
 }
 
 /** What is going on. */
-export function Situation({ visit, shown, isWall }: Of & { readonly shown: Pick<DashboardShown, 'situation'> }) {
+function Situation({ visit, shown, isWall }: Of & { readonly shown: Pick<DashboardShown, 'situation'> }) {
   return (
     <>
       {situationInWords(visit, shown.situation).map((sentence) => (
@@ -100,7 +100,7 @@ export function Clocks({ visit, clocks, isWall }: Of & { readonly clocks: readon
 const DAY = 86_400_000;
 
 /** What was decided since the reader was here, or last. */
-export function News({
+function News({
   visit,
   news: { since, decided },
   isWall = false,

@@ -60,7 +60,7 @@ const ACTS = 20;
 const sumOf = (attempts: readonly AttemptCounts[]): number => attempts.reduce((sum, { all }) => sum + all, 0);
 
 /** Founders who have accepted the charter, until it is in force. */
-export function formingOf({ community, seat, invitation }: CommunityTables): Situation['forming'] {
+function formingOf({ community, seat, invitation }: CommunityTables): Situation['forming'] {
   const self = community.get(SELF);
   if (self?.status !== 'forming') return undefined;
   // Beside the first founder there are those who have come in by their invitations, and those who still can.

@@ -1,7 +1,7 @@
 // Refused at the gate: whose requests protocols refused on each of the last days.
 import { subtractAttemptCounts, type AttemptCounts } from '#defence/defence-log';
 
-export interface RefusedParty {
+interface RefusedParty {
   readonly party: string;
   /** By day, oldest first. */
   readonly days: readonly number[];

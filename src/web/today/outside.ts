@@ -11,7 +11,7 @@ import type { Instant, Quantity, Unit } from '#kernel';
 import { hasLoads } from '#custody/lots/pages/requests.ts';
 import type { Visit } from '../visit.ts';
 
-export interface Asked {
+interface Asked {
   readonly request: string;
   readonly material: string;
   readonly holder: string;

@@ -6,7 +6,7 @@ import { linkTo } from '../kit/phrase.tsx';
 import type { Visit } from '../visit.ts';
 
 /** What an open vote would come to; `unknown` where nobody can tell before the close. */
-export const PROSPECTS = ['passed', 'NotApproved', 'Tied', 'NoQuorum', 'unknown'] as const;
+const PROSPECTS = ['passed', 'NotApproved', 'Tied', 'NoQuorum', 'unknown'] as const;
 export type Prospect = (typeof PROSPECTS)[number];
 
 export interface OpenVote {

@@ -14,7 +14,7 @@ export interface Knot {
   readonly height: number;
 }
 
-export interface Band {
+interface Band {
   readonly path: string;
   readonly width: number;
   /** Of the knot that it leads to: to a material, or to a holder. */

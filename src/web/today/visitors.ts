@@ -13,7 +13,7 @@ import type { Visit } from '../visit.ts';
 import { listUpcomingDeadlines, type UpcomingDeadline } from '#personal/my-page';
 import { decidedSince, type Decided } from './news.ts';
 
-export interface InForce {
+interface InForce {
   readonly protocol: string;
   readonly title: string;
   readonly prose: string;

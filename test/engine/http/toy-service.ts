@@ -99,7 +99,7 @@ class Frame {
   readonly width!: number;
 }
 
-export class PinNote {
+class PinNote {
   @IsString()
   @Length(1, 2_000)
   readonly text!: string;
@@ -109,7 +109,7 @@ export class PinNote {
   readonly frame?: Frame;
 }
 
-export class HideNote {
+class HideNote {
   @Matches(/^[0-9a-f-]{36}$/)
   readonly note!: string;
 
@@ -139,7 +139,7 @@ const note = decider<NoteEvent, { hidden: boolean; exists: boolean }>()({
 });
 
 /** A command without properties. */
-export class ClearBoard {}
+class ClearBoard {}
 
 class NoteFilter extends Paging {
   @IsOptional()

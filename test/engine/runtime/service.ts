@@ -30,7 +30,7 @@ const noViews: Views = {
 };
 
 /** … and ask the log nothing while they do. */
-export const noInquiries: Inquire = () => Promise.reject(new Error('the village asks nothing'));
+const noInquiries: Inquire = () => Promise.reject(new Error('the village asks nothing'));
 
 export function executorOver(log: EventLog, parts: Partial<CommandExecutorParts> = {}): CommandExecutor {
   return new CommandExecutor({

@@ -14,7 +14,7 @@ import {
 import type { Rows } from '#history/proofs/log-tree.ts';
 import { undisclosedSpans, type Span } from '#history/proofs/tree.ts';
 
-export const COMMUNITY = '6f9ad4f8-6e5b-5f5e-9d5c-6b1f1f0f7a11';
+const COMMUNITY = '6f9ad4f8-6e5b-5f5e-9d5c-6b1f1f0f7a11';
 export const signer = createSigner(logOriginName(COMMUNITY), new Uint8Array(32).fill(7));
 export const stranger = createSigner(logOriginName(COMMUNITY), new Uint8Array(32).fill(8));
 

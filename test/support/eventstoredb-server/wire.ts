@@ -7,7 +7,7 @@ import streams from '@eventstore/db-client/generated/streams_pb.js';
 import type * as Streams from '@eventstore/db-client/generated/streams_pb.js';
 import { TOMBSTONE, type Expected, type Proposed, type StoreRecord } from './store.ts';
 
-export const LARGEST_LONG = '9223372036854775807';
+const LARGEST_LONG = '9223372036854775807';
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 
 /** A call's end with an error, as gRPC tells it. */

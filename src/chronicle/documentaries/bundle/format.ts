@@ -4,7 +4,7 @@ import type { Instant } from '#kernel';
 import type { Excerpt } from '#history/proofs';
 import type { Period } from '../documentary.events.ts';
 
-export const FORMAT = 'biolithic-documentary-1';
+const FORMAT = 'biolithic-documentary-1';
 export const RECORD = 'proof/record.json';
 export const SUMS = 'proof/sha256sums.txt';
 export const SIGNATURE = 'proof/signature.txt';

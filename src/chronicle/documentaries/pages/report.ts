@@ -10,7 +10,7 @@ import type { Formats } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
 
-export interface DecidedVote {
+interface DecidedVote {
   readonly proposal: string;
   /** The log position of the vote's certificate. */
   readonly position: number;

@@ -17,7 +17,7 @@ import type { Visit } from '#web/visit.ts';
 
 const NAMES_PER_PAGE = 200;
 
-export interface Holder {
+interface Holder {
   readonly person: string;
   /** When the term of office ends. Null if the role has no fixed term. */
   readonly until: Instant | null;

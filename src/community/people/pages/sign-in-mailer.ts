@@ -11,7 +11,7 @@ import { MailUnavailable, type Letter } from '#runtime';
 import { returnToQuery } from './account.ts';
 
 /** How long a sign-in link stays valid, whether it is emailed or passed to another device. */
-export const SIGN_IN_LINK_LIFETIME = { minutes: 10 };
+const SIGN_IN_LINK_LIFETIME = { minutes: 10 };
 
 /**
  * Delays in ms before retrying an email that the mail server deferred, for example because of greylisting. There are

@@ -4,7 +4,7 @@ import { areManyMembers, searchMembers } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 
-export interface Recipient {
+interface Recipient {
   readonly id: string;
   readonly name: string;
 }

@@ -26,7 +26,7 @@ export const linkTables = {
 };
 
 /** The ways in which a link in the chain of custody can arise. */
-export const LINK_KINDS = [
+const LINK_KINDS = [
   'taken-in',
   'found',
   'made',

@@ -62,7 +62,7 @@ function adjustHolderTotal(
   else holding.change(key, { amount: addToTotal({ amount }, change), lots: before + lots });
 }
 
-export type OutsideClaim = 'owned' | 'held';
+type OutsideClaim = 'owned' | 'held';
 
 function classifyOutsiderClaim({ outsider }: Rows, { owner, custodian }: StockFields): OutsideClaim | undefined {
   if (outsider.current(owner)) return 'owned';

@@ -12,7 +12,7 @@ export const runStream = (run: string): string => `run-${run}`;
 
 /** An `unusual` run is outside its tolerance and is waiting for a review. */
 export const RUN_STATES = ['balanced', 'unusual', 'reviewed', 'struck-out'] as const;
-export type RunState = (typeof RUN_STATES)[number];
+type RunState = (typeof RUN_STATES)[number];
 
 export interface LotLine extends Line {
   readonly lot: LotId;

@@ -7,7 +7,7 @@ export const formatNeedAmount = ({ say }: Visit, { unit }: Need, amount: number)
   unit === undefined ? say.number(amount) : `${say.number(amount)} ${unit}`;
 
 /** For example `Ice: 200 kg`. */
-export const describeNeed = (visit: Visit, need: Need, amount: number): string =>
+const describeNeed = (visit: Visit, need: Need, amount: number): string =>
   `${need.what}: ${formatNeedAmount(visit, need, amount)}`;
 
 /**

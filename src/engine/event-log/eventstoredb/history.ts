@@ -17,7 +17,7 @@ const PAGE = 1_000;
 const STREAM_DELETED = '$streamDeleted';
 const RETENTION = ['$maxCount', '$maxAge', '$tb'] as const;
 
-export interface Difference {
+interface Difference {
   /** The position in the local copy. */
   readonly position: number;
   readonly stream: string;

@@ -41,7 +41,7 @@ export interface FollowedEvent {
 }
 
 /** An append's positions in the local copy, and whether it is void. */
-export interface Verdict {
+interface Verdict {
   readonly stream: string;
   readonly firstPosition: number;
   readonly lastPosition: number;

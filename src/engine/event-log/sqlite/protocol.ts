@@ -84,7 +84,7 @@ export type FromWriter =
 /** To the writer: operations, or 'close' when no more will come. */
 export type ToWriter = readonly unknown[] | 'close';
 
-export const encodeRevision = (revision: number | 'none'): RevisionOrNone => (revision === 'none' ? -1 : revision);
+const encodeRevision = (revision: number | 'none'): RevisionOrNone => (revision === 'none' ? -1 : revision);
 export const decodeRevision = (revision: RevisionOrNone): number | 'none' => (revision === -1 ? 'none' : revision);
 
 type Guards = readonly Guard[];

@@ -46,7 +46,7 @@ const STRUCTURED = /^"((?:[\x20\x21\x23-\x5b\x5d-\x7e]|\\["\\])*)"$/;
  * Parses the Idempotency-Key header. The key may be bare, or quoted as a structured-field string.
  * @throws IdempotencyKeyRequired, InvalidIdempotencyKey
  */
-export function parseIdempotencyKey(header: string | readonly string[] | undefined): string {
+function parseIdempotencyKey(header: string | readonly string[] | undefined): string {
   if (header === undefined || header === '') throw edgeRejections.IdempotencyKeyRequired();
   if (typeof header !== 'string') throw edgeRejections.InvalidIdempotencyKey();
   const quoted = STRUCTURED.exec(header);
@@ -66,7 +66,7 @@ const POSITION_TAG = /^(?:W\/)?"(0|[1-9][0-9]{0,14})(?:-(?:gzip|br|zstd))?"$/;
  * the condition holds if any tag matches.
  * @throws InvalidPrecondition
  */
-export function parseIfMatch(header: string | undefined): number | undefined {
+function parseIfMatch(header: string | undefined): number | undefined {
   if (header === undefined || header === '*') return undefined;
   const positions = header.split(',').flatMap((tag) => POSITION_TAG.exec(tag.trim())?.[1] ?? []);
   if (positions.length === 0) throw edgeRejections.InvalidPrecondition();

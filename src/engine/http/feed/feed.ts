@@ -3,7 +3,7 @@ import { followWithRetry, type EventLog, type Following, type StoredEvent } from
 import { instantOf, type Audience, type EventCatalogue, type Instant } from '#kernel';
 
 /** An event as clients see it. Personal texts stay encrypted. */
-export interface PublishedEvent {
+interface PublishedEvent {
   readonly position: number;
   /** The event type's versioned name, such as `community.party-registered.v1`. */
   readonly type: string;

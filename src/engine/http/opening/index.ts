@@ -1,6 +1,5 @@
 // Exports for starting the HTTP server, used by the service and the command line. Controllers do not need them.
 export { ApiDocument } from '../openapi/api-document.ts';
-export { ClockDial } from '../operations/clock.controller.ts';
 export { openEdge, type Edge } from '../edge.ts';
 export { Feed } from '../feed/feed.ts';
 export { FeedReaders } from '../feed/feed-readers.ts';

@@ -20,7 +20,7 @@ export interface KeyPair {
 /** How often to poll the files, in ms. Symbolic links are followed. */
 const POLL_MS = 5_000;
 
-export class CertificateUnusable extends Error {
+class CertificateUnusable extends Error {
   constructor({ cert, key }: CertificateFiles, cause: unknown) {
     const { code, message } = cause as NodeJS.ErrnoException;
     super(

@@ -5,7 +5,7 @@ import { FILE } from './file-content.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
 /** The maximum nesting depth of objects and arrays. */
-export const MAX_JSON_DEPTH = 32;
+const MAX_JSON_DEPTH = 32;
 
 /** Names that every object inherits. Validation would mistake them for known properties. */
 export const isForbiddenName = (name: string): boolean => name === 'prototype' || name in Object.prototype;

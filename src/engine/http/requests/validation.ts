@@ -41,7 +41,7 @@ function* listPropertyProblems(errors: readonly ValidationError[], under = ''): 
   }
 }
 
-export const toMalformedRequest = (errors: readonly ValidationError[]): Rejection =>
+const toMalformedRequest = (errors: readonly ValidationError[]): Rejection =>
   edgeRejections.MalformedRequest({ problems: [...listPropertyProblems(errors)].slice(0, MOST_PROBLEMS) });
 
 /**

@@ -1,2 +1,2 @@
 // Exports only the local token issuer, so that the command line can sign tokens without loading the web framework.
-export { SigningIssuer, type MintedToken } from '../auth/local-issuer.ts';
+export { SigningIssuer } from '../auth/local-issuer.ts';

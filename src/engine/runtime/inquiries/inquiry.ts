@@ -28,7 +28,7 @@ export interface WholeLog {
 }
 
 /** An event with only its position, revision and time. */
-export type Fact<E extends Event> = E extends Event ? E & Pick<Place, 'position' | 'revision' | 'time'> : never;
+type Fact<E extends Event> = E extends Event ? E & Pick<Place, 'position' | 'revision' | 'time'> : never;
 
 /** How many positions one SQL statement reads, so that no statement stays open while events are processed. */
 const SPAN = 4_096;

@@ -37,7 +37,7 @@ export interface TextLayout {
   readonly at: string;
 }
 
-export interface OrderedLayout {
+interface OrderedLayout {
   /** The column's index in the table. */
   readonly column: number;
   readonly name: string;

@@ -29,7 +29,7 @@ export interface VoteStanding {
   readonly sentences: readonly string[];
 }
 
-export interface ProposalPageData {
+interface ProposalPageData {
   readonly row: ProposalRow;
   readonly headline: string | undefined;
   readonly stage: ProposalStage;

@@ -16,7 +16,7 @@ import { RecentRefusalsSection, describeProtocolStatus, type ProtocolRow } from 
 import type { RecentRefusals } from './recent-refusals.ts';
 import { VoterLinks } from '../../voting/pages/voters.page.tsx';
 
-export interface ProtocolPageData {
+interface ProtocolPageData {
   /** undefined if the protocol is no longer in force. */
   readonly row: ProtocolRow | undefined;
   /** The latest version of the protocol's text. */

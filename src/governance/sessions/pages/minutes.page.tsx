@@ -14,7 +14,7 @@ export interface MinutesItem {
   readonly entries: readonly Entry[];
 }
 
-export interface MinutesPageData {
+interface MinutesPageData {
   readonly row: SessionRow;
   /** undefined if the session was never opened. */
   readonly minutes: Minutes | undefined;

@@ -9,7 +9,7 @@ import type { AgendaItemOnPage } from './agenda.ts';
 import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
 import { PaperFoot, PaperHead, PrintButton } from './paper.tsx';
 
-export interface SessionPageData {
+interface SessionPageData {
   readonly row: SessionRow;
   readonly present: number;
   readonly items: readonly AgendaItemOnPage[];

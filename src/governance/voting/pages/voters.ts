@@ -16,7 +16,7 @@ import { runInSteps } from '#runtime';
 import { findPageOfPeople, collectPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 
-export interface Voter {
+interface Voter {
   readonly person: string;
   readonly name: string;
   /** On the roll, whether the person voted. In the list of ballots, how they voted. */

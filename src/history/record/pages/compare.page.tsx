@@ -17,7 +17,7 @@ export interface Moment {
   readonly facts: Facts | undefined;
 }
 
-export interface Comparison {
+interface Comparison {
   readonly about: string;
   readonly subject: Subject;
   /** The entries that can be picked for comparison, newest first. */

@@ -11,7 +11,7 @@ import { LogEntriesByDay } from './history.tsx';
 import type { Subject } from './subjects.ts';
 
 /** A name typed into a filter, and the things or people that match it. */
-export interface Choice {
+interface Choice {
   readonly search: string;
   readonly options: readonly Named[];
 }

@@ -27,7 +27,7 @@ import type { AtStation } from './station.ts';
 export const MAX_VOTERS_FOUND = 20;
 const RECENT_MARKS_SHOWN = 5;
 
-export type VoterState =
+type VoterState =
   | { readonly is: 'expected' | 'not-on-roll' | 'officer' }
   | { readonly is: 'marked'; readonly at: string }
   | { readonly is: 'elsewhere'; readonly station: string }

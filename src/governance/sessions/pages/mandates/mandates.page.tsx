@@ -23,7 +23,7 @@ interface ListProps<Row> extends Props {
   readonly children: (row: Row) => ComponentChildren;
 }
 
-export function MandateLinks({ visit }: Props) {
+function MandateLinks({ visit }: Props) {
   const { barriers, rallies, emergencies } = visit.words.guardians;
   const lists = { '/barriers': barriers, '/rallies': rallies, '/emergency-decisions': emergencies };
   return (
