@@ -54,7 +54,10 @@ interface FormSpec<C, P extends string, S, H> {
   readonly section: NonNullable<Shown['section']>;
   /** Loads the thing that the form acts on, such as a proposal. Throws a rejection if the reader may not see it. */
   readonly subject: (visit: Visit) => S | Promise<S>;
-  /** Properties that the page supplies, such as the `textRevision` that the reader saw. */
+  /**
+   * Properties that the page supplies, such as the `textRevision` that the reader saw.
+   * A test posts that one as `hidden.textRevision:number`.
+   */
   readonly hidden?: (subject: S, visit: Visit) => H;
   /** The form's texts. Every property that is not hidden or in the path needs a label, or the form does not compile. */
   readonly text: (
