@@ -53,7 +53,7 @@ export class Forms {
   }
 
   /**
-   * Runs the command of an edit form that has an `<EditGuard>`. It detects a conflict by comparing the edited values,
+   * Runs the command of an edit form that has an `<ConcurrentEditGuard>`. It detects a conflict by comparing the edited values,
    * not the stream's position, because the stream also changes for unrelated reasons.
    * @param saved the values that the form edits, as of this visit
    * @throws Rejection StreamChanged if those values changed after the form was opened

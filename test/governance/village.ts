@@ -21,8 +21,9 @@ export const [ZARA, ILMARI, NOOR, STRANGER] = [1, 2, 3, 4].map((n) => `0000000${
   string,
 ];
 export const P = '00000000-0000-5000-8000-0000000000aa';
+const { contest: _, disputes: __, ...withoutDelays } = FOUNDING_RULES;
 /** The usual rules, with nothing between a certificate and its enactment. */
-export const { contest: _, disputes: __, ...AT_ONCE } = FOUNDING_RULES;
+export const AT_ONCE = withoutDelays;
 export const ORDINARY: DecisionRule = FOUNDING_RULES.decision.ordinary;
 
 export const OPENS = after(NOON, FOUNDING_RULES.reading);

@@ -1,4 +1,3 @@
-// What other features may use of adoption.
 export { applyMatches, idsToMatch, type LeftOut, type Match, type MatchResult } from './matching.ts';
 export { isModel, listModelProtocols } from './models.ts';
 export { latestProtocolText, originOfMeasure, findProtocolOrigin } from './origin.ts';

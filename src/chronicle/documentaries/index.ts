@@ -1,4 +1,3 @@
-// What other features may use of documentaries.
 import type { Registered } from '#runtime';
 import { documentariesView } from './documentaries.view.ts';
 import { documentaryEvents } from './documentary.events.ts';

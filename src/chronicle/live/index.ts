@@ -1,4 +1,3 @@
-// What other features may use of live pages.
 import type { Registered } from '#runtime';
 import { liveEvents } from './live.events.ts';
 import { liveView } from './live.view.ts';

@@ -1,4 +1,3 @@
-// Why a command on a live page is refused.
 import { defineRejections } from '#kernel';
 
 export const liveRejections = defineRejections({

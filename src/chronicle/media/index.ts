@@ -1,4 +1,3 @@
-// What other features may use of media.
 import type { Registered } from '#runtime';
 import { mediaEvents } from './media.events.ts';
 import { mediaView } from './media.view.ts';

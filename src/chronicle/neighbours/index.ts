@@ -1,4 +1,3 @@
-// What other features may use of neighbours.
 import type { Registered } from '#runtime';
 import { neighbourEvents } from './neighbour.events.ts';
 import { neighboursView } from './neighbours.view.ts';

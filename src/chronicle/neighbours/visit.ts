@@ -16,7 +16,7 @@ import { parseBulletin, requireJsonObject, type Bulletin } from './bulletin.ts';
 import type { AddNeighbour, RecordNeighbourVisit, CheckpointCheck } from './neighbour.commands.ts';
 import type { Checkpoint, Trouble } from './neighbour.events.ts';
 
-/** A real checkpoint has about 250 characters. The size is limited because we store it in our own log. */
+/** The longest checkpoint that we accept, since we store it in our own log. A real one has about 250 characters. */
 const LONGEST_NOTE = 2_000;
 
 type Site = Pick<AddNeighbour, 'address' | 'publicKey'>;

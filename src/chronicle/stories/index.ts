@@ -1,4 +1,3 @@
-// What other features may use of stories.
 import type { Registered } from '#runtime';
 import { storiesView } from './stories.view.ts';
 import { storyEvents } from './story.events.ts';

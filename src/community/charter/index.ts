@@ -1,4 +1,3 @@
-// What other features may use of the charter.
 import type { Registered } from '#runtime';
 import { materialEvents } from './catalogue.ts';
 import { charterEvents } from './charter.events.ts';

@@ -1,4 +1,3 @@
-// What other features may use of the directory of members and parties.
 import type { Registered } from '#runtime';
 import { communityView } from './community.view.ts';
 

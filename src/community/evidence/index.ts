@@ -1,4 +1,3 @@
-// What other features may use of evidence.
 import type { Registered } from '#runtime';
 import { evidenceEvents } from './evidence.ts';
 

@@ -1,4 +1,3 @@
-// What other features may use of membership.
 import type { Registered } from '#runtime';
 import { membershipEvents } from './membership.ts';
 import { officeProcesses } from './office.process.ts';

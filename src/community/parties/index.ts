@@ -1,4 +1,3 @@
-// What other features may use of parties.
 import type { Registered } from '#runtime';
 import { partyEvents } from './party.ts';
 

@@ -1,4 +1,3 @@
-// What other features may use of people.
 import type { Registered } from '#runtime';
 import { actsView } from './acts.view.ts';
 import { contactEvents } from './contact.ts';

@@ -28,7 +28,7 @@ export class Standing implements CallerStanding {
    * Returns the identity with `person` set to the person that it now signs in as.
    * @throws Rejection InvalidToken (401) if the identity was replaced or the person was erased
    */
-  proven(identity: Identity): Identity {
+  requireCurrentIdentity(identity: Identity): Identity {
     const person = this.personBehind(identity);
     if (person === undefined) throw edgeRejections.InvalidToken({ why: this.describeWhyIdentityEnded(identity) });
     return person === identity.person ? identity : { ...identity, person };

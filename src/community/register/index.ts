@@ -1,4 +1,3 @@
-// What other features may use of the register.
 import type { Registered } from '#runtime';
 import { registerLayoutsView } from './layouts.view.ts';
 import { memberImportProcess } from './register.process.ts';

@@ -1,4 +1,3 @@
-// What other features may use of uploaded spreadsheets.
 export * from './column-step.ts';
 export * from './lagging.ts';
 export * from './past-or-future.ts';

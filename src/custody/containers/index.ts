@@ -1,4 +1,3 @@
-// What other features may use of containers.
 import type { Registered } from '#runtime';
 import { containerEvents } from './container.ts';
 import { containersView } from './containers.view.ts';

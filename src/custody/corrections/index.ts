@@ -1,4 +1,3 @@
-// What other features may use of corrections.
 import type { Registered } from '#runtime';
 import { correctionEvents } from './correction.events.ts';
 import { correctionsView } from './corrections.view.ts';

@@ -1,4 +1,3 @@
-// What other features may use of stock counts.
 import type { Registered } from '#runtime';
 import { countEvents } from './count.events.ts';
 import { stockCountsView } from './counts.view.ts';

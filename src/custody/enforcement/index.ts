@@ -1,4 +1,3 @@
-// What other features may use of enforcement.
 import type { Registered } from '#runtime';
 import { attemptEvents } from './attempt.events.ts';
 import { grandfatheredView } from './grandfathered.view.ts';

@@ -1,4 +1,3 @@
-// What other features may use of handovers.
 import type { Registered } from '#runtime';
 import { differenceEvents } from './difference.ts';
 import { photosEvents } from './photos.ts';

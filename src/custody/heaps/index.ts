@@ -1,4 +1,3 @@
-// What other features may use of heaps.
 import type { Registered } from '#runtime';
 import { heapsView } from './heaps.view.ts';
 

@@ -1,4 +1,3 @@
-// What other features may use of intake.
 import type { Registered } from '#runtime';
 import { intakeEvents } from './intake.events.ts';
 import { yardView } from './yard.view.ts';

@@ -1,4 +1,3 @@
-// What other features may use of the ledger.
 import type { Registered } from '#runtime';
 import { ledgerView } from './ledger.view.ts';
 

@@ -1,4 +1,3 @@
-// What other features may use of limits.
 import type { Registered } from '#runtime';
 import { accountEvents } from './account.events.ts';
 import { attemptCountingProcess, takingSettlementProcess } from './account.process.ts';

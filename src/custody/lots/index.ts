@@ -1,4 +1,3 @@
-// What other features may use of lots.
 import type { Registered } from '#runtime';
 import { offerExpiryProcess } from './lapse.process.ts';
 import { lotEvents } from './lot.events.ts';

@@ -114,7 +114,7 @@ interface AcceptanceFields extends TransferEnds {
   readonly arrival?: Arrival;
   /** The accounts whose quota or share this transfer counts against. */
   readonly reserved?: readonly string[];
-  /** The lot was overdue with the giver. */
+  /** Set if the giver kept the lot past the deadline for passing it on. */
   readonly overdue?: true;
   /** The deadline by which the recipient must pass the lot on, under the clauses in force. */
   readonly leaveBy?: Instant;

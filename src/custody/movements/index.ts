@@ -1,4 +1,3 @@
-// What other features may use of movements.
 import type { Registered } from '#runtime';
 import { movementEvents } from './movement.events.ts';
 import { placeEvents } from './place.ts';

@@ -1,4 +1,3 @@
-// What other features may use of renaming materials and places.
 import type { Registered } from '#runtime';
 import { sourceEvents } from './source.ts';
 

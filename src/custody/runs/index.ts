@@ -1,4 +1,3 @@
-// What other features may use of runs.
 import type { Registered } from '#runtime';
 import { facilityEvents } from './facilities/facility.ts';
 import { productionView } from './production.view.ts';

@@ -1,2 +1,1 @@
-// What other features may use of sales.
 export { saleRejections } from './rejections.ts';

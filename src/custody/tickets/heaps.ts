@@ -8,7 +8,7 @@ import { custodyRejections } from '../lots/rejections.ts';
 import { splitAnswer } from './matching.ts';
 import type { Destination, Intake } from './ticket-file.events.ts';
 
-/** Special answers that can be given instead of a heap's id. */
+/** What a keeper can choose instead of an existing heap: merge the loads into a new heap, or keep each as a lot. */
 export const NEW_HEAP = 'new';
 export const NO_HEAP = 'none';
 

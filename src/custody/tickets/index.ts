@@ -1,4 +1,3 @@
-// What other features may use of ticket files.
 import type { Registered } from '#runtime';
 import { ticketFileEvents } from './ticket-file.events.ts';
 import { ticketFileResumeProcess } from './ticket-file.process.ts';

@@ -1,4 +1,3 @@
-// What other features may use of lots held in trust.
 import type { Registered } from '#runtime';
 import { trustProcesses } from './trust.process.ts';
 import { holdingsEvents } from './trust.ts';

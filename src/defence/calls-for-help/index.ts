@@ -1,4 +1,3 @@
-// What other features may use of calls for help.
 import type { Registered } from '#runtime';
 import { callEvents } from './call.events.ts';
 import { callsView } from './calls.view.ts';

@@ -1,4 +1,3 @@
-// Why a command on a call for help is refused.
 import { defineRejections } from '#kernel';
 
 /** The maximum number of pledges per call, not counting withdrawn or removed ones. */

@@ -1,4 +1,3 @@
-// What other features may use of the defence log.
 import type { Registered } from '#runtime';
 import { defenceLogView } from './defence-log.view.ts';
 

@@ -1,4 +1,3 @@
-// What other features may use of gatherings.
 import type { Registered } from '#runtime';
 import { gatheringEvents } from './gathering.events.ts';
 import { gatheringsView } from './gatherings.view.ts';

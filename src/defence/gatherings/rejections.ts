@@ -1,4 +1,3 @@
-// Why a command on a gathering is refused.
 import { defineRejections } from '#kernel';
 
 export const LONGEST_GATHERING = { days: 31 };

@@ -1,4 +1,3 @@
-// What other features may use of incidents.
 import type { Registered } from '#runtime';
 import { planEvents } from './alarm-plan.ts';
 import { incidentEvents } from './incident.events.ts';

@@ -1,4 +1,3 @@
-// What other features may use of the network of places.
 import { mayLeaveInquiry } from '#custody';
 import type { Registered } from '#runtime';
 import { gateEvents } from './gate.ts';

@@ -1,4 +1,3 @@
-// What other features may use of the response to an incident.
 import type { Registered } from '#runtime';
 import { holdsView } from '#custody';
 import { responseEvents } from './response.events.ts';

@@ -1,4 +1,3 @@
-// What other features may use of sabotage.
 import type { Registered } from '#runtime';
 import { sabotageEvents } from './sabotage.ts';
 

@@ -1,4 +1,3 @@
-// What other features may use of siphoning.
 import type { Registered } from '#runtime';
 import { attemptReportEvents } from './report.ts';
 import { siphoningView } from './siphoning.view.ts';

@@ -41,7 +41,10 @@ export const siphoning = {
     see: message<{ count: number }>(
       '{count, plural, =1 {See the entries} other {See all {count} patterns and their entries}}',
     ),
-    /** `party` was refused. `later` is its affiliate, if that was who later requested or received the material. */
+    /**
+     * One sentence for each pattern. `party` is the party that was refused.
+     * `later` is set if one of its affiliates then asked for or received the material.
+     */
     told: {
       'repeated-tries': message<{ party: string; material: string }>(
         '{party} asked for {material} again after a refusal.',

@@ -17,7 +17,7 @@ import type { ExecutionOutcome, ExecutorObserver } from './executor-observer.ts'
 import type { CommandBinding } from './command-binding.ts';
 import type { Inquire } from './inquiries/index.ts';
 import { createTimestampFormatter } from './timestamp-formatter.ts';
-import { keyHolderOf, personalFieldsOf, withPersonalFields } from './personal.ts';
+import { keyHolderOf, personalFieldsOf, mapPersonalFields } from './personal.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { runtimeRejections } from './rejections.ts';
 import type { Secrets } from './secrets.ts';
@@ -173,7 +173,7 @@ export class CommandExecutor {
     // Hash personal texts with the person's own key first. Once that key is erased, nobody can test guesses at the
     // texts against the fingerprint in the log.
     const commandToHash =
-      personal.length === 0 ? given : withPersonalFields(given, personal, (text) => secrets.mark(holder, text));
+      personal.length === 0 ? given : mapPersonalFields(given, personal, (text) => secrets.mark(holder, text));
     // The fingerprint includes the command id, so that identical bodies, such as ballots, look different in the log.
     const computeFingerprint = (parts: readonly unknown[]): string => keyedHash(this.bodyKey as Uint8Array, parts);
     const body = computeFingerprint([name, commandToHash, commandId]);
@@ -182,7 +182,7 @@ export class CommandExecutor {
     const matchesFingerprint = (recorded: unknown): boolean =>
       recorded === body || recorded === computeFingerprint([name, commandToHash]);
     const command =
-      personal.length === 0 ? given : withPersonalFields(given, personal, (text) => secrets.seal(holder, text));
+      personal.length === 0 ? given : mapPersonalFields(given, personal, (text) => secrets.seal(holder, text));
     const createAct = (): Act => this.buildAct(submission);
     return {
       name,

@@ -34,7 +34,7 @@ export function personalFieldsOf(commandClass: { readonly prototype: object }): 
  * Copies the command with each personal text replaced. Returns the command itself if it has none.
  * @throws TypeError if a personal field is not a string. That is a bug, because bodies are validated first.
  */
-export function withPersonalFields<C extends object>(
+export function mapPersonalFields<C extends object>(
   command: C,
   fields: readonly string[],
   replace: (text: string) => string,

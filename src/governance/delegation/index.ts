@@ -1,4 +1,3 @@
-// What other features may use of delegation.
 import type { Registered } from '#runtime';
 import { delegateLoadsInquiry } from './delegates.ts';
 import { delegationEvents } from './delegation.ts';

@@ -1,4 +1,3 @@
-// What other features may use of deliberation.
 import type { Registered } from '#runtime';
 import { amendmentEvents } from './amendment.ts';
 import { amendmentsView } from './amendments.view.ts';

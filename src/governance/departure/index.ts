@@ -1,4 +1,3 @@
-// What other features may use of what happens when a member leaves.
 import type { Registered } from '#runtime';
 import { departureProcesses } from './undertakings.process.ts';
 import { undertakingsEvents } from './undertakings.ts';

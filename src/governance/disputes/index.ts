@@ -1,4 +1,3 @@
-// What other features may use of disputes.
 import type { Registered } from '#runtime';
 import { disputeEvents } from './dispute.events.ts';
 import { disputeProcesses } from './dispute.process.ts';

@@ -1,4 +1,3 @@
-// What other features may use of enactment.
 import type { Registered } from '#runtime';
 import { enactmentProcesses } from './enactment.process.ts';
 

@@ -113,8 +113,8 @@ export const countSettledClaims = ({ round, settled }: Claims, currentRound: num
   round === currentRound ? settled : 0;
 
 /**
- * The proposal states in which stewards can decide claims. They may do so while voting is still open, because by the
- * time papers are counted everyone knows how close the result is.
+ * The proposal states in which stewards can decide claims. Open voting is included, so that they can decide before the
+ * count shows whether a claim would change the result.
  */
 export const CLAIM_RULING_STATES: readonly string[] = [
   'canvass',

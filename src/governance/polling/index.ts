@@ -1,4 +1,3 @@
-// What other features may use of paper votes.
 import type { Registered } from '#runtime';
 import { canvassEndProcess } from './canvass.process.ts';
 import { claimEvents } from './claim.ts';

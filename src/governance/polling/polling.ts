@@ -295,12 +295,12 @@ export function findIneligibleOfficers(
   context: StaffingContext & Act,
 ): string[] {
   const { representatives, officers, actor } = context;
-  const isEligible = (standing: Membership): boolean => isMember(standing) && !holdsRole(standing, 'arbiter');
+  const canServeAsOfficer = (standing: Membership): boolean => isMember(standing) && !holdsRole(standing, 'arbiter');
   return named.filter(
     (one) =>
       one === actor ||
       hasConflictOfInterest(voted, one, representatives) ||
-      !(remaining.includes(one) || isEligible(officers[one] as Membership)),
+      !(remaining.includes(one) || canServeAsOfficer(officers[one] as Membership)),
   );
 }
 

@@ -1,4 +1,3 @@
-// What other features may use of secret and sealed votes.
 import type { Registered } from '#runtime';
 import { unsealBallotsProcess } from './privacy.process.ts';
 import { trusteeEvents } from './trustee.ts';

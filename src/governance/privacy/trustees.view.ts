@@ -1,6 +1,6 @@
 // The view of the keys that trustees have submitted and released for sealed votes.
 import { instantOf } from '#kernel';
-import { temporal,view,type ReaderOf } from '#runtime';
+import { temporal, view, type ReaderOf } from '#runtime';
 import { voteKey } from '../proposals/ballots.rows.ts';
 import type { GovernanceTables } from '../proposals/queries.ts';
 import type { Sealing } from './sealing.ts';

@@ -1,4 +1,3 @@
-// What other features may use of proposals.
 import type { Registered } from '#runtime';
 import { proposalEvents } from './proposal.events.ts';
 import { protocolStatusView } from './protocol-status.view.ts';

@@ -200,8 +200,8 @@ export type ProposalEvent =
   /** The measure cannot be carried out. `cause` is the name of the rejection that prevents it. */
   | Event<'EnactmentFailed', { readonly proposal: string; readonly cause: string }>
   /**
-   * The part of the charter in `touched` has changed since the text was written. `movedTo` is the revision of that
-   * change.
+   * The charter has changed since the proposal was written.
+   * `touched` is the part that changed, and `movedTo` is the charter revision that changed it.
    */
   | Event<
       'ProposalNeedsRebase',

@@ -13,7 +13,6 @@ export const proposalStream = (proposal: string): string => `proposal-${proposal
 /** The states in which an admitted proposal needs a proposer to edit it, and so can be taken over. */
 export const TAKEOVER_STATES: readonly ProposalState[] = ['deliberation', 'needs-rebase'];
 
-/** The states in which ballots can be cast. */
 export const VOTING_STATES: readonly ProposalState[] = ['voting', 'override-voting'];
 
 export type Proposal =

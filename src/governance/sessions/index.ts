@@ -1,4 +1,3 @@
-// What other features may use of sessions.
 import type { Registered } from '#runtime';
 import { barrierEndProcess } from './barrier.ts';
 import { mandatesView } from './mandates.view.ts';

@@ -1,4 +1,3 @@
-// What other features may use of shows of hands.
 import type { Registered } from '#runtime';
 import { concludeShowOfHandsProcess } from './show-of-hands.ts';
 

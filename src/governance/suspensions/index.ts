@@ -1,4 +1,3 @@
-// What other features may use of suspended clauses.
 import type { Registered } from '#runtime';
 import { suspensionEndProcess } from './suspension.ts';
 

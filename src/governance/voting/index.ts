@@ -1,4 +1,3 @@
-// What other features may use of voting.
 import type { Registered } from '#runtime';
 import { availabilityEvents } from './availability.ts';
 import { ballotEvents } from './ballot.ts';

@@ -1,4 +1,3 @@
-// What other features may use of case files.
 import type { Registered } from '#runtime';
 import { caseFileCheck } from './check.ts';
 import { caseFileEntries } from './choose.ts';

@@ -1,4 +1,3 @@
-// What other features may use of cases.
 import type { Registered } from '#runtime';
 import { caseEvents } from './case.events.ts';
 import { caseDeadlineProcess, caseDrawProcess } from './case.process.ts';

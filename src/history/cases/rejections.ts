@@ -1,4 +1,3 @@
-// Why a command on a case is refused.
 import { defineRejections } from '#kernel';
 
 /** The maximum number of statements per person in one case. */

@@ -1,4 +1,3 @@
-// What other features may use of proofs.
 export * from './checkpoint.ts';
 export * from './entry-proof.ts';
 export * from './entry.ts';

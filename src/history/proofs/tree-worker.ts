@@ -29,7 +29,7 @@ export type FromTree = TreeAnswer | { readonly unreadable: string };
  * about a second of work.
  */
 const SAVED_EVERY = 65_536;
-/** The cache is not saved for fewer new rows than this, because rehashing them is quicker. */
+/** Save the cache only after this many new rows. For fewer, rehashing is quicker than saving. */
 const WORTH_SAVING = 256;
 
 const port = parentPort as MessagePort;

@@ -1,4 +1,3 @@
-// What other features may use of the record.
 import type { Registered } from '#runtime';
 import { recordView } from './record.view.ts';
 

@@ -1,4 +1,3 @@
-// What other features may use of alerts.
 import type { Registered } from '#runtime';
 import { alertEvents } from './alert.ts';
 import { alertingProcess } from './alerts.process.ts';

@@ -1,4 +1,3 @@
-// What other features may use of erasure.
 import type { Registered } from '#runtime';
 import { erasureEvents } from '#community';
 import { erasuresView } from './erasures.view.ts';

@@ -1,4 +1,3 @@
-// What other features may use of My page.
 import type { Registered } from '#runtime';
 import { calendarAddressEvents, calendarAddressesView } from './calendar-address.ts';
 

@@ -1,4 +1,3 @@
-// What other features may use of notices.
 import type { Registered } from '#runtime';
 import { noticeEvents, postEvents } from './notice.ts';
 import { noticesProcess } from './notices.process.ts';

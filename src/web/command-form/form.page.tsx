@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Rejection } from '#kernel';
 import { refusalText } from '../frame/refused.tsx';
-import { EditGuard, SavedValue } from '../kit/editing.tsx';
+import { ConcurrentEditGuard, SavedValue } from '../kit/editing.tsx';
 import { ErrorSummary, PostForm } from '../kit/form.tsx';
 import type { Named } from '../kit/members.ts';
 import type { Visit } from '../visit.ts';
@@ -79,14 +79,14 @@ function SavedValues({ visit, text, fields, picked, saved }: Props) {
     return picked[name]?.find(({ id }) => id === value)?.name ?? (value as string | undefined);
   }
   return (
-    <EditGuard visit={visit} saved={saved}>
+    <ConcurrentEditGuard visit={visit} saved={saved}>
       {fields.map((field) => (
         <SavedValue
           label={(text.fields[field.name] as FieldText).label}
           text={formatSavedValue(field, saved[field.name])}
         />
       ))}
-    </EditGuard>
+    </ConcurrentEditGuard>
   );
 }
 
@@ -109,7 +109,7 @@ export function FormPage(props: Props) {
         <p class="big">{refusalText(visit, obstacle)}</p>
       ) : (
         <PostForm action={visit.path}>
-          {/* Enter presses a form's first button. This hidden one stops it from pressing a list's Search button. */}
+          {/* The Enter key triggers the first button. This hidden one submits the form, rather than a list's Search. */}
           {Object.entries(props.picked).some(([name, options]) => isPartialList(visit, name, options)) && (
             <button class="unseen" tabindex={-1} aria-hidden="true" />
           )}

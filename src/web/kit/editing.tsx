@@ -25,7 +25,7 @@ interface Props {
 }
 
 /** Warns about a concurrent change. Place it inside the form, above the fields. */
-export function EditGuard({ visit, saved, cameBack = true, children }: Props) {
+export function ConcurrentEditGuard({ visit, saved, cameBack = true, children }: Props) {
   const { meanwhile } = visit.words.form;
   const hasChanged = cameBack && isOutdated(visit, saved);
   // Update the fingerprint, which lets the user overwrite somebody else's change, only after the form has been rejected

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { StoryDraft } from '../index.ts';
 import type { Resolved } from '../story-resolver.service.ts';
-import { EditGuard, SavedValue } from '#web/kit/editing.tsx';
+import { ConcurrentEditGuard, SavedValue } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, NEW_OPTION, PostForm, SelectOrNew } from '#web/kit/form.tsx';
 import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -104,11 +104,11 @@ export function EditorPage(props: EditorProps) {
           </button>
         </div>
         {draft && (
-          <EditGuard visit={visit} saved={editableFieldsOf(draft)}>
+          <ConcurrentEditGuard visit={visit} saved={editableFieldsOf(draft)}>
             <SavedValue label={labels.title} text={draft.title} />
             <SavedValue label={labels.text} text={draft.text} />
             {claim && <SavedValue label={editing.claim} text={[claim.by, claim.text, claim.source].join('\n')} />}
-          </EditGuard>
+          </ConcurrentEditGuard>
         )}
         <Field {...fieldProps('title')} value={draft?.title} required autocomplete="off" />
         <Field {...fieldProps('text')} hint={editing.markdown} value={draft?.text} rows={12} />

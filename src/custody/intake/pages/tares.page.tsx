@@ -1,6 +1,6 @@
 // The page of tares: the empty weights of containers and vehicles.
 import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
-import { EditGuard } from '#web/kit/editing.tsx';
+import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { quantityOf } from '#kernel';
@@ -44,13 +44,13 @@ export function TaresPage({ visit, yard }: { readonly visit: Visit; readonly yar
       {tares.length === 0 ? <p class="soft">{words.none}</p> : <ul class="yard-rows">{tares}</ul>}
       {mayManageYard(visit) && (
         <PostForm action="/tares">
-          <EditGuard visit={visit} saved={saved}>
+          <ConcurrentEditGuard visit={visit} saved={saved}>
             {saved.map(({ name, mass }) => (
               <p>
                 {name}: {formatExactQuantity(visit, mass)}
               </p>
             ))}
-          </EditGuard>
+          </ConcurrentEditGuard>
           <Field visit={visit} name="name" label={words.name} hint={words.nameHint} required autocomplete="off" />
           <AmountField visit={visit} name="mass" label={words.mass} unit="KGM" required />
           <div class="acts">

@@ -67,7 +67,8 @@ export class AccessGuard implements CanActivate {
   /** Identifies the browser for an error page, such as a 404, that is shown without the guard having run. */
   async identifyForErrorPage(request: FastifyRequest): Promise<void> {
     const identity = await this.browsers.identify(request);
-    if (identity) setCaller(request, new Caller(this.standing.proven(identity), this.standing, undefined));
+    if (identity)
+      setCaller(request, new Caller(this.standing.requireCurrentIdentity(identity), this.standing, undefined));
   }
 
   /** Handles a request without a token, from a signed-in browser or an anonymous visitor. */
@@ -148,7 +149,7 @@ export class AccessGuard implements CanActivate {
   }
 
   private authorise(request: FastifyRequest, access: Access, claimed: Identity | undefined): boolean {
-    const identity = claimed && this.standing.proven(claimed);
+    const identity = claimed && this.standing.requireCurrentIdentity(claimed);
     const caller = new Caller(identity, this.standing, request.headers['biolithic-on-behalf-of']);
     if (access.to === 'linked' && !this.standing.isLinked((identity as Identity).person))
       throw edgeRejections.NotLinked();

@@ -13,7 +13,7 @@ export interface SignedInDevice {
 
 export abstract class CallerStanding {
   abstract catchUp(): Promise<void>;
-  abstract proven(identity: Identity): Identity;
+  abstract requireCurrentIdentity(identity: Identity): Identity;
   abstract personBehind(identity: Pick<Identity, 'id'>): string | undefined;
   abstract devicesOf(person: string): readonly SignedInDevice[];
   abstract isLinked(person: string): boolean;

@@ -4,7 +4,7 @@ import type { AgendaItem, EmergencyObstacles, ProposalRow, SessionKind, SessionR
 import { msOfDuration } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatDuration } from '#web/kit/clause.ts';
-import { EditGuard } from '#web/kit/editing.tsx';
+import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { cityOfTimeZone } from '#web/kit/locales.ts';
 import { Section } from '#web/kit/section.tsx';
@@ -266,13 +266,13 @@ export function ReviseAgendaPage({
         <p class="big">{words.fixed}</p>
       ) : (
         <PostForm action={`${at}/agenda`} class="proposing">
-          <EditGuard visit={visit} saved={agenda}>
+          <ConcurrentEditGuard visit={visit} saved={agenda}>
             <ol>
               {agenda.map((item) => (
                 <li>{'words' in item ? item.words : proposals.find(({ key }) => key === item.proposal)?.title}</li>
               ))}
             </ol>
-          </EditGuard>
+          </ConcurrentEditGuard>
           <AgendaFields visit={visit} kind="ordinary" proposals={proposals} before={agenda} />
           <div class="acts">
             <button class="btn">{words.save}</button>

@@ -1,6 +1,6 @@
 import { emergencyRuleOf, type AllowedSessionActions, type SessionKind, type SessionRow } from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { EditGuard } from '#web/kit/editing.tsx';
+import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -109,9 +109,9 @@ function NoteForm({
       <summary>{note === undefined ? words.write : words.change}</summary>
       <PostForm action={`${at}/notes`}>
         <input type="hidden" name="item:number" value={number} />
-        <EditGuard visit={visit} saved={note} cameBack={typed !== undefined}>
+        <ConcurrentEditGuard visit={visit} saved={note} cameBack={typed !== undefined}>
           <UserText>{note}</UserText>
-        </EditGuard>
+        </ConcurrentEditGuard>
         <label for={id}>{words.label}</label>
         {proposal && <p class="hint">{words.decidesNothing}</p>}
         <textarea class="f" id={id} name="note" rows={3} required>

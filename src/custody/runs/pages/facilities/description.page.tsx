@@ -2,7 +2,7 @@ import { allowedNextStates, FACILITY_TYPES } from '../../index.ts';
 import { runRejections } from '../../rejections.ts';
 import { inBaseUnit } from '#kernel';
 import { AmountField } from '#web/kit/amount.tsx';
-import { EditGuard, SavedValue } from '#web/kit/editing.tsx';
+import { ConcurrentEditGuard, SavedValue } from '#web/kit/editing.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import { PlaceField } from '#custody/lots/pages/place-field.tsx';
@@ -61,13 +61,13 @@ export function DescriptionPage(seen: FacilityPageProps) {
         <NotAllowedNotice visit={visit} refusal={runRejections.MayNotManageFacility()} />
       ) : (
         <PostForm action={visit.path} class="proposing">
-          <EditGuard visit={visit} saved={description}>
+          <ConcurrentEditGuard visit={visit} saved={description}>
             <SavedValue label={words.type} text={type && types[type]} />
             <SavedValue label={words.state} text={state && states[state]} />
             <SavedValue label={words.place} text={places.find(([key]) => key === place)?.[1]} />
             <SavedValue label={words.capacity} text={capacity && visit.formatQuantity(capacity)} />
             <SavedValue label={words.takes} text={visit.say.list(takes.map((code) => materialName(seen, code)))} />
-          </EditGuard>
+          </ConcurrentEditGuard>
           <Select
             visit={visit}
             name="type"

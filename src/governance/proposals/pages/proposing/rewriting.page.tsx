@@ -5,7 +5,7 @@ import type { Measure, ProposalRow } from '#governance';
 import type { RuleChange } from '#community/charter/pages/changes.ts';
 import { describeMeasureEffects } from '../effect.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
-import { EditGuard, SavedValue } from '#web/kit/editing.tsx';
+import { ConcurrentEditGuard, SavedValue } from '#web/kit/editing.tsx';
 import { HighlightedText } from '#web/kit/marked.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -31,12 +31,12 @@ interface RewritingPageProps {
 
 function SavedText({ sheet: { visit, choices }, row }: Pick<RewritingPageProps, 'sheet' | 'row'>) {
   return (
-    <EditGuard visit={visit} saved={row.textRevision}>
+    <ConcurrentEditGuard visit={visit} saved={row.textRevision}>
       <SavedValue label={row.title} text={row.prose} />
       {describeMeasureEffects(visit, row.measure as Measure, choices.governance).map((sentence) => (
         <p>{sentence}</p>
       ))}
-    </EditGuard>
+    </ConcurrentEditGuard>
   );
 }
 
