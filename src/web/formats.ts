@@ -108,12 +108,21 @@ export class Formats {
     return this.isThisYear(at) ? date : datesIn(this.language).withYear({ date, year: this.year(at) });
   };
   /** `29 Sep`. */
-  short = (at: Instant | number): string =>
-    datesIn(this.language).short({
-      standard: this.format(at, 'short'),
-      day: this.dayOfMonth(at),
-      month: this.month(at),
+  short = (at: Instant | number): string => {
+    const format = (style: keyof typeof STYLES) => this.format(at, style);
+    // Getters, so that only the parts that this language uses are formatted.
+    return datesIn(this.language).short({
+      get standard() {
+        return format('short');
+      },
+      get day() {
+        return format('dayOfMonth');
+      },
+      get month() {
+        return format('month');
+      },
     });
+  };
   month = (at: Instant | number): string => this.format(at, 'month');
   /** `29`, for places where the month is shown separately. */
   dayOfMonth = (at: Instant | number): string => this.format(at, 'dayOfMonth');

@@ -68,6 +68,7 @@ function faultsOf(text: string, inEnglish: string): string[] {
   return [
     ...used.filter((name) => !isKnown(name)).map((name) => `has no argument ${name}`),
     ...required.filter((name) => !used.includes(name)).map((name) => `leaves out ${name}`),
+    ...(/(?<!')'[{<]/.test(text) ? ['has a straight apostrophe that hides the placeholder after it: write ’'] : []),
   ];
 }
 
@@ -117,4 +118,9 @@ test.each(LANGUAGES.filter((language) => language !== 'en'))(
 test.each(COMPLETE)('the catalogue %s is complete', (language) => {
   const catalogue = readCatalogue(language);
   expect(Object.keys(english).filter((key) => !(key in catalogue))).toEqual([]);
+});
+
+test('a translation is refused if an apostrophe quotes its placeholder', () => {
+  expect(faultsIn({ 'gatherings.announcing.posted': "Publié d'{when}" })).toEqual([expect.stringContaining('write ’')]);
+  expect(faultsIn({ 'gatherings.announcing.posted': 'Publié d’{when}' })).toEqual([]);
 });

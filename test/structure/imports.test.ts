@@ -68,6 +68,14 @@ const isEdge = (file: string) =>
   (['http', 'web', 'app'].includes(layerOf(file)) && !file.startsWith('cli/')) ||
   /\.(controller|service|handlers|schemas)\.ts$/.test(file);
 
+/** The folder within which files may import each other freely. */
+function unitOf(file: string): string {
+  const [area = '', feature = ''] = file.split('/');
+  if (['community', 'governance', 'custody', 'web', 'app', 'cli'].includes(area)) return area;
+  // The defence log's view projects sabotage reports, and their routes read that view.
+  return `${area}/${feature === 'sabotage' ? 'defence-log' : feature}`;
+}
+
 describe('the layers', () => {
   test('hold every file', () => {
     expect(files.filter((file) => rankOf(file) < 0)).toEqual([]);
@@ -83,17 +91,27 @@ describe('the layers', () => {
   });
 
   test('reach each other through an index.ts, except for decorated classes, which an index cannot hold', () => {
-    const folderOf = (file: string) => file.split('/', file.startsWith('engine/') ? 2 : 1).join('/');
     // The index of messages reads catalogues from disk, which a browser cannot do.
     const isForBrowser = (from: string, to: string) => from.startsWith('web/browser/') && layerOf(to) === 'messages';
     const broken = inside.filter(
       ({ from, to }) =>
-        folderOf(from) !== folderOf(to) &&
+        unitOf(from) !== unitOf(to) &&
         !isForBrowser(from, to) &&
         rankOf(to) < LAYERS.indexOf('web') &&
         !/(\/index|\.(commands|service|controller|schemas|module))\.ts$/.test(to),
     );
     expect(describeAll(broken)).toEqual([]);
+  });
+
+  test('have no features whose rules import each other in a circle', () => {
+    const rules = inside.filter(({ from, to }) => AREAS.includes(layerOf(from)) && unitOf(from) !== unitOf(to));
+    const byUnit = Map.groupBy(rules, ({ from }) => unitOf(from));
+    const circular = [...byUnit].filter(([unit, direct]) => {
+      const reached = new Set(direct.map(({ to }) => unitOf(to)));
+      for (const other of reached) for (const { to } of byUnit.get(other) ?? []) reached.add(unitOf(to));
+      return reached.has(unit);
+    });
+    expect(circular.map(([unit]) => unit)).toEqual([]);
   });
 
   test('expose in index.ts only what a worker thread can load: no decorators behind it', () => {

@@ -205,7 +205,7 @@ function normaliseRules({
     inLowestTerms(floor),
   ];
   const rules = DECISION_CLASSES.map((of) => normaliseDecisionRule(decision[of]));
-  const aftermath = normaliseEnactmentRules(
+  const enactment = normaliseEnactmentRules(
     {
       ...(contest ? { contest } : {}),
       ...(timelock ? { timelock } : {}),
@@ -221,7 +221,7 @@ function normaliseRules({
   const delegated = delegation?.allowed ? [delegation.topics.toSorted(), delegation.cap ?? null] : null;
   return {
     rules,
-    aftermath,
+    enactment,
     delegated,
     emergency: normaliseEmergencyRule(emergency, inLowestTerms, normaliseDecisionRule),
     private: { ...privacy, allowed: privacy.allowed.toSorted(), release: msOfDuration(privacy.release) },

@@ -25,7 +25,7 @@ import {
 } from '#http';
 import { defined, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
-import { maySeeIncidents } from '../incidents/incidents.queries.ts';
+import { maySeeIncidents } from '../incidents/index.ts';
 import { LiftHold, OrderHold } from './response.commands.ts';
 import { holdRow, holdWithLots } from './response.schemas.ts';
 

@@ -17,8 +17,7 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { incidentById } from '../incidents/incidents.queries.ts';
-import { incidentsView } from '../incidents/incidents.view.ts';
+import { incidentById, incidentsView } from '../incidents/index.ts';
 import {
   AddIncidentTask,
   FinishIncidentTask,

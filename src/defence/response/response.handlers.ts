@@ -3,8 +3,7 @@ import { CHARTER_STREAM, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
-import { incidentStream } from '../incidents/incident.events.ts';
-import { incidentFold } from '../incidents/incident.ts';
+import { incidentFold, incidentStream } from '../incidents/index.ts';
 import { liftHoldDecider, orderHoldDecider } from './hold.decider.ts';
 import {
   AddIncidentTask,

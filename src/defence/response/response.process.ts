@@ -1,7 +1,7 @@
 // Reopens an incident's tasks when their progress reports are overdue. The process keeps one timer per incident, set to
 // the earliest report deadline.
 import { commandToRun, process, type NewObligation } from '#runtime';
-import type { IncidentEvent } from '../incidents/incident.events.ts';
+import type { IncidentEvent } from '../incidents/index.ts';
 import type { ReopenOverdueTasks } from './response.commands.ts';
 import type { OfTask, TaskEvent } from './response.events.ts';
 

@@ -1,6 +1,6 @@
 // Queries on an incident's tasks and their reports. Anybody who may see the incident may read them.
 import type { ReaderOf } from '#runtime';
-import type { IncidentRow } from '../incidents/incidents.queries.ts';
+import type { IncidentRow } from '../incidents/index.ts';
 import type { TASK_STATES } from './response.ts';
 import type { responseView } from './response.view.ts';
 

@@ -13,8 +13,7 @@ import {
   type Fold,
   type Instant,
 } from '#kernel';
-import type { Incident, KnownIncident } from '../incidents/incident.ts';
-import { incidentRejections } from '../incidents/rejections.ts';
+import { incidentRejections, type Incident, type KnownIncident } from '../incidents/index.ts';
 import { responseRejections as rejections } from './rejections.ts';
 import type {
   AddIncidentTask,

@@ -27,8 +27,9 @@ function inEnglish(name: string): string | undefined {
 const keyOf = (name: string): string => `refusals.${name}`;
 
 export function refusalsIn(language: Language): Refusals {
-  let catalogue: Catalogue | undefined;
-  return (name) => (catalogue ??= readCatalogue(language))[keyOf(name)] ?? inEnglish(name);
+  const read = () => new Map(Object.entries(readCatalogue(language)).filter(([key]) => key.startsWith(keyOf(''))));
+  let translated: ReadonlyMap<string, string> | undefined;
+  return (name) => (translated ??= read()).get(keyOf(name)) ?? inEnglish(name);
 }
 
 /** The English of every rejection that the loaded modules have declared, by its key in the catalogues. */

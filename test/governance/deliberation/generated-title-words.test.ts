@@ -2,10 +2,11 @@
 import { expect, test } from '@jest/globals';
 import type { OrderOnPerson } from '#community';
 import { generateTitle } from '#governance';
+import { LANGUAGES, readCatalogue, type Language } from '#messages';
 
 const OFFICES = ['steward', 'keeper', 'guardian', 'chronicler', 'auditor', 'arbiter'];
 
-test.each([
+const PINNED = [
   [
     'en',
     'A member',
@@ -30,10 +31,20 @@ test.each([
     'deixa de ser membro',
     'administrador,fiel de armazém,guardião,cronista,auditor,árbitro',
   ],
-] as const)('generated titles keep their words in %s', (language, unnamed, grant, recall, expel, offices) => {
+] as const;
+
+test.each(PINNED)('generated titles keep their words in %s', (language, unnamed, grant, recall, expel, offices) => {
   const title = (kind: string, role?: string) => generateTitle({ kind, role } as OrderOnPerson, language);
   const expected = (words: string) => offices.split(',').map((office) => `${unnamed} ${words.replace('%', office)}`);
   expect(OFFICES.map((role) => title('grant-role', role))).toEqual(expected(grant));
   expect(OFFICES.map((role) => title('recall-role', role))).toEqual(expected(recall));
   expect(title('expel-member')).toBe(`${unnamed} ${expel}`);
+});
+
+test('a language translates either none of these words, or all of them and is pinned above', () => {
+  const keysIn = (language: Language) =>
+    Object.keys(readCatalogue(language)).filter((key) => key.startsWith('generatedTitles.'));
+  const translating = LANGUAGES.filter((language) => keysIn(language).length > 0);
+  expect(['en', ...translating]).toEqual(PINNED.map(([language]) => language));
+  for (const language of translating) expect(keysIn(language).toSorted()).toEqual(keysIn('de').toSorted());
 });

@@ -40,32 +40,33 @@ const MAX_REMEMBERED_ERRORS = 100;
  * created
  */
 export async function openViews(parts: ViewsParts): Promise<LiveViews> {
-  const upkeep = new ViewSupervisor(parts, new ViewDirectory(parts.directory));
+  const supervisor = new ViewSupervisor(parts, new ViewDirectory(parts.directory));
   try {
-    await upkeep.opened;
-    return new LiveViews(parts, upkeep);
+    await supervisor.opened;
+    return new LiveViews(parts, supervisor);
   } catch (error) {
-    await upkeep.close();
+    await supervisor.close();
     throw error;
   }
 }
 
 export class LiveViews implements Views {
   private readonly parts: ViewsParts;
-  private readonly upkeep: ViewSupervisor;
+  private readonly supervisor: ViewSupervisor;
   /** For each view and error message, the file in which that row error was first seen. */
   private readonly nonsense = new Map<string, string>();
   private closing: Promise<void> | undefined;
 
   /** Use `openViews`. */
-  constructor(parts: ViewsParts, upkeep: ViewSupervisor) {
+  constructor(parts: ViewsParts, supervisor: ViewSupervisor) {
     this.parts = parts;
-    this.upkeep = upkeep;
+    this.supervisor = supervisor;
   }
 
   async read<T extends Tables>(view: View<T>, { asOf, waitFor, catchUpFor }: ReadAt = {}): Promise<Snapshot<T>> {
-    const serving = this.upkeep.getServingView(view.name);
-    if (catchUpFor !== undefined) await this.upkeep.waitForView(serving, this.parts.log.head().position, catchUpFor);
+    const serving = this.supervisor.getServingView(view.name);
+    if (catchUpFor !== undefined)
+      await this.supervisor.waitForView(serving, this.parts.log.head().position, catchUpFor);
     else if (asOf === undefined) await this.catchUpIfClose(serving);
     const wanted = Math.max(asOf ?? 0, waitFor ?? 0);
     if ((serving.position ?? -1) < wanted) await this.waitForPosition(serving, wanted);
@@ -87,12 +88,12 @@ export class LiveViews implements Views {
     if (processes.length === 0)
       return { position: atLeast, owed: [][Symbol.iterator]() as unknown as OpenObligationsAt['owed'] };
     const view = obligationsView(processes);
-    const serving = this.upkeep.getServingView(view.name);
+    const serving = this.supervisor.getServingView(view.name);
     // The view may need building first, which is slow on a long log, so there is no timeout here.
     while (
       !this.closing &&
       !serving.isStoppedForGood &&
-      !(await this.upkeep.waitForView(serving, atLeast, BUILD_POLL_MS))
+      !(await this.supervisor.waitForView(serving, atLeast, BUILD_POLL_MS))
     );
     const { position, tables } = await this.read(view, { waitFor: atLeast });
     return { position, owed: listOpenObligations(tables) };
@@ -100,7 +101,7 @@ export class LiveViews implements Views {
 
   status(): ViewStatus[] {
     const head = this.parts.log.head().position;
-    const { serving, trouble } = this.upkeep;
+    const { serving, trouble } = this.supervisor;
     return [...serving.values()].map((one) => {
       const status = one.status(head);
       return trouble && status.state !== 'failed' ? { ...status, state: 'failed', reason: trouble.reason } : status;
@@ -109,7 +110,7 @@ export class LiveViews implements Views {
 
   /** Resolves once no build is running. */
   settled(): Promise<void> {
-    return this.upkeep.settled();
+    return this.supervisor.settled();
   }
 
   /**
@@ -117,13 +118,15 @@ export class LiveViews implements Views {
    * @throws RebuildFailed for the views that could not be built; the others are still swapped in
    */
   rebuild(names?: readonly string[], onProgress?: (progress: BuildProgress) => void): Promise<void> {
-    return this.upkeep.rebuild(names, onProgress);
+    return this.supervisor.rebuild(names, onProgress);
   }
 
   /** Stops any build, lets the worker save its checkpoints, and closes. Idempotent. */
   close(): Promise<void> {
-    const views = [...this.upkeep.serving.values()];
-    this.closing ??= Promise.all(views.map((serving) => this.catchUpIfClose(serving))).then(() => this.upkeep.close());
+    const views = [...this.supervisor.serving.values()];
+    this.closing ??= Promise.all(views.map((serving) => this.catchUpIfClose(serving))).then(() =>
+      this.supervisor.close(),
+    );
     return this.closing;
   }
 
@@ -134,7 +137,7 @@ export class LiveViews implements Views {
   private async catchUpIfClose(serving: ServingView): Promise<void> {
     const head = this.parts.log.head().position;
     const { state, lag } = serving.status(head);
-    if (state === 'live' && lag > 0 && lag <= NEAR) await this.upkeep.waitForView(serving, head, FRESHEN);
+    if (state === 'live' && lag > 0 && lag <= NEAR) await this.supervisor.waitForView(serving, head, FRESHEN);
   }
 
   /** If a read finds the file damaged, starts a rebuild and returns ViewLagging, so that the caller retries. */
@@ -142,7 +145,7 @@ export class LiveViews implements Views {
     // The view has no file right now: the old one was discarded, and its replacement is not ready.
     if (serving.position === undefined) return this.viewLaggingError(serving, 0);
     if (!isDamage(error) && !this.isRowDamage(serving, error)) return error;
-    this.upkeep.rebuildDamaged(serving, `the file is damaged: ${error.message}`);
+    this.supervisor.rebuildDamaged(serving, `the file is damaged: ${error.message}`);
     return this.viewLaggingError(serving, serving.position ?? 0);
   }
 
@@ -173,12 +176,12 @@ export class LiveViews implements Views {
     const { log, patience = 5_000, patienceBeyondHead = 1_000 } = this.parts;
     const waitForLogToReach = async (): Promise<boolean> => {
       if (wanted <= log.head().position) return true;
-      await this.upkeep.waitForView(serving, wanted, patienceBeyondHead);
+      await this.supervisor.waitForView(serving, wanted, patienceBeyondHead);
       return wanted <= log.head().position;
     };
     if (!(await waitForLogToReach()))
       throw runtimeRejections.PositionBeyondHead({ position: wanted, head: log.head().position });
-    if (await this.upkeep.waitForView(serving, wanted, patience)) return;
+    if (await this.supervisor.waitForView(serving, wanted, patience)) return;
     throw this.viewLaggingError(serving, wanted);
   }
 }
