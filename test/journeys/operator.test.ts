@@ -31,7 +31,7 @@ const verdicts = ({ stdout }: Outcome): Set<string> =>
       .map((row) => row.split(/ +/).at(-1) ?? ''),
   );
 const EQUAL = new Set(['equal']);
-const person = (): Person => new Person(service.url, town.zara);
+const person = (): Person => new Person(service.url, { token: town.zara.token, person: town.zara.id });
 const head = async (): Promise<number> => (await person().reads('/health/ready')).body.checks.log.position as number;
 const partyNames = async (): Promise<string[]> =>
   (await person().reads('/parties', await head())).body.rows.map(({ name }: { name: string }) => name);

@@ -108,9 +108,13 @@ describe('a build', () => {
       'web/assets/icon.svg',
       'web/assets/yard.webmanifest',
       'web/browser/a.island.ts',
+      'web/browser/yard.island.ts',
       'engine/http/openapi/api-reference.css',
     ])
       write(`src/${file}`);
+    // The build packs the yard's texts for each language.
+    for (const path of ['src/engine/messages', 'src/locales', 'src/custody/intake/texts.ts'])
+      cpSync(join(root, path), join(checkout, path), { recursive: true });
     write('dist/cli.js', 'before');
   });
 

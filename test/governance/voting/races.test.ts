@@ -4,7 +4,9 @@ import * as fc from 'fast-check';
 import { FEATURE_MODULES } from '#app/app.module.ts';
 import { CHARTER_STREAM, FOUNDING_RULES, memberStream, type Rules } from '#community';
 import {
+  disputeProcesses,
   enactmentProcesses,
+  undoEmergencyProcess,
   canvassEndProcess,
   proposalFold,
   proposalStream,
@@ -39,7 +41,13 @@ const RULES: Rules = {
   veto: { guardians: 2, grounds: ['unlawful'], window: { days: 2 }, override: ORDINARY },
 };
 /** What the service owes a proposal. */
-const processes = [...votingProcesses, canvassEndProcess, ...enactmentProcesses];
+const processes = [
+  ...votingProcesses,
+  canvassEndProcess,
+  ...enactmentProcesses,
+  ...disputeProcesses,
+  undoEmergencyProcess,
+];
 const TEXT = {
   title: 'Moss stays',
   prose: 'Nobody outside gets our moss.',
