@@ -15,9 +15,11 @@ export function limitConstraint(code: string, limit: unknown): Constraint | unde
   return hasLimit && typeof limit === 'number' ? { kind: code, limit } : undefined;
 }
 
+const CODES_WITH_CONSTRAINT = ['matches', 'isLength', 'min', 'max', 'maxLength'];
+
 /** Looks up the arguments of the decorator whose check `code` failed. */
 export function findConstraint({ target, property, value }: ValidationError, code: string): Constraint | undefined {
-  if (!target) return undefined;
+  if (!target || !CODES_WITH_CONSTRAINT.includes(code)) return undefined;
   const declared = getMetadataStorage()
     .getTargetValidationMetadatas(target.constructor, '', false, false)
     .filter(({ propertyName, name }) => propertyName === property && name === code)
