@@ -5,10 +5,10 @@ import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { describeMaterialAmount } from '../../lots/pages/naming.ts';
+import { formatBreakableLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { placeOptions } from '../../lots/pages/place-options.ts';
-import { formatLotName, RefusedLotNotice } from '../../enforcement/pages/refused-lot.tsx';
+import { RefusedLotNotice } from '../../enforcement/pages/refused-lot.tsx';
 
 interface PackPageProps {
   readonly visit: Visit;
@@ -93,7 +93,7 @@ export function PackPage(packing: PackPageProps) {
               <span>
                 {describeMaterialAmount(visit, tables, lot)}
                 <span class="hint">
-                  {formatLotName(visit, lot.key)}, {lot.location}
+                  {formatBreakableLotName(visit, lot.key)}, {lot.location}
                 </span>
               </span>
               <input

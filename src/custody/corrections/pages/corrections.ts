@@ -1,9 +1,9 @@
 // Titles and links for entries and their corrections.
 import { possibleConfirmersOf, type CorrectionRow, type EntryRow } from '../index.ts';
-import { lotNumberOf, type CustodyTables } from '#custody';
+import { type CustodyTables } from '#custody';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatLotNumber, materialInSentence } from '../../lots/pages/naming.ts';
+import { materialInSentence } from '../../lots/pages/naming.ts';
 
 export interface CorrectionPageProps {
   readonly visit: Visit;
@@ -11,9 +11,6 @@ export interface CorrectionPageProps {
 }
 
 export const entryPath = ({ lot, entry }: Pick<EntryRow, 'lot' | 'entry'>): string => `/lots/${lot}/entries/${entry}`;
-
-export const formatLotName = ({ words }: Visit, lot: string): string =>
-  words.materials.number({ number: formatLotNumber(lotNumberOf(lot)) });
 
 export const mayConfirmCorrection = ({ people, viewer }: Visit, row: CorrectionRow): boolean =>
   possibleConfirmersOf(people, row).includes(viewer.person ?? '');

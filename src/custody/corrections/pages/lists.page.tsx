@@ -5,19 +5,14 @@ import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import {
-  formatEntryTitle,
-  entryPath,
-  formatLotName,
-  summariseCorrection,
-  type CorrectionPageProps,
-} from './corrections.ts';
+import { formatEntryTitle, entryPath, summariseCorrection, type CorrectionPageProps } from './corrections.ts';
+import { formatBreakableLotName } from '../../lots/pages/naming.ts';
 
 type Corrections = CorrectionPageProps & { readonly rows: readonly CorrectionRow[] };
 
 export const BackToLot = ({ visit, lot }: { readonly visit: Visit; readonly lot: string }) => (
   <p class="when">
-    <a href={visit.to(`/lots/${lot}`)}>{formatLotName(visit, lot)}</a>
+    <a href={visit.to(`/lots/${lot}`)}>{formatBreakableLotName(visit, lot)}</a>
   </p>
 );
 

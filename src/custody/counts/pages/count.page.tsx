@@ -9,9 +9,8 @@ import { MaterialPatterns, patternFillOf, MaterialSwatch } from '#web/kit/materi
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { materialInSentence } from '../../lots/pages/naming.ts';
+import { formatBreakableLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
-import { formatLotName } from '../../enforcement/pages/refused-lot.tsx';
 import { mayConfirmCount } from './may-confirm.ts';
 
 interface CountPageProps {
@@ -31,7 +30,7 @@ const formatLineAmount = (visit: Visit, { unit }: CountLine, amount: string): st
 
 const LotLink = ({ visit, tables, line }: CountLineProps) => (
   <a href={visit.to(`/lots/${line.lot}`)}>
-    {formatLotName(visit, line.lot)}, {materialInSentence(visit, tables, line.material)}
+    {formatBreakableLotName(visit, line.lot)}, {materialInSentence(visit, tables, line.material)}
   </a>
 );
 

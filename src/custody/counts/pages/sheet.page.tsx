@@ -6,9 +6,9 @@ import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { materialInSentence } from '../../lots/pages/naming.ts';
+import { formatBreakableLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
-import { formatLotName, RefusedLotNotice } from '../../enforcement/pages/refused-lot.tsx';
+import { RefusedLotNotice } from '../../enforcement/pages/refused-lot.tsx';
 import { LOTS_PER_SHEET } from './count.form.ts';
 
 interface Sheet {
@@ -34,7 +34,7 @@ export function SheetPage({ visit, tables, place, occurredAt, all, isHeap, sheet
   const sheets = Math.ceil(all.length / LOTS_PER_SHEET);
   const lots = all.slice((sheet - 1) * LOTS_PER_SHEET, sheet * LOTS_PER_SHEET);
   const formatLotLabel = (lot: LotRow): string =>
-    `${formatLotName(visit, lot.key)}, ${materialInSentence(visit, tables, lot.material)}`;
+    `${formatBreakableLotName(visit, lot.key)}, ${materialInSentence(visit, tables, lot.material)}`;
   const describeLotOrigin = (lot: LotRow): string => (isHeap(lot.key) ? words.heap : lot.provenance);
   return (
     <div class="count-sheet">

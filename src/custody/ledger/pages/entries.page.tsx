@@ -12,15 +12,8 @@ import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import { describeCustodyLink, type Method } from '../../lots/pages/lot.ts';
-import { partyAsObject } from '../../lots/pages/naming.ts';
-import {
-  buildHref,
-  formatLotName,
-  formatNonBreakingLotNumber,
-  materialName,
-  LedgerPager,
-  type LedgerProps,
-} from './links.tsx';
+import { formatLotName, formatNonBreakingLotNumber, partyAsObject } from '../../lots/pages/naming.ts';
+import { buildHref, materialName, LedgerPager, type LedgerProps } from './links.tsx';
 
 interface EntryProps {
   readonly visit: Visit;

@@ -3,7 +3,8 @@ import type { Page } from '#runtime';
 import { QrCode } from '#web/kit/qr.tsx';
 import { quantityOf } from '#kernel';
 import { stockListHref, parseLotFilters } from '../../lots/pages/stock.ts';
-import { formatLotName, formatNonBreakingLotNumber, materialName, LedgerPager, type LedgerProps } from './links.tsx';
+import { materialName, LedgerPager, type LedgerProps } from './links.tsx';
+import { formatLotName, formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 
 /** Three columns by seven rows on an A4 sheet. */
 export const LABELS_ON_A_SHEET = 21;

@@ -9,7 +9,7 @@ import { Section } from '#web/kit/section.tsx';
 import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatSignedAmount } from './entries.page.tsx';
-import { formatLotName, formatNonBreakingLotNumber } from './links.tsx';
+import { formatLotName, formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 
 const MAX_SHOWN = 3;
 

@@ -1,10 +1,9 @@
 // URL, label and paging functions that the ledger's pages share.
-import { lotNumberOf, type CustodyTables } from '#custody';
+import type { CustodyTables } from '#custody';
 import type { Page } from '#runtime';
 import { defined } from '#kernel';
 import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatLotNumber } from '../../lots/pages/naming.ts';
 
 /** The props that every ledger component needs. */
 export interface LedgerProps {
@@ -17,10 +16,6 @@ export function buildHref(visit: Visit, path: string, query: Readonly<Record<str
   return visit.to(text === '' ? path : `${path}?${text}`);
 }
 
-export const formatNonBreakingLotNumber = (lot: string): string =>
-  formatLotNumber(lotNumberOf(lot)).replace(' ', '\u00a0');
-export const formatLotName = (visit: Visit, lot: string): string =>
-  visit.words.materials.number({ number: formatNonBreakingLotNumber(lot) });
 export const materialName = ({ material }: CustodyTables, code: string): string => material.get(code)?.name ?? code;
 
 /** Returns the page of an in-memory list that the request's `cursor` points to. */

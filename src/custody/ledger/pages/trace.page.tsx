@@ -7,15 +7,8 @@ import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { materialInSentence } from '../../lots/pages/naming.ts';
-import {
-  buildHref,
-  formatLotName,
-  formatNonBreakingLotNumber,
-  LedgerPager,
-  paginate,
-  type LedgerProps,
-} from './links.tsx';
+import { formatLotName, formatNonBreakingLotNumber, materialInSentence } from '../../lots/pages/naming.ts';
+import { buildHref, LedgerPager, paginate, type LedgerProps } from './links.tsx';
 import {
   farEndOfStep,
   sortLargestFirst,

@@ -63,3 +63,7 @@ export const formatNonBreakingLotNumber = (lot: string): string =>
 /** For example, `Lot c22e 3d1c`. */
 export const formatLotName = ({ words }: Visit, lot: string): string =>
   words.materials.number({ number: formatNonBreakingLotNumber(lot) });
+
+/** Like `formatLotName`, but with an ordinary space inside the number. */
+export const formatBreakableLotName = ({ words }: Visit, lot: string): string =>
+  words.materials.number({ number: formatLotNumber(lotNumberOf(lot)) });

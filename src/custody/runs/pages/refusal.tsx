@@ -1,11 +1,10 @@
 // Explains why a run or yield form was rejected: invalid fields, the rules that refused it, or the lots that block it.
 import type { VNode } from 'preact';
-import { lotNumberOf } from '#custody';
 import type { Obstacle } from '../recording/correcting.ts';
 import { mandatesView, protocolStatusView } from '#governance';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatLotNumber } from '../../lots/pages/naming.ts';
+import { formatBreakableLotName } from '../../lots/pages/naming.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 
@@ -14,9 +13,6 @@ interface Details {
   readonly obstacles?: readonly { readonly lot: string; readonly act?: Obstacle }[];
   readonly lot?: string;
 }
-
-export const formatRunLotName = ({ words }: Visit, lot: string): string =>
-  words.materials.number({ number: formatLotNumber(lotNumberOf(lot)) });
 
 export async function renderRunRejection(visit: Visit): Promise<VNode | null> {
   if (!visit.refused) return null;
@@ -35,7 +31,7 @@ export async function renderRunRejection(visit: Visit): Promise<VNode | null> {
       <ErrorSummary visit={visit} labels={Object.fromEntries(labels)} />
       {obstacles.map(({ lot, act }) => (
         <p class="bad">
-          <a href={`/lots/${lot}`}>{formatRunLotName(visit, lot)}</a> {act && words.obstacles[act]}
+          <a href={`/lots/${lot}`}>{formatBreakableLotName(visit, lot)}</a> {act && words.obstacles[act]}
         </p>
       ))}
     </>

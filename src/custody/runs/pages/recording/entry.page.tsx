@@ -17,7 +17,6 @@ import { mayEditCatalogue } from '#custody/lots/pages/inline-registration.ts';
 import { TakeInAtFacilityButton, type FacilityPageProps } from '../facilities/facility.page.tsx';
 import { BringStockForm, isUsableAsInput, findSupplyLots, WaitingLoads } from '../facilities/supply.page.tsx';
 import { mayMoveMaterialFor } from '../permissions.ts';
-import { formatRunLotName } from '../refusal.tsx';
 import {
   describeAmounts,
   materialOptions,
@@ -27,6 +26,7 @@ import {
   type ProductionPageProps,
 } from '../shared.tsx';
 import type { RunPageProps } from './run.page.tsx';
+import { formatBreakableLotName } from '#custody/lots/pages/naming.ts';
 
 type NewRun = FacilityPageProps & Pick<RunPageProps, 'refusal'> & { readonly protectedHint: string | undefined };
 
@@ -195,7 +195,7 @@ function InputLotLine({ lot, ...seen }: ProductionPageProps & { readonly lot: Lo
       <legend>
         <b>{materialName(seen, lot.material)}</b>{' '}
         <span class="soft">
-          {formatRunLotName(visit, lot.key)}
+          {formatBreakableLotName(visit, lot.key)}
           {owner}
         </span>
       </legend>
@@ -349,7 +349,7 @@ export function RunCorrectionPage(seen: RunPageProps) {
   const renderLotLine = (line: LotLine) => (
     <fieldset class="run-line">
       <legend>
-        <b>{materialName(seen, line.material)}</b> <span class="soft">{formatRunLotName(visit, line.lot)}</span>
+        <b>{materialName(seen, line.material)}</b> <span class="soft">{formatBreakableLotName(visit, line.lot)}</span>
       </legend>
       <AmountAndMassFields visit={visit} at={`lots.${line.lot}`} like={line.quantity} line={line} />
     </fieldset>

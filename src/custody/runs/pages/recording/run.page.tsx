@@ -18,8 +18,8 @@ import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditRecipes, mayMoveMaterialFor, mayConfirmRun } from '../permissions.ts';
-import { formatRunLotName } from '../refusal.tsx';
 import { describeAmounts, MassBar, materialName, type ProductionPageProps } from '../shared.tsx';
+import { formatBreakableLotName } from '#custody/lots/pages/naming.ts';
 
 export interface RunPageProps extends ProductionPageProps {
   readonly run: RunShown;
@@ -68,7 +68,7 @@ function RunSide({ side, ...seen }: RunPageProps & { readonly side: 'inputs' | '
             <tr>
               <th scope="row">
                 <b>{materialName(seen, line.material)}</b>{' '}
-                <a href={visit.to(`/lots/${line.lot}`)}>{formatRunLotName(visit, line.lot)}</a>
+                <a href={visit.to(`/lots/${line.lot}`)}>{formatBreakableLotName(visit, line.lot)}</a>
               </th>
               <td class="n">{formatLineAmount(visit, line)}</td>
             </tr>

@@ -10,9 +10,8 @@ import { PostForm, Select } from '#web/kit/form.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { describeMaterialAmount } from '#custody/lots/pages/naming.ts';
+import { formatBreakableLotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
 import { mayMoveMaterialFor } from '../permissions.ts';
-import { formatRunLotName } from '../refusal.tsx';
 import { describeAmounts, MassBar, materialName, EmptyListNotice, type ProductionPageProps } from '../shared.tsx';
 
 interface YieldsPageProps extends ProductionPageProps {
@@ -133,7 +132,7 @@ function ClaimForm(seen: AccountPageProps) {
     ({ owner, custodian }) => mayMoveMaterialFor(visit, owner) && mayMoveMaterialFor(visit, custodian),
   );
   const formatLotOption = (lot: LotRow) =>
-    `${describeMaterialAmount(visit, custody, lot)}, ${formatRunLotName(visit, lot.key)}`;
+    `${describeMaterialAmount(visit, custody, lot)}, ${formatBreakableLotName(visit, lot.key)}`;
   if (lots.length === 0) return null;
   return inHand.length === 0 ? (
     <Section title={words.available}>
