@@ -25,12 +25,12 @@ export const founding = {
     small: {
       name: 'A small group',
       about:
-        'Voting begins at once and lasts three days. When everybody has voted, a steward can close the vote early. Meetings can decide by a show of hands, and emergency sessions are allowed.',
+        'Voting begins at once and lasts three days. When everybody has voted, a steward can close the vote early. Meetings can decide by a show of hands, and emergency sessions are allowed. Only members can read proposals and minutes.',
     },
     town: {
       name: 'A town',
       about:
-        'Members have three days to read a proposal and seven to vote, online or on paper. Counting the papers takes up to two more days. Emergency sessions are allowed.',
+        'Members have three days to read a proposal and seven to vote, online or on paper. Counting the papers takes up to two more days. Emergency sessions are allowed. Anybody can read proposals and minutes.',
     },
   },
   adjust: 'Adjust these rules',

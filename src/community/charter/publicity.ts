@@ -1,4 +1,4 @@
-// What the community may show the public, besides its votes and rules. Where material is stored is never shown.
+// What the community may show the public, besides its rules. Where material is stored is never shown.
 export interface Publicity {
   /** Quantities added up over the community or a period. */
   readonly totals: boolean;
@@ -16,3 +16,7 @@ export const NOTHING_PUBLIC: Publicity = { totals: false, names: false, pictures
  */
 export const publicityOf = (community: { readonly rules: { readonly publicity?: Publicity } } | undefined): Publicity =>
   community?.rules.publicity ?? NOTHING_PUBLIC;
+
+/** Whether anybody may read proposals, votes and sessions. The charter can keep them to members. */
+export const decisionsArePublic = ({ privateDecisions }: { readonly privateDecisions?: boolean }): boolean =>
+  !privateDecisions;

@@ -434,4 +434,12 @@ export class StatedRules {
   @Optional()
   @Nested(() => StatedPublicity)
   readonly publicity?: StatedPublicity;
+
+  @Doc(
+    'Whether proposals, comments, results, resolutions, agendas and minutes are kept to members. Off by default. ' +
+      'Turning it off publishes the past ones too.',
+  )
+  @Optional()
+  @IsBoolean()
+  readonly privateDecisions?: boolean;
 }

@@ -102,6 +102,8 @@ export interface Rules extends EnactmentRules {
   readonly holds?: boolean;
   /** What may be shown to the public. Defaults to `NOTHING_PUBLIC`. */
   readonly publicity?: Publicity;
+  /** Whether proposals, votes and sessions are kept to members. Off by default. */
+  readonly privateDecisions?: boolean;
 }
 
 /** The default for `largeDifference`. 500 kg is about one pallet load. */
@@ -194,6 +196,7 @@ function normaliseRules({
   showOfHands = false,
   holds = false,
   publicity = NOTHING_PUBLIC,
+  privateDecisions = false,
   ...durations
 }: Rules): object {
   const normaliseDecisionRule = ({ quorum, turnout = { n: 0, d: 1 }, threshold, floor }: DecisionRule): unknown[] => [
@@ -235,6 +238,7 @@ function normaliseRules({
     showOfHands,
     holds,
     publicity: { ...publicity },
+    privateDecisions,
     canvass: msOfDuration(canvass),
     objections: msOfDuration(objections),
     durations: lasting,
@@ -276,6 +280,7 @@ type DurationRuleName = keyof Omit<
   | 'showOfHands'
   | 'holds'
   | 'publicity'
+  | 'privateDecisions'
   | keyof EnactmentRules
 >;
 

@@ -23,6 +23,8 @@ export const charter = {
     submit: 'Write the draft',
     membersOnly: 'Only members can propose a change.',
   },
+  publishesPast:
+    'This also publishes every earlier proposal, comment, result, resolution, agenda and set of minutes, with any names typed in them.',
   unit: 'Unit',
   units: { days: 'days', hours: 'hours', minutes: 'minutes', seconds: 'seconds' },
   zeroIsNone: 'Enter 0 for none.',
@@ -124,6 +126,9 @@ export const charter = {
     publicity: message<{ totals: boolean; names: boolean; pictures: boolean }>(
       '{totals, select, true {Totals of material may be published.} other {Totals of material are not published.}} {names, select, true {Outside parties may be named.} other {Outside parties are not named in stories, but the public record lists them.}} {pictures, select, true {Pictures, sound and film may be published, if the people in them agree.} other {Pictures, sound and film are not published.}} Where material is stored is never published.',
     ),
+    privateDecisions: message<{ isOn: boolean }>(
+      '{isOn, select, true {Only members can read proposals, comments, results, resolutions, agendas and minutes. Somebody who could vote on a proposal, or whom it is about, can still read that one. The charter, protocols, barriers and what a story quotes are public.} other {Anybody can read admitted proposals, their comments and results, resolutions, agendas and minutes, including any names typed in them.}}',
+    ),
     holds: message<{ isOn: boolean }>(
       '{isOn, select, true {During an incident, a keeper or guardian can put the lots at its place on hold for up to 72 hours. Any steward can lift the hold. Repeating it within 30 days needs a vote.} other {Nobody can put lots on hold during an incident.}}',
     ),
@@ -146,6 +151,7 @@ export const charter = {
     invitation: 'Time to accept an invitation',
     token: 'How long people stay signed in',
     holds: 'Putting lots on hold',
+    privateDecisions: 'Keeping decisions to members',
     publicity: 'What may be public',
     corroborations: 'Witnesses who confirm sabotage',
     canvass: 'Time to count paper votes',
@@ -164,6 +170,7 @@ export const charter = {
   },
   /** Field labels for rules that have several settings. */
   settings: {
+    privateDecisions: 'Only members can read proposals and minutes',
     'decision.ordinary.quorum': 'Quorum: voters who must say yes or no',
     'decision.ordinary.threshold': 'Majority: votes that must be yes',
     'decision.ordinary.turnout': 'Turnout, counting abstentions',

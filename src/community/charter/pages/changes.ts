@@ -1,5 +1,5 @@
 // Describes how a proposal would change the charter's rules, with each rule before and after.
-import { applyRulesChange, FOUNDING_RULES } from '#community';
+import { applyRulesChange, decisionsArePublic, FOUNDING_RULES } from '#community';
 import type { Measure } from '#governance';
 import type { Visit } from '#web/visit.ts';
 import { isRule, describeCharterRule } from './sentences.ts';
@@ -15,11 +15,13 @@ export function describeRuleChanges(visit: Visit, measure: Measure): readonly Ru
   if (measure.kind !== 'change-rules') return [];
   const present = visit.community?.rules ?? FOUNDING_RULES;
   const proposed = applyRulesChange(present, measure.rules);
+  const goesPublic = !decisionsArePublic(present) && decisionsArePublic(proposed);
+  const warning = goesPublic ? ` ${visit.words.charter.publishesPast}` : '';
   return Object.keys(measure.rules)
     .filter(isRule)
     .map((rule) => ({
       rule: visit.words.charter.rules[rule],
       was: describeCharterRule(visit, present, rule),
-      becomes: describeCharterRule(visit, proposed, rule),
+      becomes: describeCharterRule(visit, proposed, rule) + (rule === 'privateDecisions' ? warning : ''),
     }));
 }

@@ -11,7 +11,7 @@ export const RULE_GROUPS = {
   aftermath: ['contest', 'disputes', 'timelock', 'veto'],
   members: ['admission', 'membershipBeforeFreeze', 'roleMinimum', 'invitation', 'token'],
   yard: ['largeDifference', 'corroborations', 'holds'],
-  chronicle: ['publicity'],
+  chronicle: ['privateDecisions', 'publicity'],
 } as const satisfies Record<string, readonly (keyof Rules)[]>;
 
 export function CharterPage({ visit, community }: { readonly visit: Visit; readonly community: CommunityShown }) {

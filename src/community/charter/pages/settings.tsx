@@ -103,6 +103,7 @@ export const SETTINGS = {
   token: input.periodInput(MINUTE, YEAR),
   corroborations: input.wholeNumberInput(1, 100),
   holds: input.onOffInput,
+  privateDecisions: input.onOffInput,
   'publicity.totals': input.onOffInput,
   'publicity.names': input.onOffInput,
   'publicity.pictures': input.onOffInput,

@@ -11,6 +11,7 @@ const settings: readonly Setting[] = [
   'canvass',
   'earlyClose',
   'showOfHands',
+  'privateDecisions',
 ];
 
 export const PRESETS = [
@@ -24,6 +25,7 @@ export const PRESETS = [
       earlyClose: true,
       showOfHands: true,
       holds: true,
+      privateDecisions: true,
       emergency: { ...USUAL_EMERGENCY, notice: { hours: 1 } },
     },
   },
