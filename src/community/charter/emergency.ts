@@ -119,16 +119,19 @@ export const effectOfBarrierScope = (
   exceptions,
 });
 
-/** Describes the practical effect of a clause. A clause that names no parties applies to all parties. */
-export function effectOfClause(clause: Clause): DecisionEffect {
-  if (!('materials' in clause)) return { does: 'reports', ...EVERYTHING };
-  const parties = 'parties' in clause && typeof clause.parties !== 'string' ? clause.parties : 'all';
-  return {
+/**
+ * Describes the practical effects of a clause. A clause that names no parties applies to all parties. All reporting
+ * duties count as the same, because the reports that they ask for are free text.
+ */
+export function effectsOfClause(clause: Clause): readonly DecisionEffect[] {
+  const closes: DecisionEffect = {
     does: 'closes',
     materials: clause.materials,
-    parties,
+    parties: 'parties' in clause && typeof clause.parties !== 'string' ? clause.parties : 'all',
     exceptions: 'exceptions' in clause ? (clause.exceptions ?? []) : [],
   };
+  if (clause.kind !== 'reporting') return [closes];
+  return [{ does: 'reports', ...EVERYTHING }, ...(clause.closes ? [closes] : [])];
 }
 
 /** All rallies count as having the same effect, because their free-text purposes cannot be compared. */

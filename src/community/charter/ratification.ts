@@ -6,7 +6,7 @@ import type { CharterEvent } from './charter.events.ts';
 import type { ProtocolInForce } from './charter.ts';
 import {
   effectsOverlap,
-  effectOfClause,
+  effectsOfClause,
   effectOfBarrierScope,
   RALLY_EFFECT,
   type DecisionEffect,
@@ -49,7 +49,7 @@ export function emergencyDecisionOf(
       if (ifRatified === undefined || until === undefined) return undefined;
       const matters =
         event.type === 'ProtocolEnacted'
-          ? event.data.clauses.map(effectOfClause)
+          ? event.data.clauses.flatMap(effectsOfClause)
           : event.type === 'BarrierRaised'
             ? [effectOfBarrierScope('closes', event.data.scope)]
             : [RALLY_EFFECT];

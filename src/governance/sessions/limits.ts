@@ -1,7 +1,7 @@
 // Limits what an emergency session may decide, based on a measure's effect rather than its title.
 import {
   findProtocolInForce,
-  effectOfClause,
+  effectsOfClause,
   effectOfBarrierScope,
   RALLY_EFFECT,
   findUnratifiedDecision,
@@ -49,7 +49,7 @@ function emergencyMattersOf(
       if (findProtocolInForce(charter, measure.protocol)) return { why: 'a protocol of this code is in force' };
       if (grantsExemption(charter, measure.protocol))
         return { why: 'a clause in force frees a party while this protocol is' };
-      return measure.clauses.map(effectOfClause);
+      return measure.clauses.flatMap(effectsOfClause);
     default:
       return { why: `${measure.kind} is for ordinary votes` };
   }

@@ -10,7 +10,7 @@ import {
   FOUNDING_RULES,
   findProtocolInForce,
   effectsOverlap,
-  effectOfClause,
+  effectsOfClause,
   effectOfBarrierScope,
   barrierBlocks,
   type Barrier,
@@ -165,6 +165,18 @@ describe('an emergency', () => {
     // What an emergency has raised, another may lift.
     expect(fault(lift, raised(inEmergency))).toBeUndefined();
   });
+
+  test('treats all reporting duties as one matter, which is a ban only if a late report shuts a party out', () => {
+    const duty: Clause = { kind: 'reporting', id: 'r', materials: ['moss'], report: 'Stock', every: { days: 7 } };
+    const imposed: CharterEvent = {
+      type: 'ProtocolEnacted',
+      data: { proposal: OTHER, protocol: 'duty', ...text, clauses: [duty], charterRevision: 2, ...inEmergency },
+    };
+    expect(fault(adopt({ clauses: [{ ...duty, materials: ['silk'] }] }), imposed)).toBe('AwaitsRatification');
+    expect(fault(raise, imposed)).toBeUndefined();
+    expect(fault(adopt({ clauses: [duty] }), raised(inEmergency))).toBeUndefined();
+    expect(fault(adopt({ clauses: [{ ...duty, closes: true }] }), raised(inEmergency))).toBe('AwaitsRatification');
+  });
 });
 
 describe('the same matter', () => {
@@ -192,7 +204,7 @@ describe('the same matter', () => {
     clauses.map((one) => ({ clause: one })),
   );
   const matterOf = (one: Decided) =>
-    'scope' in one ? effectOfBarrierScope('closes', one.scope) : effectOfClause(one.clause);
+    'scope' in one ? effectOfBarrierScope('closes', one.scope) : effectsOfClause(one.clause)[0]!;
 
   /** Whether it keeps a material from a party outside. */
   const keepsFrom = (one: Decided, material: string, party: string): boolean => {
