@@ -32,6 +32,11 @@ export const proposalRejections = defineRejections({
     'Name fewer, or write a clause that applies to all.',
   ],
   OptionTwice: [422, 'two options have the same code', 'Give each its own, so that ballots can tell them apart.'],
+  OptionNameTwice: [
+    422,
+    'two options have the same name',
+    'Voters could not tell them apart. Rename one, or remove it.',
+  ],
   NeedsRebase: [
     409,
     'the part of the charter this proposal affects has changed since it was written',

@@ -16,8 +16,17 @@ import {
   type Party,
 } from '#community';
 import { delegationRejections } from '../delegation/delegation.ts';
+import { regenerateTitles } from '../deliberation/generated-titles.ts';
 import { checkOrderOnParty, checkOrderOnPerson } from '../enactment/orders.ts';
-import { isElection, singleMeasuresOf, type Measure, type ProposedText, type SingleMeasure } from './measure.ts';
+import {
+  isElection,
+  singleMeasuresOf,
+  type ChooseOne,
+  type Measure,
+  type Option,
+  type ProposedText,
+  type SingleMeasure,
+} from './measure.ts';
 import { proposalRejections } from './rejections.ts';
 import { checkRequirements, type RequiredProposals } from './requirements.ts';
 import { privacyNotAllowedRejection, privacyOf } from '../privacy/privacy.ts';
@@ -60,6 +69,7 @@ export const TEXT_REJECTIONS = [
   'RequiredInACircle',
   'PrivacyNotAllowed',
   'OptionTwice',
+  'OptionNameTwice',
   'ClauseIdTwice',
   'SunsetTooEarly',
   'NotInTheCatalogue',
@@ -91,8 +101,8 @@ export function checkProposedText(
     return proposalRejections.TooManyNamed({ named: context.tooManyNamed, most: MAX_REFERENCES });
   if (topic !== undefined && !topics.includes(topic)) return delegationRejections.NoSuchTopic({ topic, topics });
   if (!privacyOf(text, charter.rules)) return privacyNotAllowedRejection(text, charter.rules);
-  if (isElection(measure) && new Set(measure.options.map(({ option }) => option)).size < measure.options.length)
-    return proposalRejections.OptionTwice();
+  const repeated = isElection(measure) ? checkOptionsDiffer(measure) : undefined;
+  if (repeated) return repeated;
   const requirement = checkRequirements(text, context.required ?? {}, context.now, ownId);
   if (requirement) return requirement;
   for (const way of singleMeasuresOf(measure)) {
@@ -100,6 +110,22 @@ export function checkProposedText(
     if (fault) return fault;
   }
   return undefined;
+}
+
+/**
+ * An option's name, without case, spaces, invisible characters or differences of Unicode form. A generated title is
+ * shown with its candidate's name, so the candidate's id stands in for that.
+ */
+const comparableNameOf = (option: Option): string =>
+  regenerateTitles(option, (person) => person, 'en')
+    .title.normalize('NFKC')
+    .toLowerCase()
+    .replace(/[\s\p{Default_Ignorable_Code_Point}]/gu, '');
+
+function checkOptionsDiffer({ options }: ChooseOne): Rejection | undefined {
+  if (new Set(options.map(({ option }) => option)).size < options.length) return proposalRejections.OptionTwice();
+  const alike = [...Map.groupBy(options, comparableNameOf).values()].find(({ length }) => length > 1);
+  return alike && proposalRejections.OptionNameTwice({ options: alike.map(({ option }) => option) });
 }
 
 function checkSingleMeasure(

@@ -109,9 +109,37 @@ describe('a proposal with options', () => {
       choose('approval', garden, {
         ...garden,
         option: 'nothing',
+        title: 'No more moss',
         measure: { kind: 'repeal-protocol', protocol: 'moss-stays' },
       }),
     ).thenRefused('ProtocolNotInForce');
+  });
+
+  test.each(['Café garden', ' CAFÉ  Garden', 'Cafe\u0301 garden', 'Café\u00a0gar\u200bden', 'Ｃafégarden'])(
+    'cannot offer “Café garden” beside %j',
+    (title) => {
+      const twins = [{ ...garden, title: 'Café garden' }, moss, { ...garden, option: 'twin', title }];
+      draft(choose('approval', ...twins)).thenRefused('OptionNameTwice', { options: ['garden', 'twin'] });
+    },
+  );
+
+  test('tells candidates apart by who they are, although their stored titles have no names', () => {
+    const persons = { [NOOR]: folded(membership, admitted(NOOR)), [ZARA]: folded(membership, admitted(ZARA)) };
+    const stand = (...candidates: readonly string[]) => {
+      const options = candidates.map((person, n) => ({
+        option: `option-${n}`,
+        title: 'A member becomes a keeper',
+        prose: '',
+        measure: { kind: 'grant-role', person, role: 'keeper' } as const,
+      }));
+      return given(deliberationDecider, { ...byMember, concerned: { persons, parties: {} } }).when(
+        'DraftProposal',
+        choose('approval', ...options) as never,
+        { actor: ILMARI },
+      );
+    };
+    expect(stand(NOOR, ZARA).state).toMatchObject({ status: 'draft' });
+    stand(NOOR, ZARA, NOOR).thenRefused('OptionNameTwice');
   });
 
   const freeze = (text: ProposedText<ChooseOne>, charterNow = living) =>
