@@ -43,6 +43,9 @@ export interface ProtocolOrigin {
 /** A part of the charter that can change independently of the others. */
 export type CharterPart = 'rules' | `protocol ${string}` | `barrier ${string}`;
 
+/** What the last change is recorded for: each part, and each setting of the rules. */
+export type TrackedPart = CharterPart | `setting ${string}`;
+
 /**
  * Defaults for communities founded before these rules existed. They must never change, even if the current defaults do.
  */

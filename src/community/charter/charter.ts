@@ -4,12 +4,13 @@
 import { canonicalJson, contentHash, instantOf, msOf, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Encrypted } from '#runtime';
 import { barrierIdOf, applyBarrierEvent, barriersInForceAt, type Barrier } from './barrier.ts';
-import type { CharterEvent, FounderInvitation, CharterPart } from './charter.events.ts';
+import type { CharterEvent, FounderInvitation, CharterPart, TrackedPart } from './charter.events.ts';
 import { coversMaterial, quotasIn, type Binding, type Clause, type Quota } from './clause.ts';
 import { applyHoldEvent, type Hold } from './hold.ts';
 import type { Order } from './order.ts';
 import { emergencyDecisionOf, applyRatification, type EmergencyState } from './ratification.ts';
 import type { PersonId } from '../people/person.ts';
+import { settingsChangedBy } from './rule-changes.ts';
 import type { Rules } from './rules.ts';
 
 export const CHARTER_STREAM = 'charter-self';
@@ -96,12 +97,12 @@ export type Charter =
        * For each part of the charter, the revision at which it last changed. No entry if it is unchanged since the
        * founding.
        */
-      readonly moved: Readonly<Partial<Record<CharterPart, number>>>;
+      readonly moved: Readonly<Partial<Record<TrackedPart, number>>>;
       /**
        * For each part of the charter, the id of the proposal that last changed it. No entry if its last change was an
        * expiry.
        */
-      readonly movers: Readonly<Partial<Record<CharterPart, string>>>;
+      readonly movers: Readonly<Partial<Record<TrackedPart, string>>>;
     });
 
 export type CharterInForce = Extract<Charter, { status: 'forming' | 'in-force' }> & { readonly status: 'in-force' };
@@ -144,7 +145,7 @@ export const quotasOnMaterial = (state: Charter, material: string): readonly Quo
   quotasIn(clausesOnMaterial(state, material), material);
 
 /** The charter revision at which a part last changed. */
-export const lastChangedRevision = (state: Charter, touched: CharterPart): number =>
+export const lastChangedRevision = (state: Charter, touched: TrackedPart): number =>
   state.status === 'absent' ? 0 : (state.moved[touched] ?? 0);
 
 /** Ids of a protocol's clauses whose wording changed after `time`, which is in ms. */
@@ -165,14 +166,14 @@ export const suspensionOf = (
  * The id of the proposal that last changed a part of the charter. Undefined if no proposal has, or if the part's last
  * change was an expiry.
  */
-export const lastChangingProposal = (state: Charter, touched: CharterPart): string | undefined =>
+export const lastChangingProposal = (state: Charter, touched: TrackedPart): string | undefined =>
   state.status === 'absent' ? undefined : state.movers[touched];
 
 type FoundedCharter = Exclude<Charter, { status: 'absent' }>;
 
 function markPartChanged(
   state: FoundedCharter,
-  touched: CharterPart,
+  touched: TrackedPart,
   revision: number,
   mover?: string,
 ): FoundedCharter {
@@ -197,6 +198,15 @@ const recordChangeByProposal = (
   charterRevision: number,
 ): FoundedCharter =>
   recordEnactmentResult(markPartChanged(state, touched, charterRevision, proposal), proposal, { charterRevision });
+
+const changeRules = (
+  state: FoundedCharter,
+  { rules, proposal, charterRevision }: Extract<CharterEvent, { type: 'RulesChanged' }>['data'],
+): FoundedCharter =>
+  settingsChangedBy(rules, state.rules).reduce<FoundedCharter>(
+    (changed, setting) => markPartChanged(changed, `setting ${setting}`, charterRevision, proposal),
+    { ...recordChangeByProposal(state, proposal, 'rules', charterRevision), rules },
+  );
 
 const removeProtocol = (state: FoundedCharter, protocol: string): FoundedCharter => ({
   ...state,
@@ -358,10 +368,8 @@ function applyCharterEvent(
     case 'SuspensionRatified':
     case 'SuspensionEnded':
       return applySuspensionEvent(state, event);
-    case 'RulesChanged': {
-      const { rules, proposal, charterRevision } = event.data;
-      return { ...recordChangeByProposal(state, proposal, 'rules', charterRevision), rules };
-    }
+    case 'RulesChanged':
+      return changeRules(state, event.data);
     case 'BarrierRaised':
     case 'BarrierLifted':
     case 'BarrierRestored':

@@ -20,6 +20,7 @@ export * from './privacy.ts';
 export * from './publicity.ts';
 export * from './ratification.ts';
 export * from './renaming.ts';
+export * from './rule-changes.ts';
 export * from './rules.ts';
 export * from './second-person.ts';
 export * from './stays.ts';

@@ -1,7 +1,8 @@
 // Checks the charter revision that a text is based on, so that nobody overwrites changes they have not read.
 import { findProtocolInForce, lastChangedRevision, type CharterInForce, type CharterPart } from '#community';
 import type { Rejection } from '#kernel';
-import { charterChangeSince, singleMeasuresOf, type Measure, type ProposedText } from './measure.ts';
+import { charterChangeSince } from './charter-changes.ts';
+import { singleMeasuresOf, type Measure, type ProposedText } from './measure.ts';
 import { proposalRejections } from './rejections.ts';
 
 /**

@@ -2,14 +2,9 @@
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, holdsRole, isInForce, isMember } from '#community';
 import { checkBaseRevision, requireBaseRevision } from './basis.ts';
+import { charterChangeSince } from './charter-changes.ts';
 import { ballotTermsFor, canonicalInstant, decideFreeze, type FreezeContext } from './freezing.ts';
-import {
-  measureConcerns,
-  measureSubjectOf,
-  charterChangeSince,
-  type ProposedText,
-  type SingleMeasure,
-} from './measure.ts';
+import { measureConcerns, measureSubjectOf, type ProposedText, type SingleMeasure } from './measure.ts';
 import type {
   AdmitProposal,
   DraftProposal,

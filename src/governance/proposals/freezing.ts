@@ -36,11 +36,11 @@ import { hasHumanTrustees } from '../privacy/sealing.ts';
 import { buildSealingSettings, checkNoTrustees, type Sealers } from '../privacy/trustees.ts';
 import type { FrozenTerms, FrozenDelegation } from '../voting/certificate.ts';
 import { earlyCloseTermsFor } from '../voting/early-close.ts';
+import { charterChangeSince } from './charter-changes.ts';
 import {
   measureConcerns,
   decisionClassOf,
   isElection,
-  charterChangeSince,
   decisionRuleFor,
   type Measure,
   type ProposedText,

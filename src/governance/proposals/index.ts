@@ -8,6 +8,7 @@ export * from './awaiting.queries.ts';
 export * from './ballots.rows.ts';
 export * from './binding.queries.ts';
 export * from './charter-changes.rows.ts';
+export * from './charter-changes.ts';
 export * from './clocks.ts';
 export * from './deadline.words.ts';
 export * from './deadlines.ts';
@@ -27,6 +28,7 @@ export * from './rejections.ts';
 export * from './renewal.ts';
 export * from './requirements.ts';
 export * from './revising.ts';
+export * from './rivals.queries.ts';
 export * from './text-checks.ts';
 export * from './undertaking.events.ts';
 

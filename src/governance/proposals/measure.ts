@@ -3,13 +3,10 @@
 import {
   applyRulesChange,
   DECISION_CLASSES,
-  lastChangedRevision,
-  lastChangingProposal,
   materialsNamedIn,
   partiesNamedIn,
   stricterDecisionRule,
   type BarrierScope,
-  type Charter,
   type Clause,
   type DecisionClass,
   type DecisionRule,
@@ -248,23 +245,3 @@ export const measureSubjectOf = (measure: Measure): string =>
     ),
     ...(isElection(measure) ? [] : [...personsConcernedBy(measure), ...partiesConcernedBy(measure)]),
   ].join(', ');
-
-/**
- * Finds a part of the charter that the measure would change and that has itself changed since `revision`. Returns the
- * most recently changed one.
- */
-export function charterChangeSince(
-  charter: Charter,
-  measure: Measure,
-  revision: number,
-): { readonly touched: CharterPart; readonly movedTo: number } | undefined {
-  const moved = singleMeasuresOf(measure).flatMap((way) => {
-    const touched = charterPartOf(way);
-    // Adopting a protocol that has since expired overwrites nothing, so it is no conflict.
-    const ended =
-      way.kind === 'adopt-protocol' && touched !== undefined && lastChangingProposal(charter, touched) === undefined;
-    const movedTo = touched === undefined || ended ? 0 : lastChangedRevision(charter, touched);
-    return touched !== undefined && movedTo > revision ? { touched, movedTo } : [];
-  });
-  return moved.toSorted((a, b) => b.movedTo - a.movedTo)[0];
-}

@@ -5,13 +5,13 @@ import {
   clausesChangedSince,
   findProtocolInForce,
   isBarrierLiftable,
-  lastChangingProposal,
   areRulesEquivalent,
   type CharterInForce,
   type CharterPart,
 } from '#community';
 import { contentHash, type Instant } from '#kernel';
-import { charterChangeSince, type ProposedText, type SingleMeasure } from './measure.ts';
+import { charterChangeSince } from './charter-changes.ts';
+import type { ProposedText, SingleMeasure } from './measure.ts';
 import type { ExistingProposal } from './proposal.ts';
 
 /** Whether a measure has nothing left to do: the charter already says the same, or what it would remove is gone. */
@@ -60,12 +60,10 @@ export function findCharterConflict(
   now: Instant,
 ): Overtaken | undefined {
   const { measure } = text;
-  const moved = charterChangeSince(state, measure, frozen.charterRevision);
-  if (!moved) return undefined;
-  if (isMoot(text, state, now)) {
-    const by = lastChangingProposal(state, moved.touched);
-    return { ...moved, superseded: true, ...(by === undefined ? {} : { by }) };
-  }
+  const change = charterChangeSince(state, measure, frozen.charterRevision);
+  if (!change) return undefined;
+  if (isMoot(text, state, now)) return { ...change, superseded: true };
+  const { by: _, ...moved } = change;
   const clauses = 'protocol' in measure ? clausesChangedSince(state, measure.protocol, frozen.at.time) : [];
   return { ...moved, ...(clauses.length > 0 ? { clauses } : {}) };
 }

@@ -18,3 +18,11 @@ export const PROPOSAL_MAY = {
   description:
     'What the caller can do with the proposal in this phase. A rule may still refuse: use a dry run to check.',
 };
+
+export const PROPOSAL_RIVALS = {
+  type: 'array',
+  items: { type: 'string', format: 'uuid' },
+  description:
+    'Proposals between freeze and enactment that change the same protocol or setting as this one, or do not fit with it. ' +
+    'If both pass, the later one needs a rebase. Empty unless the caller may freeze this one.',
+} as const;

@@ -38,9 +38,10 @@ import { PROPOSAL_NAME_FIELDS, ProposalFilter, proposalPage } from './proposal.s
 import { TEXT_REJECTIONS } from './text-checks.ts';
 import { withNamesInTitles } from '../deliberation/named-proposals.ts';
 import { protocolStatusView } from './protocol-status.view.ts';
-import { PROPOSAL_MAY } from './possible.schemas.ts';
+import { PROPOSAL_MAY, PROPOSAL_RIVALS } from './possible.schemas.ts';
 import { proposalActionsFor } from './possible.ts';
 import { countProposals, findVisibleProposal, listProposals, toProposalShown } from './queries.ts';
+import { findRivals } from './rivals.queries.ts';
 
 @Controller('proposals')
 export class ProposalController {
@@ -166,7 +167,7 @@ export class ProposalController {
   @Get(':proposal')
   @Public()
   @Describes('One proposal with its counts and, once certified, its certificate')
-  @Answers(withProperties(proposalPage, { may: PROPOSAL_MAY }))
+  @Answers(withProperties(proposalPage, { may: PROPOSAL_MAY, rivals: PROPOSAL_RIVALS }))
   async one(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.readWithNames(viewer, at);
     const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
@@ -184,6 +185,7 @@ export class ProposalController {
     return (viewer.person === undefined ? answer : timeDependentAnswer)(position, {
       ...named(toProposalShown(viewer, row)),
       may,
+      rivals: may.freeze ? findRivals(tables, row).map(({ key }) => key) : [],
     });
   }
 

@@ -94,6 +94,11 @@ export const proposal = {
       'Everybody has {reading} to read it. The vote then runs from {opens} until {closes}.',
     ),
     final: 'After this, the text cannot be changed.',
+    rivals: {
+      title: 'This conflicts with a vote under way',
+      consequence:
+        'The proposals change the same thing, or do not fit together. If both pass, only the first takes effect, and the other needs a new text and a new vote. You may want to wait for the result.',
+    },
     longer: 'Keep the vote open longer',
     lastDay: 'Last day of voting',
     lastDayHint: message<{ earliest: string }>('{earliest} or later. The vote closes at the end of that day.'),

@@ -6,7 +6,7 @@ import type { MarkEvent } from '../polling/marking.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
 import { ballotKey, projectBallot, voteKey } from './ballots.rows.ts';
-import { recordCharterExpiry, recordCharterChange } from './charter-changes.rows.ts';
+import { recordCharterExpiry, recordCharterChange, recordRules, recordRulesChange } from './charter-changes.rows.ts';
 import { decisionClassOf, type Measure, type ProposedText } from './measure.ts';
 import { tables, type Milestone, type SuspendedClause, type VetoShown } from './protocol-status.tables.ts';
 import { removeFromAdmissionQueue, addToAdmissionQueue } from './queue.ts';
@@ -128,7 +128,7 @@ export const protocolStatusView = view<
   CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 25,
+  version: 26,
   tables,
   project: {
     ProtocolEnacted(event, rows) {
@@ -172,7 +172,8 @@ export const protocolStatusView = view<
       rows.protocol.close(data.protocol);
       recordCharterChange(rows, `protocol ${data.protocol}`, data.charterRevision, data.proposal);
     },
-    RulesChanged: ({ data }, rows) => recordCharterChange(rows, 'rules', data.charterRevision, data.proposal),
+    CommunityFounded: ({ data }, rows) => recordRules(rows, data.rules),
+    RulesChanged: ({ data }, rows) => recordRulesChange(rows, data.rules, data.charterRevision, data.proposal),
     ProtocolEnded(event, rows) {
       const { protocol, charterRevision, proposal } = event.data;
       addMilestone(rows, 'protocol-ended', protocol, rows.protocol.current(protocol)?.title ?? protocol, event);

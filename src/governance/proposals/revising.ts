@@ -2,9 +2,10 @@
 import { accept, contentHash, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, isInForce, isMember } from '#community';
 import { checkBaseRevision, requireBaseRevision } from './basis.ts';
+import { charterChangeSince } from './charter-changes.ts';
 import { toProposedText, type DeliberationContext } from './deliberation.ts';
 import { checkProposedText } from './text-checks.ts';
-import { measureSubjectOf, charterChangeSince, type ProposedText } from './measure.ts';
+import { measureSubjectOf, type ProposedText } from './measure.ts';
 import type { ReviseProposal } from './proposal.commands.ts';
 import type { ProposalEvent } from './proposal.events.ts';
 import { proposalFold, type ExistingProposal, type Proposal } from './proposal.ts';

@@ -11,7 +11,7 @@ import {
 } from '#community';
 import { lateSwingWindowOf, outageTermsFor, rankingTermsFor } from '../proposals/freezing.ts';
 import { expiresBy } from '../proposals/text-checks.ts';
-import { charterChangeSince } from '../proposals/measure.ts';
+import { charterChangeSince } from '../proposals/charter-changes.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalFold, type Proposal } from '../proposals/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposals/rejections.ts';

@@ -95,7 +95,7 @@ describe('a draft', () => {
           tie: 'status-quo',
           options: [
             { ...text, option: 'words', measure: { kind: 'resolution' } },
-            { ...text, option: 'rules', measure: shorter },
+            { ...text, option: 'rules', title: 'Shorter votes', measure: shorter },
           ],
         },
         'rules',
@@ -623,12 +623,11 @@ describe('a rebase', () => {
       writtenAgainst: 2,
       movedTo: 3,
     });
-    freeze(drafted(ILMARI, 1, measured({ kind: 'change-rules', rules: { token: { days: 5 } } })), changed).thenRefused(
-      'NeedsRebase',
-      { touched: 'rules', writtenAgainst: 1, movedTo: 2 },
-    );
-    expect(freeze(drafted(ILMARI, 1, measured({ kind: 'resolution' })), changed).decision).toMatchObject({
-      accepted: true,
-    });
+    freeze(
+      drafted(ILMARI, 1, measured({ kind: 'change-rules', rules: { reading: { days: 5 } } })),
+      changed,
+    ).thenRefused('NeedsRebase', { touched: 'rules', writtenAgainst: 1, movedTo: 2 });
+    for (const unaffected of [{ kind: 'resolution' }, { kind: 'change-rules', rules: { token: { days: 5 } } }] as const)
+      expect(freeze(drafted(ILMARI, 1, measured(unaffected)), changed).decision).toMatchObject({ accepted: true });
   });
 });

@@ -1,7 +1,14 @@
 // From freeze to certificate, and on to enactment.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { charter, FOUNDING_RULES, decideVoteOutcome, type CharterEvent } from '#community';
+import {
+  applyRulesChange,
+  charter,
+  FOUNDING_RULES,
+  decideVoteOutcome,
+  type CharterEvent,
+  type RulesChange,
+} from '#community';
 import {
   enactmentConclusionDecider,
   enactMeasureDecider,
@@ -290,17 +297,48 @@ describe('enactment', () => {
     });
   });
 
-  test('of a rule change never undoes another one that came first', () => {
-    const first: CharterEvent = {
+  describe('of a rule change that another one has preceded', () => {
+    const changed = (proposal: string, charterRevision: number, change: RulesChange): CharterEvent => ({
       type: 'RulesChanged',
-      data: { proposal: 'c', rules: { ...FOUNDING_RULES, token: { days: 1 } }, charterRevision: 2 },
-    };
-    given(enactMeasureDecider, inForce, first, passedAs({ kind: 'change-rules', rules: { reading: { days: 9 } } }))
-      .when('EnactMeasure', enact)
-      .then({
-        type: 'EnactmentRefused',
-        data: { proposal: P, touched: 'rules', reason: 'NeedsRebase', frozenAt: 1, movedTo: 2 },
-      });
+      data: { proposal, rules: applyRulesChange(AT_ONCE, change), charterRevision },
+    });
+    const enactAfter = (own: RulesChange, ...others: readonly CharterEvent[]) =>
+      given(enactMeasureDecider, inForce, others, passedAs({ kind: 'change-rules', rules: own })).when(
+        'EnactMeasure',
+        enact,
+      );
+    const refused = (more: object = {}): CharterEvent => ({
+      type: 'EnactmentRefused',
+      data: { proposal: P, touched: 'rules', reason: 'NeedsRebase', frozenAt: 1, movedTo: 2, ...more },
+    });
+    const [reading, token] = [{ reading: { days: 9 } }, { token: { days: 1 } }];
+
+    test('keeps both if they change different settings', () => {
+      enactAfter(reading, changed('c', 2, token)).then(changed(P, 3, { ...token, ...reading }));
+    });
+
+    test('treats each class of proposal as a setting of its own', () => {
+      const rule = { ...FOUNDING_RULES.decision.charter, quorum: { n: 3, d: 4 } };
+      enactAfter({ decision: { charter: rule } }, changed('c', 2, { decision: { ordinary: rule } })).then(
+        changed(P, 3, { decision: { ordinary: rule, charter: rule } }),
+      );
+    });
+
+    test('never undoes the other, even by repeating the old value', () => {
+      enactAfter(reading, changed('c', 2, { reading: { days: 1 } })).then(refused());
+      enactAfter({ ...reading, token: AT_ONCE.token }, changed('c', 2, token)).then(refused());
+    });
+
+    test('is refused if the two do not fit together', () => {
+      const twoStewards = changed('b', 1, { roleMinimum: { steward: 2 } });
+      enactAfter({ admission: 2 }, twoStewards, changed('c', 2, { roleMinimum: { steward: 1 } })).then(refused());
+    });
+
+    test('is superseded by the one that made the same change', () => {
+      enactAfter(reading, changed('c', 2, reading), changed('d', 3, { ...reading, ...token })).then(
+        refused({ reason: 'Superseded', by: 'c' }),
+      );
+    });
   });
 
   const rival = { ...enacted('rival', 2), data: { ...enacted('rival', 2).data, prose: 'Or not.' } } as CharterEvent;

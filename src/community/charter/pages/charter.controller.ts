@@ -1,6 +1,7 @@
 // Pages of the charter: read it, and propose a change to one of its rules.
 import { Body, Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
+import { withoutUnchangedSettings } from '#community';
 import { DraftProposal } from '#governance/proposals/proposal.commands.ts';
 import {
   Acting,
@@ -64,7 +65,8 @@ export class CharterPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     const { community, form } = loadRequestedRule(visit);
-    const rules = readSettings(form, new Map(submittedFieldsOf(request)), visit.say.language, community.rules);
+    const typed = readSettings(form, new Map(submittedFieldsOf(request)), visit.say.language, community.rules);
+    const rules = withoutUnchangedSettings(typed, community.rules);
     const draft = { title, prose, writtenAgainst, measure: { kind: 'change-rules', rules } };
     const command = (await validation.transform(draft, { type: 'custom' })) as DraftProposal;
     return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${id as string}`);

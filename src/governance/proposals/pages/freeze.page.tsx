@@ -3,6 +3,7 @@ import { USUAL_PRIVACY, type Rules } from '#community';
 import { after } from '#kernel';
 import { formatDuration } from '#web/kit/clause.ts';
 import { Field, FieldGroup, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { ProposalProps } from './proposal.ts';
 import { isAboutReader } from './state.ts';
 
@@ -26,6 +27,21 @@ function TrusteeChoice({ visit, seen: { row, keys = [] }, rules }: ProposalProps
         </label>
       ))}
     </FieldGroup>
+  );
+}
+
+export function RivalsWarning({ visit, seen: { rivals } }: ProposalProps) {
+  const { title, consequence } = visit.words.decisions.calling.rivals;
+  if (rivals.length === 0) return null;
+  return (
+    <Section class="yours" title={title}>
+      {rivals.map((rival) => (
+        <p>
+          <a href={`/proposals/${rival.key}`}>{rival.title}</a>
+        </p>
+      ))}
+      <p>{consequence}</p>
+    </Section>
   );
 }
 

@@ -13,7 +13,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { CallVoteForm } from './freeze.page.tsx';
+import { CallVoteForm, RivalsWarning } from './freeze.page.tsx';
 import type { ProposalProps } from './proposal.ts';
 import { isAboutReader } from './state.ts';
 
@@ -131,6 +131,7 @@ export function ProposalActions(props: ProposalProps) {
         </ActionButton>
       )}
       <AdmitForm {...props} />
+      <RivalsWarning {...props} />
       <CallVoteForm {...props} />
       {possible.rebase && (
         <Section class="yours" title={decisions.rewriting.moved.title}>

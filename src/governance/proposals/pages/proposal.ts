@@ -40,6 +40,8 @@ interface ProposalPageData {
   readonly standing: VoteStanding | undefined;
   readonly steps: readonly Step[];
   readonly possible: AllowedProposalActions;
+  /** Conflicting votes under way. Empty unless the reader can call this one. */
+  readonly rivals: readonly ProposalRow[];
   /** The members who sponsor the text while it waits to be admitted. */
   readonly sponsors: readonly string[];
   /** The trustees' public keys. Set only if the reader can call the vote and its ballots will be sealed. */

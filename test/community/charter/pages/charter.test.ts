@@ -6,7 +6,7 @@ import { RULE_GROUPS } from '#community/charter/pages/charter.page.tsx';
 import { InputError, type Input } from '#community/charter/pages/inputs.tsx';
 import { describeCharterRule } from '#community/charter/pages/sentences.ts';
 import { SETTINGS } from '#community/charter/pages/settings.tsx';
-import { withSuggestedRules } from '#community/charter/pages/suggested-rules.ts';
+import { USUAL_EMERGENCY, withSuggestedRules } from '#community/charter/pages/suggested-rules.ts';
 import { wordsIn } from '#web/words';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
@@ -72,6 +72,36 @@ test('a charter without a publicity rule publishes nothing, until a vote changes
 test.each(['2/5', '40%', '40', ' 40,0 % '])('a quorum can be typed as “%s”', async (typed) => {
   const { rules } = await proposed('decision', { 'rules.decision.ordinary.quorum': typed });
   expect(rules.decision.ordinary.quorum).toEqual({ n: 2, d: 5 });
+});
+
+test('a form proposes only the settings that were changed', async () => {
+  const decision = await proposed('decision', { 'rules.decision.charter.quorum': '3/5' });
+  expect(Object.keys(decision.rules.decision)).toEqual(['charter']);
+  const contest = await proposed('contest', { 'rules.contest.charter': '1', 'rules.contest.charter-unit': 'days' });
+  expect(contest.rules).toEqual({ contest: { charter: { days: 1 } } });
+});
+
+test('a steward is warned before calling a vote that conflicts with one under way', async () => {
+  const zara = await browserOf(town.service, town.zara.id);
+  async function admitted(title: string, rules: object): Promise<string> {
+    const draft = { title, prose: 'It suits us better.', measure: { kind: 'change-rules', rules }, writtenAgainst: 1 };
+    const { id } = (await town.iva.posts('/proposals', draft)).body;
+    await town.iva.posts(`/proposals/${id}/submission`);
+    await town.zara.posts(`/proposals/${id}/admission`, { textRevision: 1 });
+    return id;
+  }
+  const first = await admitted('Slow votes', { voting: { days: 40 } });
+  await town.zara.posts(`/proposals/${first}/freeze`, { textRevision: 1 });
+  for (const [rules, rivals] of [
+    [{ voting: { days: 2 } }, [first]],
+    // Its decisions would end before a vote of 40 days could ratify them.
+    [{ emergency: USUAL_EMERGENCY }, [first]],
+    [{ reading: { hours: 2 } }, []],
+  ] as const) {
+    const path = `/proposals/${await admitted('Another change', rules)}`;
+    expect((await town.zara.reads(path)).body).toMatchObject({ may: { freeze: true }, rivals });
+    expect((await zara.open(path)).text.includes('conflicts with a vote under way Slow votes')).toBe(rivals.length > 0);
+  }
 });
 
 test.each([
