@@ -160,7 +160,7 @@ describe('given a steward in their own case', () => {
     const until = town.in({ days: 365 });
     const options = [...stewards, nils].map(({ id: person }, n) => ({
       option: `candidate-${n}`,
-      title: 'One',
+      title: `Candidate ${n}`,
       prose: 'Of us.',
       measure: { kind: 'grant-role', person, role: 'steward', until },
     }));
