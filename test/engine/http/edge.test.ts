@@ -252,7 +252,7 @@ describe('a read', () => {
     expect(first.headers).toMatchObject({
       etag: `"${position}"`,
       'biolithic-position': String(position),
-      vary: 'accept, authorization, cookie',
+      vary: 'accept, authorization, cookie, user-agent',
     });
     const again = await request(toy.url).get('/notes').set('If-None-Match', `"1", W/"${position}"`);
     expect([again.status, again.text]).toEqual([304, '']);

@@ -1,15 +1,28 @@
 // Content negotiation: at the same URL, browsers get a page and programs get data. The router picks the handler, so the
 // guard and rate limit apply to both.
+import type { IncomingMessage } from 'node:http';
 import { applyDecorators, Get, Post } from '@nestjs/common';
 import { RouteConfig, RouteConstraints } from '@nestjs/platform-fastify';
-import type { FastifyRequest } from 'fastify';
 import { FORM, type FormKind } from './form-body.ts';
 import { describeRoute } from '../openapi/metadata.ts';
 
 /** Browsers send `text/html` in Accept; curl, scripts and feed readers do not. */
 export const wantsPage = (accept: string | undefined): boolean => accept !== undefined && accept.includes('text/html');
 
-export const asksForPage = ({ headers }: Pick<FastifyRequest, 'headers'>): boolean => wantsPage(headers.accept);
+/** The User-Agents that fetch a link to show a preview of it. Signal calls itself WhatsApp, and iMessage Facebook. */
+const LINK_PREVIEWER =
+  /facebookexternalhit|Facebot|Twitterbot|WhatsApp\/|TelegramBot|Slackbot-LinkExpanding|Discordbot|LinkedInBot|Mastodon\/|Bluesky Cardyb|SkypeUriPreview|Mattermost-Bot|Synapse \(bot|Viber|redditbot|Pinterestbot|Iframely|Embedly/i;
+
+type Request = Pick<IncomingMessage, 'method' | 'headers'>;
+
+/** Link previewers want the page, but many of them accept anything. */
+const isLinkPreviewer = ({ method, headers: { accept = '*/*', 'user-agent': agent = '' } }: Request): boolean =>
+  (method === 'GET' || method === 'HEAD') && accept.startsWith('*/*') && LINK_PREVIEWER.test(agent);
+
+export const asksForPage = (request: Request): boolean => wantsPage(request.headers.accept) || isLinkPreviewer(request);
+
+/** The `Vary` header of a URL that has both a page and data. */
+export const NEGOTIATED_BY = 'accept, authorization, cookie, user-agent';
 
 const PAGE = { representation: 'page' };
 
@@ -25,8 +38,7 @@ export const representation = {
   },
   validate() {},
   mustMatchWhenDerived: false,
-  deriveConstraint: ({ headers }: { readonly headers: { readonly accept?: string } }): string | undefined =>
-    wantsPage(headers.accept) ? 'page' : undefined,
+  deriveConstraint: (request: Request): string | undefined => (asksForPage(request) ? 'page' : undefined),
 };
 
 const ForBrowsers: MethodDecorator = (target, name) => describeRoute(target, name, { forBrowsers: true });

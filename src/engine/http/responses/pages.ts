@@ -3,6 +3,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Rejection } from '#kernel';
 import type { Answer } from './answer.ts';
 import type { SheetFile, SheetFormat, WholeList } from './sheets.ts';
+import { NEGOTIATED_BY } from '../requests/representation.ts';
 
 /** A page, ready to be sent. */
 export class Html {
@@ -66,7 +67,7 @@ const HEADERS = {
   'referrer-policy': 'same-origin',
   // Never cache pages: they depend on the reader, and their forms carry single-use idempotency keys.
   'cache-control': 'no-store',
-  vary: 'accept, authorization, cookie',
+  vary: NEGOTIATED_BY,
 };
 
 /** Sets a page's headers and returns the text to send. */

@@ -2,7 +2,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { Answer, notFound, TimeDependentAnswer } from './answer.ts';
 import { prepareHtmlReply, prepareRedirectReply, Html, SeeOther, type BrowserPages } from './pages.ts';
-import { asksForPage } from '../requests/representation.ts';
+import { asksForPage, NEGOTIATED_BY } from '../requests/representation.ts';
 import {
   fetchAllRows,
   prepareSheetDownload,
@@ -28,7 +28,7 @@ function unwrapAnswer(request: FastifyRequest, reply: FastifyReply, answer: Answ
     .header('etag', tag)
     .header(POSITION_HEADER, String(position))
     .header('cache-control', 'private, no-cache')
-    .header('vary', 'accept, authorization, cookie');
+    .header('vary', NEGOTIATED_BY);
   // A read of the past also depends on the viewer's current roles, which its ETag does not cover, so it never gets a
   // 304.
   const isPast = (request.query as Record<string, unknown>)['asOf'] !== undefined;

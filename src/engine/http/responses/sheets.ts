@@ -4,6 +4,7 @@ import type { Answer } from './answer.ts';
 import type { Schema } from '../openapi/api-schemas.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 import { XLSX } from '../requests/extension.ts';
+import { NEGOTIATED_BY } from '../requests/representation.ts';
 
 type Row = Readonly<Record<string, unknown>>;
 
@@ -98,7 +99,7 @@ export function prepareSheetDownload(
       'content-type': format === 'csv' ? 'text/csv; charset=utf-8' : XLSX,
       'content-disposition': `attachment; filename="${name.replace(/[^\w-]/g, '')}.${format}"${forPeople}`,
       'cache-control': 'no-store',
-      vary: 'accept, authorization, cookie',
+      vary: NEGOTIATED_BY,
     })
     .serializer((written: string) => written);
   return file.content;
