@@ -1,11 +1,12 @@
 // A form takes its limits from the command's constraints, whatever their messages say.
 import { expect, test } from '@jest/globals';
 import { Type } from 'class-transformer';
-import { Length, Matches, Max, MaxLength, Min, ValidateNested } from 'class-validator';
+import { IsInt, Length, Matches, Max, MaxLength, Min, ValidateNested } from 'class-validator';
+import { renderToString } from 'preact-render-to-string';
 import { createValidationPipe } from '#http';
 import { Rejection } from '#kernel';
 import { IsText, Optional } from '#validation';
-import { fieldErrorOf } from '#web/kit/form.tsx';
+import { ErrorSummary, fieldErrorOf } from '#web/kit/form.tsx';
 import { reader } from './reader.ts';
 
 const REWORDED = { message: 'see rule 99' };
@@ -22,6 +23,7 @@ class Entry extends Titled {
   @Optional() @MaxLength(3, REWORDED) readonly note?: string;
   @Optional() @Length(2, 4, REWORDED) readonly code?: string;
   @Optional() @Matches(/^\d+$/) readonly digits?: string;
+  @Optional() @IsInt() readonly count?: number;
   @Optional() @ValidateNested() @Type(() => Load) readonly load?: Load;
 }
 
@@ -55,6 +57,19 @@ test('blank text counts as missing, unless another pattern rejected it', async (
   const missing = await errorFor('load.mass', { load: {} });
   expect(await errorFor('title', { title: '  ' })).toBe(missing);
   expect(await errorFor('digits', { digits: '  ' })).not.toBe(missing);
+});
+
+test.each(['-4', '−4'])('%s is called negative, not something other than a whole number', async (count) => {
+  expect(await errorFor('count', { count })).toMatch(/negative/);
+  expect(await errorFor('count', { count: 'four' })).toBe('Enter a whole number.');
+});
+
+test.each([
+  ['Title', 'Title</a>: Fill this in.'],
+  ['What is it called?', 'What is it called?</a> Fill this in.'],
+])('the summary joins the label %j to its error', async (title, line) => {
+  const visit = reader({ refused: { rejection: await rejectionFor({ title: ' ' }), typed: new Map() } });
+  expect(renderToString(ErrorSummary({ visit, labels: { title } })!)).toContain(line);
 });
 
 test('the API gives only the property, the message and the code', async () => {

@@ -20,12 +20,21 @@ function describeTooLong({ words: { form }, say, refused }: Visit, property: str
   return over > 0 ? `${rule} ${form.shorten({ excess: say.number(over) })}` : rule;
 }
 
+const NOT_A_NUMBER = ['isInt', 'amount', 'matches'];
+
+/** Number fields take no sign. "Enter a whole number" would puzzle somebody who typed −4, which is one. */
+const isTypedNegative = ({ refused }: Visit, property: string): boolean =>
+  ['', ':number', '.amount'].some((suffix) =>
+    /^\s*[-−–]\s*[\d.,]+\s*$/.test(refused?.typed.get(property + suffix) ?? ''),
+  );
+
 function describeProblem(
   visit: Visit,
   { code = 'other', property, [CONSTRAINT]: constraint }: PropertyProblem,
 ): string {
   const { words, say } = visit;
   const { faults, form } = words;
+  if (NOT_A_NUMBER.includes(code) && isTypedNegative(visit, property)) return form.negative;
   if (!constraint) return faults[code] ?? (faults['other'] as string);
   if (constraint.kind === 'notBlank') return faults['missing'] as string;
   if (constraint.kind === 'maxLength') return describeTooLong(visit, property, constraint.limit);
@@ -80,12 +89,16 @@ export function ErrorSummary({
         <>
           <h2>{visit.words.refused.mend({ count: problems.length })}</h2>
           <ul>
-            {problems.map((one) => (
-              <li>
-                <a href={`#${elementIdOf(one.property)}`}>{labels[one.property] ?? one.property}</a>:{' '}
-                {describeProblem(visit, one)}
-              </li>
-            ))}
+            {problems.map((one) => {
+              const label = labels[one.property] ?? one.property;
+              return (
+                <li>
+                  <a href={`#${elementIdOf(one.property)}`}>{label}</a>
+                  {/[?!.:]$/.test(label) ? ' ' : ': '}
+                  {describeProblem(visit, one)}
+                </li>
+              );
+            })}
           </ul>
         </>
       )}
