@@ -1,6 +1,6 @@
 // Formats numbers, dates and lists in the reader's language and the community's time zone.
 import { dayEndedBy, msOf, offsetIfAmbiguous, type Instant } from '#kernel';
-import { LOCALES, message, translatable, type Language } from '#messages';
+import { LOCALES, message, translatable, type Language, isolate } from '#messages';
 
 const DAY = 86_400_000;
 const HOUR = 3_600_000;
@@ -165,7 +165,7 @@ export class Formats {
 
   /** `a, b and c`. */
   list(items: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction'): string {
-    return new Intl.ListFormat(this.locale, { type }).format(items);
+    return new Intl.ListFormat(this.locale, { type }).format(items.map(isolate));
   }
 
   private format(at: Instant | number, style: keyof typeof STYLES, locale = this.locale): string {

@@ -5,7 +5,10 @@ import { assetPath, ExampleCast, Html } from '#http';
 import { ExampleSignInBar } from './example/cast.tsx';
 import { Document, type Shown } from './frame/frame.tsx';
 import { Core } from './frame/strata.ts';
+import { isolateRenderedTexts } from './kit/isolation.ts';
 import type { Visit } from './visit.ts';
+
+isolateRenderedTexts();
 
 @Injectable()
 export class Pages {

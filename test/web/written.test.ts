@@ -22,6 +22,7 @@ test.each([
     'javascript:alert(1) ftp://town.example //town.example mailto:a@town.example a@town.example roof.pdf notes.md www. a@www.example.com',
     [],
   ],
+  ['ראו https://town.example/a', ['https://town.example/a']],
 ])('%j links to %j', (text, links) => {
   expect(linksIn(text)).toEqual(links);
 });

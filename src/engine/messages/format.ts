@@ -6,7 +6,9 @@
 //   <spelled>{count}</spelled>                       a small number as a word
 //
 // An argument that is a `Link` is used as a tag: `<link>the vote</link>`.
+// Any argument may be typed text, so each is isolated from the pattern's words.
 import { IntlMessageFormat, type Formatters } from 'intl-messageformat';
+import { isolate } from './direction/index.ts';
 import { toPlainText, type Link, type Marked, type Part, type Sentence } from './sentence.ts';
 
 export type Values = Readonly<Record<string, Part | Link | number | boolean | null | undefined>>;
@@ -46,6 +48,8 @@ function builtIn(name: string, values: Values, { spell }: Grammar) {
 
 function lookUp(name: string, values: Values, grammar: Grammar) {
   const value = values[name];
+  if (typeof value === 'string') return isolate(value);
+  if (typeof value === 'object' && value !== null) return { ...value, text: isolate(value.text) };
   if (typeof value !== 'function') return value ?? builtIn(name, values, grammar);
   return (parts: Sentence) => value(toPlainText(parts), parts.some(isStrong) ? 'strong' : undefined);
 }

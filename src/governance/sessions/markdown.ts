@@ -1,4 +1,5 @@
 // Builds Markdown (CommonMark) for agendas and minutes, escaping text that people wrote.
+import { isolate } from '#messages';
 
 /** Characters that could begin markup or HTML inside a line. */
 const MARKUP = /[\\`*_~[\]<>&|]/g;
@@ -7,11 +8,9 @@ const OPENING = /^(\d{0,9})([-+#=.)])/;
 /** Trailing hash signs, which Markdown would read as the end of a heading. */
 const CLOSING = /(?<=\s)#(?=#*$)/;
 
-/** Escapes a person's text so that it is safe anywhere in a line. */
+/** Escapes and isolates a person's text, so that it is safe anywhere in a line. */
 export const escapeMarkdown = (text: string): string =>
-  text
-    .replaceAll(/\s+/g, ' ')
-    .trim()
+  isolate(text.replaceAll(/\s+/g, ' ').trim())
     .replaceAll(MARKUP, String.raw`\$&`)
     .replace(OPENING, String.raw`$1\$2`)
     .replace(CLOSING, String.raw`\$&`);

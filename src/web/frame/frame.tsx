@@ -1,5 +1,6 @@
 // What is around every page: the core, the navigation, the bar of the past, and the document itself.
 import type { ComponentChildren, VNode } from 'preact';
+import { isolate } from '#messages';
 import type { Visit } from '../visit.ts';
 import { Drill, Patterns, Plug, type Mark } from './core.tsx';
 import { PastBar, presentPath, type Replay } from './past-bar.tsx';
@@ -93,13 +94,14 @@ function Head({
 }) {
   const { community } = visit;
   const scripts = [...(shown.refreshesItself ? [] : ['live']), ...(shown.scripts ?? [])];
+  const titles = [shown.title, community?.name ?? 'Biolithic'].filter((one) => one !== '');
   return (
     <head>
       <meta charset="utf-8" />
       <meta name="viewport" content="width=device-width, initial-scale=1" />
       <meta name="color-scheme" content="light" />
       <meta name="theme-color" content="#17302b" />
-      <title>{[shown.title, community?.name ?? 'Biolithic'].filter((one) => one !== '').join(' – ')}</title>
+      <title>{titles.map(isolate).join(' – ')}</title>
       {shown.wall && <meta http-equiv="refresh" content={String(WALL_AGE)} />}
       {shown.preview && <OpenGraph visit={visit} title={shown.title} preview={shown.preview} />}
       {shown.feed && <link rel="alternate" type="application/atom+xml" href={shown.feed} />}

@@ -1,25 +1,27 @@
 // Shows the differences between two texts. Deletions and insertions are also labelled for screen readers.
 import { diffPassages } from '#governance';
+import { directionOf, dropUnpairedMarks } from '#messages';
 import type { Visit } from '../visit.ts';
+
+/** Part of a text, perhaps of a word. It is not isolated, so that Arabic letters still join up. */
+const Piece = ({ text }: { readonly text: string }) => dropUnpairedMarks(text);
 
 export function TextDiff({ visit, from, to }: { readonly visit: Visit; readonly from: string; readonly to: string }) {
   const { lost, gained } = visit.words.decisions.amendments;
-  return (
-    <>
-      {diffPassages(from, to).map(({ text, how }) => {
-        if (how === 'kept') return text;
-        return how === 'lost' ? (
-          <del>
-            <span class="unseen">{lost}: </span>
-            {text}
-          </del>
-        ) : (
-          <ins>
-            <span class="unseen">{gained}: </span>
-            {text}
-          </ins>
-        );
-      })}
-    </>
-  );
+  const dir = directionOf(to + from);
+  const passages = diffPassages(from, to).map(({ text, how }) => {
+    if (how === 'kept') return <Piece text={text} />;
+    return how === 'lost' ? (
+      <del>
+        <span class="unseen">{lost}: </span>
+        <Piece text={text} />
+      </del>
+    ) : (
+      <ins>
+        <span class="unseen">{gained}: </span>
+        <Piece text={text} />
+      </ins>
+    );
+  });
+  return dir ? <span dir={dir}>{passages}</span> : <>{passages}</>;
 }

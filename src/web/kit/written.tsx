@@ -1,14 +1,15 @@
 // Renders user-written text, keeping its line breaks and turning web addresses into links.
 import { LinkifyIt } from 'linkify-it';
 import { toChildArray, type ComponentChildren } from 'preact';
+import { directionOf, isolate, splitAtMarks } from '#messages';
 
 const addresses = new LinkifyIt({ fuzzyLink: true, fuzzyEmail: false })
   .add('ftp:', null)
   .add('mailto:', null)
   .add('//', null);
 
-/** Quotation marks end an address, whichever language they come from. */
-const QUOTATION_MARK = /([“”„«»])/;
+/** An address ends at a direction mark, and at a quotation mark of any language. */
+const splitAtEnds = (text: string): string[] => text.split(/([“”„«»])/).flatMap(splitAtMarks);
 
 function linkifyText(text: string): ComponentChildren[] {
   const parts: ComponentChildren[] = [];
@@ -35,11 +36,11 @@ interface Props {
 }
 
 export function UserText({ as: Tag = 'p', class: style, children }: Props) {
+  const parts = toChildArray(children);
+  const dir = directionOf(parts.filter((part) => typeof part === 'string').join(''));
   return (
-    <Tag class={style ? `${style} written` : 'written'}>
-      {toChildArray(children).map((child) =>
-        typeof child === 'string' ? child.split(QUOTATION_MARK).map(linkifyText) : child,
-      )}
+    <Tag class={style ? `${style} written` : 'written'} dir={dir}>
+      {parts.map((part) => (typeof part === 'string' ? splitAtEnds(isolate(part)).map(linkifyText) : part))}
     </Tag>
   );
 }

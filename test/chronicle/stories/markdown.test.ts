@@ -15,6 +15,16 @@ const html = (text: string): string =>
 test.each([
   ['**We** said\n*no*.', '<p><strong>We</strong> said<br/><em>no</em>.</p>'],
   ['# Why\n\n3. one\n4. two', '<h2>Why</h2><ol start="3"><li>one</li><li>two</li></ol>'],
+  [
+    '3. März\n17. März\n18. März\n2. April',
+    '<ol start="3"><li>März</li><li value="17">März</li><li>März</li><li value="2">April</li></ol>',
+  ],
+  [
+    '1. Mai\n   1. a\n   5. b\n1. Juni',
+    '<ol><li>Mai<ol><li>a</li><li value="5">b</li></ol></li><li value="1">Juni</li></ol>',
+  ],
+  ['אמרנו *no* היום', '<p dir="rtl">אמרנו <em>no</em> היום</p>'],
+  ['We\u202e said [1]', '<p dir="ltr">We said ONE</p>'],
   ['    Indented on a phone', '<p>Indented on a phone</p>'],
   ['[1] and [2], `[1]`', '<p>ONE and [2], <code>[1]</code></p>'],
   [

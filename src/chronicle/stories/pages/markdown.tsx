@@ -1,6 +1,7 @@
 // Renders an author's Markdown as elements. Raw HTML is never parsed or injected, so it appears as text.
 import MarkdownIt, { type Token } from 'markdown-it';
 import { h, type ComponentChildren } from 'preact';
+import { directionOf, dropUnpairedMarks } from '#messages';
 
 const parser = new MarkdownIt({ html: false, linkify: true }).disable(['image', 'table', 'code', 'reference']);
 parser.validateLink = (address) => /^(https?:\/\/|mailto:|\/(?![/\\]))/i.test(address);
@@ -66,7 +67,26 @@ interface Rendering {
   readonly link: (path: string) => string;
 }
 
-function renderElement(token: Token, children: ComponentChildren[], { link }: Rendering): ComponentChildren {
+/** Shows every item under the number that was typed. Markdown would count on, and turn `17. März` into `4. März`. */
+function keepTypedNumbers(tokens: readonly Token[]): void {
+  const expected: number[] = [];
+  for (const token of tokens) {
+    if (token.type === 'ordered_list_open') expected[token.level + 1] = Number(token.attrGet('start') ?? 1);
+    if (token.type !== 'list_item_open' || token.info === '') continue;
+    if (Number(token.info) !== expected[token.level]) token.attrSet('value', Number(token.info));
+    expected[token.level] = Number(token.info) + 1;
+  }
+}
+
+parser.core.ruler.push('typed_numbers', ({ tokens }) => keepTypedNumbers(tokens));
+
+function renderElement(
+  token: Token,
+  children: ComponentChildren[],
+  { link }: Rendering,
+  direction: string | undefined,
+): ComponentChildren {
+  const dir = token.block ? direction : undefined;
   if (token.hidden) return children;
   if (token.type === 'link_open') {
     const href = String(token.attrGet('href'));
@@ -74,24 +94,25 @@ function renderElement(token: Token, children: ComponentChildren[], { link }: Re
     return h('a', href.startsWith('/') ? { href: link(href) } : { href, rel: 'nofollow noreferrer ugc' }, children);
   }
   // Render the author's headings as h2 or h3, because the story's title must be the page's only h1.
-  if (token.type === 'heading_open') return h(token.tag <= 'h2' ? 'h2' : 'h3', null, children);
-  return h(token.tag, { start: token.attrGet('start') ?? undefined }, children);
+  if (token.type === 'heading_open') return h(token.tag <= 'h2' ? 'h2' : 'h3', { dir }, children);
+  return h(token.tag, { ...Object.fromEntries(token.attrs ?? []), dir }, children);
 }
 
 function renderLeaf({ type, content }: Token, { marker }: Rendering): ComponentChildren {
-  if (type === 'text') return replaceMarkers(content, marker);
+  if (type === 'text') return replaceMarkers(dropUnpairedMarks(content), marker);
   if (type === 'hr') return <hr />;
   if (type === 'fence') return <pre>{content}</pre>;
   return type.endsWith('break') ? <br /> : <code>{content}</code>;
 }
 
 export function renderPassage({ tokens }: Passage, rendering: Rendering): ComponentChildren {
+  const direction = directionOf(tokens.map(({ content }) => content).join(''));
   const root: ComponentChildren[] = [];
   const open: { readonly token: Token; readonly children: ComponentChildren[] }[] = [];
   const appendChild = (child: ComponentChildren) => (open.at(-1)?.children ?? root).push(child);
   for (const token of tokens) {
     const closed = token.nesting < 0 ? open.pop() : undefined;
-    if (closed) appendChild(renderElement(closed.token, closed.children, rendering));
+    if (closed) appendChild(renderElement(closed.token, closed.children, rendering, direction));
     else if (token.nesting > 0) open.push({ token, children: [] });
     else appendChild(renderLeaf(token, rendering));
   }

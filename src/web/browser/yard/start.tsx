@@ -1,6 +1,7 @@
 // Starts the offline yard app. If the browser cannot store entries, the server-rendered page stays in use.
 import { render } from 'preact';
 import { YARD_DATA, type Fields, type Yard, type YardWords } from '#custody/intake/pages/screens';
+import { isolateRenderedTexts } from '../../kit/isolation.ts';
 import { workerAddress } from '../worker-address.ts';
 import { App } from './app.tsx';
 import { Outbox } from './outbox.ts';
@@ -27,6 +28,7 @@ export async function startYardApp(words: YardWords): Promise<void> {
   await outbox.load();
   const [typed, focused] = [readTypedFields(root), document.activeElement?.id];
   root.replaceChildren();
+  isolateRenderedTexts();
   render(<App outbox={outbox} typed={typed} />, root);
   if (focused) document.getElementById(focused)?.focus();
 

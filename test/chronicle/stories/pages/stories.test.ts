@@ -86,7 +86,7 @@ test('a steward answers a claim with quotes, and readers see what has changed si
 
   const writing = { text: 'We voted: [1]. We count [3].', 'claim.by': 'A newspaper', 'claim.text': '' };
   const incomplete = await submits(edit, writing);
-  expect(incomplete.text).toContain('What did they say? : Fill this in.');
+  expect(incomplete.text).toContain('What did they say? Fill this in.');
   expect(fieldsOn(incomplete.html, edit)).toMatchObject(writing);
   await submits(edit, { ...writing, 'claim.text': 'Nobody was refused.' });
   const publishing = linkOn((await zara.open(`${path}/draft`)).html, 'Publish the story');
@@ -290,4 +290,32 @@ test('data that the charter stops publishing disappears from stories, including 
     expect(text).toContain(said);
   expect((await mara.open('/totals')).text).toContain('Only members can see these totals');
   expect((await zara.open(await quoteThisOn('/defence'))).text).toContain('does not make totals or refusals public');
+});
+
+test('a direction mark in a title reaches no page or feed, and stays in the data', async () => {
+  const title = 'Silk\u202e stays';
+  const path = await published({ title, text: `${title}.` });
+  for (const page of [path, '/stories'])
+    expect((await visitor.open(page)).html).toMatch(/^[^\u202e]*Silk stays[^\u202e]*$/);
+  expect(await fetched('/stories.atom')).toMatch(/^[^\u202e]*Silk stays[^\u202e]*$/);
+  expect(await town.reads(ANYBODY, path)).toMatchObject({ title });
+});
+
+test('link previewers get the page, unless they ask for data; other programs get data', async () => {
+  const path = await published({ text: 'Silk stays here.' });
+  const typeFor = async (agent: string, extension = '') =>
+    (await fetch(town.service.url + path + extension, { headers: { 'user-agent': agent } })).headers.get(
+      'content-type',
+    );
+  const previewers = [
+    'WhatsApp/2.23.20.0',
+    'TelegramBot (like TwitterBot)',
+    'facebookexternalhit/1.1 (+http://www.facebook.com/externalhit_uatext.php)',
+    'Slackbot-LinkExpanding 1.0 (+https://api.slack.com/robots)',
+    'Mozilla/5.0 (compatible; Discordbot/2.0; +https://discordapp.com)',
+  ];
+  for (const agent of previewers) expect(await typeFor(agent)).toContain('text/html');
+  for (const agent of ['curl/8.5.0', 'python-requests/2.32', 'Mozilla/5.0'])
+    expect(await typeFor(agent)).toContain('json');
+  expect(await typeFor('WhatsApp/2', '.json')).toContain('json');
 });

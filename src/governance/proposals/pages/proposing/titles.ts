@@ -1,5 +1,6 @@
 // Generates titles for proposals that need no wording of their own, such as one to repeal a protocol.
 import { generateTitle, regenerateTitles, type Measure, type ProposedText } from '#governance';
+import { withoutIsolates } from '#messages';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Sheet } from './fields/sheet.ts';
 import { subjectIdsOf, subjectChoicesFor } from './subjects.fields.tsx';
@@ -19,7 +20,8 @@ export function generateProposalTitle(sheet: Sheet, measure: Measure): string | 
   const subject = subjectChoicesFor(sheet, measure.kind);
   const name = 'name' in measure ? measure.name : subject?.name(subjectIdsOf(subject, measure).slice(0, 1));
   const shortName = shortenToExcerpt(name ?? '', MAX_NAME_LENGTH);
-  return sheet.words.titles[measure.kind as keyof Sheet['words']['titles']]({ title: shortName, party: shortName });
+  const titleFor = sheet.words.titles[measure.kind as keyof Sheet['words']['titles']];
+  return withoutIsolates(titleFor({ title: shortName, party: shortName }));
 }
 
 export const hasGeneratedTitle = (sheet: Sheet, text: ProposedText): boolean =>
