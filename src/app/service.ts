@@ -35,6 +35,8 @@ import { ClockWatch, CommandExecutor, ObligationsRunner, passTime, type Obligati
 import { ServiceReadiness } from './service-readiness.ts';
 import { ErasureRunner } from './erasure-runner.ts';
 import { openStores, type Stores } from './stores.ts';
+import { isVoterOrSubject } from '#governance';
+import { privateDecisionRejections } from '#governance/proposals/private-decisions.guard.ts';
 
 /**
  * How long shutdown waits before it cuts connections that are still busy, in ms. That is long enough to answer every
@@ -172,11 +174,12 @@ async function assembleService(
     readers,
     metrics,
     readiness,
-    standing: new Standing(log, executor.folds, clock),
+    standing: new Standing(log, executor.folds, clock, isVoterOrSubject),
     ...createIssuers(config, clock, site, issuer),
     document: new ApiDocument(
       () => (edge as Edge).app,
       () => eventMeanings(catalogue),
+      privateDecisionRejections,
     ),
     viewKeeping: views,
     limit: new RateLimit(config.rateLimit),

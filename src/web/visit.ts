@@ -112,7 +112,8 @@ export class Visit {
 
   /** A copy of this visit without a signed-in viewer, for text that leaves the service. */
   asVisitor(): Visit {
-    return new Visit({ ...this.facts, viewer: PUBLIC, signIn: undefined });
+    const { decisionsArePublic = false } = this.viewer;
+    return new Visit({ ...this.facts, viewer: { ...PUBLIC, decisionsArePublic }, signIn: undefined });
   }
 
   /** The origin that the reader used to reach the service, such as `https://commons.example`. */

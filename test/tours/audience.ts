@@ -3,7 +3,7 @@ import { PUBLIC } from '#community';
 import { maySee, type Role, type Viewer } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { SIGHT } from './index.ts';
-import { KINDS, sees, type Kind, type SeenEvent } from './sight.ts';
+import { audienceIn, KINDS, sees, type Kind, type SeenEvent } from './sight.ts';
 
 const OUTSIDER: Viewer = { person: 'somebody', linked: true, member: false, roles: [], parties: ['another party'] };
 
@@ -33,7 +33,11 @@ export function visibilityFaults(event: SeenEvent): string[] {
   ];
   return readers.flatMap(([name, kind, viewer]) => {
     const stated = sees(SIGHT, { kinds: [kind], id: viewer.person ?? '(nobody)', parties: viewer.parties }, event);
-    if (maySee(viewer, declared) === stated) return [];
-    return [`${event.type} is ${stated ? 'hidden from' : 'shown to'} ${name}, but its tour says otherwise`];
+    return [true, false].flatMap((decisionsArePublic) => {
+      const isDue = stated && (decisionsArePublic || viewer.member || !audienceIn(SIGHT, event).isDecision);
+      if (maySee({ ...viewer, decisionsArePublic }, declared) === isDue) return [];
+      const when = `while decisions are ${decisionsArePublic ? 'public' : 'private'}`;
+      return [`${event.type} is ${isDue ? 'hidden from' : 'shown to'} ${name} ${when}, but its tour says otherwise`];
+    });
   });
 }

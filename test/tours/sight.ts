@@ -23,9 +23,12 @@ export interface Audience {
   readonly parties?: readonly string[];
   /** Fields of the event that name people who see it. */
   readonly persons?: readonly string[];
+  /** Non-members lose sight of it if the charter keeps decisions to members. */
+  readonly isDecision?: true;
 }
 
 export const EVERYBODY: Audience = { kinds: KINDS };
+export const DECISION_READERS: Audience = { kinds: KINDS, isDecision: true };
 export const MEMBERS: Audience = { kinds: KINDS.slice(2) };
 export const OFFICERS: Audience = { kinds: ['steward', 'guardian', 'auditor'] };
 export const STEWARDS_AND_AUDITORS: Audience = { kinds: ['steward', 'auditor'] };

@@ -1,12 +1,13 @@
 // Who looks at a page, for tests of what pages say: a visit without a request or a service.
 import { randomUUID } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
-import { communityView, FOUNDING_RULES, PUBLIC, type CharterEvent } from '#community';
+import { communityView, FOUNDING_RULES, type CharterEvent } from '#community';
 import { after, msOf, type Event, type Instant, type Viewer } from '#kernel';
 import { NameIndex } from '#web/name-index.ts';
 import { Visit, type RefusedForm } from '#web/visit.ts';
 import { NOON, recorded } from '../support/given.ts';
 import { tablesAfter } from '../support/memory-tables.ts';
+import { VISITOR } from '../support/visitor.ts';
 
 export const COMMUNITY = randomUUID();
 
@@ -39,7 +40,7 @@ export interface Reading {
 
 export function reader({
   language = 'en',
-  viewer = PUBLIC,
+  viewer = VISITOR,
   now = NOON,
   asOf,
   events = [],

@@ -20,6 +20,7 @@ import {
   Reading,
   Rejects,
   Views,
+  Viewing,
 } from '#http';
 import { LANGUAGES, type Language } from '#messages';
 import { Doc, Optional } from '#validation';
@@ -28,6 +29,7 @@ import { matchedAnswer, sharedProtocolAnswer } from './adoption.schemas.ts';
 import { applyMatches } from './matching.ts';
 import { listModelProtocols } from './models.ts';
 import { buildProtocolFile } from './protocol-file.ts';
+import type { Viewer } from '#kernel';
 
 class ModelListing {
   @Doc('The language of the titles and reasons. Default: `en`.')
@@ -53,6 +55,7 @@ export class AdoptionController {
   async file(
     @PathId('protocol') protocol: string,
     @Reading() at: Reading,
+    @Viewing() viewer: Viewer,
     @Res({ passthrough: true }) reply: FastifyReply,
   ) {
     const { position, tables: texts } = await this.views.read(textsView, at);
@@ -64,7 +67,7 @@ export class AdoptionController {
       this.views.read(defenceLogView, then),
     ]);
     const tables = { people, governance, texts, custody, defence };
-    const file = buildProtocolFile(tables, protocol, this.site.url) ?? notFound('protocol', protocol);
+    const file = buildProtocolFile(tables, viewer, protocol, this.site.url) ?? notFound('protocol', protocol);
     void reply.header('content-disposition', `attachment; filename="${protocol}.protocol.json"`);
     // Setting a media type makes browsers download the file instead of getting an HTML page.
     return answer(position, `${JSON.stringify(file, undefined, 2)}\n`, 'application/json; charset=utf-8');

@@ -17,7 +17,7 @@ const record = objectOf<ProtocolRecord>({
       abstain: count('Abstentions.'),
       roll: count('How many people could vote.'),
     }),
-    'The vote that enacted this text; null if it was chosen from several options.',
+    'The vote that enacted this text; null if it was chosen from several options, or if decisions are kept to members.',
   ),
   effect: orNull(
     objectOf<NonNullable<ProtocolRecord['effect']>>({

@@ -12,7 +12,7 @@ import {
 import type { CustodyTables, DecidingClause } from '#custody';
 import type { defenceLogView } from '#defence/defence-log';
 import { textKey, type Certificate, type GovernanceTables, type ProtocolTextRow, type TextTables } from '#governance';
-import type { Instant } from '#kernel';
+import { type Instant, type Viewer } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import { replaceParties } from './matching.ts';
 import { latestProtocolText, findProtocolOrigin } from './origin.ts';
@@ -120,10 +120,15 @@ function countRefusals(
 }
 
 /**
- * Exports the protocol's latest text, even if it is no longer in force.
+ * Exports the protocol's latest text, even if it is no longer in force. Members and visitors get the same file.
  * @param site this service's URL
  */
-export function buildProtocolFile(tables: SharingTables, protocol: string, site: string): SharedProtocol | undefined {
+export function buildProtocolFile(
+  tables: SharingTables,
+  { decisionsArePublic }: Viewer,
+  protocol: string,
+  site: string,
+): SharedProtocol | undefined {
   const { people, governance, texts, custody, defence } = tables;
   const [community, text] = [readCommunity(people), latestProtocolText(texts, protocol)];
   const voted = text && texts.revision.get(textKey(text.proposal, texts.present.get(text.proposal)?.revision ?? 0));
@@ -143,7 +148,7 @@ export function buildProtocolFile(tables: SharingTables, protocol: string, site:
       enactedAt: text.enactedAt,
       until: text.until,
       endedAt: text.endedAt,
-      vote: enactingVoteOf(governance, text),
+      vote: decisionsArePublic ? enactingVoteOf(governance, text) : null,
       effect: totals ? countRefusals(defence, protocol) : null,
       origin: findProtocolOrigin(texts, protocol) ?? null,
     },

@@ -2,8 +2,8 @@
 import { Controller, Get } from '@nestjs/common';
 import { readCommunity, communityView } from '#community';
 import { mandatesView, protocolStatusView } from '#governance';
-import { answer, Answers, Describes, notFound, Public, Reading, Rejects, Views } from '#http';
-import { msOf } from '#kernel';
+import { answer, Answers, Describes, notFound, Public, Reading, Rejects, Views, Viewing } from '#http';
+import { msOf, type Viewer } from '#kernel';
 import { listPublishedStories, storiesView } from '../stories/index.ts';
 import { MOST_ITEMS, type Bulletin, type Headline } from './bulletin.ts';
 import { bulletin } from './neighbours.schemas.ts';
@@ -20,7 +20,7 @@ export class BulletinController {
   @Describes('The latest rules, stories and rallies', 'Neighbours read this. Everything in it is public elsewhere too.')
   @Answers(bulletin)
   @Rejects('NotFound')
-  async read(@Reading() at: Reading) {
+  async read(@Reading() at: Reading, @Viewing() { decisionsArePublic }: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     const { name } = readCommunity(tables) ?? notFound('community', 'community');
     const then = { asOf: position, waitFor: position };
@@ -35,7 +35,7 @@ export class BulletinController {
       at: row.enactedAt,
     }));
     const { rows: stories } = listPublishedStories(storyTables, { limit: MOST_ITEMS });
-    const { rows: rallies } = mandates.rally.list({ order: 'newest', limit: MOST_ITEMS });
+    const rallies = decisionsArePublic ? mandates.rally.list({ order: 'newest', limit: MOST_ITEMS }).rows : [];
     return answer(position, {
       name,
       rules: latestHeadlines(rules),

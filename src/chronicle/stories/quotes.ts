@@ -77,7 +77,8 @@ export const isQuotePublic = ({ kind }: Pick<Reference, 'kind'>, { totals }: Pub
 
 async function quoteVote({ subject }: Reference, read: ReadView, language?: Language): Promise<QuotedVote | undefined> {
   const nameless = withNamesInTitles(await read(protocolStatusView), () => undefined, language);
-  const row = findVisibleProposal(nameless, PUBLIC, subject);
+  // Quoting a result publishes it, even if the charter keeps decisions to members.
+  const row = findVisibleProposal(nameless, { ...PUBLIC, decisionsArePublic: true }, subject);
   const certificate = row?.certificate as Certificate | null | undefined;
   if (!row || !certificate || 'unopened' in certificate) return undefined;
   const { title, prose, state, elected } = row;

@@ -7,6 +7,7 @@ import { emergencyEvents, type EmergencyEvent, type Unratified } from './emergen
 import { holdEvents, type HoldEvent } from './hold.ts';
 import type { Order } from './order.ts';
 import type { Rules } from './rules.ts';
+import { proposalReaders } from './publicity.ts';
 
 /** An invitation to become one of the community's founders. */
 export interface FounderInvitation {
@@ -195,14 +196,14 @@ export const charterEvents = describeEvents<CharterEvent>({
   SuspensionRatified: { wire: 'community.suspension-ratified.v1', visibility: 'public' },
   SuspensionEnded: { wire: 'community.suspension-ended.v1', visibility: 'public' },
   RulesChanged: { wire: 'community.rules-changed.v1', visibility: 'public' },
-  ResolutionAdopted: { wire: 'community.resolution-adopted.v1', visibility: 'public' },
-  MeasureOrdered: { wire: 'community.measure-ordered.v1', visibility: 'public' },
+  ResolutionAdopted: { wire: 'community.resolution-adopted.v1', visibility: proposalReaders },
+  MeasureOrdered: { wire: 'community.measure-ordered.v1', visibility: proposalReaders },
   ...barrierEvents,
   ...emergencyEvents,
   ...holdEvents,
   EnactmentRefused: {
     wire: 'community.enactment-refused.v2',
-    visibility: 'public',
+    visibility: proposalReaders,
     upcasters: {
       'community.enactment-refused.v1': ({ protocol, ...refused }: EnactmentRefusedV1) => ({
         ...refused,

@@ -4,6 +4,7 @@ import type { BarrierScope } from './barrier.ts';
 import type { Clause } from './clause.ts';
 import { findDecisionRuleFault, isFraction, type DecisionRule, type Fraction } from './decision-rule.ts';
 import type { Office } from '../membership/membership.ts';
+import { proposalReaders } from './publicity.ts';
 
 export interface EmergencyRule {
   /** The roles that may convene and chair a session. An empty list disables emergency sessions. */
@@ -197,8 +198,8 @@ export type EmergencyEvent =
   | Event<'MeasureRefused', { readonly proposal: string; readonly cause: string }>;
 
 export const emergencyEvents = {
-  RallyMandated: { wire: 'community.rally-mandated.v1', visibility: 'public' },
+  RallyMandated: { wire: 'community.rally-mandated.v1', visibility: proposalReaders },
   EmergencyRatified: { wire: 'community.emergency-ratified.v1', visibility: 'public' },
   EmergencyAnnulled: { wire: 'community.emergency-annulled.v1', visibility: 'public' },
-  MeasureRefused: { wire: 'community.measure-refused.v1', visibility: 'public' },
+  MeasureRefused: { wire: 'community.measure-refused.v1', visibility: proposalReaders },
 } as const;

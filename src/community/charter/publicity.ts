@@ -20,3 +20,6 @@ export const publicityOf = (community: { readonly rules: { readonly publicity?: 
 /** Whether anybody may read proposals, votes and sessions. The charter can keep them to members. */
 export const decisionsArePublic = ({ privateDecisions }: { readonly privateDecisions?: boolean }): boolean =>
   !privateDecisions;
+
+/** The audience of an event about an admitted proposal. It depends on `privateDecisions`. */
+export const proposalReaders = ({ proposal }: { readonly proposal: string }) => [{ decision: proposal }] as const;

@@ -2,18 +2,30 @@
 // are.
 import type { EventLog } from '#event-log';
 import { edgeRejections, type CallerStanding, type Identity } from '#http';
-import { instantOf, OPERATOR, type Clock, type Viewer } from '#kernel';
+import { instantOf, OPERATOR, seesAllDecisions, type Clock, type Viewer } from '#kernel';
 import type { StreamCache } from '#runtime';
-import { loadViewer, type LoadNow } from '../directory/viewer.ts';
+import { loadViewer, type LoadNow, type Somebody } from '../directory/viewer.ts';
 import { isLinked, person, resolvePersonOfIdentity, personStream } from './person.ts';
 import { signInDecider, signInStream, type Device } from './sign-in.ts';
+import { charter, CHARTER_STREAM } from '../charter/charter.ts';
+import { decisionsArePublic } from '../charter/publicity.ts';
+
+/** Whether a non-member is on a proposal's roll, or its subject. */
+type InvolvementCheck = (viewer: Somebody, proposal: string, load: LoadNow) => boolean;
 
 export class Standing implements CallerStanding {
   private readonly load: LoadNow;
   private readonly log: Pick<EventLog, 'catchUp'>;
   private readonly clock: Clock;
+  private readonly isInvolved: InvolvementCheck;
 
-  constructor(log: Pick<EventLog, 'catchUp'>, folds: Pick<StreamCache, 'load'>, clock: Clock) {
+  constructor(
+    log: Pick<EventLog, 'catchUp'>,
+    folds: Pick<StreamCache, 'load'>,
+    clock: Clock,
+    isInvolved: InvolvementCheck,
+  ) {
+    this.isInvolved = isInvolved;
     this.log = log;
     this.load = (fold, stream) => folds.load(fold, stream).state;
     this.clock = clock;
@@ -80,7 +92,13 @@ export class Standing implements CallerStanding {
 
   /** The viewer for filtering responses. An undefined id means the public. */
   viewerOf(id: string | undefined): Viewer {
-    return loadViewer(id, this.load, instantOf(this.clock.now()));
+    const self = this.load(charter, CHARTER_STREAM);
+    const viewer = {
+      ...loadViewer(id, this.load, instantOf(this.clock.now())),
+      decisionsArePublic: self.status === 'absent' || decisionsArePublic(self.rules),
+    };
+    if (id === undefined || !viewer.linked || seesAllDecisions(viewer)) return viewer;
+    return { ...viewer, isInvolvedIn: (proposal) => this.isInvolved({ ...viewer, person: id }, proposal, this.load) };
   }
 
   /** Whether the person represents the party, in any scope. */

@@ -1,5 +1,6 @@
 // Declares a feature's Nest module: its command handlers, controllers, pages and providers.
 import type { ModuleMetadata, Provider, Type } from '@nestjs/common';
+import { APP_GUARD } from '@nestjs/core';
 import type { CommandBinding, Registered } from '#runtime';
 import { createHandlerClasses, type HandlerClass } from './commands/decider-handler.ts';
 
@@ -42,7 +43,8 @@ export function featureModule(parts: FeatureParts): ModuleMetadata {
   return {
     controllers: [...controllers, ...pages],
     providers: [{ provide: Symbol('feature'), useValue: new Feature(bindings, registry) }, ...classes, ...providers],
-    exports: [...providers],
+    // Nest applies a global guard by itself, and refuses to export one.
+    exports: providers.filter((provider) => !('provide' in provider && provider.provide === APP_GUARD)),
   };
 }
 

@@ -34,6 +34,11 @@ export type Audience =
   | 'public'
   /** Members in good standing. */
   | 'community'
+  /**
+   * The readers of the proposal or session with this id. That is everybody, unless the charter keeps decisions to
+   * members. Then it is the members, and the people involved in the proposal.
+   */
+  | { readonly decision: string }
   | { readonly role: string }
   | { readonly party: string }
   | { readonly person: string };

@@ -26,11 +26,18 @@ export interface Viewer {
   readonly parties: readonly string[];
   /** When the first of these roles or mandates expires, if any does. The viewer must then be worked out again. */
   readonly until?: Instant;
+  /** Whether today's charter lets everybody read decisions. It applies to the past too. */
+  readonly decisionsArePublic?: boolean;
+  /** For a non-member: whether they are on a proposal's roll, or its subject. */
+  readonly isInvolvedIn?: (proposal: string) => boolean;
 }
+
+export const seesAllDecisions = (viewer: Viewer): boolean => viewer.member || viewer.decisionsArePublic === true;
 
 const isInAudience = (viewer: Viewer, audience: Audience): boolean => {
   if (audience === 'public') return true;
   if (audience === 'community') return viewer.member;
+  if ('decision' in audience) return seesAllDecisions(viewer) || viewer.isInvolvedIn?.(audience.decision) === true;
   if ('role' in audience) return viewer.roles.includes(audience.role as Role);
   if ('party' in audience) return viewer.parties.includes(audience.party) || viewer.person === audience.party;
   return viewer.person === audience.person;

@@ -12,7 +12,7 @@ import {
   type Event,
   type Recorded,
 } from '#kernel';
-import { isMember } from '#community';
+import { isMember, proposalReaders } from '#community';
 import type { Encrypted } from '#runtime';
 import { acceptWithinLimit, type Contributions } from './contributions.ts';
 import type { ProposeAmendment, RejectAmendment, WithdrawAmendment } from './amendment.commands.ts';
@@ -39,9 +39,9 @@ export type AmendmentEvent =
   | Event<'AmendmentRejected', OfAmendment & { readonly reason: Encrypted }>;
 
 export const amendmentEvents = describeEvents<AmendmentEvent>({
-  AmendmentProposed: { wire: 'governance.amendment-proposed.v1', visibility: 'public' },
-  AmendmentWithdrawn: { wire: 'governance.amendment-withdrawn.v1', visibility: 'public' },
-  AmendmentRejected: { wire: 'governance.amendment-rejected.v1', visibility: 'public' },
+  AmendmentProposed: { wire: 'governance.amendment-proposed.v1', visibility: proposalReaders },
+  AmendmentWithdrawn: { wire: 'governance.amendment-withdrawn.v1', visibility: proposalReaders },
+  AmendmentRejected: { wire: 'governance.amendment-rejected.v1', visibility: proposalReaders },
 });
 
 const amendmentRejections = defineRejections({

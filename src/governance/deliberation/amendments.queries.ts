@@ -1,4 +1,4 @@
-// Queries for amendments. Only public texts can be amended, so anyone may read an amendment.
+// Queries for amendments. Only admitted texts can be amended, so whoever may read the proposal may read them.
 import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import type { AmendmentState, amendmentsView } from './amendments.view.ts';

@@ -12,7 +12,7 @@ import {
   type Recorded,
   type Rejection,
 } from '#kernel';
-import { communityRejections, holdsRole, isMember, type Membership } from '#community';
+import { communityRejections, holdsRole, isMember, proposalReaders, type Membership } from '#community';
 import type { Encrypted } from '#runtime';
 import { acceptWithinLimit, type Contributions } from './contributions.ts';
 import type {
@@ -51,7 +51,8 @@ export type CommentEvent =
   | Event<'HidingUpheld', Ruled>
   | Event<'CommentRestored', Ruled>;
 
-const commentAudience = ({ shown }: OfComment) => [shown];
+const commentAudience = (comment: OfComment) =>
+  comment.shown === 'public' ? proposalReaders(comment) : [comment.shown];
 
 export const commentEvents = describeEvents<CommentEvent>({
   CommentMade: { wire: 'governance.comment-made.v1', visibility: commentAudience },

@@ -1,6 +1,6 @@
 // The events of a dispute about a vote.
 import { describeEvents, type Event, type Instant } from '#kernel';
-import type { Office } from '#community';
+import { proposalReaders, type Office } from '#community';
 import type { Encrypted } from '#runtime';
 import type { RecountedVote } from '../voting/recount.ts';
 
@@ -127,10 +127,10 @@ export const disputeEvents = describeEvents<DisputeEvent>({
   ArbitersDrawn: { wire: 'governance.arbiters-drawn.v1', visibility: 'community' },
   ArbiterReplaced: { wire: 'governance.arbiter-replaced.v1', visibility: 'community' },
   OpinionGiven: { wire: 'governance.opinion-given.v1', visibility: 'community' },
-  DisputeRuled: { wire: 'governance.dispute-ruled.v1', visibility: 'public' },
-  RulingExtended: { wire: 'governance.ruling-extended.v1', visibility: 'public' },
-  DisputeLapsed: { wire: 'governance.dispute-lapsed.v1', visibility: 'public' },
-  VoteRecounted: { wire: 'governance.vote-recounted.v1', visibility: 'public' },
+  DisputeRuled: { wire: 'governance.dispute-ruled.v1', visibility: proposalReaders },
+  RulingExtended: { wire: 'governance.ruling-extended.v1', visibility: proposalReaders },
+  DisputeLapsed: { wire: 'governance.dispute-lapsed.v1', visibility: proposalReaders },
+  VoteRecounted: { wire: 'governance.vote-recounted.v1', visibility: proposalReaders },
 });
 
 /** The offices that rule on disputes. Stewards stand in if no arbiter is eligible. */

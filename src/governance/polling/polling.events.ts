@@ -1,5 +1,6 @@
 // The events of polling stations and their batches of papers.
 import { describeEvents, type Event } from '#kernel';
+import { proposalReaders } from '#community';
 
 export const pollingStream = (proposal: string): string => `polling-${proposal}`;
 
@@ -65,12 +66,12 @@ export interface Agreement {
 }
 
 /** In a secret vote, only the two officers who counted a batch may see its figures. */
-const audienceOf = ({ officers, secret }: Agreement) =>
-  secret ? officers.map((person) => ({ person })) : (['public'] as const);
+const audienceOf = (batch: Agreement & OfVote) =>
+  batch.secret ? batch.officers.map((person) => ({ person })) : proposalReaders(batch);
 
 export const pollingEvents = describeEvents<PollingEvent>({
   StationProposed: { wire: 'governance.station-proposed.v1', visibility: 'community' },
-  StationOpened: { wire: 'governance.station-opened.v1', visibility: 'public' },
+  StationOpened: { wire: 'governance.station-opened.v1', visibility: proposalReaders },
   BatchEntered: { wire: 'governance.batch-entered.v1', visibility: ({ officer }) => [{ person: officer }] },
   BatchAgreed: { wire: 'governance.batch-agreed.v1', visibility: audienceOf },
   CorrectionEntered: { wire: 'governance.correction-entered.v1', visibility: ({ officer }) => [{ person: officer }] },

@@ -11,7 +11,7 @@ import {
   type Event,
   type Recorded,
 } from '#kernel';
-import { isMember, type Membership } from '#community';
+import { isMember, proposalReaders, type Membership } from '#community';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { Proposal } from '../proposals/proposal.ts';
 import type { BringTrusteeKey, ReleaseTrusteeKey } from './privacy.commands.ts';
@@ -38,9 +38,13 @@ export type TrusteeEvent =
   | Event<'TrusteeKeyReleased', OfTrustee & { readonly privateKey: string; readonly complete: boolean }>;
 
 export const trusteeEvents = describeEvents<TrusteeEvent>({
-  TrusteeKeyBrought: { wire: 'governance.trustee-key-brought.v1', visibility: 'public' },
+  TrusteeKeyBrought: { wire: 'governance.trustee-key-brought.v1', visibility: proposalReaders },
   // Withhold the private key. With enough keys, a reader could also open ballots that were replaced or withdrawn.
-  TrusteeKeyReleased: { wire: 'governance.trustee-key-released.v1', visibility: 'public', withheld: ['privateKey'] },
+  TrusteeKeyReleased: {
+    wire: 'governance.trustee-key-released.v1',
+    visibility: proposalReaders,
+    withheld: ['privateKey'],
+  },
 });
 
 export const trusteeRejections = defineRejections({

@@ -50,7 +50,10 @@ export class CalendarController {
       this.views.read(mandatesView, same),
     ]);
     const entries = toCalendarEntries(
-      [...listVisibleDeadlines(governance.tables, viewer), ...councilDeadlines(sessions.tables, mandates.tables)],
+      [
+        ...listVisibleDeadlines(governance.tables, viewer),
+        ...councilDeadlines(sessions.tables, mandates.tables, viewer),
+      ],
       community,
       this.site.url,
     );

@@ -1,9 +1,9 @@
 // Countdowns: the next deadline of each proposal, protocol, barrier and rally. Anything that is finished has none.
-import { maySee, type Instant, type Viewer } from '#kernel';
+import { seesAllDecisions, type Instant, type Viewer } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { mandatesView } from '../sessions/mandates.view.ts';
 import type { Measure } from './measure.ts';
-import type { GovernanceTables, ProposalRow } from './queries.ts';
+import { newestVisibleProposals, type GovernanceTables, type ProposalRow } from './queries.ts';
 import type { ProposalState } from './machine.ts';
 
 type MandateTables = ReaderOf<typeof mandatesView.tables>;
@@ -66,10 +66,7 @@ const MAX_ROWS = 50;
  * grow with the number of past proposals.
  */
 export function proposalsUnderWay(tables: GovernanceTables, viewer: Viewer): readonly ProposalRow[] {
-  const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
-  return Object.keys(DEADLINES_BY_STATE).flatMap(
-    (state) => tables.proposal.list({ where: { ...shown, state }, order: 'newest', limit: MAX_ROWS }).rows,
-  );
+  return Object.keys(DEADLINES_BY_STATE).flatMap((state) => newestVisibleProposals(tables, viewer, state, MAX_ROWS));
 }
 
 /** A proposal's next deadline, if it has one. */
@@ -83,11 +80,13 @@ export function nextDeadlineOf(row: ProposalRow, now: Instant): Clock | undefine
 export function upcomingExpiries(
   { protocol }: GovernanceTables,
   { barrier, rally, decision }: MandateTables,
+  viewer: Viewer,
   now: Instant,
 ): readonly Clock[] {
   const unratified = new Set(
     decision.list({ where: { ratified: false }, order: 'newest', limit: MAX_ROWS }).rows.map(({ key }) => key),
   );
+  const rallies = seesAllDecisions(viewer) ? rally.list({ order: 'newest', limit: MAX_ROWS }).rows : [];
   const toExpiryClocks = (
     what: ClockKind,
     about: string,
@@ -104,9 +103,7 @@ export function upcomingExpiries(
     ...barrier
       .list({ where: { state: 'raised' }, order: 'newest', limit: MAX_ROWS })
       .rows.flatMap((row) => toExpiryClocks('barrier-ends', row.key, row.key, row)),
-    ...rally
-      .list({ order: 'newest', limit: MAX_ROWS })
-      .rows.flatMap((row) => toExpiryClocks('rally-ends', row.key, row.key, row)),
+    ...rallies.flatMap((row) => toExpiryClocks('rally-ends', row.key, row.key, row)),
   ];
 }
 

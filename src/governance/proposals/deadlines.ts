@@ -1,9 +1,9 @@
 // Deadlines of proposals and protocols, as calendars show them.
 import type { Admission } from '#community';
-import { instantOf, maySee, msOf, type Instant, type Viewer } from '#kernel';
+import { instantOf, msOf, type Instant, type Viewer } from '#kernel';
 import type { Deadline } from './deadline.words.ts';
 import { VOTING_STATES } from './proposal.ts';
-import { currentVoteKey, type GovernanceTables, type ProposalRow } from './queries.ts';
+import { currentVoteKey, newestVisibleProposals, type GovernanceTables, type ProposalRow } from './queries.ts';
 import { votesAwaitingBallot } from './awaiting.queries.ts';
 import type { Extended } from '../voting/certificate.ts';
 import { PROPOSAL_STATES, type ProposalState } from './machine.ts';
@@ -78,10 +78,7 @@ function deadlinesOf(row: ProposalRow): Deadline[] {
 
 /** The proposal deadlines and protocol expiry dates that the viewer may see. */
 export function listVisibleDeadlines(tables: GovernanceTables, viewer: Viewer): Deadline[] {
-  const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
-  const proposals = DATED.flatMap((state) =>
-    tables.proposal.list({ where: { ...shown, state }, order: 'newest', limit: MAX_ROWS }).rows.toReversed(),
-  );
+  const proposals = DATED.flatMap((state) => newestVisibleProposals(tables, viewer, state, MAX_ROWS).toReversed());
   const protocols = tables.protocol.list({ order: 'newest', limit: MAX_ROWS }).rows.toReversed();
   return [
     ...proposals.flatMap(deadlinesOf),

@@ -15,6 +15,7 @@ export * from './deadlines.ts';
 export * from './deliberation.ts';
 export * from './freezing.ts';
 export * from './inactivity.ts';
+export * from './involvement.ts';
 export * from './machine.ts';
 export * from './measure.ts';
 export * from './overtaken.ts';

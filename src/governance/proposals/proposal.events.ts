@@ -2,7 +2,14 @@
 // accepted only if this stream has not changed in the meantime, so more frequent events would force ballots to be
 // retried.
 import { describeEvents, type Event, type Instant } from '#kernel';
-import type { Clause, DecisionRule, Outcome, CharterPart, VetoGround } from '#community';
+import {
+  proposalReaders,
+  type Clause,
+  type DecisionRule,
+  type Outcome,
+  type CharterPart,
+  type VetoGround,
+} from '#community';
 import type { RollCorrections } from '../voting/on-roll.ts';
 import type { ProposedText } from './measure.ts';
 import type { FrozenTerms, MissedPeriod, Extension, Certificate } from '../voting/certificate.ts';
@@ -35,7 +42,7 @@ export type ProposalEvent =
         readonly proposal: string;
         readonly textRevision: number;
         readonly writtenAgainst: number;
-        /** Whether the proposal had been admitted, and so is public. */
+        /** Whether the proposal had been admitted. Until then, only members can read it. */
         readonly admitted: boolean;
         /** The accepted amendment that this revision came from, and its author. */
         readonly amendment?: { readonly amendment: string; readonly author: string };
@@ -46,7 +53,7 @@ export type ProposalEvent =
   | Event<'ProposalAdmitted', { readonly proposal: string; readonly by: string; readonly sponsors?: number }>
   | Event<'ProposalFoundInadmissible', { readonly proposal: string; readonly by: string; readonly reason: string }>
   /**
-   * `admitted` says whether the proposal was public. `because` is set if the service withdrew it after its proposer
+   * `admitted` says whether the proposal had been admitted. `because` is set if the service withdrew it after its proposer
    * left.
    */
   | Event<
@@ -235,6 +242,9 @@ type ProposalDraftedV1 = {
 type ProposalFrozenV1 = Omit<FrozenTerms, 'decisionClass'> & { readonly proposal: string };
 type ProposalNeedsRebaseV1 = { readonly proposal: string; readonly protocol: string; readonly movedTo: number };
 
+const readersIfAdmitted = (data: { readonly proposal: string; readonly admitted: boolean }) =>
+  data.admitted ? proposalReaders(data) : (['community'] as const);
+
 export const proposalEvents = describeEvents<ProposalEvent>({
   ProposalDrafted: {
     wire: 'governance.proposal-drafted.v2',
@@ -248,20 +258,20 @@ export const proposalEvents = describeEvents<ProposalEvent>({
   },
   ProposalRevised: {
     wire: 'governance.proposal-revised.v1',
-    visibility: ({ admitted }) => [admitted ? 'public' : 'community'],
+    visibility: readersIfAdmitted,
   },
   ProposalSubmitted: { wire: 'governance.proposal-submitted.v1', visibility: 'community' },
-  ProposalAdmitted: { wire: 'governance.proposal-admitted.v1', visibility: 'public' },
+  ProposalAdmitted: { wire: 'governance.proposal-admitted.v1', visibility: proposalReaders },
   ProposalFoundInadmissible: { wire: 'governance.proposal-found-inadmissible.v1', visibility: 'community' },
   ProposalWithdrawn: {
     wire: 'governance.proposal-withdrawn.v1',
-    visibility: ({ admitted }) => [admitted ? 'public' : 'community'],
+    visibility: readersIfAdmitted,
   },
-  ProposalTakenOver: { wire: 'governance.proposal-taken-over.v1', visibility: 'public' },
+  ProposalTakenOver: { wire: 'governance.proposal-taken-over.v1', visibility: proposalReaders },
   RollCorrected: { wire: 'governance.roll-corrected.v1', visibility: 'community' },
   ProposalFrozen: {
     wire: 'governance.proposal-frozen.v2',
-    visibility: 'public',
+    visibility: proposalReaders,
     upcasters: {
       'governance.proposal-frozen.v1': (frozen: ProposalFrozenV1) => ({
         ...frozen,
@@ -269,36 +279,36 @@ export const proposalEvents = describeEvents<ProposalEvent>({
       }),
     },
   },
-  RollSealed: { wire: 'governance.roll-sealed.v1', visibility: 'public' },
-  VotingOpened: { wire: 'governance.voting-opened.v1', visibility: 'public' },
-  ProposalLapsed: { wire: 'governance.proposal-lapsed.v1', visibility: 'public' },
-  ProposalReturned: { wire: 'governance.proposal-returned.v1', visibility: 'public' },
+  RollSealed: { wire: 'governance.roll-sealed.v1', visibility: proposalReaders },
+  VotingOpened: { wire: 'governance.voting-opened.v1', visibility: proposalReaders },
+  ProposalLapsed: { wire: 'governance.proposal-lapsed.v1', visibility: proposalReaders },
+  ProposalReturned: { wire: 'governance.proposal-returned.v1', visibility: proposalReaders },
   ProposalExpired: {
     wire: 'governance.proposal-expired.v1',
-    visibility: ({ admitted }) => [admitted ? 'public' : 'community'],
+    visibility: readersIfAdmitted,
   },
-  ProposalSuperseded: { wire: 'governance.proposal-superseded.v1', visibility: 'public' },
-  PollsClosed: { wire: 'governance.polls-closed.v1', visibility: 'public' },
-  VotingExtended: { wire: 'governance.voting-extended.v1', visibility: 'public' },
-  UnsealingBegan: { wire: 'governance.unsealing-began.v1', visibility: 'public' },
-  VotingClosed: { wire: 'governance.voting-closed.v1', visibility: 'public' },
-  CanvassExtended: { wire: 'governance.canvass-extended.v1', visibility: 'public' },
-  CanvassClosed: { wire: 'governance.canvass-closed.v1', visibility: 'public' },
-  ProposalCertified: { wire: 'governance.proposal-certified.v1', visibility: 'public' },
-  ProposalContestable: { wire: 'governance.proposal-contestable.v1', visibility: 'public' },
-  ProposalDisputable: { wire: 'governance.proposal-disputable.v1', visibility: 'public' },
-  ProposalTimelocked: { wire: 'governance.proposal-timelocked.v1', visibility: 'public' },
-  ProposalReleased: { wire: 'governance.proposal-released.v1', visibility: 'public' },
-  VetoCast: { wire: 'governance.veto-cast.v1', visibility: 'public' },
-  ProposalVetoed: { wire: 'governance.proposal-vetoed.v1', visibility: 'public' },
-  OverrideVotingOpened: { wire: 'governance.override-voting-opened.v1', visibility: 'public' },
-  ProposalAnnulled: { wire: 'governance.proposal-annulled.v1', visibility: 'public' },
-  VetoUpheld: { wire: 'governance.veto-upheld.v1', visibility: 'public' },
-  ProposalEnacted: { wire: 'governance.proposal-enacted.v1', visibility: 'public' },
-  EnactmentFailed: { wire: 'governance.enactment-failed.v1', visibility: 'public' },
+  ProposalSuperseded: { wire: 'governance.proposal-superseded.v1', visibility: proposalReaders },
+  PollsClosed: { wire: 'governance.polls-closed.v1', visibility: proposalReaders },
+  VotingExtended: { wire: 'governance.voting-extended.v1', visibility: proposalReaders },
+  UnsealingBegan: { wire: 'governance.unsealing-began.v1', visibility: proposalReaders },
+  VotingClosed: { wire: 'governance.voting-closed.v1', visibility: proposalReaders },
+  CanvassExtended: { wire: 'governance.canvass-extended.v1', visibility: proposalReaders },
+  CanvassClosed: { wire: 'governance.canvass-closed.v1', visibility: proposalReaders },
+  ProposalCertified: { wire: 'governance.proposal-certified.v1', visibility: proposalReaders },
+  ProposalContestable: { wire: 'governance.proposal-contestable.v1', visibility: proposalReaders },
+  ProposalDisputable: { wire: 'governance.proposal-disputable.v1', visibility: proposalReaders },
+  ProposalTimelocked: { wire: 'governance.proposal-timelocked.v1', visibility: proposalReaders },
+  ProposalReleased: { wire: 'governance.proposal-released.v1', visibility: proposalReaders },
+  VetoCast: { wire: 'governance.veto-cast.v1', visibility: proposalReaders },
+  ProposalVetoed: { wire: 'governance.proposal-vetoed.v1', visibility: proposalReaders },
+  OverrideVotingOpened: { wire: 'governance.override-voting-opened.v1', visibility: proposalReaders },
+  ProposalAnnulled: { wire: 'governance.proposal-annulled.v1', visibility: proposalReaders },
+  VetoUpheld: { wire: 'governance.veto-upheld.v1', visibility: proposalReaders },
+  ProposalEnacted: { wire: 'governance.proposal-enacted.v1', visibility: proposalReaders },
+  EnactmentFailed: { wire: 'governance.enactment-failed.v1', visibility: proposalReaders },
   ProposalNeedsRebase: {
     wire: 'governance.proposal-needs-rebase.v2',
-    visibility: 'public',
+    visibility: proposalReaders,
     upcasters: {
       'governance.proposal-needs-rebase.v1': ({ protocol, ...needed }: ProposalNeedsRebaseV1) => ({
         ...needed,
@@ -306,5 +316,5 @@ export const proposalEvents = describeEvents<ProposalEvent>({
       }),
     },
   },
-  ProposalRebased: { wire: 'governance.proposal-rebased.v1', visibility: 'public' },
+  ProposalRebased: { wire: 'governance.proposal-rebased.v1', visibility: proposalReaders },
 });

@@ -1,8 +1,10 @@
 import { Global, Module } from '@nestjs/common';
+import { APP_GUARD } from '@nestjs/core';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/tasks.ts';
 import { CalendarController } from './calendar.controller.ts';
 import { proposalsRegistry } from './index.ts';
+import { PrivateDecisionsGuard } from './private-decisions.guard.ts';
 import { ProposalController } from './proposal.controller.ts';
 import * as proposalHandlers from './proposal.handlers.ts';
 import { ProtocolController, ResolutionController } from './protocol.controller.ts';
@@ -23,7 +25,7 @@ import { decisionsTasks } from './pages/tasks.ts';
     handlers: [renewalHandlers, proposalHandlers],
     controllers: [CalendarController, ProposalController, ProtocolController, ResolutionController],
     pages: [ProposalPages, ProtocolPages, ...proposalForms, ChangingPages, WritingPages, RewritingPages],
-    providers: [Sheets, provideTasks(decisionsTasks)],
+    providers: [{ provide: APP_GUARD, useClass: PrivateDecisionsGuard }, Sheets, provideTasks(decisionsTasks)],
   }),
 )
 export class ProposalsModule {}

@@ -30,7 +30,7 @@ export const tables = {
   proposal: temporal(
     {
       state: 'text',
-      /** Who may read it: 'community' until it is admitted, then 'public'. */
+      /** 'community' until it is admitted, then 'public'. The charter's `privateDecisions` still applies. */
       shown: 'text',
       proposer: 'text',
       title: 'text',

@@ -1,7 +1,7 @@
 // Queries on the protocol status view: the proposals that a viewer may see, their counts, and the viewer's own ballot.
-import { mapPage, toPageOptions, type Admission, type DecisionRule } from '#community';
+import { mapPage, toPageOptions, type Admission, type DecisionRule, type RequestedPage } from '#community';
 import { hasVote, type RollCorrections } from '../voting/on-roll.ts';
-import { contentHash, maySee, msOf, type Duration, type Viewer } from '#kernel';
+import { contentHash, maySee, msOf, seesAllDecisions, defined, type Duration, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, TableReader } from '#runtime';
 import { isElection, type ChooseOne, type Measure } from './measure.ts';
 import { decideElection } from '../voting/election.ts';
@@ -51,7 +51,17 @@ export function assertMembersOnly(viewer: Viewer): void {
   if (!maySee(viewer, ['community'])) throw proposalRejections.MembersOnly();
 }
 
-const mayRead = (viewer: Viewer, row: ProposalRow): boolean => maySee(viewer, [row.shown as 'community' | 'public']);
+const mayRead = (viewer: Viewer, { key, shown }: ProposalRow): boolean =>
+  maySee(viewer, [shown === 'public' ? { decision: key } : 'community']);
+
+/** A filter that hides proposals from non-members until they are admitted. */
+const admittedFilter = (viewer: Viewer) => (maySee(viewer, ['community']) ? {} : { shown: 'public' });
+
+/** The newest proposals in a state, without those that the viewer may not read. */
+export const newestVisibleProposals = (tables: Tables, viewer: Viewer, state: string, limit: number): ProposalRow[] =>
+  tables.proposal
+    .list({ where: { ...admittedFilter(viewer), state }, order: 'newest', limit })
+    .rows.filter((row) => mayRead(viewer, row));
 
 /** The key of the proposal's current vote, or of its next one if it is not frozen. */
 export const currentVoteKey = ({ key, round, frozenAt }: ProposalRow): string =>
@@ -163,26 +173,48 @@ export function listProposals(
   viewer: Viewer,
   { after, limit, search, ...asked }: ProposalQuery,
 ): Page<ProposalShown> {
-  const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
-  const where = { ...shown, ...asked };
-  const page = tables.proposal.find({
-    ...toPageOptions({ after, limit }),
-    order: 'newest',
-    where,
-    ...(search === undefined ? {} : { text: search }),
-  });
+  const find = (page: RequestedPage) =>
+    tables.proposal.find({
+      ...toPageOptions(page),
+      order: 'newest',
+      where: { ...admittedFilter(viewer), ...asked },
+      ...(search === undefined ? {} : { text: search }),
+    });
+  const page = seesAllDecisions(viewer) ? find({ after, limit }) : pageOfOwnProposals(viewer, find, { after, limit });
   return mapPage(page, (row) => toProposalShown(viewer, withCounts(tables, viewer, row)));
 }
 
 /**
- * How many proposals the viewer can see, in total or in one state. Undefined with other filters, which would need a
- * full scan.
+ * While decisions are private, a non-member sees only the proposals that involve them. All matches are filtered before
+ * the page is cut, because a cursor would otherwise reveal that a hidden proposal matches the search.
+ */
+function pageOfOwnProposals(
+  viewer: Viewer,
+  find: (page: RequestedPage) => Page<ProposalRow>,
+  { after, limit = Infinity }: RequestedPage,
+): Page<ProposalRow> {
+  if (!viewer.isInvolvedIn) return { rows: [] };
+  const own: ProposalRow[] = [];
+  let next: string | undefined;
+  do {
+    const page = find({ after: next });
+    own.push(...page.rows.filter((row) => mayRead(viewer, row)));
+    next = page.next;
+  } while (next !== undefined);
+  const rest = own.slice(own.findIndex(({ key }) => key === after) + 1);
+  const last = rest.length > limit ? rest[limit - 1] : undefined;
+  return { rows: rest.slice(0, limit), ...defined({ next: last?.key }) };
+}
+
+/**
+ * How many proposals the viewer can see, in total or in one state. Undefined if that would need a full scan: with
+ * other filters, or for a non-member while decisions are private.
  */
 export function countProposals({ proposal }: Tables, viewer: Viewer, asked: ProposalQuery): number | undefined {
   const { after: _after, limit: _limit, state, ...others } = asked;
-  if (Object.values(others).some((value) => value !== undefined)) return undefined;
+  if (!seesAllDecisions(viewer) || Object.values(others).some((value) => value !== undefined)) return undefined;
   return proposal.count({
-    ...(maySee(viewer, ['community']) ? {} : { shown: 'public' }),
+    ...admittedFilter(viewer),
     ...(state === undefined ? {} : { state }),
   });
 }

@@ -5,6 +5,11 @@ import type { ExistingProposal, Proposal } from './proposal.ts';
 import type { ProposalState } from './machine.ts';
 
 export const proposalRejections = defineRejections({
+  DecisionsArePrivate: [
+    403,
+    'this community keeps its proposals, votes and sessions to members',
+    'If you are a member, sign in.',
+  ],
   MembersOnly: [
     403,
     'only members in good standing can do this, and only in their own name',

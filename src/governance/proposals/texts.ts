@@ -122,6 +122,7 @@ export const decisions = {
   waiting: 'Passed, but not in effect yet',
   decided: 'Decided',
   none: 'No proposals yet. Any member can make one.',
+  arePrivate: 'This community keeps its proposals, votes and minutes to members.',
   inForce: 'What is in force',
   more: 'Older ones',
   by: message<{ name: string }>('Proposed by {name}'),

@@ -3,6 +3,7 @@ import type { ReaderOf } from '#runtime';
 import type { Deadline } from '../proposals/deadline.words.ts';
 import type { mandatesView } from './mandates.view.ts';
 import type { SessionRow, SessionTables } from './sessions.queries.ts';
+import { seesAllDecisions, type Viewer } from '#kernel';
 
 /** How many of the newest sessions, barriers and rallies to include. */
 const MAX_ROWS = 100;
@@ -37,6 +38,7 @@ interface Ending {
 export function councilDeadlines(
   { session }: SessionTables,
   { barrier, rally }: ReaderOf<typeof mandatesView.tables>,
+  viewer: Viewer,
 ): Deadline[] {
   const toExpiryDeadline =
     (what: Deadline['what'], pathOf: (key: string) => string) =>
@@ -49,11 +51,14 @@ export function councilDeadlines(
       since,
       ...(ifRatified === null ? {} : { fact: ifRatified }),
     });
+  const [sessions, rallies] = seesAllDecisions(viewer)
+    ? [session.list(newest).rows, rally.list(newest).rows]
+    : [[], []];
   return [
-    ...session.list(newest).rows.flatMap(sessionStartDeadline),
+    ...sessions.flatMap(sessionStartDeadline),
     ...barrier
       .list({ ...newest, where: { state: 'raised' } })
       .rows.map(toExpiryDeadline('barrier-ends', (key) => `/barriers/${key}`)),
-    ...rally.list(newest).rows.map(toExpiryDeadline('rally-ends', () => '/rallies')),
+    ...rallies.map(toExpiryDeadline('rally-ends', () => '/rallies')),
   ];
 }

@@ -61,13 +61,15 @@ export type SessionEvent =
       } & Undecided
     >;
 
+const sessionReaders = ({ session }: { readonly session: string }) => [{ decision: session }];
+
 export const sessionEvents = describeEvents<SessionEvent>({
-  SessionConvened: { wire: 'governance.session-convened.v1', visibility: 'public' },
-  AgendaRevised: { wire: 'governance.agenda-revised.v1', visibility: 'public' },
-  SessionCalledOff: { wire: 'governance.session-called-off.v1', visibility: 'public' },
-  SessionOpened: { wire: 'governance.session-opened.v1', visibility: 'public' },
-  ItemNoted: { wire: 'governance.item-noted.v1', visibility: 'public' },
-  SessionClosed: { wire: 'governance.session-closed.v1', visibility: 'public' },
+  SessionConvened: { wire: 'governance.session-convened.v1', visibility: sessionReaders },
+  AgendaRevised: { wire: 'governance.agenda-revised.v1', visibility: sessionReaders },
+  SessionCalledOff: { wire: 'governance.session-called-off.v1', visibility: sessionReaders },
+  SessionOpened: { wire: 'governance.session-opened.v1', visibility: sessionReaders },
+  ItemNoted: { wire: 'governance.item-noted.v1', visibility: sessionReaders },
+  SessionClosed: { wire: 'governance.session-closed.v1', visibility: sessionReaders },
 });
 
 export interface Session {

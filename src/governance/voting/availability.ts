@@ -20,6 +20,7 @@ import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
 import type { MissedPeriod } from './certificate.ts';
+import { proposalReaders } from '#community';
 
 export const AVAILABILITY_STREAM = 'availability-self';
 
@@ -44,7 +45,7 @@ export type AvailabilityEvent =
   | Event<'AvailabilityConfirmed', Heartbeat>;
 
 export const availabilityEvents = describeEvents<AvailabilityEvent>({
-  AvailabilityWatched: { wire: 'governance.availability-watched.v1', visibility: 'public' },
+  AvailabilityWatched: { wire: 'governance.availability-watched.v1', visibility: proposalReaders },
   AvailabilityConfirmed: { wire: 'governance.availability-confirmed.v1', visibility: 'public' },
 });
 

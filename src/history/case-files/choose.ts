@@ -24,13 +24,22 @@ export interface Selection {
   readonly findings: Findings;
 }
 
+interface CaseFileRequest {
+  readonly subject: Subject;
+  /** A function cannot be sent to a worker thread, so `isInvolved` gives its answer for the subject. */
+  readonly viewer: Omit<Viewer, 'isInvolvedIn'>;
+  readonly isInvolved: boolean;
+}
+
 /**
  * Case files get passed on, so the viewer's rights are capped at an ordinary member's. Entries for officers only, or
  * for this member only, are left out.
  */
-function limitToMemberRights({ person, linked, member, roles, parties }: Viewer): Viewer {
+function limitToMemberRights({ subject, viewer, isInvolved }: CaseFileRequest): Viewer {
+  const { person, linked, member, roles, parties, decisionsArePublic } = viewer;
   if (member || roles.includes('auditor')) return { linked, member: true, roles: [], parties: [] };
-  return { ...defined({ person }), linked, member, roles: [], parties };
+  const isInvolvedIn = (proposal: string): boolean => isInvolved && proposal === subject.id;
+  return { ...defined({ person, decisionsArePublic }), linked, member, roles: [], parties, isInvolvedIn };
 }
 
 /**
@@ -62,10 +71,11 @@ function chooseEntries({ kind, id, lot = '' }: Subject, choosing: SelectionConte
 }
 
 /** Selects a case file's entries. Returns undefined if the subject does not exist or the reader may see none of it. */
-export const caseFileEntries: Inquiry<{ readonly subject: Subject; readonly viewer: Viewer }, Selection | undefined> = {
+export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = {
   name: 'case-file-entries',
-  answer(whole, { subject, viewer }) {
-    const reader = limitToMemberRights(viewer);
+  answer(whole, request) {
+    const { subject } = request;
+    const reader = limitToMemberRights(request);
     const view = reader.member ? 'member' : 'limited';
     const isShown = (event: Recorded): boolean => isShownTo(reader, whole.catalogue, event);
     const taken = new Map<number, Recorded>();

@@ -46,8 +46,11 @@ const MOST_COUNTED = 100;
 
 const seesBallots = (viewer: Viewer): boolean => maySee(viewer, ['community']);
 
-const maySeeWholeVisibilityLevel = (viewer: Viewer, reach: Reach): boolean =>
-  maySee(viewer, reach === 'confidential' ? [] : [reach]);
+/** Somebody who is involved in a private decision finds its entries only by asking for that proposal. */
+function maySeeWholeVisibilityLevel(viewer: Viewer, reach: Reach, tags: readonly string[]): boolean {
+  if (reach === 'decision') return [ALL_TAG, ...tags].some((decision) => maySee(viewer, [{ decision }]));
+  return maySee(viewer, reach === 'confidential' ? [] : [reach]);
+}
 
 /**
  * Returns a function that finds the next matching entry from a given log position. An entry matches if it has all the
@@ -59,7 +62,7 @@ function seekEntries({ entry }: RecordTables, viewer: Viewer, tags: readonly str
   const byReach = REACHES.map((reach) => {
     const seekByTag = (tag: string): Seek => entry.seeker({ reach, tag }, direction === 1 ? 'oldest' : 'newest');
     const lists = [
-      ...(maySeeWholeVisibilityLevel(viewer, reach) ? [] : [unionOfSeeks(names.map(seekByTag), direction)]),
+      ...(maySeeWholeVisibilityLevel(viewer, reach, tags) ? [] : [unionOfSeeks(names.map(seekByTag), direction)]),
       ...tags.map(seekByTag),
     ];
     return lists.length === 0 ? seekByTag(ALL_TAG) : intersectionOfSeeks(lists);

@@ -6,10 +6,10 @@ import { facts, temporal, view } from '#runtime';
 import { isBookkeepingEvent, subjectsMentionedIn } from './subjects.ts';
 
 /**
- * The three levels of visibility for an event. An event can also be shown to specific roles, parties or people.
- * Auditors see all three levels.
+ * The levels of visibility for an event. An event can also be shown to specific roles, parties or people.
+ * Auditors see all levels.
  */
-export const REACHES = ['public', 'community', 'confidential'] as const;
+export const REACHES = ['public', 'decision', 'community', 'confidential'] as const;
 export type Reach = (typeof REACHES)[number];
 
 /**
@@ -20,11 +20,14 @@ export const ALL_TAG = '';
 export const actorTag = (person: string): string => `by ${person}`;
 export const audienceTag = (roleOrId: string): string => `for ${roleOrId}`;
 
-const visibilityLevelOf = (audiences: readonly Audience[]): Reach =>
-  (['public', 'community'] as const).find((reach) => audiences.includes(reach)) ?? 'confidential';
+function visibilityLevelOf(audiences: readonly Audience[]): Reach {
+  if (audiences.includes('public')) return 'public';
+  if (audiences.some((one) => typeof one === 'object' && 'decision' in one)) return 'decision';
+  return audiences.includes('community') ? 'community' : 'confidential';
+}
 
 function audienceIds(audience: Audience): string[] {
-  if (typeof audience === 'string') return [];
+  if (typeof audience === 'string' || 'decision' in audience) return [];
   if ('role' in audience) return [audience.role];
   return ['party' in audience ? audience.party : audience.person];
 }
@@ -32,7 +35,7 @@ function audienceIds(audience: Audience): string[] {
 export const recordView = view<Event>()({
   name: 'record',
   // Raise this version also when the audience of an existing event type changes, because the index stores audiences.
-  version: 3,
+  version: 4,
   tables: {
     entry: facts({ reach: 'text', tag: 'text' }, [['reach', 'tag']]),
     /** Ballots have their own table, so that a large vote does not bury everything else. Only members see them. */

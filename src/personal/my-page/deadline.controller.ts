@@ -68,7 +68,7 @@ export class DeadlineController {
     const clocks = listUpcomingDeadlines(
       {
         underWay: proposalsUnderWay(governance, viewer),
-        endings: upcomingExpiries(governance, mandates, now),
+        endings: upcomingExpiries(governance, mandates, viewer, now),
         offers: recipients.flatMap((party) => listOpenOffersTo(custody, party, MOST)),
         materials: (code) => custody.material.get(code)?.name ?? code,
       },

@@ -176,7 +176,7 @@ export class MyCalendarController {
     const named = withNamesInTitles(governance.tables, (person) => readAnyName(community, person, viewer, decrypt));
     const deadlines = [
       ...listPersonalDeadlines({ community, governance: named, custody: custody.tables }, viewer),
-      ...councilDeadlines(sessions.tables, mandates.tables),
+      ...councilDeadlines(sessions.tables, mandates.tables, viewer),
     ];
     return answer(
       position,

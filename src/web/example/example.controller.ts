@@ -47,7 +47,7 @@ export class ExamplePages {
     const [governance, mandates] = await Promise.all([visit.read(protocolStatusView), visit.read(mandatesView)]);
     const running = {
       underWay: proposalsUnderWay(governance, visit.viewer),
-      endings: upcomingExpiries(governance, mandates, visit.now),
+      endings: upcomingExpiries(governance, mandates, visit.viewer, visit.now),
     };
     const clocks = listUpcomingDeadlines({ ...running, materials: String }, visit.now, Infinity);
     const next = clocks.find((clock) => clock.about === about) ?? clocks[0];

@@ -126,7 +126,7 @@ export async function dashboard(
       : undefined;
   const materials = (code: string): string => custody.material.get(code)?.name ?? code;
   const rows = proposalsUnderWay(governance, viewer);
-  const ends = upcomingExpiries(governance, mandates, now);
+  const ends = upcomingExpiries(governance, mandates, visit.viewer, now);
   const refused = listVisibleAttemptCounts(defence, viewer);
   const refusedSince = async (position: number): Promise<number> =>
     sumOf(subtractAttemptCounts(refused, await lookups.refusedBefore(position, viewer)));

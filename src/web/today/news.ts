@@ -1,5 +1,5 @@
 // What was decided lately: votes with what came of them, and what has ended by itself.
-import type { GovernanceTables, ProposalRow } from '#governance';
+import { findVisibleProposal, type GovernanceTables, type ProposalRow } from '#governance';
 import type { Instant } from '#kernel';
 import { describeProposalStatus } from '#governance/proposals/pages/board.page.tsx';
 import type { Visit } from '../visit.ts';
@@ -26,7 +26,8 @@ export function decidedSince(
   for (const { what, about, title, at } of tables.milestone.list({ order: 'newest', limit: 4 * most }).rows) {
     if (at <= (since ?? '') || told.length === most) break;
     if (what === 'protocol-ended') told.push({ to: `/protocols/${about}`, title, line: visit.words.today.ended });
-    const vote = what === 'vote-decided' && !seen.has(about) ? tables.proposal.get(about) : undefined;
+    const vote =
+      what === 'vote-decided' && !seen.has(about) ? findVisibleProposal(tables, visit.viewer, about) : undefined;
     if (!vote) continue;
     seen.add(about);
     told.push({

@@ -12,6 +12,7 @@ import { type Decided } from './news.ts';
 import type { OutsideShown } from './outside.ts';
 import { greeting, TaskList } from './tasks.page.tsx';
 import { certifiedBar, type PublicShown } from './visitors.ts';
+import { seesAllDecisions } from '#kernel';
 
 /** On a wall so many have room. */
 const MOST_ON_WALL = 3;
@@ -91,6 +92,7 @@ function OpenVotes({
   const {
     words: { today },
   } = visit;
+  if (votes.length === 0 && !seesAllDecisions(visit.viewer)) return null;
   return (
     <section>
       <h2>{votes.length === 0 ? today.noVotes : today.upForVote}</h2>
@@ -164,7 +166,7 @@ export function Visitors({
       <div class="two">
         <div>
           {gatherings}
-          <Results visit={visit} decided={shown.decided} isWall={isWall} />
+          {seesAllDecisions(visit.viewer) && <Results visit={visit} decided={shown.decided} isWall={isWall} />}
           {!isWall && <InForce visit={visit} inForce={shown.inForce} />}
         </div>
         <div>

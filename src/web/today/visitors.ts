@@ -49,7 +49,7 @@ export function publicPage(
     clocks: listUpcomingDeadlines(
       {
         underWay: rows.filter(({ key }) => !open.some(({ proposal }) => proposal === key)),
-        endings: upcomingExpiries(governance, mandates, now),
+        endings: upcomingExpiries(governance, mandates, viewer, now),
         materials: (code) => code,
       },
       now,

@@ -4,7 +4,7 @@ import { expect } from '@jest/globals';
 import { call, dataOf } from '../../support/requests.ts';
 import { FULL_NAMES } from '../../support/town-with-cast.ts';
 import { join, TestTown, townsperson, type Invitation } from '../../support/town.ts';
-import { EVERYBODY, OFFICERS } from '../../tours/sight.ts';
+import { DECISION_READERS, EVERYBODY, OFFICERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
 export const charter: CastTour = {
@@ -18,7 +18,7 @@ export const charter: CastTour = {
     ProtocolEnded: EVERYBODY,
     SunsetAnnounced: EVERYBODY,
     RulesChanged: EVERYBODY,
-    ResolutionAdopted: EVERYBODY,
+    ResolutionAdopted: DECISION_READERS,
   },
 
   /** Two seats are not taken in time, and are offered again. */

@@ -4,12 +4,12 @@ import { expect } from '@jest/globals';
 import type { Townsperson } from '../../support/person.ts';
 import { positionOf } from '../../support/requests.ts';
 import { FULL_NAMES } from '../../support/town-with-cast.ts';
-import { EVERYBODY, MEMBERS, OFFICERS } from '../../tours/sight.ts';
+import { DECISION_READERS, EVERYBODY, MEMBERS, OFFICERS } from '../../tours/sight.ts';
 import type { CastTour, WatchedTown } from '../../tours/tour.ts';
 
 export const membership: CastTour = {
   sight: {
-    MeasureOrdered: EVERYBODY,
+    MeasureOrdered: DECISION_READERS,
     MembershipApplied: { ...MEMBERS, persons: ['person'] },
     AdmissionSupported: { ...MEMBERS, persons: ['person'] },
     MemberAdmitted: { ...MEMBERS, persons: ['person'] },

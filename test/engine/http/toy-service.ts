@@ -283,7 +283,7 @@ export async function openToyService({
     clock,
     observer: metrics,
   });
-  const standing = new Standing(log, executor.folds, clock);
+  const standing = new Standing(log, executor.folds, clock, () => false);
   let edge: Edge | undefined;
   const http = HttpModule.of({
     log,

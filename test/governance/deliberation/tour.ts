@@ -1,7 +1,7 @@
 // A tour of sponsoring, comments and amendments.
 import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
-import { EVERYBODY, MEMBERS, STEWARDS_AND_AUDITORS } from '../../tours/sight.ts';
+import { DECISION_READERS, MEMBERS, STEWARDS_AND_AUDITORS } from '../../tours/sight.ts';
 import type { CastTour, WatchedTown } from '../../tours/tour.ts';
 
 export const deliberation: CastTour = {
@@ -11,16 +11,16 @@ export const deliberation: CastTour = {
     ContributionEntered: MEMBERS,
     SponsorshipWithdrawn: MEMBERS,
     SponsorsReached: MEMBERS,
-    CommentMade: EVERYBODY,
-    CommentEdited: EVERYBODY,
-    CommentWithdrawn: EVERYBODY,
-    CommentHidden: EVERYBODY,
+    CommentMade: DECISION_READERS,
+    CommentEdited: DECISION_READERS,
+    CommentWithdrawn: DECISION_READERS,
+    CommentHidden: DECISION_READERS,
     HidingAppealed: { ...STEWARDS_AND_AUDITORS, persons: ['author'] },
-    HidingUpheld: EVERYBODY,
-    CommentRestored: EVERYBODY,
-    AmendmentProposed: EVERYBODY,
-    AmendmentWithdrawn: EVERYBODY,
-    AmendmentRejected: EVERYBODY,
+    HidingUpheld: DECISION_READERS,
+    CommentRestored: DECISION_READERS,
+    AmendmentProposed: DECISION_READERS,
+    AmendmentWithdrawn: DECISION_READERS,
+    AmendmentRejected: DECISION_READERS,
   },
 
   async walk(town) {

@@ -1,10 +1,10 @@
 // A tour of what happens to a proposal when its proposer leaves.
-import { AUDITORS, EVERYBODY } from '../../tours/sight.ts';
+import { AUDITORS, DECISION_READERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
 export const departure: CastTour = {
   sight: {
-    ProposalTakenOver: EVERYBODY,
+    ProposalTakenOver: DECISION_READERS,
     UndertakingsListed: AUDITORS,
   },
 

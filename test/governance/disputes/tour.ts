@@ -2,22 +2,22 @@
 import { expect } from '@jest/globals';
 import type { Townsperson } from '../../support/person.ts';
 import { LASTING_EMERGENCY } from '../../support/town-with-cast.ts';
-import { AUDITORS, EVERYBODY, MEMBERS } from '../../tours/sight.ts';
+import { AUDITORS, DECISION_READERS, MEMBERS } from '../../tours/sight.ts';
 import type { CastTour, WatchedTown } from '../../tours/tour.ts';
 
 export const disputes: CastTour = {
   sight: {
-    ProposalAnnulled: EVERYBODY,
+    ProposalAnnulled: DECISION_READERS,
     DisputeOpened: MEMBERS,
     DisputeJoined: MEMBERS,
     DisputeCorrected: MEMBERS,
     ArbitersDrawn: MEMBERS,
     ArbiterReplaced: MEMBERS,
     OpinionGiven: MEMBERS,
-    DisputeRuled: EVERYBODY,
-    RulingExtended: EVERYBODY,
-    DisputeLapsed: EVERYBODY,
-    VoteRecounted: EVERYBODY,
+    DisputeRuled: DECISION_READERS,
+    RulingExtended: DECISION_READERS,
+    DisputeLapsed: DECISION_READERS,
+    VoteRecounted: DECISION_READERS,
     HearingsListed: AUDITORS,
   },
 

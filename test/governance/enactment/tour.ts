@@ -1,17 +1,17 @@
 // A tour of what holds back a proposal that has passed: the contest period, the timelock and the guardian's veto.
 import { LASTING_EMERGENCY } from '../../support/town-with-cast.ts';
-import { AUDITORS, EVERYBODY } from '../../tours/sight.ts';
+import { AUDITORS, DECISION_READERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
 export const enactment: CastTour = {
   sight: {
-    ProposalContestable: EVERYBODY,
-    ProposalTimelocked: EVERYBODY,
-    ProposalReleased: EVERYBODY,
-    VetoCast: EVERYBODY,
-    ProposalVetoed: EVERYBODY,
-    OverrideVotingOpened: EVERYBODY,
-    VetoUpheld: EVERYBODY,
+    ProposalContestable: DECISION_READERS,
+    ProposalTimelocked: DECISION_READERS,
+    ProposalReleased: DECISION_READERS,
+    VetoCast: DECISION_READERS,
+    ProposalVetoed: DECISION_READERS,
+    OverrideVotingOpened: DECISION_READERS,
+    VetoUpheld: DECISION_READERS,
     UndertakingSettled: AUDITORS,
   },
 

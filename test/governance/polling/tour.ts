@@ -1,16 +1,16 @@
 // A tour of voting on paper, of provisional ballots, and of objections to the roll.
-import { AUDITORS, EVERYBODY, MEMBERS, STEWARDS_AND_AUDITORS } from '../../tours/sight.ts';
+import { AUDITORS, DECISION_READERS, MEMBERS, STEWARDS_AND_AUDITORS } from '../../tours/sight.ts';
 import type { CastTour, WatchedTown } from '../../tours/tour.ts';
 
 export const polling: CastTour = {
   sight: {
     RollCorrected: MEMBERS,
     StationProposed: MEMBERS,
-    StationOpened: EVERYBODY,
+    StationOpened: DECISION_READERS,
     BatchEntered: { ...AUDITORS, persons: ['officer'] },
-    BatchAgreed: EVERYBODY,
+    BatchAgreed: DECISION_READERS,
     CorrectionEntered: { ...AUDITORS, persons: ['officer'] },
-    BatchCorrected: EVERYBODY,
+    BatchCorrected: DECISION_READERS,
     MarkStated: MEMBERS,
     VoterMarked: MEMBERS,
     VoterMarkStruck: MEMBERS,
@@ -21,8 +21,8 @@ export const polling: CastTour = {
     ObjectionMade: MEMBERS,
     ObjectionJudged: MEMBERS,
     ObjectionSettled: MEMBERS,
-    CanvassExtended: EVERYBODY,
-    CanvassClosed: EVERYBODY,
+    CanvassExtended: DECISION_READERS,
+    CanvassClosed: DECISION_READERS,
   },
 
   rules: { canvass: { days: 1 } },

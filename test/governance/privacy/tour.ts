@@ -1,14 +1,14 @@
 // A tour of a vote that is sealed for three trustees, two of whom open it after the close.
 import { expect } from '@jest/globals';
 import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance';
-import { EVERYBODY, MEMBERS } from '../../tours/sight.ts';
+import { DECISION_READERS, MEMBERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
 export const privacy: CastTour = {
   sight: {
-    UnsealingBegan: EVERYBODY,
-    TrusteeKeyBrought: EVERYBODY,
-    TrusteeKeyReleased: EVERYBODY,
+    UnsealingBegan: DECISION_READERS,
+    TrusteeKeyBrought: DECISION_READERS,
+    TrusteeKeyReleased: DECISION_READERS,
     BallotsUnsealed: MEMBERS,
   },
 

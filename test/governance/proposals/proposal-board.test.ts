@@ -2,7 +2,7 @@
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { PUBLIC, type CharterEvent } from '#community';
+import { type CharterEvent } from '#community';
 import {
   proposalsAwaitingRebase,
   listVisibleDeadlines,
@@ -22,6 +22,7 @@ import { at, NOON, recorded } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import { CLOSES, ILMARI, inVoting, NOOR, ZARA } from '../village.ts';
+import { VISITOR } from '../../support/visitor.ts';
 
 const place = temporaryDirectory();
 let files = 0;
@@ -83,7 +84,7 @@ test('a calendar includes ongoing votes, however many drafts came after them', (
     protocolStatusView,
     recorded<ProposalEvent>([...(inVoting as readonly ProposalEvent[]), ...later]),
   );
-  for (const viewer of [member, PUBLIC])
+  for (const viewer of [member, VISITOR])
     expect(listVisibleDeadlines(tables, viewer)).toEqual(
       expect.arrayContaining([expect.objectContaining({ what: 'closes', at: CLOSES })]),
     );
@@ -151,10 +152,10 @@ describe('a search of the board', () => {
 
 test('matches the old text as of the past, and the new text now', () => {
   const board = boardOf(drafts('p', 'Old bridge'), submits('p'), admits('p'), rebases('p', 'New ferry'));
-  expect(board.found(PUBLIC, { search: 'ferry' })).toEqual(['p']);
-  expect(board.found(PUBLIC, { search: 'bridge' })).toEqual([]);
-  expect(board.found(PUBLIC, { search: 'bridge' }, 3)).toEqual(['p']);
-  expect(board.found(PUBLIC, { search: 'bridge' }, 2)).toEqual([]);
+  expect(board.found(VISITOR, { search: 'ferry' })).toEqual(['p']);
+  expect(board.found(VISITOR, { search: 'bridge' })).toEqual([]);
+  expect(board.found(VISITOR, { search: 'bridge' }, 3)).toEqual(['p']);
+  expect(board.found(VISITOR, { search: 'bridge' }, 2)).toEqual([]);
   expect(board.found(member, { search: 'bridge' }, 2)).toEqual(['p']);
   board.close();
 });
@@ -251,11 +252,11 @@ test('a cursor continues where its page ended, and works only for that search', 
     ...names.flatMap((name) => [drafts(name, 'Bridge'), submits(name), admits(name)]),
     drafts('hidden', 'Bridge'),
   );
-  const { rows, next } = board.page(PUBLIC, { search: 'bridge', limit: 3 });
+  const { rows, next } = board.page(VISITOR, { search: 'bridge', limit: 3 });
   expect(rows.map(({ key }) => key)).toEqual(['p6', 'p5', 'p4']);
-  expect(board.found(PUBLIC, { search: 'bridge', limit: 3, after: next as string })).toEqual(['p3', 'p2', 'p1', 'p0']);
-  expect(() => board.page(PUBLIC, { search: 'bridges', after: next as string })).toThrow('does not match the list');
-  expect(() => board.page(PUBLIC, { search: 'bridge', state: 'draft', after: next as string })).toThrow(
+  expect(board.found(VISITOR, { search: 'bridge', limit: 3, after: next as string })).toEqual(['p3', 'p2', 'p1', 'p0']);
+  expect(() => board.page(VISITOR, { search: 'bridges', after: next as string })).toThrow('does not match the list');
+  expect(() => board.page(VISITOR, { search: 'bridge', state: 'draft', after: next as string })).toThrow(
     'does not match the list',
   );
   board.close();
@@ -319,10 +320,10 @@ test('search matches a plain scan of every visible row, for every reader, as of 
       for (let position = 0; position <= events.length; position += 1) {
         const past = recorded<ProposalEvent>(events.slice(0, position));
         const rows = [...tablesAfter(protocolStatusView, past).proposal.scan()].reverse();
-        for (const viewer of [member, PUBLIC]) {
+        for (const viewer of [member, VISITOR]) {
           for (const { search, limit, ...filter } of asked) {
             const seen = rows.filter(({ title, prose, protocol, ...row }) => {
-              if (viewer === PUBLIC && row.shown !== 'public') return false;
+              if (viewer === VISITOR && row.shown !== 'public') return false;
               if (
                 Object.entries(filter).some(
                   ([name, value]) => value !== undefined && (row as Record<string, unknown>)[name] !== value,

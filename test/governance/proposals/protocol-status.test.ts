@@ -1,7 +1,7 @@
 // What is shown of proposals, ballots and protocols, and what a frozen proposal is owed.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { PUBLIC, type CharterEvent } from '#community';
+import { type CharterEvent } from '#community';
 import {
   ballotKey,
   votesAwaitingBallot,
@@ -55,6 +55,7 @@ import {
   withdrawn,
   ZARA,
 } from '../village.ts';
+import { VISITOR } from '../../support/visitor.ts';
 
 const tablesOf = (...events: readonly Past<Event>[]) => tablesAfter(protocolStatusView, recorded<Event>(events));
 const member: Viewer = { person: ZARA, linked: true, member: true, roles: ['member'], parties: [] };
@@ -267,17 +268,17 @@ describe('who sees what', () => {
     ] as const) {
       const tables = tablesOf(...past);
       expect(findVisibleProposal(tables, member, P)).toBeDefined();
-      expect(findVisibleProposal(tables, PUBLIC, P) !== undefined).toBe(shown);
+      expect(findVisibleProposal(tables, VISITOR, P) !== undefined).toBe(shown);
       expect(listProposals(tables, member, {}).rows).toHaveLength(1);
-      expect(listProposals(tables, PUBLIC, {}).rows).toHaveLength(shown ? 1 : 0);
+      expect(listProposals(tables, VISITOR, {}).rows).toHaveLength(shown ? 1 : 0);
     }
     expect(listProposals(mine, member, { state: 'voting' }).rows).toHaveLength(1);
-    expect(listProposals(mine, PUBLIC, { state: 'enacted' }).rows).toHaveLength(0);
+    expect(listProposals(mine, VISITOR, { state: 'enacted' }).rows).toHaveLength(0);
   });
 
   test('running counts are for members; the certified ones are for all', () => {
     expect(findVisibleProposal(mine, member, P)?.counts).toEqual({ yes: 1, no: 0, abstain: 0 });
-    expect(findVisibleProposal(mine, PUBLIC, P)?.counts).toBeNull();
+    expect(findVisibleProposal(mine, VISITOR, P)?.counts).toBeNull();
     expect(findVisibleProposal(tablesOf(...inDeliberation), member, P)?.counts).toBeNull();
     const certifiedToo = tablesOf(
       ...inVoting,
@@ -286,7 +287,7 @@ describe('who sees what', () => {
       votingClosed(8),
       certified(1, 0, 'NoQuorum'),
     );
-    expect(findVisibleProposal(certifiedToo, PUBLIC, P)).toMatchObject({ counts: { yes: 1 }, outcome: 'NoQuorum' });
+    expect(findVisibleProposal(certifiedToo, VISITOR, P)).toMatchObject({ counts: { yes: 1 }, outcome: 'NoQuorum' });
   });
 
   test('a vote is a task for everybody on its roll who has no ballot on record', () => {

@@ -2,24 +2,24 @@
 import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
 import { charterNow } from '../../support/requests.ts';
-import { EVERYBODY, MEMBERS } from '../../tours/sight.ts';
+import { DECISION_READERS, MEMBERS } from '../../tours/sight.ts';
 import type { CastTour, WatchedTown } from '../../tours/tour.ts';
 
 export const proposals: CastTour = {
   sight: {
-    EnactmentRefused: EVERYBODY,
+    EnactmentRefused: DECISION_READERS,
     ProposalDrafted: MEMBERS,
-    ProposalRevised: ({ admitted }) => (admitted ? EVERYBODY : MEMBERS),
+    ProposalRevised: ({ admitted }) => (admitted ? DECISION_READERS : MEMBERS),
     ProposalSubmitted: MEMBERS,
-    ProposalAdmitted: EVERYBODY,
-    ProposalWithdrawn: ({ admitted }) => (admitted ? EVERYBODY : MEMBERS),
-    ProposalFrozen: EVERYBODY,
-    ProposalLapsed: EVERYBODY,
-    ProposalExpired: ({ admitted }) => (admitted ? EVERYBODY : MEMBERS),
-    ProposalEnacted: EVERYBODY,
-    ProposalNeedsRebase: EVERYBODY,
-    ProposalSuperseded: EVERYBODY,
-    ProposalRebased: EVERYBODY,
+    ProposalAdmitted: DECISION_READERS,
+    ProposalWithdrawn: ({ admitted }) => (admitted ? DECISION_READERS : MEMBERS),
+    ProposalFrozen: DECISION_READERS,
+    ProposalLapsed: DECISION_READERS,
+    ProposalExpired: ({ admitted }) => (admitted ? DECISION_READERS : MEMBERS),
+    ProposalEnacted: DECISION_READERS,
+    ProposalNeedsRebase: DECISION_READERS,
+    ProposalSuperseded: DECISION_READERS,
+    ProposalRebased: DECISION_READERS,
   },
   // A proposal expires after a year, and lapses after 90 days.
   notCaused: ['ProposalLapsed', 'ProposalExpired'],

@@ -1,7 +1,7 @@
 // A tour of sessions, of decisions in an emergency, and of barriers.
 import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
-import { EVERYBODY, MEMBERS } from '../../tours/sight.ts';
+import { DECISION_READERS, EVERYBODY, MEMBERS } from '../../tours/sight.ts';
 import type { CastTour, WatchedTown } from '../../tours/tour.ts';
 
 export const sessions: CastTour = {
@@ -9,21 +9,21 @@ export const sessions: CastTour = {
     BarrierRaised: EVERYBODY,
     BarrierLifted: EVERYBODY,
     BarrierRestored: EVERYBODY,
-    RallyMandated: EVERYBODY,
+    RallyMandated: DECISION_READERS,
     EmergencyRatified: EVERYBODY,
     EmergencyAnnulled: EVERYBODY,
-    MeasureRefused: EVERYBODY,
-    SessionConvened: EVERYBODY,
-    AgendaRevised: EVERYBODY,
-    SessionCalledOff: EVERYBODY,
-    SessionOpened: EVERYBODY,
-    ItemNoted: EVERYBODY,
-    SessionClosed: EVERYBODY,
+    MeasureRefused: DECISION_READERS,
+    SessionConvened: DECISION_READERS,
+    AgendaRevised: DECISION_READERS,
+    SessionCalledOff: DECISION_READERS,
+    SessionOpened: DECISION_READERS,
+    ItemNoted: DECISION_READERS,
+    SessionClosed: DECISION_READERS,
     CheckedIn: MEMBERS,
     CheckedOut: MEMBERS,
-    ProposalReturned: EVERYBODY,
+    ProposalReturned: DECISION_READERS,
     BarrierEnded: EVERYBODY,
-    ProposalDisputable: EVERYBODY,
+    ProposalDisputable: DECISION_READERS,
   },
 
   async walk(town) {

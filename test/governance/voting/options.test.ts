@@ -1,6 +1,6 @@
 // A vote between options, from draft to enactment and recount.
 import { afterEach, describe, expect, test } from '@jest/globals';
-import { charter, FOUNDING_RULES, membership, PUBLIC, type CharterEvent } from '#community';
+import { charter, FOUNDING_RULES, membership, type CharterEvent } from '#community';
 import {
   ballotDecider,
   ballotStream,
@@ -60,6 +60,7 @@ import {
   votingClosed,
   ZARA,
 } from '../village.ts';
+import { VISITOR } from '../../support/visitor.ts';
 
 const garden = { option: 'garden', title: 'A garden', prose: 'Herbs.', measure: { kind: 'resolution' } } as const;
 const moss = {
@@ -389,7 +390,7 @@ describe('protocol status', () => {
   const shown = (...more: readonly Past<Event>[]) => {
     const tables = tablesAfter(protocolStatusView, recorded<Event>([...inVoting, ...more]));
     const viewer = { person: ZARA, linked: true, member: true, roles: ['member'], parties: [] } as const;
-    return [findVisibleProposal(tables, viewer, P), findVisibleProposal(tables, PUBLIC, P)] as const;
+    return [findVisibleProposal(tables, viewer, P), findVisibleProposal(tables, VISITOR, P)] as const;
   };
 
   test('counts ballots that mark options as marked, not as zero yes and zero no', () => {

@@ -1,18 +1,18 @@
 // A tour of ballots, receipts, the outlook and the recount, and of a vote that closes early or late.
 import { randomUUID } from 'node:crypto';
-import { EVERYBODY, MEMBERS } from '../../tours/sight.ts';
+import { DECISION_READERS, EVERYBODY, MEMBERS } from '../../tours/sight.ts';
 import type { CastTour, WatchedTown } from '../../tours/tour.ts';
 
 export const voting: CastTour = {
   sight: {
-    RollSealed: EVERYBODY,
-    VotingOpened: EVERYBODY,
-    PollsClosed: EVERYBODY,
-    VotingExtended: EVERYBODY,
+    RollSealed: DECISION_READERS,
+    VotingOpened: DECISION_READERS,
+    PollsClosed: DECISION_READERS,
+    VotingExtended: DECISION_READERS,
     AvailabilityConfirmed: EVERYBODY,
-    AvailabilityWatched: EVERYBODY,
-    VotingClosed: EVERYBODY,
-    ProposalCertified: EVERYBODY,
+    AvailabilityWatched: DECISION_READERS,
+    VotingClosed: DECISION_READERS,
+    ProposalCertified: DECISION_READERS,
     BallotCast: MEMBERS,
     BallotWithdrawn: MEMBERS,
   },

@@ -57,8 +57,10 @@ const subjects = (): Record<FileKind, string[]> => ({
   refusal: idsIn('attempt', 'SiphonAttempted', 'OfferDenied'),
   case: idsIn('case', 'CaseOpened'),
 });
-const viewerFor = (person: string | undefined): Viewer =>
-  loadViewer(person, (fold, stream) => log.fold(fold, stream), instantOf(reader.head().time));
+const viewerFor = (person: string | undefined): Viewer => ({
+  ...loadViewer(person, (fold, stream) => log.fold(fold, stream), instantOf(reader.head().time)),
+  decisionsArePublic: true,
+});
 
 const outsiders = () => idsIn('person', 'RepresentativeAppointed').filter((person) => !viewerFor(person).member);
 
@@ -192,6 +194,7 @@ test('a lot’s file reads the lot’s own streams, and never scans the log', ()
   const asked = {
     subject: { kind: 'lot', id: subjects().lot[0] as string },
     viewer: viewerFor(cast['member']),
+    isInvolved: false,
   } as const;
   expect(
     caseFileEntries.answer(readLogAsOf(streamsOnly, catalogue, Infinity), asked)?.findings.lot?.held,

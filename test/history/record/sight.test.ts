@@ -18,6 +18,7 @@ import { tablesAt, ViewReader } from '#engine/runtime/views/view-reader.ts';
 import { recorded } from '../../support/given.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import { SEED } from '../../support/seed.ts';
+import { VISITOR } from '../../support/visitor.ts';
 
 const ids = (...names: string[]) => names.map((name) => derivedId('6a7e73b0-f1af-5f62-92bd-0fa25ffdaf2f', name));
 const [PERSONS, PARTIES, THINGS] = [ids('ana', 'bo', 'cy'), ids('loom', 'buyer'), ids('first', 'second')];
@@ -37,7 +38,7 @@ const catalogue = new EventCatalogue([
 
 const [person, thing] = [fc.constantFrom(...PERSONS), fc.constantFrom(...THINGS)];
 const audience = fc.oneof(
-  fc.constantFrom<Audience>('public', 'community', { role: 'steward' }, { role: 'guardian' }),
+  fc.constantFrom<Audience>('public', 'community', { role: 'steward' }, { role: 'guardian' }, { decision: 'any' }),
   fc.record({ party: fc.constantFrom(...PARTIES, ...PERSONS) }),
   fc.record({ person }),
 );
@@ -47,13 +48,14 @@ const happening: fc.Arbitrary<Happening> = fc.record({
   data: fc.record({ proposal: thing, audiences: fc.array(audience, { maxLength: 3 }) }),
 });
 const viewers: fc.Arbitrary<Viewer> = fc.oneof(
-  { weight: 1, arbitrary: fc.constant(PUBLIC) },
+  { weight: 1, arbitrary: fc.constantFrom(PUBLIC, VISITOR) },
   {
     weight: 5,
     arbitrary: fc.record({
       person,
       linked: fc.constant(true),
       member: fc.boolean(),
+      decisionsArePublic: fc.boolean(),
       roles: fc.subarray(['steward', 'guardian', 'keeper', 'auditor'] as const, { maxLength: 1 }),
       parties: fc.subarray(PARTIES),
     }),

@@ -3,7 +3,7 @@ import { Controller } from '@nestjs/common';
 import { latestProtocolText, buildProtocolFile } from '../index.ts';
 import { materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
-import { protocolStatusView, textsView } from '#governance';
+import { protocolStatusView, textsView, findVisibleProposal } from '#governance';
 import { notFound, PublicUrl, type Html } from '#http';
 import { describeVoteStanding } from '#governance/proposals/pages/proposal.ts';
 import { Pages } from '#web/pages.ts';
@@ -28,9 +28,9 @@ export class SharePages {
       visit.read(defenceLogView),
     ]);
     const tables = { people: visit.people, governance, texts, custody, defence };
-    const file = buildProtocolFile(tables, protocol, this.site.url) ?? notFound('protocol', protocol);
+    const file = buildProtocolFile(tables, visit.viewer, protocol, this.site.url) ?? notFound('protocol', protocol);
     const { proposal } = latestProtocolText(texts, protocol) ?? notFound('protocol', protocol);
-    const vote = governance.proposal.get(proposal);
+    const vote = findVisibleProposal(governance, visit.viewer, proposal);
     return this.pages.show(visit, {
       title: file.title,
       section: 'decisions',

@@ -95,15 +95,17 @@ export function SharePage(props: Props) {
             ))}
             {file.parties.some(({ name }) => name === undefined) && <p class="soft">{words.numbered}</p>}
           </Section>
-          <Section title={protocols.vote}>
-            {standing?.count && <RollBarWithCounts visit={visit} vote={standing.count} />}
-            {standing?.sentences.map((text) => (
-              <p>{text}</p>
-            ))}
-            <p class="foot">
-              <a href={visit.to(`/proposals/${proposal}`)}>{words.seeVote}</a>
-            </p>
-          </Section>
+          {standing && (
+            <Section title={protocols.vote}>
+              {standing.count && <RollBarWithCounts visit={visit} vote={standing.count} />}
+              {standing.sentences.map((text) => (
+                <p>{text}</p>
+              ))}
+              <p class="foot">
+                <a href={visit.to(`/proposals/${proposal}`)}>{words.seeVote}</a>
+              </p>
+            </Section>
+          )}
           <ProtocolEffectSection {...props} />
         </div>
         <div>

@@ -83,9 +83,10 @@ export function ReportPage({ visit, report, link }: Props) {
         )}
       </Section>
       <Section title={words.decisions}>
-        {report.votes.length === 0 && <p class="soft">{words.noVotes}</p>}
+        {!report.votes && <p>{visit.words.decisions.arePrivate}</p>}
+        {report.votes?.length === 0 && <p class="soft">{words.noVotes}</p>}
         <ul class="news">
-          {report.votes.map(({ proposal, at, title, result, fate }) => (
+          {report.votes?.map(({ proposal, at, title, result, fate }) => (
             <li>
               <span class="small">{formatDateWithYear(visit.say, at)}</span>
               <a href={link(`/proposals/${proposal}`)}>{title}</a>

@@ -30,7 +30,8 @@ interface Span {
 export interface Report extends Span {
   readonly period: Period;
   readonly isOver: boolean;
-  readonly votes: readonly DecidedVote[];
+  /** Undefined if the charter keeps decisions to members. */
+  readonly votes: readonly DecidedVote[] | undefined;
   /** Undefined unless the charter makes totals public. */
   readonly totals: Totals | undefined;
 }
@@ -126,7 +127,7 @@ export async function buildPeriodReport(reader: Visit, period: Period, sources: 
     isOver: until <= now,
     start,
     end,
-    votes: await findDecidedVotes(visit, { start, end }),
+    votes: visit.viewer.decisionsArePublic ? await findDecidedVotes(visit, { start, end }) : undefined,
     totals: sources.areTotalsPublic
       ? totalsBetween(await computeTotalsAt(visit, start), await computeTotalsAt(visit, end))
       : undefined,

@@ -11,6 +11,7 @@ import {
   formatQuoteTitle,
   describeQuotedVoteState,
 } from './wording.ts';
+import { seesAllDecisions } from '#kernel';
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;
 
@@ -115,6 +116,7 @@ export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
   const { words, say } = visit;
   const { original, latest, at, position, kind } = quote;
   const { since, quote: text } = words.stories;
+  const mayOpen = kind !== 'vote' || seesAllDecisions(visit.viewer);
   const change = original && describeChange(visit, original, latest);
   return (
     <figure class="quoted" id={id}>
@@ -132,10 +134,12 @@ export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
           ) : (
             <p>{since.nothing}</p>
           )}
-          <a href={link(`${quoteSourcePath(quote, original)}?asOf=${position}`)}>
-            {kind === 'refusal' ? text.openRule : text.open}
-          </a>
-          {change && kind !== 'refusal' && (
+          {mayOpen && (
+            <a href={link(`${quoteSourcePath(quote, original)}?asOf=${position}`)}>
+              {kind === 'refusal' ? text.openRule : text.open}
+            </a>
+          )}
+          {mayOpen && change && kind !== 'refusal' && (
             <a href={link(visit.to(quoteSourcePath(quote, original)))}>{text.openNow}</a>
           )}
         </div>

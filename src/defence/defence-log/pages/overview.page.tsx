@@ -14,6 +14,7 @@ import type { RefusedShown } from '#web/today/outside.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import type { Visit } from '#web/visit.ts';
+import { seesAllDecisions } from '#kernel';
 
 export interface ReportRow {
   readonly sabotage: string;
@@ -155,8 +156,8 @@ function DefenceLinks({ visit }: { readonly visit: Visit }) {
     ['/calls-for-help', callsForHelp.title, isInside],
     ['/gatherings', gatherings.title, true],
     ['/barriers', guardians.barriers.title, true],
-    ['/rallies', guardians.rallies.title, true],
-    ['/emergency-decisions', guardians.emergencies.title, true],
+    ['/rallies', guardians.rallies.title, seesAllDecisions(visit.viewer)],
+    ['/emergency-decisions', guardians.emergencies.title, seesAllDecisions(visit.viewer)],
     ['/alerts', alerts.undelivered.title, isInside],
   ] as const;
   return (

@@ -1,21 +1,23 @@
 // The OpenAPI document. It is built on first request, because building it takes longer than starting the service.
 import type { INestApplication } from '@nestjs/common';
-import type { EventMeaning } from './openapi.ts';
+import type { EventMeaning, RejectionsByPath } from './openapi.ts';
 
 export class ApiDocument {
   private readonly app: () => INestApplication;
   private readonly events: () => readonly EventMeaning[];
+  private readonly byPath: RejectionsByPath;
   private made: Promise<string> | undefined;
   private rendered: Promise<string> | undefined;
 
-  constructor(app: () => INestApplication, events: () => readonly EventMeaning[]) {
+  constructor(app: () => INestApplication, events: () => readonly EventMeaning[], byPath: RejectionsByPath = () => []) {
+    this.byPath = byPath;
     this.app = app;
     this.events = events;
   }
 
   toJsonText(): Promise<string> {
     this.made ??= import('./openapi.ts').then(({ describeApi }) =>
-      JSON.stringify(describeApi(this.app(), this.events())),
+      JSON.stringify(describeApi(this.app(), this.events(), this.byPath)),
     );
     return this.made;
   }

@@ -130,10 +130,19 @@ const DESCRIPTION =
   'Governance and custody for communities that reclaim waste and mean to keep it. ' +
   'Refusals are problem details (RFC 9457) with a name and the rule they rest on.';
 
-export function describeApi(app: INestApplication, events: readonly EventMeaning[]) {
+/** The rejections that a global guard adds to a route, given its path. */
+export type RejectionsByPath = (path: string) => readonly string[];
+
+export function describeApi(app: INestApplication, events: readonly EventMeaning[], byPath: RejectionsByPath) {
   const schemas = new ApiSchemas();
   const paths: Record<string, Record<string, Operation>> = {};
-  for (const route of listApiRoutes(app)) (paths[route.path] ??= {})[route.method] = describeOperation(route, schemas);
+  for (const { metadata, ...route } of listApiRoutes(app)) {
+    const rejects = [...(metadata.rejects ?? []), ...byPath(route.path)];
+    (paths[route.path] ??= {})[route.method] = describeOperation(
+      { ...route, metadata: { ...metadata, rejects } },
+      schemas,
+    );
+  }
   if (events.length > 0) schemas.registerSchema('EventType', buildEventTypeSchema(events));
   return {
     openapi: '3.1.0',

@@ -2,7 +2,7 @@ import type { Outcome } from '#community';
 import {
   certifiedCountsOf,
   isVotingOpen,
-  countProposals,
+  listProposals,
   type Certificate,
   type GovernanceTables,
   type ProposalRow,
@@ -16,6 +16,7 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Board, Group, BoardEntry } from './board.ts';
 import { describeDisputeStatus, describeVoteOpening, describeProposalState } from './state.ts';
+import { seesAllDecisions } from '#kernel';
 
 /**
  * Summarises a proposal's status in one line. With `tables`, the line also says whether what the proposal enacted is
@@ -111,14 +112,24 @@ export function BoardPage({ visit, tables, board, found, session }: BoardPagePro
   } = visit;
   const canPropose = visit.viewer.member && !visit.isPast;
   const { headline } = decisions;
-  const isEmpty = countProposals(tables, visit.viewer, {}) === 0;
+  const seesAll = seesAllDecisions(visit.viewer);
+  const isEmpty = listProposals(tables, visit.viewer, { limit: 1 }).rows.length === 0;
   return (
     <>
-      <h1>
-        <b>{headline.open({ count: board.open.length })}</b>{' '}
-        {board.talked.length > 0 && headline.discussed({ count: board.talked.length })}
-      </h1>
-      {isEmpty && <p class="big">{decisions.none}</p>}
+      {seesAll ? (
+        <h1>
+          <b>{headline.open({ count: board.open.length })}</b>{' '}
+          {board.talked.length > 0 && headline.discussed({ count: board.talked.length })}
+        </h1>
+      ) : (
+        <h1>{decisions.arePrivate}</h1>
+      )}
+      {seesAll && isEmpty && <p class="big">{decisions.none}</p>}
+      {!seesAll && visit.viewer.person === undefined && (
+        <div class="acts">
+          <ButtonLink href={visit.signInPath}>{visit.words.frame.signIn}</ButtonLink>
+        </div>
+      )}
       {canPropose && (
         <div class="acts">
           <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>
@@ -127,7 +138,7 @@ export function BoardPage({ visit, tables, board, found, session }: BoardPagePro
       <p class="foot">
         <a href={visit.to('/protocols')}>{decisions.inForce}</a>
         <a href={visit.to('/charter')}>{decisions.charter}</a>
-        <a href={visit.to('/sessions')}>{sessions.title}</a>
+        {seesAll && <a href={visit.to('/sessions')}>{sessions.title}</a>}
         {canPropose && <a href="/delegations">{decisions.delegating.title}</a>}
       </p>
       {!isEmpty && <SearchForm visit={visit} label={decisions.search} />}

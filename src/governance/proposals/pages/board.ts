@@ -3,7 +3,14 @@ import { admissionsOf } from '#community';
 import { maySee } from '#kernel';
 import { matchesSearch } from '#engine/kernel/search';
 import type { Page } from '#runtime';
-import { awaitsBallot, listProposals, type GovernanceTables, type ProposalRow, type ProposalState } from '#governance';
+import {
+  awaitsBallot,
+  listProposals,
+  newestVisibleProposals,
+  type GovernanceTables,
+  type ProposalRow,
+  type ProposalState,
+} from '#governance';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -31,7 +38,6 @@ const MAX_DECIDED = 8;
 export type Board = Readonly<Record<Group, readonly BoardEntry[]>>;
 
 export function buildProposalBoard({ viewer, people }: Visit, tables: GovernanceTables): Board {
-  const visibilityFilter = maySee(viewer, ['community']) ? {} : { shown: 'public' };
   const admissions = viewer.person === undefined ? [] : admissionsOf(people, viewer.person);
   const isAwaited = (row: ProposalRow): boolean =>
     viewer.person !== undefined && awaitsBallot(tables, row, viewer.person, admissions);
@@ -39,7 +45,7 @@ export function buildProposalBoard({ viewer, people }: Visit, tables: Governance
     const most = of === 'decided' ? MAX_DECIDED : MAX_PER_GROUP;
     const newest = { order: 'newest', limit: most } as const;
     const rows = STATES_BY_GROUP[of].flatMap((state) => {
-      if (of !== 'drafts') return tables.proposal.list({ where: { ...visibilityFilter, state }, ...newest }).rows;
+      if (of !== 'drafts') return newestVisibleProposals(tables, viewer, state, most);
       return viewer.member
         ? tables.proposal.find({ where: { proposer: viewer.person ?? '', state }, ...newest }).rows
         : [];

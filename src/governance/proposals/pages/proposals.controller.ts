@@ -1,7 +1,7 @@
 // Serves the proposals board, a proposal's page with its ballot and comments, and the ballot receipt.
 import { Controller } from '@nestjs/common';
 import { admissionsOf, type Privacy } from '#community';
-import { maySee } from '#kernel';
+import { maySee, seesAllDecisions } from '#kernel';
 import {
   listAmendments,
   amendmentsView,
@@ -85,7 +85,7 @@ export class ProposalPages {
         board: buildProposalBoard(visit, tables),
         tables,
         found: searchProposals(visit, tables),
-        session: upcomingSessions(await visit.read(sessionsView))[0],
+        session: seesAllDecisions(visit.viewer) ? upcomingSessions(await visit.read(sessionsView))[0] : undefined,
       }),
     });
   }

@@ -15,6 +15,7 @@ import type { VoteStanding } from './proposal.ts';
 import { RecentRefusalsSection, describeProtocolStatus, type ProtocolRow } from './protocol-status.page.tsx';
 import type { RecentRefusals } from './recent-refusals.ts';
 import { VoterLinks } from '../../voting/pages/voters.page.tsx';
+import { seesAllDecisions } from '#kernel';
 
 interface ProtocolPageData {
   /** undefined if the protocol is no longer in force. */
@@ -124,7 +125,9 @@ export function ProtocolPage(props: Props) {
       {!row && (
         <p class="big">
           <b>{protocols.gone}</b>{' '}
-          {text.endedBy !== null && <a href={visit.to(`/proposals/${text.endedBy}`)}>{protocols.repeal}</a>}
+          {text.endedBy !== null && seesAllDecisions(visit.viewer) && (
+            <a href={visit.to(`/proposals/${text.endedBy}`)}>{protocols.repeal}</a>
+          )}
         </p>
       )}
       <UserText class="quote">“{text.prose}”</UserText>

@@ -12,6 +12,7 @@ import { describeVoteStanding } from './proposal.ts';
 import { ProtocolPage } from './protocol.page.tsx';
 import { ProtocolsPage } from './protocols.page.tsx';
 import { loadRecentRefusals } from './recent-refusals.ts';
+import { seesAllDecisions } from '#kernel';
 
 const MAX_PROTOCOLS = 500;
 
@@ -29,7 +30,9 @@ export class ProtocolPages {
     const former = texts.protocolTexts
       .list({ order: 'newest', limit: MAX_PROTOCOLS })
       .rows.flatMap(({ key, inForce }) => (inForce ? [] : (latestProtocolText(texts, key) ?? [])));
-    const resolutions = tables.resolution.list({ order: 'newest', limit: 20 }).rows;
+    const resolutions = seesAllDecisions(visit.viewer)
+      ? tables.resolution.list({ order: 'newest', limit: 20 }).rows
+      : [];
     return this.pages.show(visit, {
       title: visit.words.decisions.protocols.title,
       section: 'decisions',

@@ -93,12 +93,14 @@ export class CaseFilePages {
   /** Served as a download, because a browser rewrites a page when saving it, which would break the signature. */
   @Page('case-files/:kind/:id')
   async download(@Visiting() visit: Visit): Promise<Html> {
-    const { viewer, position, say } = visit;
+    const { position, say } = visit;
+    const { isInvolvedIn, ...viewer } = visit.viewer;
     const things = await RecordNames.of(visit, true);
     const throwNotFound = () => notFound('case file', visit.path);
     const subject = subjectFromPath(visit, things) ?? throwNotFound();
     const asking = { by: viewer.person ?? 'case-files', asOf: position };
-    const selection = (await this.inquiries.answer(caseFileEntries, { subject, viewer }, asking)) ?? throwNotFound();
+    const request = { subject, viewer, isInvolved: isInvolvedIn?.(subject.id) ?? false };
+    const selection = (await this.inquiries.answer(caseFileEntries, request, asking)) ?? throwNotFound();
     const { entries, hidden, stated, findings } = selection;
     const cover: Cover = {
       ...subject,
@@ -111,7 +113,7 @@ export class CaseFilePages {
       stated,
     };
     const report = buildCaseFileReport({ ...cover, shown: entries.length, findings }, say.language);
-    const vote = subject.kind === 'vote' ? findVisibleProposal(things.governance, viewer, subject.id) : undefined;
+    const vote = subject.kind === 'vote' ? findVisibleProposal(things.governance, visit.viewer, subject.id) : undefined;
     const proposal = { question: vote?.prose, effect: vote ? describeProposalEffect(visit, things, vote) : [] };
     const tell = await createEventDescriber(visit, { anonymous: true });
     const findLateEntryTiming = (event: Recorded) =>

@@ -8,6 +8,7 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { actsAsGuardian, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
 import { MandateList, RatificationStatus, type MandateRow, type Mandates } from './mandates.page.tsx';
+import { seesAllDecisions } from '#kernel';
 
 type Barrier = MandateRow<'barrier'>;
 
@@ -102,12 +103,16 @@ export function BarrierPage({
         </p>
         <UserText class="quote">{visit.words.people.said({ text: reasons })}</UserText>
         <p class="foot">
-          {orderedBy === null ? (
-            <a href={visit.to(`/proposals/${key}`)}>{barriers.byVote({ when: visit.formatDayAndTime(raisedAt) })}</a>
-          ) : (
-            barriers.byGuardian({ name: visit.name(orderedBy), when: visit.formatDayAndTime(raisedAt) })
+          {orderedBy !== null
+            ? barriers.byGuardian({ name: visit.name(orderedBy), when: visit.formatDayAndTime(raisedAt) })
+            : seesAllDecisions(visit.viewer) && (
+                <a href={visit.to(`/proposals/${key}`)}>
+                  {barriers.byVote({ when: visit.formatDayAndTime(raisedAt) })}
+                </a>
+              )}
+          {liftedBy !== null && seesAllDecisions(visit.viewer) && (
+            <a href={visit.to(`/proposals/${liftedBy}`)}>{barriers.liftingVote}</a>
           )}
-          {liftedBy !== null && <a href={visit.to(`/proposals/${liftedBy}`)}>{barriers.liftingVote}</a>}
           {state === 'raised' && visit.now < until && visit.viewer.member && (
             <a href={visit.to('/network')}>{visit.words.network.onTheMap}</a>
           )}

@@ -1,4 +1,4 @@
-// Pages of barriers, rallies and emergency decisions. Like their API routes, they are public.
+// Pages of barriers, rallies and emergency decisions.
 import { Controller } from '@nestjs/common';
 import type { ComponentChildren } from 'preact';
 import { mapPage, toPageOptions } from '#community';

@@ -8,6 +8,7 @@ import { Pager } from '#web/kit/pager.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { seesAllDecisions } from '#kernel';
 
 export type Mandates = ReaderOf<(typeof mandatesView)['tables']>;
 export type MandateRow<T extends keyof Mandates> = NonNullable<ReturnType<Mandates[T]['get']>>;
@@ -25,6 +26,7 @@ interface ListProps<Row> extends Props {
 
 function MandateLinks({ visit }: Props) {
   const { barriers, rallies, emergencies } = visit.words.guardians;
+  if (!seesAllDecisions(visit.viewer)) return null;
   const lists = { '/barriers': barriers, '/rallies': rallies, '/emergency-decisions': emergencies };
   return (
     <p class="foot">

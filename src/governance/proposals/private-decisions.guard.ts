@@ -1,0 +1,30 @@
+// Closes the routes about decisions to non-members, if the charter keeps decisions to members.
+// It goes by the path, so that it covers every page, form and command, including those that are added later.
+import { Injectable, type CanActivate, type ExecutionContext } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { callerOf } from '#http';
+import { maySee, seesAllDecisions } from '#kernel';
+import { proposalRejections } from './rejections.ts';
+
+/**
+ * Matches paths as the router and the API document write them. The list `/proposals` is not among them, because it
+ * shows each reader the proposals that they may see.
+ */
+const DECISION_ROUTES = /^\/(proposals\/[:{]proposal|sessions|resolutions|rallies|emergency-decisions)\b/;
+
+/** For the API document: the rejections that this guard adds to a route. */
+export const privateDecisionRejections = (path: string): string[] =>
+  DECISION_ROUTES.test(path) ? ['DecisionsArePrivate'] : [];
+
+@Injectable()
+export class PrivateDecisionsGuard implements CanActivate {
+  /** @throws Rejection DecisionsArePrivate, whether or not the decision exists */
+  canActivate(context: ExecutionContext): boolean {
+    const request = context.switchToHttp().getRequest<FastifyRequest<{ Params: { proposal?: string } }>>();
+    if (!DECISION_ROUTES.test(request.routeOptions.url ?? '')) return true;
+    const { viewer } = callerOf(request);
+    const { proposal } = request.params;
+    if (proposal === undefined ? seesAllDecisions(viewer) : maySee(viewer, [{ decision: proposal }])) return true;
+    throw proposalRejections.DecisionsArePrivate();
+  }
+}
