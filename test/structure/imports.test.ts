@@ -66,7 +66,7 @@ const rankOf = (file: string) => LAYERS.indexOf(layerOf(file));
 /** Pages are the edge for browsers, as controllers are for programs. */
 const isEdge = (file: string) =>
   (['http', 'web', 'app'].includes(layerOf(file)) && !file.startsWith('cli/')) ||
-  /\.(controller|service|handlers|schemas)\.ts$/.test(file);
+  /\.(controller|guard|service|handlers|schemas)\.ts$/.test(file);
 
 /** The folder within which files may import each other freely. */
 function unitOf(file: string): string {
@@ -98,7 +98,7 @@ describe('the layers', () => {
         unitOf(from) !== unitOf(to) &&
         !isForBrowser(from, to) &&
         rankOf(to) < LAYERS.indexOf('web') &&
-        !/(\/index|\.(commands|service|controller|schemas|module))\.ts$/.test(to),
+        !/(\/index|\.(commands|service|controller|guard|schemas|module))\.ts$/.test(to),
     );
     expect(describeAll(broken)).toEqual([]);
   });
