@@ -1,4 +1,5 @@
 // The routes for unsubscribing from notices without signing in.
+import { randomUUID } from 'node:crypto';
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
 import { readCommunity, communityView, CONTACT_KEY, pickNoticeLanguage, OPTIONAL_NOTICES } from '#community';
 import { ChooseNotices } from '#community/people/contact.commands.ts';
@@ -15,9 +16,7 @@ import {
   Public,
   Secrets,
   Views,
-  type Acting,
 } from '#http';
-import { commandIdOfRequest } from '#kernel';
 import type { Language } from '#messages';
 import { noticesView } from './notices.view.ts';
 import { verifyUnsubscribeToken, renderUnsubscribePage } from './unsubscribing.ts';
@@ -30,6 +29,7 @@ interface Reader {
   readonly language: Language;
   /** The language that the person chose, or null to use the community's. */
   readonly chosen: Language | null;
+  readonly isUnsubscribed: boolean;
   readonly position: number;
 }
 
@@ -62,18 +62,16 @@ export class UnsubscriptionController {
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/html' })
   async leave(@PathId('receipt', RECEIPT) receipt: string, @FileContent() { content }: FileContent) {
     content.resume();
-    const { person, language, chosen } = await this.findUnsubscriber(receipt);
+    const { person, language, chosen, isUnsubscribed, position } = await this.findUnsubscriber(receipt);
     const command = Object.assign(new ChooseNotices(), {
       off: OPTIONAL_NOTICES,
       ...(chosen === null ? {} : { language: chosen }),
     });
-    const actingAs = (actor: string): Acting => ({
-      actor,
-      commandId: commandIdOfRequest(actor, `unsubscription ${receipt}`),
-      as: actingAs,
-    });
-    const { position } = await this.commands.run(command, actingAs(person));
-    return answer(position, renderUnsubscribePage(language, true), PAGE);
+    // The command's id is not derived from the link, which must work again after notices were turned back on.
+    const done = isUnsubscribed
+      ? { position }
+      : await this.commands.run(command, { actor: person, commandId: randomUUID() });
+    return answer(done.position, renderUnsubscribePage(language, true), PAGE);
   }
 
   private async findUnsubscriber(receipt: string): Promise<Reader> {
@@ -90,6 +88,7 @@ export class UnsubscriptionController {
       person: row.key,
       language: pickNoticeLanguage(row.language, readCommunity(community.tables)?.language ?? null),
       chosen: row.language as Language | null,
+      isUnsubscribed: OPTIONAL_NOTICES.every((kind) => (row.off as readonly string[]).includes(kind)),
       position,
     };
   }

@@ -173,6 +173,10 @@ describe('given a mail server', () => {
     await town.passes({ days: 7 });
     expect(got(address).at(-1)).toBe('vote-opens');
     await mara.puts('/my-page/notices', { off: [] });
+    // The link works again after she has turned her notices back on.
+    await click(pathname);
+    expect((await mine()).off).toEqual(optional);
+    await mara.puts('/my-page/notices', { off: [] });
   });
 
   test('when somebody mints a token in her name, then she is told', async () => {
