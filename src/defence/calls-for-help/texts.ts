@@ -98,7 +98,8 @@ export const callsForHelp = {
   end: {
     title: 'End the call',
     fields: {},
-    consequence: 'The link will say that nothing more is needed. You cannot reopen the call.',
+    consequence:
+      'Members and anybody who opens the link are told that nothing more is needed. You cannot reopen the call.',
     submit: 'End the call',
   },
   removal: {

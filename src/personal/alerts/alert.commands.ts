@@ -7,6 +7,7 @@ export class TakeAlertRound {
 
 export class RecordDeliveries {
   readonly owed!: AlertOwed;
+  readonly title!: string;
   readonly deliveries!: readonly Delivery[];
   /** True when no receiver is left to retry. */
   readonly isLast!: boolean;

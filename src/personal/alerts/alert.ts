@@ -13,9 +13,12 @@ import {
   type Event,
   type Instant,
 } from '#kernel';
-import type { PendingNotice } from '../notices/index.ts';
+import { ENDINGS, type PendingNotice } from '../notices/index.ts';
 import type { RecordDeliveries, TakeAlertRound } from './alert.commands.ts';
-import type { AlertKind } from './webhook-option/index.ts';
+import { TOPICS } from './webhook-option/index.ts';
+
+export const ALERT_KINDS = [...TOPICS, ...ENDINGS] as const;
+export type AlertKind = (typeof ALERT_KINDS)[number];
 
 export interface AlertOwed extends PendingNotice {
   readonly kind: AlertKind;
@@ -64,7 +67,7 @@ export type AlertEvent =
   | Event<
       'AlertSent',
       Pick<AlertOwed, 'alert' | 'kind' | 'subject'> & {
-        /** An alarm's place, or a call's title. */
+        /** An incident's place, or the title of a call for help or a gathering. */
         readonly title: string;
         readonly deliveries: readonly Delivery[];
         readonly isLast: boolean;
@@ -102,10 +105,10 @@ export const alertDecider = decider<AlertEvent, number>()({
       return accept<AlertEvent>({ type: 'AlertRoundTaken', data: { owed, until } });
     },
 
-    RecordDeliveries: ({ owed: { alert, kind, subject, facts }, deliveries, isLast }: RecordDeliveries) =>
+    RecordDeliveries: ({ owed: { alert, kind, subject }, title, deliveries, isLast }: RecordDeliveries) =>
       accept<AlertEvent>({
         type: 'AlertSent',
-        data: { alert, kind, subject, title: facts?.['title'] ?? '', deliveries, isLast },
+        data: { alert, kind, subject, title, deliveries, isLast },
       }),
   },
   evolve(taken, { type, data }) {

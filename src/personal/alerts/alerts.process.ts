@@ -1,12 +1,15 @@
-// Schedules alerts for the three notices that are too urgent for email: alarms, calls for help and closing votes.
+// Schedules alerts for the notices that are too urgent for email: alarms and calls for help, their endings, and closing
+// votes.
 import { hash } from 'node:crypto';
 import type { CallEvent } from '#defence/calls-for-help';
 import type { ProposalEvent } from '#governance';
+import type { GatheringEvent } from '#defence/gatherings';
 import type { IncidentEvent } from '#defence/incidents';
 import {
   alarmNoticeKeys,
   scheduleAlarmNotice,
   scheduleCallForHelpNotice,
+  scheduleEnding,
   scheduleVoteClosingNotice,
   noticeKey,
   type PendingNotice,
@@ -24,13 +27,17 @@ function scheduleFirstRound(notice: NewObligation, { position }: { readonly posi
   return { ...notice, data: { ...owed, alert, notice: notice.key, round: 1 } };
 }
 
-export const alertingProcess = process<AlertEvent | CallEvent | IncidentEvent | ProposalEvent>()({
+export const alertingProcess = process<AlertEvent | CallEvent | GatheringEvent | IncidentEvent | ProposalEvent>()({
   name: 'alerting',
-  version: 1,
+  version: 2,
   opens: {
     IncidentOpened: (event) => scheduleFirstRound(scheduleAlarmNotice(event), event),
     AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleFirstRound(scheduleAlarmNotice(event), event)),
     CallForHelpOpened: (event) => scheduleFirstRound(scheduleCallForHelpNotice(event), event),
+    IncidentClosed: (event) => scheduleFirstRound(scheduleEnding(event, 'incident-closed', event.data.incident), event),
+    GatheringCancelled: (event) =>
+      scheduleFirstRound(scheduleEnding(event, 'gathering-cancelled', event.data.gathering), event),
+    CallForHelpEnded: (event) => scheduleFirstRound(scheduleEnding(event, 'call-ended', event.data.call), event),
     VotingOpened: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     VotingExtended: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     OverrideVotingOpened: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),

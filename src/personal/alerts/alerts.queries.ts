@@ -1,9 +1,8 @@
 // Queries on alerts. They never expose an endpoint, a key or a webhook's URL.
 import type { Instant } from '#kernel';
 import type { Page } from '#runtime';
-import type { Failure } from './alert.ts';
+import type { AlertKind, Failure } from './alert.ts';
 import type { AlertTables, Device } from './alerts.view.ts';
-import type { AlertKind } from './webhook-option/index.ts';
 
 export const pushDevicesOf = ({ subscriber }: AlertTables, person: string): readonly Device[] =>
   (subscriber.get(person)?.devices ?? []) as readonly Device[];

@@ -1,8 +1,7 @@
 // Response schemas of the alert routes.
 import { instant, objectOf } from '#http';
-import { FAILURES } from './alert.ts';
+import { ALERT_KINDS, FAILURES } from './alert.ts';
 import type { Reach, Undelivered } from './alerts.queries.ts';
-import { ALERT_KINDS } from './webhook-option/index.ts';
 
 const subscription = objectOf({
   subscription: { type: 'string', format: 'uuid', description: 'Id of the subscription.' },
@@ -25,8 +24,11 @@ export const reach = objectOf<Reach>({
 
 export const undeliveredAlert = objectOf<Undelivered>({
   kind: { type: 'string', enum: ALERT_KINDS, description: 'The kind of alert.' },
-  subject: { type: 'string', description: 'Id of the incident, call for help or proposal.' },
-  title: { type: 'string', description: 'The place of an alarm, or the title of a call for help. May be empty.' },
+  subject: { type: 'string', description: 'Id of the incident, call for help, gathering or proposal.' },
+  title: {
+    type: 'string',
+    description: 'The place of an alarm, or the title of a call for help or a gathering. May be empty.',
+  },
   person: { type: ['string', 'null'], description: 'Id of the person it was for. Given only for alarms.' },
   webhook: { type: ['integer', 'null'], description: 'The webhook’s place in the operator’s list, from 1.' },
   cause: {

@@ -4,6 +4,7 @@ import type { PersonErased, PersonEvent, SignInEvent } from '#community';
 import type { IncidentEvent } from '#defence/incidents';
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { temporal, view, type ReaderOf, type RowsOf } from '#runtime';
+import { isEnding } from '../notices/index.ts';
 import type { AlertEvent } from './alert.ts';
 import type { Subscription, SubscriptionEvent } from './subscription.ts';
 
@@ -31,7 +32,7 @@ const tables = {
   ),
   /**
    * Who has received an alert about each subject. A person or webhook has one row per subject, however many devices or
-   * alerts there were.
+   * alerts there were. Endings do not count.
    */
   reached: temporal({ subject: 'text', isPerson: 'boolean' }, [['subject', 'isPerson']]),
   /** Incidents and calls that need no more alerts. */
@@ -59,7 +60,7 @@ function addDeliveries({ data, time }: Recorded<Extract<AlertEvent, { type: 'Ale
     if (!before) rows.delivery.open(key, { kind, subject, title, person, webhook, ...outcome });
     else if (!before.isDelivered) rows.delivery.change(key, outcome);
     const whom = `${subject}/${person ?? receiver}`;
-    if (outcome.isDelivered && !rows.reached.current(whom))
+    if (outcome.isDelivered && !isEnding(kind) && !rows.reached.current(whom))
       rows.reached.open(whom, { subject, isPerson: person !== null });
   }
 }

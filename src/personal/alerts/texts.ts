@@ -32,7 +32,14 @@ export const alerts = {
     title: 'Undelivered alerts',
     how: 'These alerts did not get through. If it is urgent, call the people yourself.',
     none: 'No alert has failed to get through.',
-    kinds: { alarm: 'Alarm', 'call-for-help': 'Call for help', 'vote-closes': 'A vote closes soon' },
+    kinds: {
+      alarm: 'Alarm',
+      'call-for-help': 'Call for help',
+      'vote-closes': 'A vote closes soon',
+      'incident-closed': 'End of an incident',
+      'gathering-cancelled': 'Cancelled gathering',
+      'call-ended': 'End of a call for help',
+    },
     device: 'A member’s device',
     webhook: message<{ number: number }>('Connected service (webhook {number})'),
     causes: {

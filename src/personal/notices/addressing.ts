@@ -20,13 +20,13 @@ import {
   type Measure,
   type Sealing,
 } from '#governance';
-import { peopleToAlert, type IncidentKind } from '#defence/incidents';
 import { after, type Instant } from '#kernel';
+import type { AddressedNotice } from './addressed-notice.ts';
+import { addressAlarm, addressCallForHelp, addressEnding, isMember, type CalloutTables } from './callouts.ts';
 import { isBindingNotice, type PendingNotice } from './notice.ts';
 
 /** The views that notices are built from, all as of the same log position. */
-export interface NoticeTables {
-  readonly community: CommunityTables;
+export interface NoticeTables extends CalloutTables {
   readonly governance: GovernanceTables;
   readonly custody: CustodyTables;
   readonly delegations: DelegationTables;
@@ -34,40 +34,10 @@ export interface NoticeTables {
   readonly cases: CaseTables;
 }
 
-/** The values that fill in an email's text. */
-export interface Facts {
-  /** The title of a proposal or protocol, or the name of a material, role or party. */
-  readonly title: string;
-  /** The time that the notice is about, such as a deadline. */
-  readonly at?: Instant;
-  /** Set for the result of a vote. */
-  readonly certificate?: Certificate;
-  /** Set if the vote is a show of hands. `at` is then the start of the session. */
-  readonly byHands?: true;
-  /** The kind of alarm. `title` is then its place. */
-  readonly alarm?: IncidentKind;
-  /** The path of the page with the details. */
-  readonly path: string;
-}
-
-export interface AddressedNotice {
-  /**
-   * The recipients' ids. If absent, the notice goes to everybody who has an email address and for whom `concerns`
-   * returns true.
-   */
-  readonly persons?: readonly string[];
-  readonly concerns?: (person: string) => boolean;
-  readonly facts: Facts;
-}
-
 /** An optional notice is dropped if it is still undelivered after this long. Binding notices never expire. */
 const OPTIONAL_NOTICE_LIFETIME = { days: 7 };
 
 const MY_PAGE = '/my-page';
-
-type People = Pick<NoticeTables, 'community'>;
-
-const isMember = ({ community }: People, person: string): boolean => community.member.get(person)?.status === 'member';
 
 /**
  * Works out who should get a notice, and the values for its text. Returns undefined if the notice is no longer needed.
@@ -158,16 +128,8 @@ export function addressNotice(owed: PendingNotice, tables: NoticeTables, now: In
       return addressDelegateGone(owed, tables);
     case 'emergency':
     case 'session':
-    case 'session-off': {
-      const { title = '', at = since, until = since } = facts;
-      // Invite everybody who could vote, including members whose suspension is not yet final.
-      return until <= now
-        ? undefined
-        : {
-            facts: { title, at, path: `/sessions/${subject}/agenda` },
-            concerns: (person) => isEligibleForNewRolls(admissionsOf(tables.community, person)),
-          };
-    }
+    case 'session-off':
+      return addressSession(owed, tables, now);
     case 'offer-lapses':
       return addressOffer(subject, tables, now);
     case 'correction':
@@ -176,31 +138,27 @@ export function addressNotice(owed: PendingNotice, tables: NoticeTables, now: In
       return addressAlarm(owed, tables);
     case 'call-for-help':
       return addressCallForHelp(owed, tables, now);
+    case 'incident-closed':
+    case 'gathering-cancelled':
+    case 'call-ended':
+      return addressEnding(owed, tables, now);
     case 'token':
     case 'confirmation':
       return { persons, facts: { title: readCommunity(tables.community)?.name ?? '', path: MY_PAGE, at: since } };
   }
 }
 
-export function addressAlarm({ subject, since, facts = {} }: PendingNotice, { community }: People): AddressedNotice {
-  const { title = '', alarm, by = '', contacts = '', at = since } = facts;
-  return {
-    persons: peopleToAlert({ by, contacts: contacts.split(',').filter(Boolean) }, community),
-    concerns: (person) => isMember({ community }, person),
-    facts: { title, alarm: alarm as IncidentKind, at, path: `/incidents/${subject}` },
-  };
-}
-
-export function addressCallForHelp(
+function addressSession(
   { subject, since, facts = {} }: PendingNotice,
-  tables: People,
+  { community }: NoticeTables,
   now: Instant,
 ): AddressedNotice | undefined {
-  const { title = '', by, until = since } = facts;
+  const { title = '', at = since, until = since } = facts;
   if (until <= now) return undefined;
   return {
-    concerns: (person) => person !== by && isMember(tables, person),
-    facts: { title, at: until, path: `/calls-for-help/${subject}` },
+    facts: { title, at, path: `/sessions/${subject}/agenda` },
+    // Invite everybody who could vote, including members whose suspension is not yet final.
+    concerns: (person) => isEligibleForNewRolls(admissionsOf(community, person)),
   };
 }
 

@@ -3,7 +3,9 @@ import { noticeEvents, postEvents } from './notice.ts';
 import { noticesProcess } from './notices.process.ts';
 import { noticesView } from './notices.view.ts';
 
+export type * from './addressed-notice.ts';
 export * from './addressing.ts';
+export { addressAlarm, addressCallForHelp, addressEnding } from './callouts.ts';
 export * from './letters.ts';
 export * from './mailboxes.ts';
 export * from './notice-mailer.ts';

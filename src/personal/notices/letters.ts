@@ -2,9 +2,9 @@
 import { describeVoteResult } from '#governance';
 import { formatDeadlineInWords, formatTimeInWords } from '#kernel';
 import type { Language } from '#messages';
-import type { Facts } from './addressing.ts';
+import type { Facts } from './addressed-notice.ts';
 import { letterWordsIn } from './letters.words.ts';
-import { isBindingNotice, type NoticeKind } from './notice.ts';
+import { ENDINGS, isBindingNotice, type NoticeKind } from './notice.ts';
 
 type SubjectAndText = readonly [subject: string, text: string];
 
@@ -24,6 +24,7 @@ const NOTICES_WITH_START_TIME: readonly NoticeKind[] = [
   'session-off',
   'token',
   'alarm',
+  ...ENDINGS,
 ];
 
 export interface SiteInfo {
@@ -36,14 +37,15 @@ export interface SiteInfo {
 /** A notice's subject and text, without the links and footer that an email adds. */
 export function composeNoticeText(
   kind: NoticeKind,
-  { title, at, certificate, byHands, alarm }: Facts,
+  { title, at, certificate, byHands, alarm, isFalseAlarm }: Facts,
   language: Language,
   timeZone: string,
   code = '',
 ): SubjectAndText {
   const phrases = letterWordsIn(language);
   const inWords = byHands || NOTICES_WITH_START_TIME.includes(kind) ? formatTimeInWords : formatDeadlineInWords;
-  const [subject, text] = (byHands ? phrases.showOfHands : phrases.of[kind])({
+  const wording = byHands ? phrases.showOfHands : isFalseAlarm ? phrases.falseAlarm : phrases.of[kind];
+  const [subject, text] = wording({
     title: toSubjectLine(title),
     at: at === undefined ? '' : `${inWords(at, timeZone, language)} (${timeZone})`,
     result: certificate === undefined ? '' : describeVoteResult(language, certificate),

@@ -131,6 +131,18 @@ export const letterWordsIn = translatable('letters', {
       'Help needed: {title}',
       'Help is needed until {at}. See what is missing, and say what you can do.',
     ),
+    'incident-closed': pair<{ at: string; alarm: string }>(
+      'All clear: {alarm}',
+      'The incident was closed on {at}. You no longer need to come.',
+    ),
+    'gathering-cancelled': pair<{ title: string }>(
+      'Cancelled: {title}',
+      'The gathering has been cancelled, so help is no longer needed.',
+    ),
+    'call-ended': pair<{ title: string }>(
+      'Help no longer needed: {title}',
+      'The call for help has ended. You no longer need to come or bring anything.',
+    ),
     token: pair<{ at: string }>(
       'A new token for you',
       'On {at} a token was issued that lets its holder act in your name. If you did not ask for it, tell whoever runs the service.',
@@ -140,6 +152,11 @@ export const letterWordsIn = translatable('letters', {
   showOfHands: pair<{ title: string; at: string }>(
     'To be decided at a session: {title}',
     '“{title}” will be decided by a show of hands at the session on {at}. There is no online vote, so come if you want a say.',
+  ),
+  /** Replaces `incident-closed` for a false alarm. */
+  falseAlarm: pair<{ at: string; alarm: string }>(
+    'False alarm: {alarm}',
+    'The incident was closed as a false alarm on {at}. You do not need to come.',
   ),
   alarms: {
     hurt: 'Somebody is hurt',

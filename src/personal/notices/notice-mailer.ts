@@ -3,15 +3,11 @@
 import { hash } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
 import { casesView } from '#history/cases';
-import {
-  readCommunity,
-  communityView,
-  deriveContactCode,
-  CONTACT_KEY,
-  pickNoticeLanguage,
-  type OptionalNotice,
-} from '#community';
+import { readCommunity, communityView, deriveContactCode, CONTACT_KEY, pickNoticeLanguage } from '#community';
 import { materialCustodyView } from '#custody';
+import { callsView } from '#defence/calls-for-help';
+import { gatheringsView } from '#defence/gatherings';
+import { incidentsView } from '#defence/incidents';
 import { delegationsView, disputesView, protocolStatusView, withNamesInTitles } from '#governance';
 import { after, derivedId, instantOf, msOf, SYSTEM_ACTOR, type Clock, type Duration, type Instant } from '#kernel';
 import {
@@ -24,10 +20,12 @@ import {
   type Submission,
   type Views,
 } from '#runtime';
-import { addressNotice, type AddressedNotice, type NoticeTables } from './addressing.ts';
+import type { AddressedNotice } from './addressed-notice.ts';
+import { addressNotice, type NoticeTables } from './addressing.ts';
 import { composeNoticeEmail, type SiteInfo } from './letters.ts';
 import type { HoldPost, RecordNotice } from './notice.commands.ts';
 import {
+  ENDINGS,
   isBindingNotice,
   isRecordedPerPerson,
   isSummons,
@@ -36,6 +34,7 @@ import {
   type PendingNotice,
 } from './notice.ts';
 import { noticesView } from './notices.view.ts';
+import { batchRecipients, countUnreachable, recipientAddressOf } from './recipients.ts';
 import { unsubscribeTokenOf } from './unsubscribing.ts';
 
 export interface NoticeMailerParts {
@@ -53,11 +52,7 @@ export interface NoticeMailerParts {
   readonly replica?: string;
 }
 
-/**
- * Emails are sent `BATCH` at a time. Progress is recorded at least every `MAX_PER_ROUND` emails, which limits how many
- * are sent twice after a crash.
- */
-const BATCH = 50;
+/** Progress is recorded after at most this many emails, which limits how many are sent twice after a crash. */
 const MAX_PER_ROUND = 250;
 /** The longest time to send emails before recording progress. */
 const MAX_ROUND_MS = 30_000;
@@ -79,6 +74,7 @@ const NEVER_OTHERWISE_DISCHARGED: readonly NoticeKind[] = [
   'delegate-gone',
   'session-off',
   'objection',
+  ...ENDINGS,
 ];
 
 interface Tables extends NoticeTables {
@@ -170,15 +166,19 @@ export class NoticeMailer {
     const { views, log } = this.parts;
     const { position } = log.head();
     const at = { asOf: position, waitFor: position };
-    const [community, governance, custody, delegations, disputes, cases, notices] = await Promise.all([
-      views.read(communityView, at),
-      views.read(protocolStatusView, at),
-      views.read(materialCustodyView, at),
-      views.read(delegationsView, at),
-      views.read(disputesView, at),
-      views.read(casesView, at),
-      views.read(noticesView, at),
-    ]);
+    const [community, governance, custody, delegations, disputes, cases, incidents, calls, gatherings, notices] =
+      await Promise.all([
+        views.read(communityView, at),
+        views.read(protocolStatusView, at),
+        views.read(materialCustodyView, at),
+        views.read(delegationsView, at),
+        views.read(disputesView, at),
+        views.read(casesView, at),
+        views.read(incidentsView, at),
+        views.read(callsView, at),
+        views.read(gatheringsView, at),
+        views.read(noticesView, at),
+      ]);
     return {
       community: community.tables,
       // Put people's names into generated proposal titles. That is safe, because emails about proposals go to members.
@@ -190,6 +190,9 @@ export class NoticeMailer {
       delegations: delegations.tables,
       disputes: disputes.tables,
       cases: cases.tables,
+      incidents: incidents.tables,
+      calls: calls.tables,
+      gatherings: gatherings.tables,
       notices: notices.tables,
     };
   }
@@ -248,13 +251,13 @@ export class NoticeMailer {
   private async sendTo(
     person: string,
     owed: PendingNotice,
-    { facts }: AddressedNotice,
+    about: AddressedNotice,
     { notices, community }: Tables,
   ): Promise<SendResult> {
     const { secrets, mail, site } = this.parts;
     const row = notices.contact.get(person);
     const shown = readCommunity(community);
-    const sealed = row && recipientAddressOf(row, owed);
+    const sealed = row && recipientAddressOf(row, owed, about);
     if (!row || !shown || sealed === undefined) return { outcome: 'nowhere' };
     const to = this.decryptAddress(sealed);
     if (to === undefined) return { outcome: 'nowhere' };
@@ -277,7 +280,7 @@ export class NoticeMailer {
           to,
           language,
           ...leaving,
-          ...composeNoticeEmail(owed.kind, facts, language, place, { code, ...leaving }),
+          ...composeNoticeEmail(owed.kind, about.facts, language, place, { code, ...leaving }),
         })),
       };
     } catch (error) {
@@ -329,64 +332,5 @@ export class NoticeMailer {
       commandId: derivedId(replica, String((this.holds += 1))),
     });
     this.heldUntil = msOf(body.until);
-  }
-}
-
-type ContactRow = NonNullable<ReturnType<Tables['notices']['contact']['get']>>;
-
-/**
- * Returns the encrypted address to send a notice to, or undefined if the person should not get it. An optional notice
- * is skipped if the person has turned it off, or confirmed their address only after the notice became due.
- */
-function recipientAddressOf(
-  { state, address, confirmedAt, off, awaiting, awaitingAddress }: ContactRow,
-  { kind, since, facts }: PendingNotice,
-): string | undefined {
-  if (kind === 'confirmation') return awaiting === facts?.['contact'] ? (awaitingAddress ?? undefined) : undefined;
-  if (state !== 'in-use' || address === null || confirmedAt === null) return undefined;
-  if (isBindingNotice(kind)) return address;
-  return confirmedAt <= since && !(off as readonly string[]).includes(kind as OptionalNotice) ? address : undefined;
-}
-
-/** Counts the recipients who have no working address. */
-async function countUnreachable(
-  { concerns = () => true }: AddressedNotice,
-  { community, notices }: Tables,
-): Promise<number> {
-  let [read, number] = [0, 0];
-  for (const { key } of community.member.scan()) {
-    if (++read % 1_000 === 0) await turn();
-    if (concerns(key) && notices.contact.get(key)?.state !== 'in-use') number += 1;
-  }
-  return number;
-}
-
-/**
- * Yields the recipients in batches. Each batch comes with `from`, the pending notice to store if sending has to stop
- * before that batch.
- */
-function* batchRecipients(
-  owed: PendingNotice,
-  { persons: named, concerns = () => true }: AddressedNotice,
-  { notices }: Tables,
-): Generator<{ readonly persons: readonly string[]; readonly from: PendingNotice }> {
-  const persons = owed.persons ?? named;
-  if (persons) {
-    for (let at = 0; at < persons.length; at += BATCH)
-      yield { persons: persons.slice(at, at + BATCH).filter(concerns), from: { ...owed, persons: persons.slice(at) } };
-    return;
-  }
-  for (let { after: cursor } = owed; ;) {
-    const { rows, next } = notices.contact.list({
-      where: { state: 'in-use' },
-      limit: BATCH,
-      ...(cursor === undefined ? {} : { after: cursor }),
-    });
-    yield {
-      persons: rows.map(({ key }) => key).filter(concerns),
-      from: cursor === undefined ? owed : { ...owed, after: cursor },
-    };
-    if (next === undefined) return;
-    cursor = next;
   }
 }

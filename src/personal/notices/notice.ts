@@ -15,8 +15,14 @@ import {
 } from '#kernel';
 import type { HoldPost, RecordNotice, RecordReturn } from './notice.commands.ts';
 
+/** The notices that tell people who were asked to come that they no longer need to. */
+export const ENDINGS = ['incident-closed', 'gathering-cancelled', 'call-ended'] as const;
+export type Ending = (typeof ENDINGS)[number];
+
 /** `confirmation` asks the owner of a new address to confirm it. */
-export type NoticeKind = (typeof BINDING_NOTICES)[number] | OptionalNotice | 'confirmation';
+export type NoticeKind = (typeof BINDING_NOTICES)[number] | OptionalNotice | Ending | 'confirmation';
+
+export const isEnding = (kind: NoticeKind): kind is Ending => ENDINGS.some((ending) => ending === kind);
 
 /** A notice that is waiting to be sent. */
 export interface PendingNotice {

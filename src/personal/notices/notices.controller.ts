@@ -32,6 +32,7 @@ import { LANGUAGES } from '#messages';
 import { provesNoMailbox } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { RecordReturn, ReturnLetter } from './notice.commands.ts';
+import { ENDINGS } from './notice.ts';
 import {
   readOwnNotices,
   listRecordedNotices,
@@ -41,7 +42,7 @@ import {
 } from './notices.queries.ts';
 import { noticesView, SERVICE_STATES } from './notices.view.ts';
 
-const KINDS = [...BINDING_NOTICES, ...OPTIONAL_NOTICES, 'confirmation'];
+const KINDS = [...BINDING_NOTICES, ...OPTIONAL_NOTICES, ...ENDINGS, 'confirmation'];
 
 const service = rowOf(noticesView.tables.service, {
   kind: { enum: KINDS, description: 'The kind of notice.' },

@@ -13,10 +13,11 @@ import type {
   SessionEvent,
   UndertakingsEvent,
 } from '#governance';
+import type { GatheringEvent } from '#defence/gatherings';
 import { INCIDENT_KINDS, type Alarm, type IncidentEvent } from '#defence/incidents';
 import { instantOf, msOf, type Instant } from '#kernel';
 import { process, type NewObligation } from '#runtime';
-import type { NoticeEvent, NoticeKind, PendingNotice } from './notice.ts';
+import type { Ending, NoticeEvent, NoticeKind, PendingNotice } from './notice.ts';
 
 const DAY = 86_400_000;
 
@@ -61,12 +62,18 @@ export function scheduleAlarmNotice(event: Happened & { readonly data: Alarm }):
 export const alarmNoticeKeys = ({ data: { incident } }: { readonly data: { readonly incident: string } }): string[] =>
   INCIDENT_KINDS.map((kind) => noticeKey('alarm', `${incident}.${kind}`));
 
-export function scheduleCallForHelpNotice(
+export const scheduleCallForHelpNotice = (
   event: Happened & Extract<CallEvent, { type: 'CallForHelpOpened' }>,
-): NewObligation {
-  const { call, by, title, until, occasion, subject: cause } = event.data;
-  return scheduleNotice(event, 'call-for-help', call, { facts: { title, by, until, occasion, cause } });
-}
+): NewObligation => {
+  const { call, title, occasion } = event.data;
+  return scheduleNotice(event, 'call-for-help', call, { facts: { title, occasion } });
+};
+
+export const scheduleEnding = (
+  event: Happened & { readonly actor: string },
+  kind: Ending,
+  subject: string,
+): NewObligation => scheduleNotice(event, kind, subject, { facts: { by: event.actor } });
 
 const voteNoticeKeys = ({ data: { proposal } }: { readonly data: { readonly proposal: string } }): string[] => [
   noticeKey('vote-opens', proposal),
@@ -125,6 +132,7 @@ export const noticesProcess = process<
   | ContactEvent
   | CorrectionEvent
   | DisputeEvent
+  | GatheringEvent
   | IncidentEvent
   | LotEvent
   | MarkEvent
@@ -138,7 +146,7 @@ export const noticesProcess = process<
   | UndertakingsEvent
 >()({
   name: 'telling',
-  version: 7,
+  version: 8,
   opens: {
     ContactEntered: (event) =>
       scheduleNotice(event, 'confirmation', event.data.person, {
@@ -276,6 +284,9 @@ export const noticesProcess = process<
     IncidentOpened: scheduleAlarmNotice,
     AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleAlarmNotice(event)),
     CallForHelpOpened: scheduleCallForHelpNotice,
+    IncidentClosed: (event) => scheduleEnding(event, 'incident-closed', event.data.incident),
+    GatheringCancelled: (event) => scheduleEnding(event, 'gathering-cancelled', event.data.gathering),
+    CallForHelpEnded: (event) => scheduleEnding(event, 'call-ended', event.data.call),
     NoticesSent: ({ data: { rest } }) =>
       rest.map(({ notice, due, owed: data }) => ({ key: notice, data, ...(due === undefined ? {} : { due }) })),
   },

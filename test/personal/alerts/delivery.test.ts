@@ -1,10 +1,15 @@
 // Alarms, calls for help and closing votes reach phones and webhooks, also when some are slow, refuse or disappear.
+import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
 import { jwtVerify } from 'jose';
+import { createLogger } from '#engine/http/opening';
+import { SYSTEM_ACTOR } from '#kernel';
+import { Dispatcher } from '#personal/alerts/dispatch';
+import type { Submission } from '#runtime';
 import { browserOf } from '../../support/plain-browser.ts';
 import { until } from '../../support/until.ts';
 import type { Somebody } from '../../support/person.ts';
@@ -16,18 +21,31 @@ let receivers: Receivers;
 let restore: () => void;
 let chat: ReturnType<Receivers['webhook']>;
 let siren: typeof chat;
+let room: typeof chat;
+let log: typeof chat;
 let kims: ReturnType<Receivers['phone']>;
 let zaras: typeof kims;
 let maras: typeof kims;
+
+const warnings: string[] = [];
+const logger = createLogger('warn', { write: (line) => void warnings.push(line) });
 
 beforeAll(async () => {
   receivers = await openReceivers();
   // Whatever name an endpoint has, its connection leads to the receivers here, and nothing is looked up.
   restore = insteadOfConnecting(() => connect(receivers.port, '127.0.0.1'));
   [chat, siren] = [receivers.webhook('chat'), receivers.webhook('siren', '&only=alarm')];
+  room = receivers.webhook('room', '&format=chat&only=call-for-help');
+  log = receivers.webhook('log', '&endings=yes&only=call-for-help');
   [kims, zaras, maras] = [receivers.phone('kim'), receivers.phone('zara'), receivers.phone('mara')];
   town = await openTownWithYard({
-    argv: ['--webhooks', `${chat.option} ${siren.option}`, '--public-url', 'https://commons.example'],
+    logger,
+    argv: [
+      '--webhooks',
+      [chat, siren, room, log].map(({ option }) => option).join(' '),
+      '--public-url',
+      'https://commons.example',
+    ],
   });
   await town.does(town.kim, 'POST /my-page/push', kims.subscription);
   await town.does(town.zara, 'POST /my-page/push', { ...zaras.subscription, language: 'de' });
@@ -54,7 +72,7 @@ async function alarmAt(name: string, contacts: readonly Somebody[] = [town.kim, 
   return raise(site);
 }
 
-const callForIce = (subject: string) =>
+const callForIce = (subject: string, more: object = {}) =>
   town.makes(town.kim, 'POST /calls-for-help', {
     occasion: 'incident',
     subject,
@@ -62,10 +80,24 @@ const callForIce = (subject: string) =>
     where: 'Vat',
     until: town.in({ hours: 3 }),
     needs: [{ kind: 'things', what: 'Ice', amount: 40 }],
+    ...more,
   });
 
 const missed = async (subject: string) =>
   (await town.reads<{ rows: object[] }>(town.mara, `/alerts?subject=${subject}`)).rows;
+
+const titlesOn = (phone: typeof kims) => phone.shown().map(({ title }) => String(title));
+
+/** Lets everything be sent, and forgets it. */
+async function later(): Promise<void> {
+  await passes({ minutes: 1 });
+  receivers.forget();
+}
+
+async function does(...request: Parameters<TownWithYard['does']>): Promise<void> {
+  await town.does(...request);
+  await passes({});
+}
 
 describe('an alarm', () => {
   test('reaches the phones of keepers and stewards, each in its language, and every webhook', async () => {
@@ -165,7 +197,8 @@ describe('a receiver', () => {
     await passes({});
     await town.does(town.kim, `POST /incidents/${incident}/false-alarm`, { reason: 'Steam' });
     await passes({ minutes: 10 });
-    expect([siren.ids().length, maras.shown().length]).toEqual([1, 1]);
+    expect(siren.ids()).toHaveLength(1);
+    expect(titlesOn(maras).filter((title) => title.startsWith('Help needed'))).toHaveLength(1);
   });
 
   test('that refuses or redirects a push message gets no second one, and the redirect is not followed', async () => {
@@ -196,6 +229,110 @@ test('a call for help reaches every member but the caller, and the chat but not 
   expect(chat.verified()).toMatchObject([{ type: 'call_for_help.opened', data: { title: 'Bring ice', urgent: true } }]);
 });
 
+test('a chat gets a message in which nothing that members typed can ping the room or disguise a link', async () => {
+  const title = '<!channel> @everyone & [ice](https://a.example)';
+  const call = await callForIce(await alarmAt('Churn'), { title });
+  await passes({});
+  const messageOf = (typed: string) => expect.stringContaining(`Help needed: ${typed}\nHelp is needed until `);
+  expect(room.bodies()).toEqual([
+    {
+      text: messageOf('&lt;!channel&gt; @\u200beveryone &amp; [ice]\u200b(https://a.example)'),
+      content: messageOf(String.raw`\<!channel\> @everyone & \[ice\](https://a.example)`),
+      allowed_mentions: { parse: [] },
+      plain: messageOf(title),
+    },
+  ]);
+  expect(room.bodies()[0]?.['text']).toMatch(new RegExp(`\nhttps://commons.example/calls-for-help/${call}$`));
+});
+
+describe('an ending', () => {
+  test('reaches those who were alerted, but not whoever ended it, and rings no siren', async () => {
+    const incident = await alarmAt('Attic');
+    await later();
+    await does(town.zara, `POST /incidents/${incident}/false-alarm`, { reason: 'Steam' });
+    const path = `/incidents/${incident}`;
+    expect(kims.shown()).toMatchObject([
+      { title: 'False alarm: Too hot – Attic', path, replaces: [path], isUrgent: false },
+    ]);
+    expect([zaras.shown(), maras.shown(), siren.ids(), chat.ids(), log.ids()].flat()).toEqual([]);
+  });
+
+  test('of an incident tells everybody who was called to help with it, in one message', async () => {
+    const incident = await alarmAt('Mill');
+    const call = await callForIce(incident);
+    await later();
+    await does(town.kim, `POST /incidents/${incident}/closure`, { cause: 'A stuck fan' });
+    expect(maras.shown()).toMatchObject([{ title: 'All clear: Too hot – Mill' }]);
+    expect(zaras.shown()).toMatchObject([{ replaces: [`/incidents/${incident}`, `/calls-for-help/${call}`] }]);
+    const data = { id: incident, kind: 'heat', location: 'Mill', falseAlarm: false, urgent: false };
+    expect(log.verified()).toMatchObject([{ type: 'incident.closed', data }]);
+    expect(room.ids()).toEqual([]);
+  });
+
+  test('of a call for help is sent once, and not after the call has run out', async () => {
+    const incident = await alarmAt('Barn');
+    const call = await callForIce(incident);
+    await callForIce(incident, { title: 'Bring sand', until: town.in({ minutes: 30 }) });
+    await later();
+    await does(town.kim, `POST /calls-for-help/${call}/end`);
+    await passes({ hours: 1 });
+    await does(town.kim, `POST /incidents/${incident}/closure`, { cause: 'A stuck fan' });
+    expect(titlesOn(maras)).toEqual(['Help no longer needed: Bring ice']);
+    expect(log.verified()).toMatchObject([{ type: 'call_for_help.ended', data: { id: call, title: 'Bring ice' } }]);
+  });
+
+  test('of a gathering reaches those who were called to help with it, and stops the retries of that call', async () => {
+    const plan = { title: 'Repair day', where: 'Hall', startsAt: town.in({ days: 1 }), endsAt: town.in({ days: 2 }) };
+    const gathering = await town.makes(town.kim, 'POST /gatherings', plan);
+    receivers.manners.set('mara', 503);
+    await callForIce(gathering, { occasion: 'gathering' });
+    await later();
+    await does(town.kim, `POST /gatherings/${gathering}/cancellation`, { reason: 'Snow' });
+    await passes({ minutes: 10 });
+    expect(maras.shown()).toMatchObject([{ title: 'Cancelled: Repair day', path: `/gatherings/${gathering}` }]);
+    expect(log.verified()).toMatchObject([{ type: 'gathering.cancelled', data: { id: gathering } }]);
+  });
+
+  test('that does not get through is listed apart from its alarm', async () => {
+    const incident = await alarmAt('Pit', [town.kim, town.lee]);
+    await later();
+    receivers.manners.set('kim', 403);
+    await does(town.zara, `POST /incidents/${incident}/false-alarm`, { reason: 'Steam' });
+    const { text } = await (await browserOf(town.service, town.mara.id)).open(`/alerts?subject=${incident}`);
+    expect(text).toMatch(/End of an incident: Pit A member’s device The receiver refused.* Alarm: Pit Lee/);
+  });
+
+  test('from long ago, which an upgrade finds in the log, is finished without being sent', async () => {
+    const subject = await alarmAt('Well');
+    await callForIce(subject);
+    await does(town.zara, `POST /incidents/${subject}/false-alarm`, { reason: 'Steam' });
+    const owed = { kind: 'incident-closed', subject, since: town.in({}), alert: 'old', notice: 'old', round: 1 };
+    await passes({ days: 2 });
+    receivers.forget();
+    const { stores, executor } = town.service.service;
+    const written: object[] = [];
+    const parts = {
+      ...stores,
+      site: { url: 'https://commons.example' },
+      executor: {
+        commandNamed: (_: string, body: object) => body,
+        execute: ({ command }: Submission) => Promise.resolve({ position: written.push(command) }),
+      } as typeof executor,
+    };
+    const submission = { command: { notice: 'old', owed }, commandId: randomUUID(), actor: SYSTEM_ACTOR };
+    const dispatcher = new Dispatcher({
+      ...parts,
+      webhooks: [],
+      run: 'upgraded',
+      failed: (error) => written.push({ error }),
+    });
+    await dispatcher.execute(submission);
+    await dispatcher.stop();
+    expect(written).toMatchObject([{ owed }, { deliveries: [], isLast: true }]);
+    expect(kims.shown()).toEqual([]);
+  });
+});
+
 test('a closing vote alerts people who have not voted, and the delivery list does not name them', async () => {
   const proposal = await town.proposal('lamps', []);
   await passes({ days: 3 });
@@ -210,16 +347,24 @@ test('a closing vote alerts people who have not voted, and the delivery list doe
   expect(await missed(proposal)).toMatchObject([{ kind: 'vote-closes', person: null, cause: 'Refused' }]);
 });
 
-test('an alarm is also sent as a letter', async () => {
+test('an alarm and its end are also sent as letters, unless alarms are switched off', async () => {
   const directory = join(town.service.data, 'mail');
   const letters = () => readdirSync(directory).map((file) => readFileSync(join(directory, file), 'utf8'));
   await town.does(town.lee, 'PUT /my-page/contact', { address: 'lee@quay.example' });
   await passes({});
   const code = /^Subject: .*: ([0-9a-f]{12})\r?$/m.exec(letters().join('\n'))?.[1];
   await town.does(town.lee, 'POST /my-page/contact/confirmation', { code });
-  await alarmAt('Store', [town.lee]);
-  await passes({});
-  expect(letters().filter((letter) => /^Message-ID: <alarm-/m.test(letter))).toHaveLength(1);
+  for (const [place, off] of [
+    ['Store', ['call-for-help']],
+    ['Stable', ['alarm']],
+  ] as const) {
+    await town.does(town.lee, 'PUT /my-page/notices', { off });
+    const incident = await alarmAt(place, [town.lee]);
+    await later();
+    await does(town.kim, `POST /incidents/${incident}/false-alarm`, { reason: 'Steam' });
+  }
+  const kinds = letters().map((letter) => /^Message-ID:\s+<([a-z-]+)-[0-9a-f]{12}\./m.exec(letter)?.[1] ?? '');
+  expect(kinds.toSorted()).toEqual(['alarm', 'confirmation', 'incident-closed']);
 });
 
 describe('on My page', () => {
@@ -227,7 +372,12 @@ describe('on My page', () => {
     const browser = await browserOf(town.service, town.lee.id);
     const signIn = /name="signIn" value="([^"]+)"/.exec((await browser.open('/my-page')).html)?.[1] ?? '';
     const phone = receivers.phone(name);
-    return { browser, phone, sent: await browser.send('/my-page/push', { ...phone.subscription, signIn, ...more }) };
+    return {
+      browser,
+      phone,
+      signIn,
+      sent: await browser.send('/my-page/push', { ...phone.subscription, signIn, ...more }),
+    };
   }
 
   test('alerts are switched on and off for each device, and signing out switches them off', async () => {

@@ -68,6 +68,7 @@ export async function openReceivers() {
         /** @throws if a signature is wrong */
         verified: () =>
           at(name).map(({ body, headers }) => new Webhook(secret).verify(body, headers as Record<string, string>)),
+        bodies: () => at(name).map(({ body }) => JSON.parse(body.toString()) as Record<string, unknown>),
         ids: () => at(name).map(({ headers }) => headers['webhook-id']),
       };
     },

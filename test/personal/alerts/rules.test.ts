@@ -116,21 +116,39 @@ describe('the operator’s webhooks', () => {
   const secret = `whsec_${'ab+/'.repeat(8)}`;
   const read = (text: string) => readConfig([], { BIOLITHIC_WEBHOOKS: text }).webhooks;
 
-  test('each have a secret, and get every kind of alert unless told otherwise', () => {
+  const plain = { takesEndings: false, isChat: false };
+
+  test('each have a secret, and get every alert but endings unless told otherwise', () => {
     expect(read(`https://chat.example/a?b=c#secret=${secret}\n http://siren.lan/#only=alarm&secret=${secret}`)).toEqual(
       [
-        { number: 1, url: 'https://chat.example/a?b=c', secret, kinds: ['alarm', 'call-for-help', 'vote-closes'] },
-        { number: 2, url: 'http://siren.lan/', secret, kinds: ['alarm'] },
+        {
+          number: 1,
+          url: 'https://chat.example/a?b=c',
+          secret,
+          topics: ['alarm', 'call-for-help', 'vote-closes'],
+          ...plain,
+        },
+        { number: 2, url: 'http://siren.lan/', secret, topics: ['alarm'], ...plain },
       ],
     );
   });
 
+  test('need no secret if they are chats', () => {
+    const url = 'https://ntfy.example/yard?tpl=yes&m={{.plain}}';
+    expect(read(`${url}#format=chat&endings=yes`)).toMatchObject([{ url, isChat: true, takesEndings: true }]);
+  });
+
   test.each([
+    ['https://chat.example/hidden#format=slack', 'takes format=chat, or no format='],
+    [`https://chat.example/hidden#secret=${secret}&endings=no`, 'takes endings=yes, or no endings='],
     ['chat.example/hidden', 'must be an http or https URL'],
     ['https://chat.example/hidden', 'needs #secret='],
     ['https://chat.example/hidden#secret=whsec_c2hvcnQ=', 'at least 24 bytes'],
     [`https://chat.example/hidden#secret=${secret}&only=alarms`, 'takes only= with some of alarm,'],
-    [`https://chat.example/hidden#secret=${secret}&for=alarm`, 'takes only secret= and only='],
+    [
+      `https://chat.example/hidden#secret=${secret}&for=alarm`,
+      'takes only secret=, only=, endings=yes and format=chat',
+    ],
     [`https://chat.example/hidden#secret=${secret} `.repeat(2), 'the same URL twice'],
   ])('stop the service from starting if invalid, without quoting the setting: %s', (text, reason) => {
     expect(() => read(text)).toThrow(reason);

@@ -19,6 +19,7 @@ import { materialCustodyView } from '#custody';
 import { disputesView, protocolStatusView, type Certificate, type ProposalEvent } from '#governance';
 import {
   addressNotice,
+  ENDINGS,
   verifyUnsubscribeToken,
   letterIdOf,
   parseLetterId,
@@ -415,7 +416,7 @@ describe('a letter', () => {
     expect(['en-GB', 'de-AT', 'fi'].map(noticeLocaleOf)).toEqual(['en-GB', 'de-AT', 'en']);
   });
 
-  test.each([...BINDING_NOTICES, ...OPTIONAL_NOTICES, 'confirmation'] as const)(
+  test.each([...BINDING_NOTICES, ...OPTIONAL_NOTICES, ...ENDINGS, 'confirmation'] as const)(
     'of %s has a one-line subject and a link, and says why it was sent',
     (kind) => {
       for (const language of LANGUAGES) {
@@ -430,8 +431,9 @@ describe('a letter', () => {
         expect(text).not.toMatch(/undefined|null/);
         expect(text).toMatch(kind === 'confirmation' ? /0123456789ab/ : /https:\/\/commons\.example\/proposals\/p\n/);
         expect(text.split('\n-- \n')[1]?.length).toBeGreaterThan(30);
-        expect(text.includes('/unsubscriptions/r')).toBe((OPTIONAL_NOTICES as readonly string[]).includes(kind));
-        expect(text.includes('/my-page/notices')).toBe((OPTIONAL_NOTICES as readonly string[]).includes(kind));
+        const isOptional = [...OPTIONAL_NOTICES, ...ENDINGS].some((one) => one === kind);
+        expect(text.includes('/unsubscriptions/r')).toBe(isOptional);
+        expect(text.includes('/my-page/notices')).toBe(isOptional);
       }
     },
   );
@@ -487,6 +489,16 @@ describe('when nobody has an address', () => {
 
   test('the notice of a cancelled session is dropped once it is of no use', async () => {
     expect(await posted('session-off', 3)).toMatchObject([{ notice: 'n', sent: 0, rest: [] }]);
+  });
+
+  test('an ending is dropped after a day, so that an upgrade sends none for the past', async () => {
+    const data = { incident: 's', kind: 'leak', by: ZARA, contacts: [NOOR] };
+    const past = [
+      { type: 'IncidentOpened', data },
+      { type: 'IncidentClosed', data: { ...data, outcome: 'closed', cause: 'Rain' } },
+    ];
+    expect(await posted('incident-closed', 0, ...past)).toEqual([]);
+    expect(await posted('incident-closed', 2, ...past)).toMatchObject([{ notice: 'n', sent: 0, rest: [] }]);
   });
 
   test('a call to an emergency session records how many it did not reach, and a call to an ordinary session waits', async () => {

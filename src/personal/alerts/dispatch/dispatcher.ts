@@ -2,16 +2,30 @@
 // a round, and then sends in the background. So a slow receiver delays neither the other receivers nor the next alarm.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readCommunity, communityView, pickNoticeLanguage } from '#community';
+import { callsView } from '#defence/calls-for-help';
+import { gatheringsView } from '#defence/gatherings';
+import { incidentsView } from '#defence/incidents';
 import { protocolStatusView } from '#governance';
 import { derivedId, instantOf, Rejection, SYSTEM_ACTOR, type Clock } from '#kernel';
 import {
   noticesView,
   addressAlarm,
   addressCallForHelp,
+  addressEnding,
   addressVote,
+  isEnding,
   type AddressedNotice,
 } from '../../notices/index.ts';
-import { runInSteps, type CommandExecutor, type Secrets, type Submission, type Views } from '#runtime';
+import {
+  runInSteps,
+  type CommandExecutor,
+  type ReaderOf,
+  type Secrets,
+  type Submission,
+  type Tables,
+  type View,
+  type Views,
+} from '#runtime';
 import type { RecordDeliveries, TakeAlertRound } from '../alert.commands.ts';
 import { roundDurationMs, alertExpiryOf, type AlertOwed, type Delivery, type Outcome } from '../alert.ts';
 import { alertsView } from '../alerts.view.ts';
@@ -47,6 +61,14 @@ interface PendingSend {
   readonly send: () => Promise<Outcome>;
 }
 
+interface Round {
+  /** What the list of undelivered alerts calls the alert. */
+  readonly title: string;
+  readonly errands: readonly PendingSend[];
+}
+
+type ReadView = <T extends Tables>(view: View<T>) => Promise<ReaderOf<T>>;
+
 const toDelivery = (to: Receiver, outcome: Outcome): Delivery => ({
   receiver: to.receiver,
   ...('webhook' in to ? { webhook: to.webhook.number } : { person: to.person }),
@@ -74,13 +96,14 @@ export class Dispatcher {
    */
   async execute({ command, commandId }: Submission): Promise<{ readonly position: number }> {
     const { owed } = command as TakeAlertRound;
-    const errands = await this.prepareSends(owed);
-    if (owed.round === 1 && errands.length === 0) return { position: 0 };
+    const round = await this.prepareRound(owed);
+    // No later event makes an ending obsolete, so a stale one is finished with an empty round.
+    if (owed.round === 1 && round.errands.length === 0 && !this.isStaleEnding(owed)) return { position: 0 };
     // Derive a command id that is unique to this process. The obligation's id is the same on every replica, so each
     // would take another's claim for its own retry, and all would send.
     const id = derivedId(commandId, this.parts.run);
     const taken = await this.runCommand('TakeAlertRound', { owed }, id);
-    const sending = this.sendAll(owed, errands, id)
+    const sending = this.sendAll(owed, round, id)
       .catch(this.parts.failed)
       .finally(() => this.rounds.delete(sending));
     this.rounds.add(sending);
@@ -98,33 +121,47 @@ export class Dispatcher {
     await this.push.close();
   }
 
-  private async prepareSends(owed: AlertOwed): Promise<readonly PendingSend[]> {
+  /** @returns undefined if the alert is no longer needed */
+  private async address(owed: AlertOwed, read: ReadView): Promise<AddressedNotice | undefined> {
+    const now = instantOf(this.parts.clock.now());
+    const community = await read(communityView);
+    if (owed.kind === 'vote-closes')
+      return addressVote(owed, { community, governance: await read(protocolStatusView) }, now);
+    const [incidents, calls, gatherings] = await Promise.all([
+      read(incidentsView),
+      read(callsView),
+      read(gatheringsView),
+    ]);
+    const tables = { community, incidents, calls, gatherings };
+    if (owed.kind === 'alarm') return addressAlarm(owed, tables);
+    if (owed.kind === 'call-for-help') return addressCallForHelp(owed, tables, now);
+    return this.isStaleEnding(owed) ? undefined : addressEnding(owed, tables, now);
+  }
+
+  private isStaleEnding(owed: AlertOwed): boolean {
+    return isEnding(owed.kind) && this.parts.clock.now() >= alertExpiryOf(owed);
+  }
+
+  private async prepareRound(owed: AlertOwed): Promise<Round> {
     const { views, log, clock, site, webhooks } = this.parts;
     const { position } = log.head();
-    const at = { asOf: position, waitFor: position };
-    const [{ tables: community }, { tables: alerts }, { tables: notices }] = await Promise.all([
-      views.read(communityView, at),
-      views.read(alertsView, at),
-      views.read(noticesView, at),
+    const read: ReadView = async (view) => (await views.read(view, { asOf: position, waitFor: position })).tables;
+    const [about, community, alerts, notices] = await Promise.all([
+      this.address(owed, read),
+      read(communityView),
+      read(alertsView),
+      read(noticesView),
     ]);
-    const now = instantOf(clock.now());
-    let about: AddressedNotice | undefined;
-    if (owed.kind === 'alarm') about = addressAlarm(owed, { community });
-    else if (owed.kind === 'call-for-help') about = addressCallForHelp(owed, { community }, now);
-    else about = addressVote(owed, { community, governance: (await views.read(protocolStatusView, at)).tables }, now);
     const here = readCommunity(community);
-    // A call for help also ends when its incident is closed.
-    const isOver = [owed.subject, owed.facts?.['cause']].some((id) => id !== undefined && alerts.ended.get(id));
-    if (!about || !here || isOver) return [];
+    if (!about || !here) return { title: '', errands: [] };
 
-    const { facts } = about;
     const place = { timeZone: here.timeZone, url: site.url };
     const sendToReceiver = async (to: Receiver): Promise<Outcome> => {
       if ('webhook' in to)
         return sendWebhook(
           to.webhook,
           owed.alert,
-          buildWebhookPayload(owed, facts, pickNoticeLanguage(here.language), place),
+          buildWebhookPayload(to.webhook, owed, about, pickNoticeLanguage(here.language), place),
         );
       if (!to.device) return { cause: 'NoDevice' };
       const { device, person } = to;
@@ -135,17 +172,18 @@ export class Dispatcher {
       if (!endpoint || !p256dh || !auth) return { cause: 'Gone' };
       const chosen = notices.contact.get(person)?.language ?? null;
       const language = pickNoticeLanguage(chosen, device.language ?? null, here.language);
-      return this.push.send({ endpoint, p256dh, auth }, buildPushMessage(owed, facts, language, place, clock.now()));
+      return this.push.send({ endpoint, p256dh, auth }, buildPushMessage(owed, about, language, place, clock.now()));
     };
     const receivers = await runInSteps(findWaitingReceivers(owed, about, alerts, webhooks));
-    return receivers.map((to) => ({ to, send: () => sendToReceiver(to) }));
+    const title = owed.kind === 'vote-closes' ? '' : about.facts.title;
+    return { title, errands: receivers.map((to) => ({ to, send: () => sendToReceiver(to) })) };
   }
 
   /**
    * Sends to all receivers in batches. Results are recorded as they arrive, so that a page can show them while a slow
    * receiver is still pending.
    */
-  private async sendAll(owed: AlertOwed, errands: readonly PendingSend[], id: string): Promise<void> {
+  private async sendAll(owed: AlertOwed, { title, errands }: Round, id: string): Promise<void> {
     const { clock } = this.parts;
     const lastStart = clock.monotonic() + roundDurationMs(owed.round) - MARGIN;
     const answers: Delivery[] = [];
@@ -166,7 +204,7 @@ export class Dispatcher {
     do {
       if (mayStartMoreSends()) errands.slice(begun, begun + BATCH).forEach(startSend);
       await (mayStartMoreSends() ? sleep(PACE) : Promise.race([sleep(PACE), Promise.all(underWay)]));
-      const body: RecordDeliveries = { owed, deliveries: answers.splice(0), isLast: settled === errands.length };
+      const body: RecordDeliveries = { owed, title, deliveries: answers.splice(0), isLast: settled === errands.length };
       if (body.deliveries.length > 0 || body.isLast)
         await this.runCommand('RecordDeliveries', body, derivedId(id, String((records += 1))));
       if (body.isLast) return;

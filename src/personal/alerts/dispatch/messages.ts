@@ -2,8 +2,10 @@
 // because other people can read lock screens and chat rooms.
 import { defined, msOf } from '#kernel';
 import type { Language } from '#messages';
-import { composeNoticeText, type Facts, type SiteInfo } from '../../notices/index.ts';
-import { alertExpiryOf, type AlertOwed } from '../alert.ts';
+import { composeNoticeText, isEnding, type AddressedNotice, type Facts, type SiteInfo } from '../../notices/index.ts';
+import { alertExpiryOf, type AlertKind, type AlertOwed } from '../alert.ts';
+import type { WebhookTarget } from '../webhook-option/index.ts';
+import { buildChatMessage } from './chat.ts';
 import type { PushMessage } from './web-push.ts';
 
 const isUrgent = ({ kind, facts }: AlertOwed): boolean => kind === 'alarm' || facts?.['occasion'] === 'incident';
@@ -12,45 +14,65 @@ const DAY = 86_400_000;
 
 /**
  * The time, in ms, until which the push service should keep a message for an offline phone. Calls for help and vote
- * reminders are kept until their deadline, but for a day at most.
+ * reminders are kept until their deadline, but for a day at most. Endings are kept for a day, to outlast what they end.
  */
-const pushExpiryOf = (owed: AlertOwed, { at }: Facts, now: number): number =>
-  owed.kind === 'alarm' || at === undefined ? alertExpiryOf(owed) : Math.min(msOf(at), now + DAY);
+function pushExpiryOf(owed: AlertOwed, { at }: Facts, now: number): number {
+  if (isEnding(owed.kind)) return now + DAY;
+  return owed.kind === 'alarm' || at === undefined ? alertExpiryOf(owed) : Math.min(msOf(at), now + DAY);
+}
 
 export function buildPushMessage(
   owed: AlertOwed,
-  facts: Facts,
+  { facts, ends }: AddressedNotice,
   language: Language,
   { timeZone }: SiteInfo,
   now: number,
 ): PushMessage {
   const [title, body] = composeNoticeText(owed.kind, facts, language, timeZone);
+  const replaces = ends?.map(({ path }) => path);
   return {
-    payload: { title, body, language, path: facts.path, tag: owed.alert, isUrgent: isUrgent(owed) },
-    isUrgent: isUrgent(owed),
+    payload: { title, body, language, path: facts.path, tag: owed.alert, isUrgent: isUrgent(owed), replaces },
+    // An ending must wake a sleeping phone too, although it need not stay on the screen.
+    isUrgent: isUrgent(owed) || isEnding(owed.kind),
     seconds: Math.max(0, Math.ceil((pushExpiryOf(owed, facts, now) - now) / 1000)),
   };
 }
 
-export function buildWebhookPayload(owed: AlertOwed, facts: Facts, language: Language, place: SiteInfo): object {
+const WEBHOOK_TYPES: Readonly<Record<AlertKind, string>> = {
+  alarm: 'alarm.raised',
+  'call-for-help': 'call_for_help.opened',
+  'vote-closes': 'vote.closing',
+  'incident-closed': 'incident.closed',
+  'gathering-cancelled': 'gathering.cancelled',
+  'call-ended': 'call_for_help.ended',
+};
+
+function webhookDetailsOf(kind: AlertKind, { title, at, alarm, isFalseAlarm }: Facts): object {
+  const incident = defined({ kind: alarm, location: title || undefined });
+  if (kind === 'alarm') return { ...incident, raisedAt: at };
+  if (kind === 'incident-closed') return { ...incident, falseAlarm: isFalseAlarm === true };
+  return isEnding(kind) ? { title } : { title, until: at };
+}
+
+export function buildWebhookPayload(
+  { isChat }: WebhookTarget,
+  owed: AlertOwed,
+  { facts }: AddressedNotice,
+  language: Language,
+  place: SiteInfo,
+): object {
   const { kind, subject, since } = owed;
   // For a vote reminder, use the text that announces the vote. The reminder's own text, "You have not voted yet", would
   // be wrong in a shared chat room.
-  const [title, body] = composeNoticeText(
-    kind === 'vote-closes' ? 'vote-opens' : kind,
-    facts,
-    language,
-    place.timeZone,
+  const text = composeNoticeText(kind === 'vote-closes' ? 'vote-opens' : kind, facts, language, place.timeZone).join(
+    '\n',
   );
   const url = place.url + facts.path;
-  const details =
-    kind === 'alarm'
-      ? defined({ kind: facts.alarm, location: facts.title || undefined, raisedAt: facts.at })
-      : { title: facts.title, until: facts.at };
+  if (isChat) return buildChatMessage(text, url);
   return {
-    type: { alarm: 'alarm.raised', 'call-for-help': 'call_for_help.opened', 'vote-closes': 'vote.closing' }[kind],
+    type: WEBHOOK_TYPES[kind],
     timestamp: since,
-    text: `${title}\n${body}\n${url}`,
-    data: { id: subject, url, urgent: isUrgent(owed), ...details },
+    text: `${text}\n${url}`,
+    data: { id: subject, url, urgent: isUrgent(owed), ...webhookDetailsOf(kind, facts) },
   };
 }

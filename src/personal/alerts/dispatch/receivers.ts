@@ -23,7 +23,7 @@ const STEP = 200;
 /** Lists webhooks first, then people. Run this generator with `runInSteps`. */
 export function* findWaitingReceivers(
   { alert, kind, since, round }: AlertOwed,
-  { persons, concerns = () => true }: AddressedNotice,
+  { persons, concerns = () => true, ends }: AddressedNotice,
   tables: AlertTables,
   webhooks: readonly WebhookTarget[],
 ): Generator<undefined, readonly Receiver[]> {
@@ -35,9 +35,11 @@ export function* findWaitingReceivers(
     const before = tables.delivery.get(`${alert}/${receiver}`);
     if (!before || before.cause === 'Unavailable') waiting.push({ receiver, wasTried: before !== undefined, ...to });
   };
+  const isWantedBy = ({ topics, takesEndings }: WebhookTarget): boolean =>
+    topics.some((topic) => (ends ? takesEndings && ends.some((ended) => ended.kind === topic) : topic === kind));
   for (const webhook of webhooks)
-    if (webhook.kinds.includes(kind))
-      addIfWaiting(hash('sha256', `${webhook.secret} ${webhook.url}`).slice(0, 16), { webhook });
+    if (isWantedBy(webhook))
+      addIfWaiting(hash('sha256', `${webhook.secret ?? ''} ${webhook.url}`).slice(0, 16), { webhook });
   let read = 0;
   for (const { key: person } of persons?.map((key) => ({ key })) ?? tables.subscriber.scan()) {
     if (++read % STEP === 0) yield;

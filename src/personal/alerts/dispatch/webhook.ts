@@ -5,8 +5,8 @@ import { isSuccess, sendHttpPost } from './http-post.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 
 /**
- * Posts one signed webhook. Every failure is reported as retryable, except HTTP 410, which means that the receiver
- * wants no more.
+ * Posts one webhook, signed if it has a secret. Every failure is reported as retryable, except HTTP 410, which
+ * means that the receiver wants no more.
  */
 export async function sendWebhook({ url, secret }: WebhookTarget, id: string, payload: object): Promise<Outcome> {
   const { Webhook } = await import('standardwebhooks');
@@ -17,7 +17,7 @@ export async function sendWebhook({ url, secret }: WebhookTarget, id: string, pa
     'content-type': 'application/json',
     'webhook-id': id,
     'webhook-timestamp': String(Math.floor(now / 1000)),
-    'webhook-signature': new Webhook(secret).sign(id, new Date(now), body),
+    ...(secret !== undefined && { 'webhook-signature': new Webhook(secret).sign(id, new Date(now), body) }),
   };
   const status = await sendHttpPost({ url, headers, body: Buffer.from(body) });
   if (typeof status !== 'number') return { cause: 'Unavailable' };

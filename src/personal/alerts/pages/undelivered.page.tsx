@@ -1,11 +1,18 @@
-// The page of undelivered alerts, grouped by incident, call for help or vote.
+// The page of undelivered alerts, grouped by what they were about.
 import type { Undelivered } from '../index.ts';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 
-const PATHS = { alarm: '/incidents', 'call-for-help': '/calls-for-help', 'vote-closes': '/proposals' };
+const PATHS = {
+  alarm: '/incidents',
+  'call-for-help': '/calls-for-help',
+  'vote-closes': '/proposals',
+  'incident-closed': '/incidents',
+  'gathering-cancelled': '/gatherings',
+  'call-ended': '/calls-for-help',
+};
 
 function UndeliveredRow({ visit, row }: { readonly visit: Visit; readonly row: Undelivered }) {
   const { undelivered: words } = visit.words.alerts;
@@ -45,8 +52,8 @@ export function UndeliveredAlertsPage({
         <b>{words.title}</b>
       </h1>
       <p class="big">{rows.length === 0 ? words.none : words.how}</p>
-      {[...Map.groupBy(rows, (row) => row.subject)].map(([id, missed]) => {
-        const { kind, title } = missed[0] as Undelivered;
+      {[...Map.groupBy(rows, (row) => `${row.kind} ${row.subject}`).values()].map((missed) => {
+        const { kind, subject: id, title } = missed[0] as Undelivered;
         return (
           <section>
             <h2>

@@ -1,20 +1,27 @@
 // Reads the operator's list of webhooks. The command line loads this file, so it imports nothing.
 
-export const ALERT_KINDS = ['alarm', 'call-for-help', 'vote-closes'] as const;
-export type AlertKind = (typeof ALERT_KINDS)[number];
+/** The alerts that `only=` chooses among. */
+export const TOPICS = ['alarm', 'call-for-help', 'vote-closes'] as const;
+type Topic = (typeof TOPICS)[number];
 
 export interface WebhookTarget {
   /** Position in the list, from 1. Pages and logs show this number, because the URL may be secret. */
   readonly number: number;
   readonly url: string;
-  readonly secret: string;
-  readonly kinds: readonly AlertKind[];
+  /** Only a chat may go without one, because chats check no signatures. */
+  readonly secret: string | undefined;
+  readonly topics: readonly Topic[];
+  /** Off by default, because a siren rings at every request. */
+  readonly takesEndings: boolean;
+  readonly isChat: boolean;
 }
+
+const SETTINGS = ['secret', 'only', 'endings', 'format'];
 
 /** Standard Webhooks asks for at least 24 bytes. */
 const SECRET = /^whsec_(?:[A-Za-z0-9+/]{4}){8,}(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 
-const isKind = (text: string): text is AlertKind => (ALERT_KINDS as readonly string[]).includes(text);
+const isTopic = (text: string): text is Topic => TOPICS.some((topic) => topic === text);
 
 function parseWebhook(text: string, number: number): WebhookTarget {
   const wrong = (problem: string) => new Error(`webhook ${number} ${problem}`);
@@ -22,15 +29,23 @@ function parseWebhook(text: string, number: number): WebhookTarget {
   if (!url || !/^https?:$/.test(url.protocol)) throw wrong('must be an http or https URL');
   // In base64, a plus sign is not a space.
   const settings = new URLSearchParams(url.hash.slice(1).replaceAll('+', '%2B'));
-  if ([...settings.keys()].some((name) => name !== 'secret' && name !== 'only'))
-    throw wrong('takes only secret= and only= after the #');
-  const secret = settings.get('secret') ?? '';
-  if (!SECRET.test(secret))
-    throw wrong('needs #secret=whsec_ followed by at least 24 bytes in base64: try openssl rand -base64 32');
-  const kinds = settings.has('only') ? settings.getAll('only').join().split(',') : [...ALERT_KINDS];
-  if (!kinds.every(isKind)) throw wrong(`takes only= with some of ${ALERT_KINDS.join(',')}`);
+  if ([...settings.keys()].some((name) => !SETTINGS.includes(name)))
+    throw wrong('takes only secret=, only=, endings=yes and format=chat after the #');
+  const isSet = (name: string, value: string): boolean => {
+    if (settings.getAll(name).some((given) => given !== value))
+      throw wrong(`takes ${name}=${value}, or no ${name}= at all`);
+    return settings.has(name);
+  };
+  const [takesEndings, isChat] = [isSet('endings', 'yes'), isSet('format', 'chat')];
+  const secret = settings.get('secret') ?? undefined;
+  if (secret === undefined ? !isChat : !SECRET.test(secret))
+    throw wrong(
+      'needs #secret=whsec_ followed by at least 24 bytes in base64: try openssl rand -base64 32. A chat takes #format=chat instead',
+    );
+  const topics = settings.has('only') ? settings.getAll('only').join().split(',') : [...TOPICS];
+  if (!topics.every(isTopic)) throw wrong(`takes only= with some of ${TOPICS.join(',')}`);
   url.hash = '';
-  return { number, url: url.href, secret, kinds };
+  return { number, url: url.href, secret, topics, takesEndings, isChat };
 }
 
 /** @throws Error that says what is wrong, without quoting any URL or secret */

@@ -16,9 +16,13 @@ const whyUndelivered = ({ state, cause }: ServiceRow) =>
   state !== 'failed' ? 'filed' : cause === 'NoAddress' ? 'noAddress' : cause === 'Unavailable' ? 'down' : 'bounced';
 
 export function UndeliveredNoticesPage({ visit, rows, next }: Listed<ServiceRow>) {
-  const { membership, joining } = visit.words;
+  const { membership, joining, alerts } = visit.words;
   const { unreached: words } = membership;
-  const kinds: Readonly<Partial<Record<NoticeKind, string>>> = { ...joining.letters.of, ...words.kinds };
+  const kinds: Readonly<Partial<Record<NoticeKind, string>>> = {
+    ...alerts.undelivered.kinds,
+    ...joining.letters.of,
+    ...words.kinds,
+  };
   return (
     <div class="slim">
       <p class="when">

@@ -1,0 +1,41 @@
+// A notice that is ready to send: who gets it, and the values for its text.
+import type { Certificate } from '#governance';
+import type { IncidentKind } from '#defence/incidents';
+import type { Instant } from '#kernel';
+
+/** The values that fill in an email's text. */
+export interface Facts {
+  /** The title of a proposal or protocol, or the name of a material, role or party. */
+  readonly title: string;
+  /** The time that the notice is about, such as a deadline. */
+  readonly at?: Instant;
+  /** Set for the result of a vote. */
+  readonly certificate?: Certificate;
+  /** Set if the vote is a show of hands. `at` is then the start of the session. */
+  readonly byHands?: true;
+  /** The kind of alarm. `title` is then its place. */
+  readonly alarm?: IncidentKind;
+  /** Set if an incident was closed as a false alarm. */
+  readonly isFalseAlarm?: true;
+  /** The path of the page with the details. */
+  readonly path: string;
+}
+
+/** An earlier notice that asked people to come. */
+export interface Callout {
+  readonly kind: 'alarm' | 'call-for-help';
+  readonly path: string;
+  readonly concerns: (person: string) => boolean;
+}
+
+export interface AddressedNotice {
+  /**
+   * The recipients' ids. If absent, the notice goes to everybody who has an email address and for whom `concerns`
+   * returns true.
+   */
+  readonly persons?: readonly string[];
+  readonly concerns?: (person: string) => boolean;
+  readonly facts: Facts;
+  /** Set for an ending. It has no setting of its own, and goes wherever one of these call-outs goes. */
+  readonly ends?: readonly Callout[];
+}
