@@ -1,7 +1,8 @@
 // Sends push messages and webhooks. They have their own runner, so that sending mail or counting votes never delays an
 // alarm.
 import { Dispatcher } from '#personal/alerts/dispatch';
-import { alertingProcess } from '#personal/alerts';
+import { alertingProcess, alertsView } from '#personal/alerts';
+import { isPublicHttps } from '#outbound';
 import type { SendingParts, TimedRunner } from './mail-runner.ts';
 import { catalogue } from '#registry.ts';
 import { ObligationsRunner, type Process } from '#runtime';
@@ -13,6 +14,17 @@ export interface AlertRunner extends TimedRunner {
 }
 
 export const isAlertProcess = (process: Process): boolean => process.name === alertingProcess.name;
+
+/** Apple refuses push messages unless their signature names a public HTTPS URL. A trial on one computer needs none. */
+async function warnIfPushLacksPublicUrl({ config, site, views, logger }: SendingParts): Promise<void> {
+  if (isPublicHttps(site.url)) return;
+  const servesOthers = (config.publicUrl ?? config.tlsCert ?? config.trustProxy) !== undefined;
+  if (servesOthers || (await views.read(alertsView, {})).tables.subscriber.list({ limit: 1 }).rows.length > 0)
+    logger.warn(
+      { url: site.url },
+      'Apple devices will get no push messages: set --public-url to a public https address',
+    );
+}
 
 export function createAlertRunner(parts: SendingParts): AlertRunner {
   const { config, log, views, clock, clockWatch, logger } = parts;
@@ -30,7 +42,10 @@ export function createAlertRunner(parts: SendingParts): AlertRunner {
     observer: { refused: (_, error) => error.name !== 'AlertTakenElsewhere' && logFailure(error) },
   });
   return {
-    start: () => runner.start(),
+    async start() {
+      await runner.start();
+      await warnIfPushLacksPublicUrl(parts);
+    },
     // A simulated clock must not advance to the next round of alerts while this one is being sent.
     async clockMoved() {
       await runner.clockMoved();

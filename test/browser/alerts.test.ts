@@ -15,7 +15,8 @@ const subscription = {
 const STAND_IN = `
   Object.defineProperty(Notification, 'permission', { get: () => localStorage.permission ?? 'default' });
   Notification.requestPermission = async () => Notification.permission;
-  const made = { toJSON: () => (${JSON.stringify(subscription)}), unsubscribe: async () => delete localStorage.vapid };
+  const endpoint = localStorage.endpoint ?? '${subscription.endpoint}';
+  const made = { endpoint, toJSON: () => ({ ...${JSON.stringify(subscription)}, endpoint }), unsubscribe: async () => delete localStorage.vapid };
   PushManager.prototype.getSubscription = async () => (localStorage.vapid ? made : null);
   PushManager.prototype.subscribe = async (options) => ((localStorage.vapid = options.applicationServerKey), made);
 `;
@@ -34,6 +35,23 @@ const PUSH_AND_TAP = `(() => {
   return done;
 })()`;
 
+/** Runs in the worker: an ending arrives while its alarm and another one are on the screen. Returns what it closes. */
+const PUSH_ENDING = `new Promise((resolve) => {
+  const closed = [];
+  const shown = [['a', '/incidents/a'], ['b', '/incidents/b'], ['end', '/incidents/a']];
+  registration.getNotifications = async () => shown.map(([tag, data]) => ({ tag, data, close: () => closed.push(tag) }));
+  ExtendableEvent.prototype.waitUntil = (work) => resolve(work.then(() => closed));
+  dispatchEvent(new PushEvent('push', { data: ${JSON.stringify(JSON.stringify({ ...alert, tag: 'end', replaces: [alert.path] }))} }));
+})`;
+
+/** Runs in the worker: the browser reports that it has changed the subscription. */
+const CHANGE_SUBSCRIPTION = `new Promise((resolve) => {
+  const changed = ${JSON.stringify({ ...subscription, endpoint: 'https://push.invalid/changed' })};
+  PushManager.prototype.subscribe = async () => ({ toJSON: () => changed });
+  ExtendableEvent.prototype.waitUntil = resolve;
+  dispatchEvent(new ExtendableEvent('pushsubscriptionchange'));
+})`;
+
 inBrowser('alerts', (browser) => {
   let town: TestTown;
   beforeAll(async () => {
@@ -41,7 +59,7 @@ inBrowser('alerts', (browser) => {
   });
   afterAll(() => town.close());
 
-  test('are switched on with one tap on My page, which says when the browser blocks or loses them', async () => {
+  test('are switched on with one tap on My page, which says when the browser blocks them, and are renewed when it changes them', async () => {
     const { service } = town;
     const page = await browser.page(PHONE);
     await page.addInitScript(STAND_IN);
@@ -73,9 +91,22 @@ inBrowser('alerts', (browser) => {
       alert.path,
     ]);
 
-    await page.evaluate('delete localStorage.vapid');
-    await page.reload();
+    expect(await worker?.evaluate(PUSH_ENDING)).toEqual(['a']);
+
+    const subscriptions = async () => (await town.zara.reads('/my-page/push', await town.head())).body['subscriptions'];
+    const visitAfter = async (change: string) => {
+      await page.evaluate(change);
+      await page.reload();
+      await page.locator('#alerts[data-state="on"]').waitFor();
+      return subscriptions();
+    };
+    const renewed = [{ subscription: await worker?.evaluate(CHANGE_SUBSCRIPTION) }];
+    expect(await visitAfter(`localStorage.endpoint = 'https://push.invalid/changed'`)).toMatchObject(renewed);
+    // Not every browser tells the worker.
+    expect(await visitAfter(`localStorage.endpoint = 'https://push.invalid/unannounced'`)).not.toMatchObject(renewed);
+    await page.getByRole('button', { name: 'Switch off alerts' }).click();
     await button.waitFor();
-    expect(await page.getByText('Alerts are on for this device.').isVisible()).toBe(false);
+    expect(await subscriptions()).toEqual([]);
+    await expect(worker?.evaluate(CHANGE_SUBSCRIPTION)).rejects.toThrow('404');
   });
 });

@@ -1,11 +1,13 @@
 // Routes for a person's push subscriptions and for the delivery status of alerts.
-import { Controller, Delete, Get, Post } from '@nestjs/common';
+import { Controller, Delete, Get, Post, Put, Req } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
+import type { FastifyRequest } from 'fastify';
 import { toListOptions, type Somebody } from '#community';
 import {
   Acting,
   answer,
   Answers,
+  BrowserSessions,
   Command,
   Commands,
   Describes,
@@ -24,13 +26,13 @@ import { Doc, Optional } from '#validation';
 import { pushDevicesOf, countAlertReach, listUndeliveredAlerts } from './alerts.queries.ts';
 import { myPush, reach, undeliveredAlert } from './alerts.schemas.ts';
 import { alertsView } from './alerts.view.ts';
-import { SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
+import { RenewPush, SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
 import { publicPushKey, PUSH_KEY } from './dispatch/index.ts';
 
 const SUBJECT = 'Id of an incident, a call for help or a proposal.';
 
 class UndeliveredListing extends Paging {
-  @Doc('Only alerts about the incident, call for help or proposal with this id.')
+  @Doc('Only alerts about the incident, call for help, gathering or proposal with this id.')
   @Optional()
   @IsUUID()
   readonly subject?: string;
@@ -39,6 +41,7 @@ class UndeliveredListing extends Paging {
 @Controller()
 export class AlertsController {
   constructor(
+    private readonly browsers: BrowserSessions,
     private readonly commands: Commands,
     private readonly secrets: Secrets,
     private readonly views: Views,
@@ -48,14 +51,15 @@ export class AlertsController {
   @ForLinkedPersons()
   @Describes('Your push subscriptions, and the key to subscribe with', 'Endpoints and their keys are never shown.')
   @Answers(myPush)
-  async mine(@Reading() at: Reading, @Viewing() { person }: Somebody) {
+  async mine(@Reading() at: Reading, @Viewing() { person }: Somebody, @Req() request: FastifyRequest) {
     const { position, tables } = await this.views.read(alertsView, at);
     const subscriptions = pushDevicesOf(tables, person).map((one) => ({
       subscription: one.subscription,
       signIn: one.signIn ?? null,
       at: one.at,
     }));
-    return answer(position, { publicKey: publicPushKey(this.secrets.key(PUSH_KEY)), subscriptions });
+    const signIn = this.browsers.readVerifiedCookie(request)?.signIn ?? null;
+    return answer(position, { publicKey: publicPushKey(this.secrets.key(PUSH_KEY)), signIn, subscriptions });
   }
 
   @Post('my-page/push')
@@ -66,6 +70,17 @@ export class AlertsController {
   )
   @Rejects('TooManyAlertDevices', 'NotSignedIn')
   switchOn(@Command(SwitchPushOn) command: SwitchPushOn, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put('my-page/push')
+  @ForLinkedPersons()
+  @Describes(
+    'Renew a subscription that the browser has changed',
+    'It works even after the push service has reported the old one gone, but not if you switched alerts off.',
+  )
+  @Rejects('AlertsAlreadyOff', 'TooManyAlertDevices', 'NotSignedIn')
+  renew(@Command(RenewPush) command: RenewPush, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

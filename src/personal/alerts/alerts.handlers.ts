@@ -2,19 +2,24 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { signInDecider, signInStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
-import { handles } from '#runtime';
+import { handles, type StreamsOf } from '#runtime';
 import { RecordDeliveries, TakeAlertRound } from './alert.commands.ts';
 import { alertDecider, alertStream } from './alert.ts';
-import { DropSubscription, SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
+import { DropSubscription, RenewPush, SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
 import { subscriptionDecider, subscriptionStream } from './subscription.ts';
 
 const actorSubscriptionStream = (_: object, { actor }: Act): string => subscriptionStream(actor);
 
-@CommandHandler(SwitchPushOn)
-export class SwitchPushOnHandler extends DeciderHandler(subscriptionDecider, SwitchPushOn, {
+const browserStreams: StreamsOf<typeof subscriptionDecider> = {
   stream: actorSubscriptionStream,
   context: (_, load, { actor }) => ({ browsers: load(signInDecider, signInStream(actor)) }),
-}) {}
+};
+
+@CommandHandler(SwitchPushOn)
+export class SwitchPushOnHandler extends DeciderHandler(subscriptionDecider, SwitchPushOn, browserStreams) {}
+
+@CommandHandler(RenewPush)
+export class RenewPushHandler extends DeciderHandler(subscriptionDecider, RenewPush, browserStreams) {}
 
 @CommandHandler(SwitchPushOff)
 export class SwitchPushOffHandler extends DeciderHandler(subscriptionDecider, SwitchPushOff, {

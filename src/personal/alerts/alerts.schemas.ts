@@ -11,6 +11,7 @@ const subscription = objectOf({
 
 export const myPush = objectOf({
   publicKey: { type: 'string', description: 'The service’s VAPID key in base64url, for `applicationServerKey`.' },
+  signIn: { type: ['string', 'null'], description: 'Id of the sign-in of the browser that asks. Null with a token.' },
   subscriptions: { type: 'array', items: subscription, description: 'One for each device, oldest first.' },
 });
 

@@ -15,7 +15,7 @@ const Satisfies = (holds: (text: string) => boolean, what: string): PropertyDeco
     },
   });
 
-export class SwitchPushOn {
+abstract class BrowserSubscription {
   @Doc('The subscription’s endpoint: an HTTPS URL with a public host name. Stored encrypted, and never shown.')
   @IsString()
   @MaxLength(2048)
@@ -33,7 +33,9 @@ export class SwitchPushOn {
   @Matches(/^[\w-]{22}(==)?$/)
   @Personal()
   readonly auth!: string;
+}
 
+export class SwitchPushOn extends BrowserSubscription {
   @Doc('Id of the browser’s sign-in. The subscription replaces an earlier one for it, and ends when it is signed out.')
   @Optional()
   @IsUUID()
@@ -43,6 +45,12 @@ export class SwitchPushOn {
   @Optional()
   @IsIn(LANGUAGES)
   readonly language?: Language;
+}
+
+export class RenewPush extends BrowserSubscription {
+  @Doc('Id of the sign-in of the browser whose subscription has changed.')
+  @IsUUID()
+  readonly signIn!: string;
 }
 
 export class SwitchPushOff {

@@ -14,7 +14,7 @@ import {
 } from '#kernel';
 import type { Language } from '#messages';
 import type { Encrypted } from '#runtime';
-import type { DropSubscription, SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
+import type { DropSubscription, RenewPush, SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
 
 export const subscriptionStream = (person: string): string => `push-${person}`;
 
@@ -46,10 +46,34 @@ const subscriptionRejections = defineRejections({
 
 const MAX_DEVICES = 10;
 
-type Subscriptions = readonly Pick<Subscription, 'subscription' | 'signIn'>[];
+/** A browser's subscription stays here when it is gone, so that the browser can renew it. */
+type Held = Pick<Subscription, 'subscription' | 'signIn' | 'language'> & { readonly isGone?: true };
+type Subscriptions = readonly Held[];
+type BrowserContext = Act & { readonly browsers: SignIns };
+
+function decideSwitchOn(
+  { endpoint, p256dh, auth, signIn, language }: SwitchPushOn,
+  held: Subscriptions,
+  { actor: person, newId, browsers }: BrowserContext,
+): Decision<SubscriptionEvent> {
+  const isSignedIn = (id: string | undefined) => id === undefined || browsers.devices.some((one) => one.signIn === id);
+  if (!isSignedIn(signIn)) return refuse(signInRejections.NotSignedIn());
+  // Count only the subscriptions of browsers that are still signed in. Signing out ends a subscription, but writes no
+  // event to this stream.
+  const live = held.filter((one) => !one.isGone && isSignedIn(one.signIn));
+  const replaced = live.filter((one) => signIn !== undefined && one.signIn === signIn);
+  if (live.length - replaced.length >= MAX_DEVICES) return refuse(subscriptionRejections.TooManyAlertDevices());
+  return accept<SubscriptionEvent>(
+    ...replaced.map(({ subscription }) => ({ type: 'PushSwitchedOff' as const, data: { person, subscription } })),
+    {
+      type: 'PushSwitchedOn',
+      data: { person, subscription: newId(), endpoint, p256dh, auth, ...defined({ signIn, language }) },
+    },
+  );
+}
 
 function decideSwitchOff(held: Subscriptions, data: Extract<SubscriptionEvent, { type: 'PushSwitchedOff' }>['data']) {
-  if (!held.some(({ subscription }) => subscription === data.subscription))
+  if (!held.some(({ subscription, isGone }) => subscription === data.subscription && !isGone))
     return refuse(subscriptionRejections.AlertsAlreadyOff());
   return accept<SubscriptionEvent>({ type: 'PushSwitchedOff', data });
 }
@@ -58,25 +82,16 @@ export const subscriptionDecider = decider<SubscriptionEvent, Subscriptions>()({
   name: 'push-subscriptions',
   initial: [],
   decide: {
-    SwitchPushOn(
-      { endpoint, p256dh, auth, signIn, language }: SwitchPushOn,
-      held,
-      { actor: person, newId, browsers }: { readonly browsers: SignIns } & Act,
-    ): Decision<SubscriptionEvent> {
-      const isSignedIn = (id: string | undefined) =>
-        id === undefined || browsers.devices.some((one) => one.signIn === id);
-      if (!isSignedIn(signIn)) return refuse(signInRejections.NotSignedIn());
-      const replaced = held.filter((one) => signIn !== undefined && one.signIn === signIn);
-      // Count only the subscriptions of browsers that are still signed in. Signing out ends a subscription, but writes
-      // no event to this stream.
-      if (held.filter((one) => isSignedIn(one.signIn)).length - replaced.length >= MAX_DEVICES)
-        return refuse(subscriptionRejections.TooManyAlertDevices());
-      return accept<SubscriptionEvent>(
-        ...replaced.map(({ subscription }) => ({ type: 'PushSwitchedOff' as const, data: { person, subscription } })),
-        {
-          type: 'PushSwitchedOn',
-          data: { person, subscription: newId(), endpoint, p256dh, auth, ...defined({ signIn, language }) },
-        },
+    SwitchPushOn: decideSwitchOn,
+
+    /** Browsers renew without asking anybody, so this never switches on alerts that the person has switched off. */
+    RenewPush({ endpoint, p256dh, auth, signIn }: RenewPush, held, context: BrowserContext) {
+      const before = held.find((one) => one.signIn === signIn);
+      if (!before) return refuse(subscriptionRejections.AlertsAlreadyOff());
+      return decideSwitchOn(
+        { endpoint, p256dh, auth, signIn, ...defined({ language: before.language }) },
+        held,
+        context,
       );
     },
 
@@ -86,8 +101,15 @@ export const subscriptionDecider = decider<SubscriptionEvent, Subscriptions>()({
     DropSubscription: ({ person, subscription }: DropSubscription, held) =>
       decideSwitchOff(held, { person, subscription, isGone: true }),
   },
-  evolve: (held, { type, data }) =>
-    type === 'PushSwitchedOn'
-      ? [...held, { subscription: data.subscription, ...defined({ signIn: data.signIn }) }]
-      : held.filter(({ subscription }) => subscription !== data.subscription),
+  evolve(held, { type, data }) {
+    if (type === 'PushSwitchedOn') {
+      const { subscription, signIn, language } = data;
+      const others = held.filter((one) => signIn === undefined || one.signIn !== signIn);
+      return [...others, { subscription, ...defined({ signIn, language }) }];
+    }
+    return held.flatMap((one) => {
+      if (one.subscription !== data.subscription) return one;
+      return data.isGone && one.signIn !== undefined ? { ...one, isGone: data.isGone } : [];
+    });
+  },
 });

@@ -1,4 +1,5 @@
 // Switches alerts on for this device: asks for permission, subscribes, and sends the subscription with the form.
+import { renewSubscription, subscribeWithKey } from './push-subscription.ts';
 import { workerAddress } from './worker-address.ts';
 
 /**
@@ -10,6 +11,7 @@ const SCOPE = new URL('/assets/push/', location.href).href;
 type State = 'on' | 'off' | 'blocked' | 'failed' | 'unsupported';
 
 function showPushState(section: HTMLElement, state: State): void {
+  section.dataset['state'] = state;
   for (const part of section.querySelectorAll<HTMLElement>('[data-when]'))
     part.hidden = !part.dataset['when']?.split(' ').includes(state);
 }
@@ -29,9 +31,7 @@ async function subscribe(form: HTMLFormElement): Promise<void> {
   const { pushManager } = await registerPushWorker();
   // An earlier subscription may belong to somebody else who used this browser.
   await (await pushManager.getSubscription())?.unsubscribe();
-  const options = { userVisibleOnly: true, applicationServerKey: form.dataset['key'] ?? '' };
-  const { endpoint, keys } = (await pushManager.subscribe(options)).toJSON();
-  for (const [name, value = ''] of Object.entries({ endpoint, p256dh: keys?.['p256dh'], auth: keys?.['auth'] }))
+  for (const [name, value = ''] of Object.entries(await subscribeWithKey(pushManager, form.dataset['key'] ?? '')))
     (form.elements.namedItem(name) as HTMLInputElement).value = value;
 }
 
@@ -42,18 +42,28 @@ async function switchAlertsOn(section: HTMLElement, form: HTMLFormElement): Prom
   form.submit();
 }
 
+async function hashEndpoint({ endpoint }: PushSubscription): Promise<string> {
+  const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(endpoint));
+  return btoa(String.fromCodePoint(...new Uint8Array(digest)));
+}
+
 /**
- * Works out whether alerts are on for this device. It checks with the browser too, because the browser may have ended a
- * subscription that the server still considers active.
+ * Works out whether alerts are on for this device. If the browser has changed or lost the subscription, it is renewed
+ * here, because not every browser tells the worker.
  */
 async function detectPushState(section: HTMLElement): Promise<State> {
   if (!('serviceWorker' in navigator && 'PushManager' in window && 'Notification' in window)) return 'unsupported';
   if (Notification.permission === 'denied') return 'blocked';
-  if (section.dataset['state'] !== 'on') return 'off';
+  const { endpointHash } = section.dataset;
+  if (endpointHash === undefined || Notification.permission !== 'granted') return 'off';
   const registration = await navigator.serviceWorker.getRegistration(SCOPE);
-  if (!(await registration?.pushManager.getSubscription())) return 'off';
+  if (!registration) return 'off';
   // Check for a newer worker here, since no page load triggers that check. Offline, the old worker stays.
-  void registration?.update().catch(() => undefined);
+  void registration.update().catch(() => undefined);
+  const subscription = await registration.pushManager.getSubscription();
+  if (subscription && (await hashEndpoint(subscription)) === endpointHash) return 'on';
+  const renewed = await renewSubscription(registration.pushManager);
+  section.querySelector('[data-when="on"] form')?.setAttribute('action', `/my-page/push/${renewed}/end`);
   return 'on';
 }
 
@@ -61,7 +71,9 @@ const section = document.querySelector<HTMLElement>('#alerts');
 const form = section?.querySelector<HTMLFormElement>('form[data-key]');
 const button = form?.querySelector('button');
 if (section && form && button) {
-  void detectPushState(section).then((state) => showPushState(section, state));
+  void detectPushState(section)
+    .catch((): State => 'off')
+    .then((state) => showPushState(section, state));
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     button.disabled = true;

@@ -1,5 +1,7 @@
 // Service worker that shows push messages, and opens a message's page when it is tapped. It controls no pages, so it
 // does not replace the workers of the offline pages.
+import { renewSubscription } from './push-subscription.ts';
+
 interface Alert {
   readonly title: string;
   readonly body: string;
@@ -7,6 +9,8 @@ interface Alert {
   readonly path: string;
   readonly tag: string;
   readonly isUrgent: boolean;
+  /** For an ending, the paths of the alerts that it ends. */
+  readonly replaces?: readonly string[];
 }
 
 interface ExtendableEvent {
@@ -24,18 +28,26 @@ declare const self: {
     type: 'notificationclick',
     listener: (event: ExtendableEvent & { readonly notification: Notification }) => void,
   ): void;
+  addEventListener(type: 'pushsubscriptionchange', listener: (event: ExtendableEvent) => void): void;
 };
 
-self.addEventListener('push', (event) => {
-  const { title, body, language, path, tag, isUrgent } = event.data.json();
+async function showAlert({ title, body, language, path, tag, isUrgent, replaces }: Alert): Promise<void> {
   // With the same tag, an alert that arrives twice is shown once.
   const options = { body, lang: language, tag, data: path, requireInteraction: isUrgent };
-  event.waitUntil(self.registration.showNotification(title, options));
-});
+  await self.registration.showNotification(title, options);
+  if (!replaces) return;
+  // An alarm stays on the screen until it is closed.
+  for (const shown of await self.registration.getNotifications())
+    if (shown.tag !== tag && replaces.includes(shown.data)) shown.close();
+}
+
+self.addEventListener('push', (event) => event.waitUntil(showAlert(event.data.json())));
 
 self.addEventListener('notificationclick', (event) => {
   event.notification.close();
   event.waitUntil(self.clients.openWindow(event.notification.data as string));
 });
 
-export {};
+self.addEventListener('pushsubscriptionchange', (event) =>
+  event.waitUntil(renewSubscription(self.registration.pushManager)),
+);

@@ -11,6 +11,7 @@ import { SYSTEM_ACTOR } from '#kernel';
 import { Dispatcher } from '#personal/alerts/dispatch';
 import type { Submission } from '#runtime';
 import { browserOf } from '../../support/plain-browser.ts';
+import { startTestService } from '../../support/service.ts';
 import { until } from '../../support/until.ts';
 import type { Somebody } from '../../support/person.ts';
 import { openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
@@ -367,6 +368,14 @@ test('an alarm and its end are also sent as letters, unless alarms are switched 
   expect(kinds.toSorted()).toEqual(['alarm', 'confirmation', 'incident-closed']);
 });
 
+test('the operator is warned at startup if the public URL is one that Apple refuses', async () => {
+  const service = await startTestService({ argv: ['--public-url', 'http://commons.example'], logger });
+  await service.close();
+  expect(warnings.filter((line) => line.includes('Apple')).map((line) => JSON.parse(line))).toMatchObject([
+    { url: 'http://commons.example' },
+  ]);
+});
+
 describe('on My page', () => {
   async function switchOn(name: string, more: object = {}) {
     const browser = await browserOf(town.service, town.lee.id);
@@ -389,6 +398,20 @@ describe('on My page', () => {
     await alarmAt('Hall', [town.lee]);
     await passes({});
     expect([one, two, three].map(({ phone }) => phone.shown().length)).toEqual([0, 0, 1]);
+  });
+
+  test('a subscription that the browser has changed is renewed, even after the old one was reported gone', async () => {
+    const { signIn } = await switchOn('old', { language: 'de' });
+    receivers.manners.set('old', 410);
+    await alarmAt('Porch', [town.lee]);
+    await later();
+    const phone = receivers.phone('new');
+    const renewal = await town.does(town.lee, 'PUT /my-page/push', { ...phone.subscription, signIn });
+    await alarmAt('Roof', [town.lee]);
+    await passes({});
+    expect(titlesOn(phone)).toEqual(['Alarm: Zu heiß – Roof']);
+    const stored = town.service.service.stores.log.readAll(Number(renewal.body['position']) - 1);
+    expect(JSON.stringify(stored)).not.toContain(phone.subscription.auth);
   });
 
   test('an address that is not public is refused', async () => {

@@ -188,6 +188,20 @@ describe('subscribing', () => {
     past.when('SwitchPushOn', { ...sealed, signIn: 'lost' }).thenRefused('NotSignedIn');
   });
 
+  test('cannot be renewed once alerts were switched off, or for another browser', () => {
+    const off: SubscriptionEvent = { type: 'PushSwitchedOff', data: { person: 'someone', subscription: 'old' } };
+    const gone: SubscriptionEvent = { ...off, data: { ...off.data, isGone: true } };
+    const offAgain: SubscriptionEvent = { ...off, data: { ...off.data, subscription: 'new' } };
+    for (const past of [
+      [on('old', 'phone'), off],
+      [on('old', 'phone'), gone, on('new', 'phone'), offAgain],
+      [on('old', 'tablet')],
+    ])
+      given(subscriptionDecider, past, { browsers })
+        .when('RenewPush', { ...sealed, signIn: 'phone' })
+        .thenRefused('AlertsAlreadyOff');
+  });
+
   test('ends on all devices when somebody is let back in under a new identity', () => {
     given(alertsView, on('s'), { type: 'IdentityReplaced', data: { person: 'someone' } }).then('subscriber', {});
   });

@@ -1,6 +1,7 @@
 // A tour of every route and event for push messages and webhooks.
 import { randomBytes } from 'node:crypto';
 import { createPushKeyPair } from '#personal/alerts/dispatch/web-push.ts';
+import { dataOf } from '../../support/requests.ts';
 import { AUDITORS, MEMBERS } from '../../tours/sight.ts';
 import type { YardTour } from '../../tours/tour.ts';
 
@@ -18,7 +19,13 @@ export const alerts: YardTour = {
 
     // Rana is not a member, so nothing is ever sent to this endpoint.
     const keys = { p256dh: createPushKeyPair().getPublicKey('base64url'), auth: randomBytes(16).toString('base64url') };
-    const subscription = await makes(rana, 'POST /my-page/push', { endpoint: 'https://push.invalid/rana', ...keys });
+    const { signIn } = dataOf(await does(rana, 'POST /sign-ins', { person: rana.id }));
+    await does(rana, 'POST /my-page/push', { endpoint: 'https://push.invalid/rana', ...keys, signIn });
+    const subscription = await makes(rana, 'PUT /my-page/push', {
+      endpoint: 'https://push.invalid/new',
+      ...keys,
+      signIn,
+    });
     await reads(rana, '/my-page/push');
     await does(rana, `DELETE /my-page/push/${subscription}`);
   },

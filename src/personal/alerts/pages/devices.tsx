@@ -1,5 +1,6 @@
 // The section of My page that switches alerts on and off. A script shows only the parts that apply to the reader's
 // browser.
+import { hash } from 'node:crypto';
 import { pushDevicesOf, type AlertTables } from '../index.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { PostForm } from '#web/kit/form.tsx';
@@ -33,8 +34,10 @@ export function AlertDevicesSection({
   const devices = pushDevicesOf(tables, visit.viewer.person ?? '');
   const here = devices.find(({ signIn }) => signIn !== undefined && signIn === signedInBy);
   const others = devices.filter((one) => one !== here);
+  // Lets the script notice that the browser has changed its endpoint, which must not appear on the page.
+  const endpointHash = here && hash('sha256', visit.open(here.endpoint) ?? '', 'base64');
   return (
-    <section id="alerts" data-state={here ? 'on' : 'off'}>
+    <section id="alerts" data-endpoint-hash={endpointHash}>
       <h2>{words.title}</h2>
       <p>{words.what}</p>
       <div aria-live="polite">
