@@ -3,7 +3,8 @@
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import type { AnnulVote } from './dispute.commands.ts';
 import { openOverrideVote } from '../enactment/contest.ts';
-import { disputeRejections, type Disputes } from './dispute.ts';
+import type { Disputes } from './dispute.ts';
+import { disputeRejections } from './rejections.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalFold, type Proposal } from '../proposals/proposal.ts';
 import { withProposalInPhase } from '../proposals/rejections.ts';

@@ -1,9 +1,21 @@
 // Commands for disputes. Processes send those that have no route.
-import { IsIn, IsInt, IsUUID, Max, Min } from 'class-validator';
+import { applyDecorators } from '@nestjs/common';
+import { ArrayMaxSize, IsArray, IsIn, IsInt, IsUUID, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsText } from '#validation';
+import { Doc, IsText, Optional } from '#validation';
 import { FINDINGS, IRREGULARITIES, REMEDIES, type Finding, type Irregularity, type Remedy } from './dispute.events.ts';
 import { OnProposal } from '../proposals/proposal.commands.ts';
+import { MOST_NAMED } from './panel.ts';
+
+/** The `named` property of a complaint, about a vote or about material. */
+export const NamesMembers = (): PropertyDecorator =>
+  applyDecorators(
+    Doc('Ids of up to two members whom the complaint is about. They are asked for their side, and are not drawn.'),
+    Optional(),
+    IsArray(),
+    ArrayMaxSize(MOST_NAMED),
+    IsUUID(undefined, { each: true }),
+  );
 
 class Claiming extends OnProposal {
   @Doc('The minimum number of voters whose ballots are said to be affected.')
@@ -26,6 +38,9 @@ export class OpenDispute extends Claiming {
   @Doc('The remedy requested.')
   @IsIn(REMEDIES)
   readonly remedy!: Remedy;
+
+  @NamesMembers()
+  readonly named?: readonly string[];
 }
 
 /** The irregularity and remedy cannot be changed, because they determine which claims are heard together. */
@@ -40,7 +55,16 @@ class OnDispute extends OnProposal {
   readonly dispute!: string;
 }
 
+export class AnswerDispute extends OnDispute {
+  @Doc('Your side of the story, which all members can read. Stored encrypted.')
+  @Personal()
+  @IsText(10_000)
+  readonly statement!: string;
+}
+
 export class DrawArbiters extends OnDispute {}
+
+export class StepAsideFromDispute extends OnDispute {}
 
 export class GiveOpinion extends OnDispute {
   @Doc('The arbiter’s finding.')

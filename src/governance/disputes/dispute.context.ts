@@ -1,5 +1,4 @@
 // Loads the state that the decisions in dispute.handlers.ts need.
-import { communityView } from '#community';
 import type { Load } from '#runtime';
 import { claimJudgesIn, claims, claimsStream } from '../polling/claim.ts';
 import { objections, objectionsStream } from '../polling/objections.ts';
@@ -9,38 +8,15 @@ import { BALLOTS_KEY } from '../privacy/secrecy.ts';
 import { voteKey } from '../proposals/ballots.rows.ts';
 import { recountInquiry } from '../voting/recount.ts';
 import { DrawArbiters, RecountVote } from './dispute.commands.ts';
-import type { Bench, RecountOnRecord } from './dispute.events.ts';
+import type { RecountOnRecord } from './dispute.events.ts';
 import type { Disputes } from './dispute.ts';
 import { drawSecretOf } from './draw-secrets.ts';
-
-export const NOBODY = { arbiter: [], steward: [] };
-
-/** The arbiters and stewards who were in good standing when the dispute was opened. */
-export function loadArbiterCandidates(
-  state: Disputes,
-  id: string,
-  load: Load,
-): Promise<Readonly<Record<Bench, string[]>>> | Readonly<Record<Bench, string[]>> {
-  const dispute = state.find((one) => one.dispute === id);
-  if (!dispute) return NOBODY;
-  // Use the index on role. Few people hold a role, and scanning every member of a town would block other requests.
-  return load.closedSet(communityView, dispute.opened.position, ({ role: held }) => {
-    const activeHoldersOf = (role: Bench): string[] =>
-      [...held.scan({ role })].flatMap(({ person, resting }) => (resting ? [] : person));
-    return { arbiter: activeHoldersOf('arbiter'), steward: activeHoldersOf('steward') };
-  });
-}
 
 /**
  * The people who helped to run the disputed vote: the polling officers, the people who appointed them, and anyone who
  * judged a provisional ballot or an objection to the roll.
  */
-export function voteOfficialsOf(
-  state: Disputes,
-  { proposal: of, dispute: id }: DrawArbiters,
-  load: Load,
-): readonly string[] {
-  const round = state.find((one) => one.dispute === id)?.round ?? 0;
+export function voteOfficialsOf(of: string, round: number, load: Load): readonly string[] {
   const stations = stationsInRound(load(polling, pollingStream(of)), round);
   const onRoll = load(objections, objectionsStream(of)).made.flatMap(({ findings }) => Object.keys(findings));
   return [

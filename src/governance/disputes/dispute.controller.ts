@@ -12,86 +12,19 @@ import {
   ForLinkedPersons,
   Listing,
   notFound,
-  objectOf,
   Paging,
   PathId,
   Reading,
   Rejects,
-  rowOf,
   Secrets,
-  text,
-  uuid,
-  uuids,
   Viewing,
   Views,
 } from '#http';
-import { CorrectDispute, GiveOpinion, OpenDispute } from './dispute.commands.ts';
-import { BENCHES, FINDINGS, IRREGULARITIES, REMEDIES, type Bench, type RecountOnRecord } from './dispute.events.ts';
-import { DISPUTE_STATES, findDispute, listDisputes, disputesView, type Opinion } from './dispute.view.ts';
-import { recountedVote } from '../voting/checking.controller.ts';
+import { AnswerDispute, CorrectDispute, GiveOpinion, OpenDispute, StepAsideFromDispute } from './dispute.commands.ts';
+import { disputeRow } from './dispute.schemas.ts';
+import { findDispute, listDisputes, disputesView } from './dispute.view.ts';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { assertMembersOnly, findVisibleProposal } from '../proposals/queries.ts';
-
-const finding = { type: 'string', enum: FINDINGS };
-const disputeRow = rowOf(
-  disputesView.tables.dispute,
-  {
-    key: { format: 'uuid', description: 'The dispute’s id.' },
-    state: { enum: DISPUTE_STATES, description: 'The status of the dispute.' },
-    irregularity: { enum: IRREGULARITIES, description: 'The kind of irregularity alleged.' },
-    affected: { minimum: 1, description: 'The minimum number of voters whose ballots are said to be affected.' },
-    remedy: { enum: REMEDIES, description: 'The remedy requested.' },
-    reasons: { type: ['string', 'null'], description: 'Why the vote is disputed; null if the text was erased.' },
-    heardIn: { format: 'uuid', description: 'Id of the dispute that this one has joined, if any.' },
-    until: 'The deadline for a ruling. Without one, the decision stands.',
-    lot: {
-      ...objectOf<{
-        readonly secret: string | null;
-        readonly seed: string;
-        readonly office: Bench;
-        readonly candidates: readonly string[];
-        readonly arbiters: readonly string[];
-      }>({
-        secret: {
-          type: ['string', 'null'],
-          description:
-            'The service’s contribution to the seed. It committed to this beforehand, in the event `ProposalContestable`.',
-        },
-        seed: { type: 'string', description: 'SHA-256 over three lines: root of the sealed roll, secret, DisputeId.' },
-        office: { enum: BENCHES, description: 'The candidates’ role. Stewards stand in if no arbiter is eligible.' },
-        candidates: uuids('Ids of everyone who could have been drawn.'),
-        arbiters: uuids(
-          'The candidates with the lowest SHA-256 of the seed, a line feed and their id, in that order. ' +
-            'The next in line replaces anyone who leaves office before giving an opinion.',
-        ),
-      }),
-      description: 'How the arbiters were drawn; null before the draw.',
-    },
-    opinions: {
-      type: 'array',
-      items: objectOf<Opinion>({
-        arbiter: uuid('The arbiter’s id.'),
-        finding: { ...finding, description: 'The arbiter’s finding.' },
-        reasons: text('The arbiter’s reasons, which all members can read.'),
-        at: { type: 'string', format: 'date-time', description: 'When the opinion was given.' },
-      }),
-      description: 'The arbiters’ opinions so far.',
-    },
-    recount: {
-      ...objectOf<RecountOnRecord>({
-        recounted: { ...recountedVote, description: 'The result of the recount.' },
-        agrees: { type: 'boolean', description: 'Whether the counts, roll and outcome match the certificate.' },
-      }),
-      description: 'The recount, if there was one.',
-    },
-    round: 'Which vote on the proposal this is about, counting from 1.',
-    by: 'Id of the person who opened the dispute.',
-    openedAt: 'When the dispute was opened.',
-  },
-  {
-    joinedAt: { type: ['string', 'null'], format: 'date-time', description: 'When the last claim joined this one.' },
-  },
-);
 
 @Controller('proposals/:proposal/disputes')
 export class DisputeController {
@@ -107,7 +40,7 @@ export class DisputeController {
     'Dispute a vote',
     'Open during the dispute period to anyone who was on the roll, was struck off it or claimed a place on it, to the proposer, ' +
       'and to any person or party the measure is about. Enactment waits for the ruling, except for emergency decisions. ' +
-      'Arbiters are drawn at random. A dispute with the same irregularity and remedy as an open one joins it.',
+      'Arbiters are drawn at random. A dispute with the same irregularity and remedy as an open one joins it, unless it names somebody new.',
   )
   @Rejects(
     'NoSuchProposal',
@@ -117,6 +50,8 @@ export class DisputeController {
     'TooManyDisputes',
     'RecountedAlready',
     'CouldNotChangeOutcome',
+    'CannotBeNamed',
+    'TooFewJudgesLeft',
   )
   open(@Command(OpenDispute) command: OpenDispute, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -134,13 +69,33 @@ export class DisputeController {
     return this.commands.run(command, acting);
   }
 
+  @Post(':dispute/answers')
+  @ForLinkedPersons()
+  @Describes('Give your side in a dispute that names you', 'You can answer once, until there is a ruling.')
+  @Rejects('NoSuchDispute', 'DisputeSettled', 'NotNamedInDispute', 'DisputeAnsweredAlready')
+  giveSide(@Command(AnswerDispute) command: AnswerDispute, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':dispute/recusal')
+  @ForLinkedPersons()
+  @Describes(
+    'Step aside from a dispute, as one of its arbiters',
+    'Possible until you give an opinion. The next in the draw takes your place: an arbiter, else a steward, else a member.',
+  )
+  @Rejects('NoSuchDispute', 'DisputeSettled', 'NotAnArbiter', 'TooLateToStepAside', 'NobodyToStepIn')
+  stepAside(@Command(StepAsideFromDispute) command: StepAsideFromDispute, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
   @Post(':dispute/opinions')
   @ForLinkedPersons()
   @Describes(
     'Rule on a dispute, as one of its arbiters',
-    'The majority decides, and the remedy is applied automatically.',
+    'The majority decides, and the remedy is applied automatically. ' +
+      'Arbiters must wait until everybody named has answered, or half of the time has passed.',
   )
-  @Rejects('NoSuchDispute', 'DisputeSettled', 'NotAnArbiter', 'OpinionGivenAlready')
+  @Rejects('NoSuchDispute', 'DisputeSettled', 'NotAnArbiter', 'OtherSideNotHeard', 'OpinionGivenAlready')
   opine(@Command(GiveOpinion) command: GiveOpinion, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

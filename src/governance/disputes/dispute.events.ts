@@ -52,6 +52,8 @@ export type DisputeEvent =
         readonly round: number;
         readonly irregularity: Irregularity;
         readonly remedy: Remedy;
+        /** The members whom the complaint names. They are asked for their side, and are not drawn. */
+        readonly named?: readonly string[];
         /** The number of arbiters to draw. */
         readonly arbiters: number;
         readonly until: Instant;
@@ -70,9 +72,14 @@ export type DisputeEvent =
    * that the claim opened or joined.
    */
   | Event<'DisputeCorrected', Claim & { readonly proposal: string; readonly dispute: string; readonly claim: string }>
+  /** Somebody whom the complaint names gave their side. */
+  | Event<
+      'DisputeAnswered',
+      { readonly proposal: string; readonly dispute: string; readonly by: string; readonly statement: Encrypted }
+    >
   /**
-   * Anyone can repeat the draw from `secret`, `seed` and `candidates`. Older events have no secret. `office` is set if
-   * stewards stood in for arbiters.
+   * Anyone can repeat the draw from `secret`, `seed`, `candidates` and `reserves`. Older events have no secret.
+   * `office` is set if the candidates are not arbiters.
    */
   | Event<
       'ArbitersDrawn',
@@ -83,13 +90,23 @@ export type DisputeEvent =
         readonly seed: string;
         readonly candidates: readonly string[];
         readonly arbiters: readonly string[];
-        readonly office?: 'steward';
+        readonly office?: Exclude<JudgeRole, 'arbiter'>;
+        readonly reserves?: readonly Pool[];
       }
     >
-  /** The arbiter in `before` left office, and the next candidate in the draw takes over. */
+  /**
+   * The arbiter in `before` left office or stepped aside, and the next in the draw takes over. `from` is set only if
+   * they stepped aside.
+   */
   | Event<
       'ArbiterReplaced',
-      { readonly proposal: string; readonly dispute: string; readonly before: string; readonly arbiter: string }
+      {
+        readonly proposal: string;
+        readonly dispute: string;
+        readonly before: string;
+        readonly arbiter: string;
+        readonly from?: Pool;
+      }
     >
   | Event<
       'OpinionGiven',
@@ -124,6 +141,7 @@ export const disputeEvents = describeEvents<DisputeEvent>({
   DisputeOpened: { wire: 'governance.dispute-opened.v1', visibility: 'community' },
   DisputeJoined: { wire: 'governance.dispute-joined.v1', visibility: 'community' },
   DisputeCorrected: { wire: 'governance.dispute-corrected.v1', visibility: 'community' },
+  DisputeAnswered: { wire: 'governance.dispute-answered.v1', visibility: 'community' },
   ArbitersDrawn: { wire: 'governance.arbiters-drawn.v1', visibility: 'community' },
   ArbiterReplaced: { wire: 'governance.arbiter-replaced.v1', visibility: 'community' },
   OpinionGiven: { wire: 'governance.opinion-given.v1', visibility: 'community' },
@@ -136,3 +154,13 @@ export const disputeEvents = describeEvents<DisputeEvent>({
 /** The offices that rule on disputes. Stewards stand in if no arbiter is eligible. */
 export const BENCHES = ['arbiter', 'steward'] as const satisfies readonly Office[];
 export type Bench = (typeof BENCHES)[number];
+
+/** The roles from which a seat is filled, in this order, if its judge is named in the complaint or steps aside. */
+export const JUDGE_ROLES = [...BENCHES, 'member'] as const;
+export type JudgeRole = (typeof JUDGE_ROLES)[number];
+
+/** People who share a role and could be drawn, sorted by id. */
+export interface Pool {
+  readonly office: JudgeRole;
+  readonly candidates: readonly string[];
+}

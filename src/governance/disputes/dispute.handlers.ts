@@ -1,6 +1,6 @@
 // Handlers for commands on disputes.
 import { CommandHandler } from '@nestjs/cqrs';
-import { holdsRole, membership, memberStream } from '#community';
+import { membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
 import { provisionalBallotFold } from '../polling/provisional.ts';
@@ -11,6 +11,7 @@ import { ballotStream } from '../voting/ballot.ts';
 import { annulmentDecider } from './annulment.ts';
 import {
   AnnulVote,
+  AnswerDispute,
   CorrectDispute,
   DrawArbiters,
   GiveOpinion,
@@ -18,16 +19,12 @@ import {
   OpenDispute,
   RecountVote,
   ReplaceArbiter,
+  StepAsideFromDispute,
 } from './dispute.commands.ts';
-import {
-  loadArbiterCandidates,
-  NOBODY,
-  recountDisputedVote,
-  drawSecretForDispute,
-  voteOfficialsOf,
-} from './dispute.context.ts';
+import { recountDisputedVote, drawSecretForDispute, voteOfficialsOf } from './dispute.context.ts';
 import { disputesStream } from './dispute.events.ts';
 import { disputeDecider, disputes } from './dispute.ts';
+import { createRoleCheck, loadCandidatesAt, loadCandidatesForNames, NO_CANDIDATES } from './panel.context.ts';
 import { rulingDecider } from './ruling.ts';
 
 const disputeStreams: StreamsOf<typeof disputeDecider> = {
@@ -35,7 +32,11 @@ const disputeStreams: StreamsOf<typeof disputeDecider> = {
   context: async (command, load, { actor, now }, state) => {
     const of = load(proposalFold, proposalStream(command.proposal));
     const isOpening = command instanceof OpenDispute;
+    const named = isOpening ? (command.named ?? []) : [];
     return {
+      ...(await loadCandidatesForNames(named, load, now)),
+      hands: named.length > 0 && of.status !== 'absent' ? voteOfficialsOf(of.proposal, of.round, load) : [],
+      holds: createRoleCheck(load),
       proposal: of,
       representatives: isOpening ? loadRepresentatives(of, load, now) : [],
       membership: isOpening ? load(membership, memberStream(actor)) : membership.initial,
@@ -56,17 +57,27 @@ const rulingStreams: StreamsOf<typeof rulingDecider> = {
   context: async (command, load, { actor, now }, state) => {
     const of = load(proposalFold, proposalStream(command.proposal));
     const isDraw = command instanceof DrawArbiters;
+    const drawnFor =
+      isDraw || command instanceof StepAsideFromDispute
+        ? state.find(({ dispute }) => dispute === command.dispute)
+        : undefined;
     return {
+      ...(drawnFor ? await loadCandidatesAt(drawnFor.opened.position, load) : NO_CANDIDATES),
       proposal: of,
-      representatives: isDraw ? loadRepresentatives(of, load, now) : [],
+      representatives: drawnFor ? loadRepresentatives(of, load, now) : [],
       membership: command instanceof GiveOpinion ? load(membership, memberStream(actor)) : membership.initial,
-      candidates: isDraw ? await loadArbiterCandidates(state, command.dispute, load) : NOBODY,
-      hands: isDraw ? voteOfficialsOf(state, command, load) : [],
+      hands: drawnFor ? voteOfficialsOf(command.proposal, drawnFor.round, load) : [],
       secret: isDraw ? drawSecretForDispute(state, command, load) : '',
-      holds: (office, person) => holdsRole(load(membership, memberStream(person)), office),
+      holds: createRoleCheck(load),
     };
   },
 };
+
+@CommandHandler(AnswerDispute)
+export class AnswerDisputeHandler extends DeciderHandler(rulingDecider, AnswerDispute, rulingStreams) {}
+
+@CommandHandler(StepAsideFromDispute)
+export class StepAsideFromDisputeHandler extends DeciderHandler(rulingDecider, StepAsideFromDispute, rulingStreams) {}
 
 @CommandHandler(GiveOpinion)
 export class GiveOpinionHandler extends DeciderHandler(rulingDecider, GiveOpinion, rulingStreams) {}

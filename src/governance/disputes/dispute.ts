@@ -4,7 +4,6 @@ import {
   accept,
   after,
   decider,
-  defineRejections,
   refuse,
   type Act,
   type Decision,
@@ -16,9 +15,11 @@ import type { Membership } from '#community';
 import { hasVote } from '../voting/on-roll.ts';
 import type { CorrectDispute, OpenDispute, RecountVote } from './dispute.commands.ts';
 import { effectOfResult } from '../voting/election.ts';
-import type { Bench, DisputeEvent, Finding, Irregularity, RecountOnRecord, Remedy } from './dispute.events.ts';
+import type { DisputeEvent, Finding, Irregularity, Pool, RecountOnRecord, Remedy } from './dispute.events.ts';
 import { MAX_DISPUTES_PER_VOTE } from './draw-secrets.ts';
 import { couldChangeOutcome, fewestBallotsToChangeOutcome } from './margin.ts';
+import { answerDeadline, checkNames, type Candidates, type DrawTerms, type Holds } from './panel.ts';
+import { disputeRejections } from './rejections.ts';
 import type { Provisional } from '../polling/provisional.ts';
 import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposals/person-buckets.ts';
 import {
@@ -29,58 +30,6 @@ import {
 } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { Certificate } from '../voting/certificate.ts';
-
-export const disputeRejections = defineRejections({
-  NotContestable: [
-    409,
-    'this vote cannot be disputed now',
-    'Where the charter allows disputes, they are open for a limited time after the result is certified. Check the proposal’s deadlines.',
-  ],
-  NoStanding: [
-    403,
-    'only people affected by this vote can dispute it',
-    'That means its proposer, anyone it is about, and anyone who was on its roll, was struck off it or claimed a place on it. ' +
-      'Raise your concern with one of them.',
-  ],
-  DisputedAlready: [
-    409,
-    'you have already disputed this vote',
-    'You can correct your claim until an arbiter gives an opinion.',
-  ],
-  TooManyDisputes: [
-    409,
-    'this vote has reached the limit of 100 disputes',
-    'You can join an open dispute by making the same claim.',
-  ],
-  RecountedAlready: [
-    409,
-    'a recount has already been held or ordered',
-    'A second would count the same ballots. See the vote’s disputes for the result.',
-  ],
-  CouldNotChangeOutcome: [
-    422,
-    'too few ballots are affected to change the outcome',
-    'The vote cannot be annulled for that. Check the number, or ask for a recount.',
-  ],
-  NoSuchDispute: [
-    404,
-    'this dispute could not be found',
-    'It may have been joined to another one. Check the vote’s list of disputes.',
-  ],
-  NotTheDisputant: [403, 'only the person who made this claim can correct it', 'Get in touch with them.'],
-  HeardAlready: [
-    409,
-    'an arbiter has already given an opinion, so the claim can no longer be corrected',
-    'Wait for the ruling.',
-  ],
-  NotAnArbiter: [403, 'only serving arbiters who were drawn for this dispute can do this', 'Leave the ruling to them.'],
-  OpinionGivenAlready: [409, 'you have already given this opinion', 'You can change it until there is a ruling.'],
-  DisputeSettled: [
-    409,
-    'this dispute is not open for this step',
-    'It may have been decided, or its deadline may have passed. Reload to see where things stand.',
-  ],
-});
 
 type Persons = PersonBuckets<readonly string[]>;
 const NOBODY: Persons = emptyBuckets([]);
@@ -101,17 +50,23 @@ export interface Dispute {
   /** The opening claim and the claims that joined it. */
   readonly claims: Claims;
   readonly remedy: Remedy;
+  /** The members whom the complaint names. */
+  readonly named: readonly string[];
+  /** Those of them who have not given their side. The arbiters wait for them until `answerBy`. */
+  readonly unheard: readonly string[];
+  readonly answerBy: Instant;
   readonly until: Instant;
   /** True if the deadline was extended after an outage. */
   readonly again?: boolean;
   /** The number of arbiters to draw. */
   readonly panel: number;
   readonly arbiters?: readonly string[];
+  readonly steppedAside: readonly string[];
   /**
    * The inputs of the random draw of arbiters. They are kept so that the next candidate in line can replace an arbiter
    * who leaves.
    */
-  readonly lot?: { readonly seed: string; readonly candidates: readonly string[]; readonly office: Bench };
+  readonly lot?: Pool & { readonly seed: string };
   /** `earlier` marks an opinion given before the latest claim joined. */
   readonly opinions: readonly { readonly arbiter: string; readonly finding: Finding; readonly earlier?: true }[];
   /** `upheld` means that the dispute succeeded, so the vote is to be recounted or annulled. */
@@ -147,7 +102,7 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
     state.map((one) => (one.dispute === event.data.dispute ? { ...one, ...patch(one) } : one));
   switch (event.type) {
     case 'DisputeOpened': {
-      const { dispute, round, by, irregularity, remedy, until, arbiters } = event.data;
+      const { dispute, round, by, irregularity, remedy, until, arbiters, named = [] } = event.data;
       return [
         ...state,
         {
@@ -157,8 +112,12 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
           claims: withClaim(emptyBuckets({}), dispute, by),
           irregularity,
           remedy,
+          named,
+          unheard: named,
+          answerBy: answerDeadline(event.time, until),
           until,
           panel: arbiters,
+          steppedAside: [],
           opinions: [],
           status: 'open',
           opened: { position: event.position },
@@ -175,13 +134,16 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
         opinions: one.opinions.map((given) => ({ ...given, earlier: true })),
       }));
     }
+    case 'DisputeAnswered':
+      return updateDispute(({ unheard }) => ({ unheard: unheard.filter((one) => one !== event.data.by) }));
     case 'ArbitersDrawn': {
       const { arbiters, seed, candidates, office = 'arbiter' } = event.data;
       return updateDispute(() => ({ arbiters, lot: { seed, candidates, office } }));
     }
     case 'ArbiterReplaced': {
-      const { before, arbiter } = event.data;
-      return updateDispute(({ arbiters = [] }) => ({
+      const { before, arbiter, from } = event.data;
+      return updateDispute(({ arbiters = [], steppedAside }) => ({
+        steppedAside: from ? [...steppedAside, before] : steppedAside,
         arbiters: arbiters.map((one) => (one === before ? arbiter : one)),
       }));
     }
@@ -216,10 +178,32 @@ const isContestable = ({ status, contestableUntil }: ExistingProposal, now: Inst
   contestableUntil !== undefined &&
   now < contestableUntil;
 
-interface Context {
-  readonly proposal: Proposal;
+/** What is needed to tell who can judge a dispute. */
+export interface BenchContext extends Candidates {
   /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
+  /** The disputed vote's polling officers, and the stewards who named them or decided whose votes count. */
+  readonly hands: readonly string[];
+  readonly holds: Holds;
+}
+
+/**
+ * People who helped to run the vote are a last resort, not barred. Otherwise two stewards could rule out every arbiter
+ * by making them polling officers, and then judge their own case.
+ */
+export const drawTermsFor = (
+  vote: ExistingProposal,
+  isClaimant: (person: string) => boolean,
+  { holders, members, representatives, hands }: BenchContext,
+): DrawTerms => ({
+  holders,
+  members,
+  isBarred: (person) => isClaimant(person) || hasConflictOfInterest(vote, person, representatives),
+  lastResort: hands,
+});
+
+interface Context extends BenchContext {
+  readonly proposal: Proposal;
   readonly membership: Membership;
   /** The actor's latest provisional ballot. */
   readonly provisional?: Provisional;
@@ -251,11 +235,8 @@ export const disputeDecider = decider<DisputeEvent, Disputes>()({
   ...disputes,
   name: 'disputing',
   decide: {
-    OpenDispute(
-      command: OpenDispute,
-      state,
-      { proposal, representatives, membership, provisional, actor, now, newId }: Context & Act,
-    ): Decision<DisputeEvent> {
+    OpenDispute(command: OpenDispute, state, context: Context & Act): Decision<DisputeEvent> {
+      const { proposal, representatives, membership, provisional, actor, now, newId } = context;
       if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
       const { frozen, round, certificate, contestableUntil } = proposal;
       const rule = frozen?.aftermath?.disputes;
@@ -284,14 +265,17 @@ export const disputeDecider = decider<DisputeEvent, Disputes>()({
       const fault = checkRemedy(remedy, affected, certificate);
       if (fault) return refuse(fault);
       const until = after(now, rule.ruling);
+      const named = [...new Set(command.named)];
       // A claim with the same irregularity and remedy as an open dispute joins that dispute. Repeated claims therefore
-      // cannot use up the limit on disputes. A different claim, or one made after the ruling, gets its own arbiters.
+      // cannot use up the limit on disputes. A claim gets its own arbiters if it differs, names somebody new, or
+      // comes after the ruling.
       const same = onVote.find(
         (one) =>
           one.status === 'open' &&
           now < one.until &&
           one.irregularity === irregularity &&
           one.remedy === remedy &&
+          named.every((person) => one.named.includes(person)) &&
           !one.arbiters?.includes(actor),
       );
       if (same)
@@ -308,6 +292,9 @@ export const disputeDecider = decider<DisputeEvent, Disputes>()({
           },
         });
       if (onVote.length >= MAX_DISPUTES_PER_VOTE) return refuse(disputeRejections.TooManyDisputes());
+      const terms = drawTermsFor(proposal, (person) => person === actor, context);
+      const misnamed = checkNames(named, terms, rule.arbiters, context);
+      if (misnamed) return refuse(misnamed);
       return accept({
         type: 'DisputeOpened',
         data: {
@@ -319,6 +306,7 @@ export const disputeDecider = decider<DisputeEvent, Disputes>()({
           affected,
           remedy,
           reasons,
+          ...(named.length > 0 && { named }),
           arbiters: rule.arbiters,
           until,
         },

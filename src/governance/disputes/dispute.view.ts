@@ -3,7 +3,8 @@ import { mapPage } from '#community';
 import { instantOf } from '#kernel';
 import { facts, temporal, view, type Page, type Read, type ReaderOf, type Secrets, type TableReader } from '#runtime';
 import type { GovernanceTables } from '../proposals/queries.ts';
-import type { Bench, DisputeEvent, Finding } from './dispute.events.ts';
+import type { DisputeEvent, Finding, Pool } from './dispute.events.ts';
+import { answerDeadline } from './panel.ts';
 
 /** `joined` marks a claim that is heard as part of another dispute on the same matter. */
 export const DISPUTE_STATES = ['open', 'upheld', 'rejected', 'lapsed', 'joined'] as const;
@@ -17,10 +18,17 @@ export interface Opinion {
 }
 
 /** How the arbiters were drawn. */
-export interface Panel {
-  readonly office: Bench;
-  readonly candidates: readonly string[];
+export interface Panel extends Pool {
+  readonly reserves: readonly Pool[];
   readonly arbiters: readonly string[];
+  readonly steppedAside: readonly string[];
+}
+
+/** The side of somebody whom the complaint names. The statement is encrypted in the view. */
+export interface DisputeAnswer<Statement = string> {
+  readonly by: string;
+  readonly statement: Statement;
+  readonly at: string;
 }
 
 const tables = {
@@ -35,6 +43,10 @@ const tables = {
       affected: 'integer',
       remedy: 'text',
       reasons: 'text',
+      named: 'json',
+      answers: 'json',
+      /** Until when the arbiters wait for the answers. Null if the complaint names nobody. */
+      answerBy: 'instant?',
       openedAt: 'instant',
       /** The dispute that this claim joined, if any. */
       heardIn: 'text?',
@@ -62,11 +74,11 @@ const tables = {
 
 export const disputesView = view<DisputeEvent>()({
   name: 'disputes',
-  version: 8,
+  version: 9,
   tables,
   project: {
     DisputeOpened({ data, time }, rows) {
-      const { proposal, dispute, round, by, irregularity, affected, remedy, reasons, until } = data;
+      const { proposal, dispute, round, by, irregularity, affected, remedy, reasons, until, named = [] } = data;
       rows.opening.open(dispute, { proposal });
       rows.dispute.open(dispute, {
         proposal,
@@ -77,6 +89,9 @@ export const disputesView = view<DisputeEvent>()({
         remedy,
         reasons,
         until,
+        named,
+        answers: [],
+        answerBy: named.length === 0 ? null : answerDeadline(time, until),
         state: 'open',
         openedAt: instantOf(time),
         heardIn: null,
@@ -98,6 +113,9 @@ export const disputesView = view<DisputeEvent>()({
         affected,
         reasons,
         until,
+        named: [],
+        answers: [],
+        answerBy: null,
         state: 'joined',
         openedAt: instantOf(time),
         heardIn: dispute,
@@ -108,13 +126,19 @@ export const disputesView = view<DisputeEvent>()({
     },
     DisputeCorrected: ({ data: { claim, affected, reasons } }, rows) =>
       rows.dispute.change(claim, { affected, reasons }),
-    ArbitersDrawn({ data: { dispute, secret = null, seed, candidates, arbiters, office = 'arbiter' } }, rows) {
-      rows.dispute.change(dispute, { lot: { secret, seed, office, candidates, arbiters } });
+    DisputeAnswered({ data: { dispute, by, statement }, time }, rows) {
+      const before = rows.dispute.cell(dispute, 'answers') as readonly DisputeAnswer[];
+      rows.dispute.change(dispute, { answers: [...before, { by, statement, at: instantOf(time) }] });
     },
-    ArbiterReplaced({ data: { dispute, before, arbiter } }, rows) {
+    ArbitersDrawn({ data }, rows) {
+      const { dispute, secret = null, seed, candidates, reserves = [], arbiters, office = 'arbiter' } = data;
+      rows.dispute.change(dispute, { lot: { secret, seed, office, candidates, reserves, arbiters, steppedAside: [] } });
+    },
+    ArbiterReplaced({ data: { dispute, before, arbiter, from } }, rows) {
       const lot = rows.dispute.current(dispute)?.lot as Panel;
+      const steppedAside = from ? [...lot.steppedAside, before] : lot.steppedAside;
       rows.dispute.change(dispute, {
-        lot: { ...lot, arbiters: lot.arbiters.map((one) => (one === before ? arbiter : one)) },
+        lot: { ...lot, steppedAside, arbiters: lot.arbiters.map((one) => (one === before ? arbiter : one)) },
       });
     },
     OpinionGiven({ data: { dispute, arbiter, finding, reasons }, time }, rows) {
@@ -161,14 +185,23 @@ function hearingTimesOf({ dispute }: DisputeTables, { key, until }: Pick<Dispute
   return { joinedAt: last?.openedAt ?? null, until: last && last.until > until ? last.until : until };
 }
 
-/** A dispute with its reasons decrypted. They are null if their key was destroyed. */
-export type DisputeShown = Omit<DisputeRow, 'reasons'> & HearingTimes & { readonly reasons: string | null };
+/** A dispute with its reasons and answers decrypted. Each is null if its key was destroyed. */
+export type DisputeShown = Omit<DisputeRow, 'reasons'> &
+  HearingTimes & { readonly reasons: string | null; readonly answers: readonly DisputeAnswer<string | null>[] };
 
 const decryptDispute = (row: DisputeRow, tables: DisputeTables, secrets: Pick<Secrets, 'open'>): DisputeShown => ({
   ...row,
   ...hearingTimesOf(tables, row),
   reasons: secrets.open(row.reasons) ?? null,
+  answers: (row.answers as readonly DisputeAnswer[]).map((one) => ({
+    ...one,
+    statement: secrets.open(one.statement) ?? null,
+  })),
 });
+
+/** The people whom a complaint names, and who have not given their side. */
+export const listUnheardIn = ({ named, answers }: Pick<DisputeRow, 'named' | 'answers'>): string[] =>
+  (named as readonly string[]).filter((one) => !(answers as readonly DisputeAnswer[]).some(({ by }) => by === one));
 
 /** Lists the disputes about a proposal's votes, newest first. */
 export function listDisputes(

@@ -6,7 +6,7 @@ import * as disputeHandlers from './dispute.handlers.ts';
 import { disputesRegistry } from './index.ts';
 import * as undoEmergencyHandlers from './undo-emergency.handlers.ts';
 import { DisputePages } from './pages/dispute.controller.ts';
-import { correctionForm, disputeForm } from './pages/dispute.forms.tsx';
+import { answerForm, correctionForm, disputeForm, stepAsideForm } from './pages/dispute.forms.tsx';
 import { disputeTasks } from './pages/tasks.ts';
 
 @Module(
@@ -14,7 +14,7 @@ import { disputeTasks } from './pages/tasks.ts';
     registry: disputesRegistry,
     handlers: [undoEmergencyHandlers, disputeHandlers],
     controllers: [DisputeController],
-    pages: [disputeForm, correctionForm, DisputePages],
+    pages: [disputeForm, correctionForm, answerForm, stepAsideForm, DisputePages],
     providers: [provideTasks(disputeTasks)],
   }),
 )

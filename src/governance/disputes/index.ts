@@ -11,6 +11,9 @@ export * from './dispute.ts';
 export * from './dispute.view.ts';
 export * from './draw-secrets.ts';
 export * from './margin.ts';
+export * from './panel.context.ts';
+export * from './panel.ts';
+export * from './rejections.ts';
 export * from './ruling.ts';
 export * from './undo-emergency.ts';
 

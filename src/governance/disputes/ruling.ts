@@ -2,38 +2,40 @@
 // deadline.
 import { accept, after, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
 import { holdsRole, drawCandidates, type Membership } from '#community';
-import { hasConflictOfInterest, type ExistingProposal, type Proposal } from '../proposals/proposal.ts';
+import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import { undertakingSettledEvent } from '../proposals/undertaking.events.ts';
-import type { DrawArbiters, GiveOpinion, LapseDispute, ReplaceArbiter } from './dispute.commands.ts';
+import type {
+  AnswerDispute,
+  DrawArbiters,
+  GiveOpinion,
+  LapseDispute,
+  ReplaceArbiter,
+  StepAsideFromDispute,
+} from './dispute.commands.ts';
 import {
   claimantOf,
-  disputeRejections,
   disputes,
+  drawTermsFor,
   isDisputedBy,
   isAwaitingRuling,
   resumesFieldAfterSettling,
   withOpinion,
+  type BenchContext,
   type Dispute,
   type Disputes,
 } from './dispute.ts';
-import { BENCHES, type Bench, type DisputeEvent, type Finding } from './dispute.events.ts';
+import type { DisputeEvent, Finding } from './dispute.events.ts';
 import { computeDrawSeed } from './draw-secrets.ts';
+import { drawPanel, findSuccessor, panelRejections, roleRequiredOf, type Holds } from './panel.ts';
+import { disputeRejections } from './rejections.ts';
 import { restartsAfterOutage } from '../voting/extensions.ts';
 
-interface Context {
+interface Context extends BenchContext {
   readonly proposal: Proposal;
-  /** The representatives of the parties that the measure is about. */
-  readonly representatives: readonly string[];
   readonly membership: Membership;
-  /** The office holders at the time the dispute was opened. */
-  readonly candidates: Readonly<Record<Bench, readonly string[]>>;
-  /** The disputed vote's polling officers, and the stewards who named them or decided whose votes count. */
-  readonly hands: readonly string[];
   /** The service's secret for this dispute's draw. Each dispute has its own. */
   readonly secret: string;
-  /** Whether the person currently holds the office. */
-  readonly holds: (office: Bench, person: string) => boolean;
 }
 
 /** The key of the scheduled task that replaces a dispute's arbiter who has left office. */
@@ -43,14 +45,9 @@ export const arbiterReplacementKey = ({ dispute, arbiter }: Pick<ReplaceArbiter,
 /**
  * The replacement for an arbiter who left office before giving an opinion. Undefined if none is needed or available.
  */
-function findReplacementArbiter(
-  arbiter: string,
-  dispute: Dispute,
-  holds: Context['holds'],
-  now: Instant,
-): string | undefined {
-  const { status, arbiters = [], lot, opinions, until } = dispute;
-  const isArbiter = (person: string): boolean => lot !== undefined && holds(lot.office, person);
+function findReplacementArbiter(arbiter: string, dispute: Dispute, holds: Holds, now: Instant): string | undefined {
+  const { status, arbiters = [], steppedAside, lot, opinions, until } = dispute;
+  const isArbiter = (person: string): boolean => lot !== undefined && holds(roleRequiredOf(person, lot), person);
   const isMissing =
     status === 'open' &&
     now < until &&
@@ -59,7 +56,7 @@ function findReplacementArbiter(
     !isArbiter(arbiter);
   return isMissing && lot
     ? drawCandidates(lot.seed, lot.candidates, lot.candidates.length).find(
-        (one) => !arbiters.includes(one) && !isDisputedBy(dispute, one) && isArbiter(one),
+        (one) => ![...arbiters, ...steppedAside].includes(one) && !isDisputedBy(dispute, one) && isArbiter(one),
       )
     : undefined;
 }
@@ -95,38 +92,17 @@ function tallyOpinions({ arbiters = [], opinions }: Dispute): {
   return counts.against > arbiters.length - needed ? { finding: 'rejected', ...counts } : counts;
 }
 
-/**
- * How many arbiters to draw. If there are too few candidates for a full panel, draws an odd number of them, so that
- * upholding and rejecting need the same majority.
- */
-export const panelSizeFor = (panel: number, candidates: number): number =>
-  candidates < panel && candidates % 2 === 0 ? Math.max(0, candidates - 1) : panel;
-
 export const rulingDecider = decider<DisputeEvent, Disputes>()({
   ...disputes,
   name: 'ruling',
   decide: {
-    DrawArbiters(
-      { dispute: id }: DrawArbiters,
-      state,
-      { proposal, representatives, candidates, hands, secret }: Context & Act,
-    ): Decision<DisputeEvent> {
+    DrawArbiters({ dispute: id }: DrawArbiters, state, context: Context & Act): Decision<DisputeEvent> {
+      const { proposal, secret } = context;
       return withOpenDispute(state, proposal, id, (dispute, present) => {
         if (dispute.arbiters) return refuse(disputeRejections.DisputeSettled());
         const seed = computeDrawSeed((present.roll as NonNullable<typeof present.roll>).root, secret, id);
-        const isImpartial = (person: string): boolean =>
-          !isDisputedBy(dispute, person) && !hasConflictOfInterest(present, person, representatives);
-        const findCandidatesExcluding = (others: readonly string[]) =>
-          BENCHES.map((office) => ({
-            office,
-            impartial: candidates[office].filter((one) => isImpartial(one) && !others.includes(one)).toSorted(),
-          })).find((bench) => bench.impartial.length > 0);
-        // Prefer candidates who did not help to run the vote, but fall back to the helpers if nobody else is left.
-        // Without this fallback, two stewards could rule out every arbiter by making them polling officers, and then
-        // judge their own case.
-        const { office, impartial } = findCandidatesExcluding(hands) ??
-          findCandidatesExcluding([]) ?? { office: 'arbiter', impartial: [] };
-        const arbiters = drawCandidates(seed, impartial, panelSizeFor(dispute.panel, impartial.length));
+        const terms = drawTermsFor(present, (person) => isDisputedBy(dispute, person), context);
+        const { office, judges: arbiters, ...pools } = drawPanel(seed, terms, dispute.panel, dispute.named);
         const drawn: DisputeEvent = {
           type: 'ArbitersDrawn',
           data: {
@@ -134,9 +110,9 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
             dispute: id,
             secret,
             seed,
-            candidates: impartial,
+            ...pools,
             arbiters,
-            ...(office === 'steward' ? { office } : {}),
+            ...(office === 'arbiter' ? {} : { office }),
           },
         };
         if (arbiters.length > 0) return accept(drawn);
@@ -148,6 +124,37 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
             reason: 'NoArbiters',
             ...resumesFieldAfterSettling(present, state, id),
           },
+        });
+      });
+    },
+
+    AnswerDispute(
+      { dispute: id, statement }: AnswerDispute,
+      state,
+      { proposal, actor: by, now }: Context & Act,
+    ): Decision<DisputeEvent> {
+      return withOpenDispute(state, proposal, id, (dispute, present) => {
+        if (!dispute.named.includes(by)) return refuse(disputeRejections.NotNamedInDispute());
+        if (!isAwaitingRuling(dispute, present, now))
+          return refuse(disputeRejections.DisputeSettled({ until: dispute.until }));
+        if (!dispute.unheard.includes(by)) return refuse(disputeRejections.DisputeAnsweredAlready());
+        return accept({ type: 'DisputeAnswered', data: { proposal: present.proposal, dispute: id, by, statement } });
+      });
+    },
+
+    StepAsideFromDispute({ dispute: id }: StepAsideFromDispute, state, context: Context & Act): Decision<DisputeEvent> {
+      const { proposal, holds, actor, now } = context;
+      return withOpenDispute(state, proposal, id, (dispute, present) => {
+        const { arbiters, lot, opinions, named, steppedAside, until } = dispute;
+        if (!lot || !arbiters?.includes(actor)) return refuse(disputeRejections.NotAnArbiter());
+        if (!isAwaitingRuling(dispute, present, now)) return refuse(disputeRejections.DisputeSettled({ until }));
+        if (opinions.some(({ arbiter }) => arbiter === actor)) return refuse(panelRejections.TooLateToStepAside());
+        const terms = drawTermsFor(present, (person) => isDisputedBy(dispute, person), context);
+        const next = findSuccessor(lot.seed, terms, [...named, ...arbiters, ...steppedAside], holds);
+        if (!next) return refuse(panelRejections.NobodyToStepIn());
+        return accept({
+          type: 'ArbiterReplaced',
+          data: { proposal: present.proposal, dispute: id, before: actor, arbiter: next.judge, from: next.from },
         });
       });
     },
@@ -177,10 +184,13 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
       { proposal, membership, actor, now }: Context & Act,
     ): Decision<DisputeEvent> {
       return withOpenDispute(state, proposal, id, (dispute, present) => {
-        if (!dispute.arbiters?.includes(actor) || !holdsRole(membership, dispute.lot?.office ?? 'arbiter'))
+        const { arbiters, lot, unheard, answerBy } = dispute;
+        if (!lot || !arbiters?.includes(actor) || !holdsRole(membership, roleRequiredOf(actor, lot)))
           return refuse(disputeRejections.NotAnArbiter());
         if (!isAwaitingRuling(dispute, present, now))
           return refuse(disputeRejections.DisputeSettled({ until: dispute.until }));
+        if (unheard.length > 0 && now < answerBy)
+          return refuse(panelRejections.OtherSideNotHeard({ awaited: unheard, until: answerBy }));
         if (dispute.opinions.some((one) => one.arbiter === actor && one.finding === finding && !one.earlier))
           return refuse(disputeRejections.OpinionGivenAlready());
         const given: DisputeEvent = {

@@ -53,9 +53,36 @@ export const disputes = {
       remedy: { label: 'What do you ask for?', options: { recount: 'Count again', annul: 'Annul the vote' } },
     },
     consequence:
-      'You can dispute a vote only once, and you cannot withdraw. If an open dispute has the same ground and request, yours joins it.',
+      'You can dispute a vote only once, and you cannot withdraw. If an open dispute has the same ground and request, yours joins it, unless you name somebody new.',
     submit: 'Send my dispute',
   },
+  naming: {
+    label: 'Is the complaint about anybody in particular? (optional)',
+    hint: 'Name up to two members. They are asked for their side, and cannot be drawn to judge.',
+    officersOnly: 'Only arbiters and stewards are listed.',
+    first: 'First person',
+    second: 'Second person',
+    nobody: 'Nobody',
+  },
+  namesYou: message<{ title: string }>('A dispute about “{title}” names you.'),
+  answers: 'What the people named say',
+  awaitsAnswers: message<{ deadline: string }>(
+    'The arbiters wait for an answer. Without one, they can rule after this deadline: {deadline}.',
+  ),
+  answer: {
+    title: 'Give your side',
+    fields: { statement: { label: 'What do you say to this?', hint: 'All members can read this, with your name.' } },
+    consequence: 'You can answer only once.',
+    submit: 'Send my answer',
+  },
+  stepAside: {
+    title: 'Step aside',
+    fields: {},
+    consequence:
+      'Step aside if you are involved, or cannot judge in time. The next person in the draw takes your place. You cannot undo this.',
+    submit: 'Step aside',
+  },
+  steppedAside: message<{ name: string }>('{name} stepped aside.'),
   correct: {
     title: 'Correct my complaint',
     consequence: 'This replaces what you wrote. You can correct it until an arbiter gives an opinion.',
@@ -120,6 +147,7 @@ export const disputes = {
     steward: message<{ count: number; total: number }>(
       'No arbiter was available, so stewards stand in. Drawn by lot: {count} of {total} eligible.',
     ),
+    filled: 'Drawn by lot. A free seat goes to an arbiter, else a steward, else an uninvolved member.',
   },
   finds: { upheld: 'upholds the dispute.', rejected: 'rejects the dispute.' },
   noOpinionYet: 'has not given an opinion yet.',
@@ -138,6 +166,7 @@ export const disputes = {
     submit: 'Give my opinion',
   },
   acts: {
+    DisputeAnswered: 'Gave their side in a dispute',
     DisputeJoined: 'Joined a dispute',
     DisputeOpened: 'Disputed a vote',
     OpinionGiven: 'Judged a dispute',
@@ -145,6 +174,7 @@ export const disputes = {
   recordSentences: {
     DisputeOpened: '{by} disputed the vote on {proposal}.',
     DisputeJoined: '{by} joined the dispute about {proposal}.',
+    DisputeAnswered: '{by} answered the dispute about {proposal}.',
     ArbitersDrawn: 'Drawn to judge the dispute about {proposal}: {arbiters}.',
     OpinionGiven: '{arbiter} gave an opinion on the dispute about {proposal}.',
     DisputeRuled: 'The dispute about {proposal} was dismissed.',

@@ -64,5 +64,6 @@ export function findContradiction({ votes, lot, handover, rulings }: Findings): 
   if (votes?.some(({ agrees }) => !agrees)) return 'the ballots and the roll do not give the certified result';
   if (lot?.agrees === false) return 'the lot’s history does not give the stated amount, owner and holder';
   if (handover?.agrees === false) return 'the lot’s history does not give the amount offered';
+  if (rulings?.some(({ isDrawWrong }) => isDrawWrong)) return 'the draw does not give these judges';
   return rulings?.some(({ agrees }) => !agrees) ? 'the judges’ opinions do not give the ruling' : undefined;
 }

@@ -3,6 +3,7 @@ import { caseFold, caseStream, tallyOpinions, type CaseEvent, type CaseState } f
 import { disputes, disputesStream, type DisputeEvent, type Irregularity, type Remedy } from '#governance';
 import { defined, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
+import { areDrawsRight } from './draws.ts';
 import { readStreamEvents, filterEventsByType, logUpTo } from './partial-log.ts';
 import type { StatedFacts } from './subject.ts';
 
@@ -13,6 +14,8 @@ export interface RulingFound {
   /** Whether the file contains the judges' opinions, so that the ruling could be checked against them. */
   readonly isChecked: boolean;
   readonly agrees: boolean;
+  /** Set if repeating a draw gives other judges, or one whom the complaint names. */
+  readonly isDrawWrong?: true;
   /**
    * The log position of the dispute's first entry. This field and the next three are set only for a dispute about a
    * vote.
@@ -24,6 +27,9 @@ export interface RulingFound {
 }
 
 const findingWithoutRuling = (status: CaseState): RulingFound => ({ status, isChecked: false, agrees: true });
+
+const checkDraws = (events: readonly (DisputeEvent | CaseEvent)[]): Pick<RulingFound, 'isDrawWrong'> =>
+  areDrawsRight(events) ? {} : { isDrawWrong: true };
 
 function checkDisputeRuling(
   log: WholeLog,
@@ -53,6 +59,7 @@ export function deriveDisputeFindings(log: WholeLog, proposal: string, { view }:
     const recount = recounted && (recounted.data.agrees ? ('same' as const) : ('different' as const));
     return {
       ...checkDisputeRuling(log, events, view),
+      ...checkDraws(events),
       ...defined({ position: events[0]?.position, remedy, ground, recount }),
     };
   });
@@ -61,10 +68,11 @@ export function deriveDisputeFindings(log: WholeLog, proposal: string, { view }:
 export function deriveCaseRulingFindings(log: WholeLog, id: string): RulingFound | undefined {
   const state = log.fold(caseFold, caseStream(id));
   if (state.status === 'absent') return undefined;
-  const [ruled] = filterEventsByType(readStreamEvents<CaseEvent>(log, caseStream(id)), 'CaseRuled');
-  if (!ruled) return findingWithoutRuling(state.status);
+  const events = readStreamEvents<CaseEvent>(log, caseStream(id));
+  const [ruled] = filterEventsByType(events, 'CaseRuled');
+  if (!ruled) return { ...findingWithoutRuling(state.status), ...checkDraws(events) };
   const { finding, for: inFavour, against } = ruled.data;
   const verdict = tallyOpinions(state);
   const agrees = verdict.finding === finding && verdict.for === inFavour && verdict.against === against;
-  return { status: finding, votes: { for: inFavour, against }, isChecked: true, agrees };
+  return { status: finding, votes: { for: inFavour, against }, isChecked: true, agrees, ...checkDraws(events) };
 }

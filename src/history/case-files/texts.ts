@@ -91,6 +91,7 @@ export const caseFiles = {
     offered: 'The lot’s history gives the amount that was offered.',
     refusal: 'The rules in force at the time do forbid it on these grounds.',
     ruling: 'The judges’ opinions add up to the ruling.',
+    draw: 'Repeated, the draw gives the same judges.',
   },
   word: {
     complete: 'That no entry has been left out. A signed proof of a missing entry would show otherwise.',
@@ -103,7 +104,7 @@ export const caseFiles = {
     spoiled: 'That the spoiled ballots could not be read.',
     offered: 'The amount that was offered. Only a member’s file has the lot’s earlier history.',
     refusal: 'That the rules forbade it. The entries in this file are not enough to confirm that.',
-    judges: 'That the judges were drawn fairly.',
+    judges: 'That the draw used a fair seed and all the right candidates.',
     ruling: 'The ruling. Only a member’s file has the judges’ opinions.',
   },
   notShown: {

@@ -2,6 +2,7 @@
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, Matches } from 'class-validator';
 import { FileEvidence } from '#community/evidence/evidence.commands.ts';
 import { FINDINGS, type Finding } from '#governance';
+import { NamesMembers } from '#governance/disputes/dispute.commands.ts';
 import { Personal } from '#runtime';
 import { Doc, IsText, Optional } from '#validation';
 
@@ -35,6 +36,9 @@ export class OpenCase extends Statement {
   @Optional()
   @IsUUID()
   readonly refusal?: string;
+
+  @NamesMembers()
+  readonly named?: readonly string[];
 }
 
 export class AddCaseStatement extends Statement {
@@ -60,6 +64,8 @@ export class GiveCaseOpinion extends OnCase {
 }
 
 export class WithdrawCase extends OnCase {}
+
+export class StepAsideFromCase extends OnCase {}
 
 export class DrawCaseJudges extends OnCase {}
 

@@ -8,6 +8,7 @@ import {
   type EvidenceEvent,
   type PartyId,
 } from '#community';
+import { checkNames, type Candidates, type Holds } from '#governance';
 import {
   accept,
   after,
@@ -36,9 +37,14 @@ export interface Speaker {
   readonly filers: readonly (string | null)[];
 }
 
-interface OpeningContext extends Speaker, Act {
+interface OpeningContext extends Speaker, Candidates, Act {
   readonly matter: Matter | undefined;
   readonly earlier: Docket;
+  /** The names that the case must keep, if it is being reopened. */
+  readonly firstNames: readonly string[] | null;
+  /** The people who may not judge, whoever is named. */
+  readonly barred: readonly string[];
+  readonly holds: Holds;
   readonly rule: DisputeRule | undefined;
 }
 
@@ -75,6 +81,16 @@ function checkNotRepeated({ changedAt = 0 }: Matter, earlier: Docket): Rejection
   return changedAt > earlier.ruledAt ? undefined : rejections.CaseRuledAlready({ case: earlier.case });
 }
 
+function checkCaseNames(named: readonly string[], context: OpeningContext): Rejection | undefined {
+  const { firstNames, holders, members, barred, actor, rule } = context;
+  if (firstNames)
+    return named.every((one) => firstNames.includes(one))
+      ? undefined
+      : rejections.FirstNamesKept({ named: firstNames });
+  const isBarred = (person: string): boolean => person === actor || barred.includes(person);
+  return checkNames(named, { holders, members, isBarred }, ruleForCases(rule).arbiters, context);
+}
+
 export const caseEventFields = ({ case: id, subject, parties }: KnownCase): OfCase => ({ case: id, subject, parties });
 
 export function decideIfOpen(
@@ -89,19 +105,32 @@ export function decideIfOpen(
 export const openCaseDecider = decider<CaseEvent, Case>()({
   ...caseFold,
   decide: {
-    OpenCase({ statement, evidence = [] }: OpenCase, _, context: OpeningContext): Decision<CaseEvent> {
+    OpenCase(command: OpenCase, _, context: OpeningContext): Decision<CaseEvent> {
+      const { statement, evidence = [] } = command;
       const { matter, side: party, earlier, actor: by, now } = context;
       if (!matter) return refuse(rejections.NoSuchSubject());
       if (party === undefined) return refuse(rejections.MayNotOpenCase());
-      const fault = checkNotRepeated(matter, earlier) ?? checkAttachments(evidence, context);
+      const asked = [...new Set(command.named)];
+      const fault =
+        checkNotRepeated(matter, earlier) ?? checkAttachments(evidence, context) ?? checkCaseNames(asked, context);
       if (fault) return refuse(fault);
+      const named = context.firstNames ?? asked;
       const { about, subject, lot, material, parties } = matter;
       const { arbiters: panel, ruling } = ruleForCases(context.rule);
       const terms = { about, subject, ...defined({ lot }), material, parties, panel, until: after(now, ruling) };
       const acted = about === 'handover' ? matter.acted : undefined;
       return accept({
         type: 'CaseOpened',
-        data: { case: context.newId(), ...terms, ...defined({ acted }), party, by, statement, evidence },
+        data: {
+          case: context.newId(),
+          ...terms,
+          ...defined({ acted }),
+          ...(named.length > 0 && { named }),
+          party,
+          by,
+          statement,
+          evidence,
+        },
       });
     },
   },
@@ -114,7 +143,8 @@ export const caseStatementDecider = decider<CaseEvent, Case>()({
       decideIfOpen(state, context.now, (open) => {
         const { side: party, acted, isMember, actor: by } = context;
         if (open.bench?.judges.includes(by)) return refuse(rejections.JudgeTakesNoSide());
-        if (party === undefined && !(isMember && acted.includes(by))) return refuse(rejections.NotInTheCase());
+        if (party === undefined && !(isMember && [...acted, ...open.named].includes(by)))
+          return refuse(rejections.NotInTheCase());
         if (open.speakers.filter((one) => one === by).length >= MOST_STATEMENTS)
           return refuse(rejections.TooManyStatements());
         const fault = checkAttachments(evidence, context);

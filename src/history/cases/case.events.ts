@@ -1,7 +1,7 @@
 // The events of a case about a handover, a lot or a refusal. Members and the parties to the case see them.
 import type { PartyId } from '#community';
 import { membersAnd } from '#custody';
-import type { Bench, Finding } from '#governance';
+import type { Finding, JudgeRole, Pool } from '#governance';
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Encrypted } from '#runtime';
 
@@ -49,6 +49,8 @@ export type CaseEvent =
            * would reveal entries that outside parties may not see.
            */
           readonly acted?: readonly string[];
+          /** The members whom the complaint names. They are asked for their side, and are not drawn. */
+          readonly named?: readonly string[];
           /** The number of judges to draw. */
           readonly panel: number;
           readonly until: Instant;
@@ -60,17 +62,21 @@ export type CaseEvent =
    */
   | Event<'CaseStatementAdded', OfCase & StatementFields & { readonly party?: PartyId }>
   /**
-   * Anybody can repeat the draw from `seed` and `candidates`. `judges` is empty if every office holder is disqualified.
+   * Anybody can repeat the draw from `seed`, `candidates` and `reserves`. `judges` is empty if every office holder is
+   * disqualified.
    */
   | Event<
       'CaseJudgesDrawn',
       OfCase & {
-        readonly office: Bench;
+        readonly office: JudgeRole;
         readonly seed: string;
         readonly candidates: readonly string[];
+        readonly reserves?: readonly Pool[];
         readonly judges: readonly string[];
       }
     >
+  /** The judge in `before` stepped aside, and `judge` was drawn in their place. */
+  | Event<'CaseJudgeReplaced', OfCase & { readonly before: string; readonly judge: string; readonly from: Pool }>
   /** Replaces the judge's earlier opinion, if any. */
   | Event<'CaseOpinionGiven', OfCase & { readonly judge: string; readonly finding: Finding; readonly reasons: string }>
   | Event<'CaseRuled', OfCase & { readonly finding: Finding; readonly for: number; readonly against: number }>
@@ -85,6 +91,7 @@ export const caseEvents = describeEvents<CaseEvent>({
   CaseOpened: { wire: 'cases.case-opened.v1', visibility: membersAndCaseParties, touches: docketStreamsOf },
   CaseStatementAdded: { wire: 'cases.case-statement-added.v1', visibility: membersAndCaseParties },
   CaseJudgesDrawn: { wire: 'cases.case-judges-drawn.v1', visibility: membersAndCaseParties },
+  CaseJudgeReplaced: { wire: 'cases.case-judge-replaced.v1', visibility: membersAndCaseParties },
   CaseOpinionGiven: { wire: 'cases.case-opinion-given.v1', visibility: membersAndCaseParties },
   CaseRuled: { wire: 'cases.case-ruled.v1', visibility: membersAndCaseParties, touches: docketStreamsOf },
   CaseWithdrawn: { wire: 'cases.case-withdrawn.v1', visibility: membersAndCaseParties, touches: docketStreamsOf },

@@ -1,17 +1,9 @@
 import { CommandHandler } from '@nestjs/cqrs';
-import {
-  charter,
-  CHARTER_STREAM,
-  communityView,
-  evidenceStream,
-  membership,
-  memberStream,
-  loadViewer,
-} from '#community';
-import { drawSecretOf } from '#governance';
+import { charter, CHARTER_STREAM, evidenceStream, membership, memberStream, loadViewer } from '#community';
+import { createRoleCheck, drawSecretOf, loadCandidatesAt, loadCandidatesForNames, NO_CANDIDATES } from '#governance';
 import { DeciderHandler } from '#http';
-import { handles } from '#runtime';
-import { listPeopleWithConflictOfInterest, listArbitersAndStewards } from './bench.ts';
+import { handles, type StreamsOf } from '#runtime';
+import { listPeopleWithConflictOfInterest } from './bench.ts';
 import {
   AddCaseStatement,
   DrawCaseJudges,
@@ -19,22 +11,27 @@ import {
   GiveCaseOpinion,
   LapseCase,
   OpenCase,
+  StepAsideFromCase,
   WithdrawCase,
 } from './case.commands.ts';
 import { loadDocketStream, loadPeopleInvolved, loadStatementContext, caseStreamForCommand } from './case.context.ts';
 import { caseEvidenceDecider, caseStatementDecider, openCaseDecider, withdrawCaseDecider } from './case.decider.ts';
 import { caseStream, docketStream } from './case.events.ts';
-import { docketFold } from './case.ts';
+import { docketFold, firstNamesFold } from './case.ts';
 import { caseOpinionDecider, drawJudgesDecider, lapseCaseDecider } from './judging.decider.ts';
 import { loadCaseMatter } from './matter.ts';
 
 @CommandHandler(OpenCase)
 export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
   stream: (_, act) => caseStream(act.newId()),
-  context(command, load, act) {
+  async context(command, load, act) {
     const [matter, ours] = [loadCaseMatter(command, load), load(charter, CHARTER_STREAM)];
     return {
       ...loadStatementContext(matter?.entitled ?? [], command.evidence ?? [], load, act),
+      ...(await loadCandidatesForNames(command.named, load, act.now)),
+      barred: matter ? [...matter.acted, ...listPeopleWithConflictOfInterest(matter.parties, load, act.now)] : [],
+      holds: createRoleCheck(load),
+      firstNames: matter ? load(firstNamesFold, docketStream(matter.subject)) : null,
       matter,
       earlier: matter ? load(docketFold, docketStream(matter.subject)) : null,
       rule: ours.status === 'absent' ? undefined : ours.rules.disputes,
@@ -72,18 +69,25 @@ export class FileCaseEvidenceHandler extends DeciderHandler(caseEvidenceDecider,
   context: (_, load, { actor, now }) => ({ viewer: loadViewer(actor, load, now) }),
 }) {}
 
+const drawStreams: StreamsOf<typeof drawJudgesDecider> = {
+  stream: caseStreamForCommand,
+  async context(_, load, { now }, state) {
+    const holds = createRoleCheck(load);
+    if (state.status === 'absent') return { ...NO_CANDIDATES, holds, barred: [], seed: '' };
+    return {
+      ...(await loadCandidatesAt(state.openedAt, load)),
+      holds,
+      barred: [...loadPeopleInvolved(state, load), ...listPeopleWithConflictOfInterest(state.parties, load, now)],
+      seed: drawSecretOf(load.key('lot'), docketStream(state.subject), 1),
+    };
+  },
+};
+
+@CommandHandler(StepAsideFromCase)
+export class StepAsideFromCaseHandler extends DeciderHandler(drawJudgesDecider, StepAsideFromCase, drawStreams) {}
+
 export const serviceCommands = [
-  handles(drawJudgesDecider, [DrawCaseJudges], {
-    stream: caseStreamForCommand,
-    async context(_, load, { now }, state) {
-      if (state.status === 'absent') return { holders: { arbiter: [], steward: [] }, barred: [], seed: '' };
-      return {
-        holders: await load.closedSet(communityView, state.openedAt, listArbitersAndStewards),
-        barred: [...loadPeopleInvolved(state, load), ...listPeopleWithConflictOfInterest(state.parties, load, now)],
-        seed: drawSecretOf(load.key('lot'), docketStream(state.subject), 1),
-      };
-    },
-  }),
+  handles(drawJudgesDecider, [DrawCaseJudges], drawStreams),
   handles(lapseCaseDecider, [LapseCase], {
     stream: caseStreamForCommand,
     context: (_, load, _act, state) => loadDocketStream(state, load),

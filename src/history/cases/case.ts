@@ -1,6 +1,6 @@
 // The state of a case, folded from its events, and the verdict that follows from the judges' opinions.
-import type { Bench, Finding } from '#governance';
-import { defined, instantOf, msOf, type Fold, type Instant, type Recorded } from '#kernel';
+import { answerDeadline, type Finding, type Pool } from '#governance';
+import { defined, type Fold, type Instant, type Recorded } from '#kernel';
 import type { CaseEvent, OfCase, SubjectKind } from './case.events.ts';
 
 export const CASE_STATES = ['open', 'upheld', 'rejected', 'withdrawn', 'lapsed'] as const;
@@ -17,12 +17,15 @@ export interface KnownCase extends OfCase {
   readonly panel: number;
   readonly until: Instant;
   readonly answerBy: Instant;
-  /** The parties that have given a statement. */
+  /** The members whom the complaint names. */
+  readonly named: readonly string[];
+  /** The parties and named people that have given a statement. */
   readonly heard: readonly string[];
   /** The author of each statement, in order. The first is the complainant. */
   readonly speakers: readonly string[];
   /** Undefined until the judges are drawn. */
-  readonly bench?: { readonly office: Bench; readonly judges: readonly string[] };
+  readonly bench?: Pool & { readonly judges: readonly string[] };
+  readonly steppedAside: readonly string[];
   /** Each judge's latest finding. */
   readonly opinions: Readonly<Record<string, Finding>>;
 }
@@ -30,36 +33,48 @@ export interface KnownCase extends OfCase {
 export type Case = { readonly status: 'absent' } | KnownCase;
 
 /**
- * The deadline for the other side's answer: halfway to the case's deadline, which leaves the judges the second half.
+ * The parties and named people whose statements the judges must still wait for. The community need not answer for a
+ * refusal, because its grounds are on record.
  */
-export const answerDeadline = (opened: number, until: Instant): Instant =>
-  instantOf(Math.floor((opened + msOf(until)) / 2));
-
-/**
- * The parties whose statements the judges must still wait for. A refusal needs no answer, because its grounds are on
- * record.
- */
-export const listPartiesYetToAnswer = (
-  { about, parties, heard }: Pick<KnownCase, 'about' | 'parties' | 'heard'>,
+export const listYetToAnswer = (
+  { about, parties, named, heard }: Pick<KnownCase, 'about' | 'parties' | 'named' | 'heard'>,
   answerBy: Instant,
   now: Instant,
-): string[] => (about === 'refusal' || now >= answerBy ? [] : parties.filter((party) => !heard.includes(party)));
+): string[] =>
+  now >= answerBy
+    ? []
+    : [...new Set([...(about === 'refusal' ? [] : parties), ...named])].filter((one) => !heard.includes(one));
+
+/** Who has been heard after a statement. It counts for its party, and for its author if the complaint names them. */
+export const heardAfter = (
+  { heard, named }: Pick<KnownCase, 'heard' | 'named'>,
+  { party, by }: { readonly party?: string; readonly by: string },
+): string[] => [...new Set([...heard, ...(party === undefined ? [] : [party]), ...named.filter((one) => one === by)])];
 
 function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent>): Case {
   if (type === 'CaseOpened') {
-    const { subject, parties, about, lot, party, panel, until, by } = data;
+    const { subject, parties, about, lot, party, panel, until, by, named = [] } = data;
     const terms = { case: data.case, subject, parties, about, ...defined({ lot }), party, panel, until };
-    const hearing = { answerBy: answerDeadline(time, until), heard: [party], speakers: [by] };
-    return { ...terms, ...hearing, status: 'open', openedAt: position, opinions: {} };
+    const hearing = {
+      answerBy: answerDeadline(time, until),
+      named,
+      heard: heardAfter({ heard: [], named }, data),
+      speakers: [by],
+    };
+    return { ...terms, ...hearing, status: 'open', openedAt: position, steppedAside: [], opinions: {} };
   }
   if (state.status === 'absent') return state;
   switch (type) {
-    case 'CaseStatementAdded': {
-      const heard = data.party === undefined ? state.heard : [...new Set([...state.heard, data.party])];
-      return { ...state, heard, speakers: [...state.speakers, data.by] };
-    }
+    case 'CaseStatementAdded':
+      return { ...state, heard: heardAfter(state, data), speakers: [...state.speakers, data.by] };
     case 'CaseJudgesDrawn':
-      return { ...state, bench: { office: data.office, judges: data.judges } };
+      return { ...state, bench: { office: data.office, candidates: data.candidates, judges: data.judges } };
+    case 'CaseJudgeReplaced': {
+      const { bench, steppedAside } = state;
+      if (!bench) return state;
+      const judges = bench.judges.map((one) => (one === data.before ? data.judge : one));
+      return { ...state, bench: { ...bench, judges }, steppedAside: [...steppedAside, data.before] };
+    }
     case 'CaseOpinionGiven':
       return { ...state, opinions: { ...state.opinions, [data.judge]: data.finding } };
     case 'CaseRuled':
@@ -87,6 +102,19 @@ export const docketFold: Fold<CaseEvent, Docket> = {
   evolve(_, { type, data, position }) {
     if (type === 'CaseRuled') return { case: data.case, ruledAt: position };
     return type === 'CaseOpened' ? { case: data.case } : null;
+  },
+};
+
+/**
+ * The people named by the first case about a subject, until there is a ruling. A reopened case keeps them. Otherwise a
+ * complainant could see who was drawn, withdraw, and name that judge.
+ */
+export const firstNamesFold: Fold<CaseEvent, readonly string[] | null> = {
+  name: 'first-names',
+  initial: null,
+  evolve(kept, { type, data }) {
+    if (type === 'CaseRuled') return null;
+    return type === 'CaseOpened' ? (kept ?? data.named ?? []) : kept;
   },
 };
 

@@ -28,7 +28,14 @@ import {
 } from '#http';
 import { defined, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
-import { AddCaseStatement, FileCaseEvidence, GiveCaseOpinion, OpenCase, WithdrawCase } from './case.commands.ts';
+import {
+  AddCaseStatement,
+  FileCaseEvidence,
+  GiveCaseOpinion,
+  OpenCase,
+  StepAsideFromCase,
+  WithdrawCase,
+} from './case.commands.ts';
 import { CASE_STATES, type CaseState } from './case.ts';
 import { caseById, listCases, isAttachedToCase, listCaseStatements } from './cases.queries.ts';
 import { caseRow, caseWithStatements } from './cases.schemas.ts';
@@ -50,6 +57,7 @@ class CaseListing extends Paging {
 
 const NOT_OPEN = ['NoSuchCase', 'CaseClosed'];
 const BAD_EVIDENCE = ['EvidenceNotFiled', 'EvidenceOfAnother'];
+const BAD_NAMES = ['CannotBeNamed', 'TooFewJudgesLeft', 'FirstNamesKept'];
 
 @Controller('cases')
 export class CasesController {
@@ -65,9 +73,10 @@ export class CasesController {
   @Describes(
     'Open a case about a handover, a lot or a refusal',
     'For the giver, receiver, owner, holder or refused party. Keepers and stewards speak for the community. Judges are then ' +
-      'drawn from the arbiters, or from the stewards if no arbiter can judge. A ruling is final, and moves no material.',
+      'drawn from the arbiters, or from the stewards if no arbiter can judge. A ruling is final, and moves no material. ' +
+      'A case that is opened again before any ruling keeps the names in its first complaint.',
   )
-  @Rejects('NoSuchSubject', 'MayNotOpenCase', 'CaseOpenAlready', 'CaseRuledAlready', ...BAD_EVIDENCE)
+  @Rejects('NoSuchSubject', 'MayNotOpenCase', 'CaseOpenAlready', 'CaseRuledAlready', ...BAD_EVIDENCE, ...BAD_NAMES)
   open(@Command(OpenCase) command: OpenCase, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -99,7 +108,7 @@ export class CasesController {
 
   @Post(':case/statements')
   @ForLinkedPersons()
-  @Describes('Give a statement in a case', 'For the parties, and for members who acted in the matter.')
+  @Describes('Give a statement in a case', 'For the parties, and for members who are named or acted in the matter.')
   @Rejects(...NOT_OPEN, 'NotInTheCase', 'JudgeTakesNoSide', 'TooManyStatements', ...BAD_EVIDENCE)
   state(@Command(AddCaseStatement) command: AddCaseStatement, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -109,11 +118,22 @@ export class CasesController {
   @ForLinkedPersons()
   @Describes(
     'Give an opinion on a case',
-    'For its judges, who can change their opinions until a majority agrees. That is the ruling. Unless the case is about ' +
-      'a refusal, they must wait until every party has answered or half of the time has passed.',
+    'For its judges, who can change their opinions until a majority agrees. That is the ruling. Until half of the time has ' +
+      'passed, they must wait for everybody named to answer, and for every party unless the case is about a refusal.',
   )
   @Rejects(...NOT_OPEN, 'NotAJudgeOfTheCase', 'OtherSideNotHeard')
   judge(@Command(GiveCaseOpinion) command: GiveCaseOpinion, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':case/recusal')
+  @ForLinkedPersons()
+  @Describes(
+    'Step aside from a case, as one of its judges',
+    'Possible until you give an opinion. The next in the draw takes your place: an arbiter, else a steward, else a member.',
+  )
+  @Rejects(...NOT_OPEN, 'NotAJudgeOfTheCase', 'TooLateToStepAside', 'NobodyToStepIn')
+  stepAside(@Command(StepAsideFromCase) command: StepAsideFromCase, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

@@ -1,7 +1,7 @@
 // Queries on cases. Members see all cases; other people see those of the parties they represent.
 import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { membersAnd } from '#custody';
-import type { Bench } from '#governance';
+import type { JudgeRole } from '#governance';
 import { maySee, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
 import type { SubjectKind } from './case.events.ts';
@@ -16,8 +16,10 @@ export type CaseRow = RowIn<'case'> & {
   readonly state: CaseState;
   readonly parties: readonly string[];
   readonly acted: readonly string[];
+  readonly named: readonly string[];
   readonly heard: readonly string[];
-  readonly office: Bench | null;
+  readonly office: JudgeRole | null;
+  readonly steppedAside: readonly string[];
   readonly opinions: readonly CaseOpinion[];
 };
 

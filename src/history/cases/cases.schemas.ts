@@ -1,4 +1,4 @@
-import { BENCHES, FINDINGS } from '#governance';
+import { FINDINGS, JUDGE_ROLES } from '#governance';
 import { objectOf, rowOf, uuids, withProperties } from '#http';
 import { SUBJECT_KINDS } from './case.events.ts';
 import { CASE_STATES } from './case.ts';
@@ -20,13 +20,18 @@ export const caseRow = rowOf(casesView.tables.case, {
   party: 'Id of the party that complains.',
   by: 'Id of the person who opened the case.',
   acted: uuids('Ids of the people who acted in the handover; empty for a lot or a refusal.'),
-  heard: uuids('Ids of the parties that have given a statement.'),
+  named: uuids('Ids of the members whom the complaint names.'),
+  heard: uuids('Ids of the parties and named people that have given a statement.'),
   state: { enum: CASE_STATES, description: 'The status of the case. It lapses if there is no ruling in time.' },
   openedAt: 'When it was opened.',
   until: 'The deadline for a ruling.',
   closedAt: 'When it was ruled on, was withdrawn or lapsed; null while it is open.',
-  office: { enum: [...BENCHES, null], description: 'The office that the judges hold; null before the draw.' },
+  office: {
+    enum: [...JUDGE_ROLES, null],
+    description: 'The role that judges were first drawn from; null before the draw.',
+  },
   judges: uuids('Ids of the judges: null before the draw, and empty if everybody is barred.'),
+  steppedAside: uuids('Ids of the judges who stepped aside.'),
   opinions: { type: 'array', items: opinion, description: 'Each judge’s latest opinion.' },
 });
 
@@ -34,7 +39,7 @@ const statementRow = rowOf(casesView.tables.statement, {
   key: 'A unique key for this row.',
   case: 'The case’s id.',
   by: 'Id of its author.',
-  party: 'Id of the party that it speaks for; null for somebody who only acted in the matter.',
+  party: 'Id of the party that it speaks for; null for somebody who is only named, or acted in the matter.',
   statement: { type: ['string', 'null'], description: 'The text; null if its author’s key was destroyed.' },
   evidence: { type: 'array', items: { type: 'string' }, description: 'SHA-256 hashes of the attached files.' },
   at: 'When it was given.',

@@ -3,7 +3,7 @@ import type { Finding } from '#governance';
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { CaseEvent } from './case.events.ts';
-import type { CaseState } from './case.ts';
+import { heardAfter, type CaseState } from './case.ts';
 
 export interface CaseOpinion {
   readonly judge: string;
@@ -23,7 +23,8 @@ const tables = {
       party: 'text',
       by: 'text',
       acted: 'json',
-      /** The parties that have given a statement. */
+      named: 'json',
+      /** The parties and named people that have given a statement. */
       heard: 'json',
       state: 'text',
       openedAt: 'instant',
@@ -31,6 +32,7 @@ const tables = {
       closedAt: 'instant?',
       office: 'text?',
       judges: 'json?',
+      steppedAside: 'json',
       opinions: 'json',
     },
     [['subject'], ['lot'], ['state']],
@@ -50,28 +52,38 @@ function addStatement({ data, position, time }: StatementEvent, rows: Rows): voi
   rows.statement.open(String(position), { case: data.case, by, party, statement, evidence, at: instantOf(time) });
 }
 
+const idsIn = (rows: Rows, id: string, column: 'heard' | 'named' | 'judges' | 'steppedAside') =>
+  rows.case.cell(id, column) as readonly string[];
+
 const closeCase = ({ data, time }: Recorded<CaseEvent>, rows: Rows, state: CaseState): void =>
   rows.case.change(data.case, { state, closedAt: instantOf(time) });
 
 export const casesView = view<CaseEvent>()({
   name: 'cases',
-  version: 2,
+  version: 3,
   tables,
   project: {
     CaseOpened(event, rows) {
-      const { about, subject, lot = null, material, parties, party, by, until, acted = [] } = event.data;
+      const { about, subject, lot = null, material, parties, party, by, until, acted = [], named = [] } = event.data;
       const terms = { about, subject, lot, material, parties, party, by, until, openedAt: instantOf(event.time) };
       const undecided = { state: 'open', closedAt: null, office: null, judges: null, opinions: [] };
-      rows.case.open(event.data.case, { ...terms, ...undecided, acted, heard: [party] });
+      const heard = heardAfter({ heard: [], named }, event.data);
+      rows.case.open(event.data.case, { ...terms, ...undecided, acted, named, heard, steppedAside: [] });
       addStatement(event, rows);
     },
     CaseStatementAdded(event, rows) {
-      const { case: id, party } = event.data;
-      const heard = rows.case.cell(id, 'heard') as readonly string[];
-      if (party !== undefined && !heard.includes(party)) rows.case.change(id, { heard: [...heard, party] });
+      const id = event.data.case;
+      const before = { heard: idsIn(rows, id, 'heard'), named: idsIn(rows, id, 'named') };
+      const heard = heardAfter(before, event.data);
+      if (heard.length > before.heard.length) rows.case.change(id, { heard });
       addStatement(event, rows);
     },
     CaseJudgesDrawn: ({ data }, rows) => rows.case.change(data.case, { office: data.office, judges: data.judges }),
+    CaseJudgeReplaced: ({ data: { case: id, before, judge } }, rows) =>
+      rows.case.change(id, {
+        judges: idsIn(rows, id, 'judges').map((one) => (one === before ? judge : one)),
+        steppedAside: [...idsIn(rows, id, 'steppedAside'), before],
+      }),
     CaseOpinionGiven({ data: { case: id, judge, finding, reasons }, time }, rows) {
       const others = (rows.case.cell(id, 'opinions') as readonly CaseOpinion[]).filter((one) => one.judge !== judge);
       rows.case.change(id, { opinions: [...others, { judge, finding, reasons, at: instantOf(time) }] });

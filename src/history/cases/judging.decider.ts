@@ -1,18 +1,24 @@
-// Deciders for judging a case: drawing the judges, giving opinions, and lapsing at the deadline. A ruling moves no
-// material.
-import { holdsRole, drawCandidates, type Membership } from '#community';
-import { panelSizeFor } from '#governance';
+// Deciders for judging a case: drawing the judges, stepping aside, giving opinions, and lapsing at the deadline. A
+// ruling moves no material.
+import { holdsRole, type Membership } from '#community';
+import {
+  drawPanel,
+  findSuccessor,
+  panelRejections,
+  roleRequiredOf,
+  type Candidates,
+  type DrawTerms,
+  type Holds,
+} from '#governance';
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
-import { findEligibleJudges, type OfficeHolders } from './bench.ts';
-import type { DrawCaseJudges, GiveCaseOpinion, LapseCase } from './case.commands.ts';
+import type { DrawCaseJudges, GiveCaseOpinion, LapseCase, StepAsideFromCase } from './case.commands.ts';
 import type { CaseEvent } from './case.events.ts';
-import { listPartiesYetToAnswer, caseFold, tallyOpinions, type Case } from './case.ts';
+import { listYetToAnswer, caseFold, tallyOpinions, type Case, type KnownCase } from './case.ts';
 import { caseEventFields, decideIfOpen } from './case.decider.ts';
 import { caseRejections as rejections } from './rejections.ts';
 
-interface DrawContext extends Act {
-  /** The office holders at the time the case was opened. */
-  readonly holders: OfficeHolders;
+interface DrawContext extends Candidates, Act {
+  readonly holds: Holds;
   /**
    * The people who may not judge: everybody who was involved in what happened, is a party to the case or represents
    * one.
@@ -25,15 +31,33 @@ interface DrawContext extends Act {
   readonly seed: string;
 }
 
+const drawTermsFor = ({ speakers }: KnownCase, { holders, members, barred }: DrawContext): DrawTerms => ({
+  holders,
+  members,
+  isBarred: (person) => barred.includes(person) || speakers.includes(person),
+});
+
 export const drawJudgesDecider = decider<CaseEvent, Case>()({
   ...caseFold,
   decide: {
-    DrawCaseJudges(_: DrawCaseJudges, state, { holders, barred, seed }: DrawContext): Decision<CaseEvent> {
+    DrawCaseJudges(_: DrawCaseJudges, state, context: DrawContext): Decision<CaseEvent> {
       if (state.status !== 'open' || state.bench) return refuse(rejections.CaseStepNotDue());
-      const { office, candidates } = findEligibleJudges(holders, [...barred, ...state.speakers]);
-      const judges = drawCandidates(seed, candidates, panelSizeFor(state.panel, candidates.length));
-      return accept({ type: 'CaseJudgesDrawn', data: { ...caseEventFields(state), office, seed, candidates, judges } });
+      const { seed } = context;
+      const draw = drawPanel(seed, drawTermsFor(state, context), state.panel, state.named);
+      return accept({ type: 'CaseJudgesDrawn', data: { ...caseEventFields(state), seed, ...draw } });
     },
+
+    StepAsideFromCase: (_: StepAsideFromCase, state, context: DrawContext) =>
+      decideIfOpen(state, context.now, (open) => {
+        const { seed, holds, actor } = context;
+        const { bench, opinions, named, steppedAside } = open;
+        if (!bench?.judges.includes(actor)) return refuse(rejections.NotAJudgeOfTheCase());
+        if (actor in opinions) return refuse(panelRejections.TooLateToStepAside());
+        const without = [...named, ...bench.judges, ...steppedAside];
+        const next = findSuccessor(seed, drawTermsFor(open, context), without, holds);
+        if (!next) return refuse(panelRejections.NobodyToStepIn());
+        return accept({ type: 'CaseJudgeReplaced', data: { ...caseEventFields(open), before: actor, ...next } });
+      }),
   },
 });
 
@@ -47,10 +71,10 @@ export const caseOpinionDecider = decider<CaseEvent, Case>()({
     ) =>
       decideIfOpen(state, now, (open) => {
         const { bench, opinions } = open;
-        if (!bench?.judges.includes(judge) || !holdsRole(membership, bench.office))
+        if (!bench?.judges.includes(judge) || !holdsRole(membership, roleRequiredOf(judge, bench)))
           return refuse(rejections.NotAJudgeOfTheCase());
-        const awaited = listPartiesYetToAnswer(open, open.answerBy, now);
-        if (awaited.length > 0) return refuse(rejections.OtherSideNotHeard({ awaited, until: open.answerBy }));
+        const awaited = listYetToAnswer(open, open.answerBy, now);
+        if (awaited.length > 0) return refuse(panelRejections.OtherSideNotHeard({ awaited, until: open.answerBy }));
         const given: CaseEvent = {
           type: 'CaseOpinionGiven',
           data: { ...caseEventFields(open), judge, finding, reasons },

@@ -1,15 +1,12 @@
 // Previews who would judge a case, for somebody who is about to open one.
 import { Injectable } from '@nestjs/common';
 import { charter, CHARTER_STREAM, type CommunityTables, type LoadNow } from '#community';
-import { panelSizeFor, type Bench } from '#governance';
+import { candidatesIn, findUsualBench, type Bench } from '#governance';
 import { after, type Instant } from '#kernel';
 import { CommandExecutor } from '#runtime';
-import {
-  findEligibleJudges,
-  listArbitersAndStewards,
-  listPeopleWithConflictOfInterest,
-  ruleForCases,
-} from './bench.ts';
+import { listPeopleWithConflictOfInterest, ruleForCases } from './bench.ts';
+import { docketStream } from './case.events.ts';
+import { firstNamesFold } from './case.ts';
 import { loadCaseMatter, type Matter, type NamedSubject } from './matter.ts';
 
 export interface CaseOutlook {
@@ -18,6 +15,8 @@ export interface CaseOutlook {
   /** How many judges would be drawn; 0 if every office holder is disqualified. */
   readonly judges: number;
   readonly until: Instant;
+  /** The names that the case must keep, if it is being reopened. */
+  readonly firstNames: readonly string[] | null;
 }
 
 @Injectable()
@@ -30,9 +29,10 @@ export class CaseOutlooks {
     const [matter, ours] = [loadCaseMatter(named, load), load(charter, CHARTER_STREAM)];
     if (!matter || ours.status === 'absent') return undefined;
     const barred = [opener, ...matter.acted, ...listPeopleWithConflictOfInterest(matter.parties, load, now)];
-    const { office, candidates } = findEligibleJudges(listArbitersAndStewards(people), barred);
     const { arbiters, ruling } = ruleForCases(ours.rules.disputes);
-    const judges = Math.min(candidates.length, panelSizeFor(arbiters, candidates.length));
-    return { matter, office, judges, until: after(now, ruling) };
+    const isBarred = (person: string): boolean => barred.includes(person);
+    const { office, seats: judges } = findUsualBench({ ...candidatesIn(people), isBarred }, arbiters);
+    const firstNames = load(firstNamesFold, docketStream(matter.subject));
+    return { matter, office, judges, until: after(now, ruling), firstNames };
   }
 }

@@ -20,11 +20,16 @@ export const caseRejections = defineRejections({
     'there is already a ruling on this, and it is final',
     'Any member can propose another remedy.',
   ],
+  FirstNamesKept: [
+    409,
+    'a reopened case keeps the names in its first complaint',
+    'Send it without names, and say in your text who else was involved.',
+  ],
   NoSuchCase: [404, 'this case could not be found', 'Check the link, or look for it in the list of cases.'],
   CaseClosed: [409, 'this case is closed, or its deadline has passed', 'Its page shows the outcome.'],
   NotInTheCase: [
     403,
-    'only the parties and the people who acted in the matter can give a statement',
+    'only the parties, the people named and those who acted in the matter can give a statement',
     'Tell one of them what you know.',
   ],
   JudgeTakesNoSide: [403, 'you are judging this case, so you cannot give a statement', 'Give your opinion instead.'],
@@ -39,12 +44,7 @@ export const caseRejections = defineRejections({
     'somebody else has already put this file on record',
     'Remove it and mention it in your statement. Any member can see it.',
   ],
-  NotAJudgeOfTheCase: [403, 'only the serving judges of this case can give an opinion', 'Leave the ruling to them.'],
-  OtherSideNotHeard: [
-    409,
-    'the other side still has time to answer',
-    'Give your opinion once they have answered, or when half of the time for the case has passed.',
-  ],
+  NotAJudgeOfTheCase: [403, 'only the serving judges of this case can do this', 'Leave the ruling to them.'],
   NotYourCase: [403, 'only the person who opened the case can withdraw it', 'Get in touch with them.'],
   CaseStepNotDue: [
     409,

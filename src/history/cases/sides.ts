@@ -11,6 +11,7 @@ import {
   type LoadNow,
   type PartyId,
 } from '#community';
+import { activeRoleHolders } from '#governance';
 import type { Instant, Viewer } from '#kernel';
 
 const OFFICERS = ['keeper', 'steward'] as const;
@@ -39,9 +40,6 @@ export function findPartySpokenFor(viewer: Viewer, parties: readonly PartyId[], 
   const isOfficer = OFFICERS.some((role) => viewer.roles.includes(role));
   return own.find((one) => !isOurs(one)) ?? own[0] ?? (isOfficer ? parties.find(isOurs) : undefined);
 }
-
-export const activeRoleHolders = ({ role: held }: Pick<CommunityTables, 'role'>, role: string): string[] =>
-  [...held.scan({ role })].flatMap(({ person, resting }) => (resting ? [] : person));
 
 /** Everybody who speaks for a party. Empty for an outside party that has no representative with an account. */
 export function listSpeakersForParty(id: PartyId, people: CommunityTables, now: Instant): string[] {

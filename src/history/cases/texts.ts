@@ -46,6 +46,8 @@ export const cases = {
         'No arbiter is available, so {count, plural, =1 {a steward} other {{count} stewards}} will be drawn by lot to rule by {day}. Nobody who was involved can be drawn.',
       ),
     },
+    keptNames: message<{ names: string }>('This case was open before, so it still names {names}, and nobody else.'),
+    keptNoNames: 'This case was open before and named nobody, so it cannot name anybody now.',
     anyway: 'You can still open it. Both sides can then give statements, and you can take the case file to a mediator.',
     consequence:
       'The other side is asked to answer. The case stays on record, but you can withdraw it until there is a ruling.',
@@ -53,6 +55,7 @@ export const cases = {
   },
   statement: {
     title: 'What each side says',
+    names: message<{ names: string }>('The complaint names {names}.'),
     speaksFor: message<{ name: string; party: string }>('{name}, for {party}'),
     awaited: message<{ party: string }>('{party} has not answered yet.'),
     none: message<{ party: string }>('{party} gave no statement.'),
@@ -64,7 +67,7 @@ export const cases = {
     file: 'A photo or document, such as a weighbridge ticket (optional)',
     submit: 'Send my statement',
     whoCan:
-      'Only the parties and the people who acted in the matter can give statements. Keepers and stewards speak for the community.',
+      'Only the parties, the people named and those who acted in the matter can give statements. Keepers and stewards speak for the community.',
   },
   bench: {
     title: 'Who rules',
@@ -145,6 +148,7 @@ export const cases = {
     drawn: message<{ subject: string }>('You were drawn to judge a case: {subject}.'),
     judge: 'Judge the case',
     opened: message<{ party: string; subject: string }>('{party} opened a case: {subject}.'),
+    named: message<{ party: string; subject: string }>('{party} opened a case that names you: {subject}.'),
     answer: 'Give your side',
     read: 'Read the outcome',
     recorded: message<{ subject: string }>('Recorded for you: {subject}.'),
@@ -153,6 +157,7 @@ export const cases = {
   acts: {
     CaseOpened: 'Opened a case',
     CaseStatementAdded: 'Gave a statement in a case',
+    CaseJudgeReplaced: 'Stepped aside from a case',
     CaseOpinionGiven: 'Gave an opinion on a case',
     CaseWithdrawn: 'Withdrew a case',
   } as Readonly<Record<string, string>>,
@@ -161,6 +166,7 @@ export const cases = {
     CaseStatementAdded: '{actor} gave a statement in a [case](/cases/{case}).',
     'CaseStatementAdded party': '{party} gave a statement in a [case](/cases/{case}).',
     CaseJudgesDrawn: 'The draw for the judges of a [case](/cases/{case}) was held.',
+    CaseJudgeReplaced: '{before} stepped aside from a [case](/cases/{case}), and {judge} was drawn instead.',
     'CaseOpinionGiven finding=upheld': '{judge} found the complaint in a [case](/cases/{case}) justified.',
     'CaseOpinionGiven finding=rejected': '{judge} found the complaint in a [case](/cases/{case}) unjustified.',
     'CaseRuled finding=upheld': 'The complaint in a [case](/cases/{case}) was upheld, {for} to {against}.',

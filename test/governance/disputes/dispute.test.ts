@@ -93,7 +93,9 @@ const context = (more: object = {}) => ({
   proposal: passed,
   membership: as(),
   representatives: [],
-  candidates: { arbiter: [], steward: [] },
+  holders: { arbiter: [], steward: [] },
+  members: () => [],
+  holds: () => true,
   hands: [],
   secret: '',
   recount: undefined,
@@ -329,7 +331,7 @@ describe('a dispute', () => {
 
   test('has its arbiters drawn at random from those who are not a party to it', () => {
     const arbitersAnd = (steward: readonly string[], arbiter: readonly string[] = ['x', NOOR, 'y', ILMARI, 'z', 'w']) =>
-      context({ candidates: { arbiter, steward }, secret: 'mine' });
+      context({ holders: { arbiter, steward }, secret: 'mine' });
     const past = [at(opened(), { position: 77, time: 1234 })];
     const { decision } = given(rulingDecider, past, arbitersAnd([ZARA])).when('DrawArbiters', {
       proposal: P,
@@ -364,7 +366,10 @@ describe('a dispute', () => {
     const bySteward = (role: 'steward' | 'arbiter') =>
       given(
         rulingDecider,
-        [...past, { ...drawn([ZARA]), data: { ...drawn([ZARA]).data, office: 'steward' } } as DisputeEvent],
+        [
+          ...past,
+          { ...drawn([ZARA]), data: { ...drawn([ZARA]).data, office: 'steward', candidates: [ZARA] } } as DisputeEvent,
+        ],
         context({ membership: folded(membership, admitted(ZARA, ['member', role])) }),
       ).when('GiveOpinion', { proposal: P, dispute: D, finding: 'upheld', reasons: 'r' }, { actor: ZARA, now: CLOSES });
     bySteward('steward').then(opinion(ZARA, 'upheld'), ruled('upheld', [1, 0]));
@@ -377,7 +382,7 @@ describe('the bench of a dispute', () => {
     const { decision } = given(
       rulingDecider,
       [opened()],
-      context({ candidates: { arbiter, steward }, secret: 'mine', ...hands }),
+      context({ holders: { arbiter, steward }, secret: 'mine', ...hands }),
     ).when('DrawArbiters', { proposal: P, dispute: D });
     const [first] = decision.accepted ? decision.events : [];
     return first?.type === 'ArbitersDrawn' ? first.data : undefined;
@@ -403,6 +408,93 @@ describe('the bench of a dispute', () => {
     expect([0, 1, 2, 3, 4, 5].map((many) => bench(BENCH.slice(0, many), [])?.arbiters.length)).toEqual([
       0, 1, 1, 3, 3, 3,
     ]);
+  });
+});
+
+describe('a complaint that names people', () => {
+  const naming = (...named: string[]) => ({ ...opened(), data: { ...opened().data, named } }) as DisputeEvent;
+  const town = { holders: { arbiter: ['a', 'b', 'c'], steward: ['s'] }, members: () => ['a', 'b', 'c', 's', 'm'] };
+  const open = (named: string[], more: object = {}, past: DisputeEvent[] = []) =>
+    given(disputeDecider, past, context({ ...town, ...more })).when(
+      'OpenDispute',
+      { ...claim, named },
+      { actor: NOOR, now: CLOSES },
+    );
+  const answered: DisputeEvent = {
+    type: 'DisputeAnswered',
+    data: { proposal: P, dispute: D, by: 'm', statement: 'x' },
+  };
+
+  test('can name only other members, and must leave enough people to judge', () => {
+    open(['a', 'b']).then(naming('a', 'b'));
+    open(['a', 'a']).then(naming('a'));
+    open([NOOR]).thenRefused('CannotBeNamed');
+    open([STRANGER], { holds: () => false }).thenRefused('CannotBeNamed');
+    open(['a', 'b'], { members: () => [NOOR, ILMARI] }).thenRefused('TooFewJudgesLeft', { seats: 3 });
+  });
+
+  test('joins an open dispute only if it names nobody new', () => {
+    const first = { ...naming('a'), data: { ...naming('a').data, by: ZARA, dispute: OTHER } } as DisputeEvent;
+    expect(open(['a'], {}, [first]).decision).toMatchObject({ events: [{ type: 'DisputeJoined' }] });
+    open(['b'], {}, [first]).then(naming('b'));
+  });
+
+  test('is judged by a full panel without them', () => {
+    const { state } = given(rulingDecider, naming('a', 'b'), context(town)).when('DrawArbiters', {
+      proposal: P,
+      dispute: D,
+    });
+    expect(state[0]?.arbiters).toEqual(['c', 's', 'm']);
+  });
+
+  test('is answered once by each of them, and by nobody else', () => {
+    const answer = (actor: string, ...past: DisputeEvent[]) =>
+      given(rulingDecider, naming('m'), past, context()).when(
+        'AnswerDispute',
+        { proposal: P, dispute: D, statement: 'x' },
+        { actor, now: CLOSES },
+      );
+    answer('m').then(answered);
+    answer('m', answered).thenRefused('DisputeAnsweredAlready');
+    answer(ZARA).thenRefused('NotNamedInDispute');
+  });
+
+  test('is ruled on once they have answered, or half of the time has passed', () => {
+    const HALF_TIME = after(CLOSES, { days: 2, hours: 12 });
+    const opine = (now: string, ...past: DisputeEvent[]) =>
+      given(
+        rulingDecider,
+        [at(naming('m'), { time: msOf(CLOSES) }), drawn(), ...past],
+        context({ membership: as('arbiter') }),
+      ).when('GiveOpinion', { proposal: P, dispute: D, finding: 'upheld', reasons: 'r' }, { actor: 'a', now });
+    opine(CLOSES).thenRefused('OtherSideNotHeard', { awaited: ['m'], until: HALF_TIME });
+    opine(CLOSES, answered).then(opinion('a', 'upheld'));
+    opine(HALF_TIME).then(opinion('a', 'upheld'));
+  });
+});
+
+describe('an arbiter who steps aside', () => {
+  const town = { holders: { arbiter: PANEL, steward: [NOOR, ILMARI, 's'] }, members: () => [...PANEL, 's'] };
+  const stepAside = (actor: string, ...past: DisputeEvent[]) =>
+    given(rulingDecider, opened(), drawn(), past, context(town)).when(
+      'StepAsideFromDispute',
+      { proposal: P, dispute: D },
+      { actor, now: CLOSES },
+    );
+  const replaced: DisputeEvent = {
+    type: 'ArbiterReplaced',
+    data: { proposal: P, dispute: D, before: 'a', arbiter: 's', from: { office: 'steward', candidates: ['s'] } },
+  };
+
+  test('gives the seat to somebody uninvolved, and never gets it back', () => {
+    stepAside('a').then(replaced);
+    stepAside('a', replaced).thenRefused('NotAnArbiter');
+    stepAside('s', replaced).thenRefused('NobodyToStepIn');
+  });
+
+  test('must not have given an opinion', () => {
+    stepAside('a', opinion('a', 'upheld')).thenRefused('TooLateToStepAside');
+    stepAside('a', opinion('b', 'upheld')).then(replaced);
   });
 });
 

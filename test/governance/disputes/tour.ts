@@ -11,6 +11,7 @@ export const disputes: CastTour = {
     DisputeOpened: MEMBERS,
     DisputeJoined: MEMBERS,
     DisputeCorrected: MEMBERS,
+    DisputeAnswered: MEMBERS,
     ArbitersDrawn: MEMBERS,
     ArbiterReplaced: MEMBERS,
     OpinionGiven: MEMBERS,
@@ -35,6 +36,7 @@ export const disputes: CastTour = {
     await town.sleeps({ days: 4 });
     await town.passes({ days: 6 });
 
+    await arbiterStepsAside(town);
     await arbiterResigns(town);
   },
 };
@@ -82,6 +84,16 @@ async function recounted(town: WatchedTown): Promise<void> {
   await readsAll(zara, `${proposal}/disputes?limit=1`, proposal);
   await town.until(path, mira.token, ({ recount }) => (recount as { agrees?: boolean } | null)?.agrees === true);
   await town.passes({ days: 4 });
+}
+
+async function arbiterStepsAside(town: WatchedTown): Promise<void> {
+  const { mira, kaito, arno, does, refuses, personal } = town;
+  const path = await disputed(town, mira, { named: [kaito.id] });
+  await refuses('OtherSideNotHeard', arno, `POST ${path}/opinions`, UPHELD);
+  await does(kaito, `POST ${path}/answers`, { statement: personal('Old Tessaly counted them once.') });
+  await does(arno, `POST ${path}/recusal`);
+  await town.readsAll(mira, path);
+  await town.passes({ days: 8 });
 }
 
 /** Arno is a party this time. Of two other arbiters, the one who is drawn resigns, and the other rules. */

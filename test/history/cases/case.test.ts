@@ -30,7 +30,15 @@ const opinion = (judge: string, finding: Finding): CaseEvent => ({
 
 describe('opening a case', () => {
   const matter = { ...facts, subject: 'sale', entitled: of.parties, parties: of.parties, acted: ['kim'] };
-  const buyer = { matter, side: 'buyer', isMember: false, filers: [], earlier: null, rule: undefined };
+  const buyer = {
+    matter,
+    side: 'buyer',
+    isMember: false,
+    filers: [],
+    earlier: null,
+    firstNames: null,
+    rule: undefined,
+  };
   const opens = (context: object, evidence: string[] = []) =>
     given(openCaseDecider, { ...buyer, ...context }).when('OpenCase', { ...complaint, evidence }, { actor: 'rana' });
 
@@ -84,7 +92,7 @@ describe('a statement', () => {
 
 describe('the draw', () => {
   const draws = (arbiter: string[], steward: string[], barred: string[]) =>
-    given(drawJudgesDecider, opened, { holders: { arbiter, steward }, barred, seed: 'seed' }).when(
+    given(drawJudgesDecider, opened, { holders: { arbiter, steward }, members: () => [], barred, seed: 'seed' }).when(
       'DrawCaseJudges',
       on,
     );
@@ -102,6 +110,31 @@ describe('the draw', () => {
 
   test('leaves the case open for statements if everybody is barred', () => {
     expect(draws([], ['zara'], ['zara']).then(drawn([])).state.status).toBe('open');
+  });
+});
+
+describe('a judge who steps aside', () => {
+  const town = { holders: { arbiter: [], steward: ['iva', 'kim'] }, members: () => ['iva', 'kim', 'mara', 'rana'] };
+  const stepsAside = (actor: string, ...past: CaseEvent[]) =>
+    given(drawJudgesDecider, opened, drawn(['iva']), past, {
+      ...town,
+      holds: () => true,
+      barred: ['kim'],
+      seed: 'seed',
+    }).when('StepAsideFromCase', on, { actor });
+  const replaced: CaseEvent = {
+    type: 'CaseJudgeReplaced',
+    data: { ...of, before: 'iva', judge: 'mara', from: { office: 'member', candidates: ['mara'] } },
+  };
+
+  test('is replaced by an uninvolved member if no office holder is left', () => {
+    stepsAside('iva').then(replaced);
+    stepsAside('iva', replaced).thenRefused('NotAJudgeOfTheCase');
+    stepsAside('mara', replaced).thenRefused('NobodyToStepIn');
+  });
+
+  test('must not have given an opinion', () => {
+    stepsAside('iva', opinion('iva', 'upheld')).thenRefused('TooLateToStepAside');
   });
 });
 

@@ -7,6 +7,7 @@ export const cases: YardTour = {
     CaseOpened: { ...MEMBERS, parties: ['parties'] },
     CaseStatementAdded: { ...MEMBERS, parties: ['parties'] },
     CaseJudgesDrawn: { ...MEMBERS, parties: ['parties'] },
+    CaseJudgeReplaced: { ...MEMBERS, parties: ['parties'] },
     CaseOpinionGiven: { ...MEMBERS, parties: ['parties'] },
     CaseRuled: { ...MEMBERS, parties: ['parties'] },
     CaseWithdrawn: { ...MEMBERS, parties: ['parties'] },
@@ -26,6 +27,7 @@ export const cases: YardTour = {
     const id = await makes(rana, 'POST /cases', complaint);
     await does(kim, `POST /cases/${id}/statements`, { statement: 'It was 100 kg.' });
     await reads(rana, `/cases/${id}/evidence/${ticket['hash'] as string}`);
+    await does(town.iva, `POST /cases/${id}/recusal`);
     for (const judge of [zara, town.oren])
       await does(judge, `POST /cases/${id}/opinions`, { finding: 'upheld', reasons: 'The ticket is clear.' });
     await reads(rana, `/cases/${id}`);

@@ -1,5 +1,5 @@
-// Forms for opening or joining a dispute, and for correcting a complaint.
-import { CorrectDispute, OpenDispute } from '../dispute.commands.ts';
+// Forms for opening or joining a dispute, correcting a complaint, answering it, and stepping aside.
+import { AnswerDispute, CorrectDispute, OpenDispute, StepAsideFromDispute } from '../dispute.commands.ts';
 import {
   disputesView,
   fewestBallotsToChangeOutcome,
@@ -13,7 +13,9 @@ import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import type { Visit } from '#web/visit.ts';
+import { ClaimEntry, decryptClaim } from './dispute.page.tsx';
 import { disputesAbout, disputePathOf } from './dispute.ts';
+import { listPeopleToName, namingKind } from './naming.tsx';
 import { WhoWouldRule } from './on-proposal.page.tsx';
 
 /** The remedies that can still be requested. A vote is recounted only once. */
@@ -40,8 +42,13 @@ export const disputeForm = commandForm(OpenDispute, {
   path: 'proposals/:proposal/dispute',
   section: 'decisions',
   subject: loadDisputedVote,
-  text: (words) => words.disputes.open,
+  text: ({ disputes: { open, naming } }) => {
+    const { irregularity, reasons, ...others } = open.fields;
+    return { ...open, fields: { irregularity, reasons, named: naming, ...others } };
+  },
+  lists: { named: namingKind },
   pickers: {
+    named: listPeopleToName,
     remedy: ({ words }, _, { remedies }) =>
       remedies.map((id) => ({ id, name: words.disputes.open.fields.remedy.options[id] })),
   },
@@ -81,4 +88,22 @@ export const correctionForm = commandForm(CorrectDispute, {
   }),
   initial: ({ claim }, visit) => ({ affected: claim.affected, reasons: visit.open(claim.reasons) ?? '' }),
   sample: ({ claim }) => ({ affected: claim.affected, reasons: '-' }),
+});
+
+export const answerForm = commandForm(AnswerDispute, {
+  path: 'proposals/:proposal/disputes/:dispute/answers',
+  section: 'decisions',
+  async subject(visit) {
+    const subject = await loadDisputeClaim(visit);
+    return { ...subject, details: <ClaimEntry visit={visit} claim={decryptClaim(visit, subject.claim)} /> };
+  },
+  text: (words) => words.disputes.answer,
+  sample: () => ({ statement: '-' }),
+});
+
+export const stepAsideForm = commandForm(StepAsideFromDispute, {
+  path: 'proposals/:proposal/disputes/:dispute/recusal',
+  section: 'decisions',
+  subject: loadDisputeClaim,
+  text: (words) => words.disputes.stepAside,
 });

@@ -2,6 +2,8 @@
 import {
   FINDINGS,
   fewestBallotsToChangeOutcome,
+  listUnheardIn,
+  roleRequiredOf,
   type Certificate,
   type DisputeRow,
   type DisputeShown,
@@ -48,9 +50,14 @@ const isBeingHeard = ({ visit, stage, dispute }: DisputePageProps): boolean =>
 const isReaderOnPanel = ({ visit: { viewer }, dispute }: DisputePageProps): boolean =>
   drawnPanelOf(dispute)?.arbiters.some((one) => one === viewer.person) ?? false;
 
+const isAwaitingAnswers = ({ visit, dispute }: DisputePageProps): boolean =>
+  dispute.answerBy !== null && visit.now < dispute.answerBy && listUnheardIn(dispute).length > 0;
+
 function mayRule(seen: DisputePageProps): boolean {
-  const office = drawnPanelOf(seen.dispute)?.office ?? 'arbiter';
-  return isBeingHeard(seen) && isReaderOnPanel(seen) && seen.visit.viewer.roles.includes(office);
+  const { person = '', roles } = seen.visit.viewer;
+  const panel = drawnPanelOf(seen.dispute);
+  const isServing = panel !== null && isReaderOnPanel(seen) && roles.includes(roleRequiredOf(person, panel));
+  return isBeingHeard(seen) && isServing && !isAwaitingAnswers(seen);
 }
 
 function DisputeStatus({ visit, vote, dispute, disputed, stage }: DisputePageProps) {
@@ -80,7 +87,12 @@ function DisputeStatus({ visit, vote, dispute, disputed, stage }: DisputePagePro
 
 type ClaimSummary = Pick<DisputeShown, 'by' | 'openedAt' | 'affected' | 'reasons'>;
 
-function ClaimEntry({ visit, claim }: { readonly visit: Visit; readonly claim: ClaimSummary }) {
+export const decryptClaim = (visit: Visit, claim: DisputeRow): ClaimSummary => ({
+  ...claim,
+  reasons: visit.open(claim.reasons) ?? null,
+});
+
+export function ClaimEntry({ visit, claim }: { readonly visit: Visit; readonly claim: ClaimSummary }) {
   const { words, say } = visit;
   return (
     <div class="dispute-voice">
@@ -99,8 +111,8 @@ function ComplaintSection(seen: DisputePageProps) {
   const { member } = visit.viewer;
   const mine = own && disputePathOf(own) === disputePathOf(dispute) ? own : undefined;
   if (!member && !mine) return null;
-  const decryptClaim = (claim: DisputeRow): ClaimSummary => ({ ...claim, reasons: visit.open(claim.reasons) ?? null });
-  const claims = member ? [dispute, ...joined.rows.map(decryptClaim)] : mine ? [decryptClaim(mine)] : [];
+  const decrypt = (claim: DisputeRow) => decryptClaim(visit, claim);
+  const claims = member ? [dispute, ...joined.rows.map(decrypt)] : mine ? [decrypt(mine)] : [];
   const mayJoin = isBeingHeard(seen) && !own && !isReaderOnPanel(seen) && disputableUntil(visit, vote) !== null;
   return (
     <Section title={words.complaint}>
@@ -142,6 +154,38 @@ function ComplaintSection(seen: DisputePageProps) {
   );
 }
 
+function AnswersSection(seen: DisputePageProps) {
+  const { visit, dispute } = seen;
+  const { disputes: words, cases } = visit.words;
+  const unheard = listUnheardIn(dispute);
+  if (dispute.answerBy === null) return null;
+  return (
+    <Section title={words.answers}>
+      {dispute.answers.map(({ by, statement, at }) => (
+        <div class="dispute-voice">
+          <p>
+            <b>{visit.capitalisedName(by)}</b> <span class="soft">{visit.say.dayAndTime(at)}</span>
+          </p>
+          <UserText>{statement ?? words.erased}</UserText>
+        </div>
+      ))}
+      {unheard.map((person) => (
+        <p class="soft">
+          {cases.statement[seen.stage === 'open' ? 'awaited' : 'none']({ party: visit.capitalisedName(person) })}
+        </p>
+      ))}
+      {isBeingHeard(seen) && isAwaitingAnswers(seen) && (
+        <p class="wait">{words.awaitsAnswers({ deadline: visit.formatDeadline(dispute.answerBy) })}</p>
+      )}
+      {isBeingHeard(seen) && unheard.some((one) => one === visit.viewer.person) && (
+        <div class="acts">
+          <ButtonLink href={`${disputePathOf(dispute)}/answers`}>{words.answer.title}</ButtonLink>
+        </div>
+      )}
+    </Section>
+  );
+}
+
 function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: DisputePageProps) {
   const { disputes: words, decisions } = visit.words;
   const certificate = disputed.certificate as Certificate;
@@ -168,17 +212,22 @@ function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: Disp
   );
 }
 
-function ArbitersSection({ visit, dispute, stage }: DisputePageProps) {
+function describeDraw({ words: { disputes } }: Visit, panel: Panel): string {
+  const { office, candidates, arbiters } = panel;
+  return office === 'member' || arbiters.some((one) => !candidates.includes(one))
+    ? disputes.drawn.filled
+    : disputes.drawn[office]({ count: arbiters.length, total: candidates.length });
+}
+
+function ArbitersSection(seen: DisputePageProps) {
+  const { visit, dispute, stage } = seen;
+  const hasJudged = opinionsOf(dispute).some(({ arbiter }) => arbiter === visit.viewer.person);
   const { disputes: words } = visit.words;
   const panel = drawnPanelOf(dispute);
   if (panel?.arbiters.length === 0) return null;
   return (
     <Section title={words.arbiters}>
-      <p>
-        {panel
-          ? words.drawn[panel.office]({ count: panel.arbiters.length, total: panel.candidates.length })
-          : words.drawing}
-      </p>
+      <p>{panel ? describeDraw(visit, panel) : words.drawing}</p>
       {panel?.arbiters.map((arbiter) => {
         const opinion = opinionsOf(dispute).find((one) => one.arbiter === arbiter);
         const silent = stage === 'open' ? words.noOpinionYet : words.noOpinion;
@@ -192,6 +241,14 @@ function ArbitersSection({ visit, dispute, stage }: DisputePageProps) {
           </div>
         );
       })}
+      {panel?.steppedAside.map((person) => (
+        <p class="soft">{words.steppedAside({ name: visit.capitalisedName(person) })}</p>
+      ))}
+      {isBeingHeard(seen) && isReaderOnPanel(seen) && !hasJudged && (
+        <p class="foot">
+          <a href={`${disputePathOf(dispute)}/recusal`}>{words.stepAside.title}</a>
+        </p>
+      )}
     </Section>
   );
 }
@@ -253,6 +310,7 @@ export function DisputePage(seen: DisputePageProps) {
       <div class="two">
         <div>
           <ComplaintSection {...seen} />
+          {member && <AnswersSection {...seen} />}
           <DisputedCount {...seen} />
         </div>
         <div>

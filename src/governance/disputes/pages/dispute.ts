@@ -1,6 +1,7 @@
 // Look-ups for the dispute pages: the reader's claim, a dispute's stage, and who could rule on it. Pure.
 import {
-  BENCHES,
+  candidatesIn,
+  findUsualBench,
   measureConcerns,
   effectOfResult,
   partiesConcernedBy,
@@ -78,12 +79,8 @@ export function findEligibleArbiters(
   const representatives = partiesConcernedBy(measure).flatMap((party) =>
     [...people.representative.scan({ party })].flatMap(({ person, until }) => (until > now ? person : [])),
   );
-  const isImpartial = (person: string): boolean =>
-    person !== viewer.person && person !== vote.proposer && !measureConcerns(measure, person, representatives);
-  return BENCHES.map((office) => ({
-    office,
-    candidates: [...people.role.scan({ role: office })].flatMap(({ person, resting }) =>
-      !resting && isImpartial(person) ? person : [],
-    ),
-  })).find(({ candidates }) => candidates.length > 0);
+  const isBarred = (person: string): boolean =>
+    person === viewer.person || person === vote.proposer || measureConcerns(measure, person, representatives);
+  const bench = findUsualBench({ ...candidatesIn(people), isBarred }, 1);
+  return bench.seats === 0 ? undefined : bench;
 }

@@ -1,5 +1,12 @@
-// Tells the people who disputed a vote how their dispute ended.
-import { disputesView, findVisibleProposal, protocolStatusView } from '#governance';
+// Asks the people named in a dispute for their side, and tells those who disputed a vote how it ended.
+import {
+  disputesView,
+  findVisibleProposal,
+  listUnheardIn,
+  protocolStatusView,
+  type DisputeTables,
+  type GovernanceTables,
+} from '#governance';
 import { after } from '#kernel';
 import type { Task } from '#personal/my-page';
 import { OUTCOME_SHOWN_FOR } from '#history/cases/pages/tasks.ts';
@@ -8,10 +15,29 @@ import { findOwnDisputeClaim, disputePathOf, disputeStageOf } from './dispute.ts
 
 const MAX_ENDED_DISPUTES = 50;
 
-export async function disputeTasks(visit: Visit): Promise<Task[]> {
-  if (visit.isPast) return [];
+function answerTasks(visit: Visit, tables: DisputeTables, governance: GovernanceTables): Task[] {
+  const { viewer, words, now } = visit;
+  if (!viewer.member) return [];
+  return [...tables.dispute.scan({ state: 'open' })].flatMap((dispute): Task[] => {
+    const isAsked = listUnheardIn(dispute).some((one) => one === viewer.person);
+    const vote = isAsked ? findVisibleProposal(governance, viewer, dispute.proposal) : undefined;
+    if (!vote || disputeStageOf(dispute, vote) !== 'open') return [];
+    const { answerBy } = dispute;
+    return [
+      {
+        kind: 'disputes-to-answer',
+        urgency: 'high',
+        href: `${disputePathOf(dispute)}/answers`,
+        title: words.disputes.namesYou({ title: vote.title }),
+        action: words.disputes.answer.title,
+        ...(answerBy !== null && now < answerBy && { deadline: answerBy }),
+      },
+    ];
+  });
+}
+
+function outcomeTasks(visit: Visit, tables: DisputeTables, governance: GovernanceTables): Task[] {
   const { disputes: words, cases } = visit.words;
-  const [tables, governance] = [await visit.read(disputesView), await visit.read(protocolStatusView)];
   return tables.ending
     .list({ order: 'newest', limit: MAX_ENDED_DISPUTES })
     .rows.filter(({ at }) => visit.now < after(at, OUTCOME_SHOWN_FOR))
@@ -19,10 +45,17 @@ export async function disputeTasks(visit: Visit): Promise<Task[]> {
     .flatMap((dispute): Task[] => {
       const own = findOwnDisputeClaim(visit, tables, dispute.proposal, dispute.round);
       const vote = findVisibleProposal(governance, visit.viewer, dispute.proposal);
-      if (!vote || (own?.heardIn ?? own?.key) !== dispute.key) return [];
+      const isNamed = (dispute.named as readonly string[]).some((one) => one === visit.viewer.person);
+      if (!vote || (!isNamed && (own?.heardIn ?? own?.key) !== dispute.key)) return [];
       const title = `${words.about({ title: vote.title })}. ${words.stage[disputeStageOf(dispute, vote)].heading}.`;
       return [
         { kind: 'closed-disputes', urgency: 'low', href: disputePathOf(dispute), title, action: cases.tasks.read },
       ];
     });
+}
+
+export async function disputeTasks(visit: Visit): Promise<Task[]> {
+  if (visit.isPast) return [];
+  const [tables, governance] = [await visit.read(disputesView), await visit.read(protocolStatusView)];
+  return [...answerTasks(visit, tables, governance), ...outcomeTasks(visit, tables, governance)];
 }

@@ -154,7 +154,16 @@ class CaseFileReportBuilder {
     };
   }
 
-  private describeRuling({ status, votes, remedy, ground, recount, isChecked, agrees }: RulingFound): Lines {
+  private describeRuling({
+    status,
+    votes,
+    remedy,
+    ground,
+    recount,
+    isChecked,
+    agrees,
+    isDrawWrong,
+  }: RulingFound): Lines {
     const { outcome, checked, word } = this.words;
     const count =
       votes && outcome.judges({ inFavour: this.say.number(votes.for), against: this.say.number(votes.against) });
@@ -167,7 +176,7 @@ class CaseFileReportBuilder {
     ];
     return {
       outcome: [sentences.filter(Boolean).join(' ')],
-      checked: [isChecked && agrees && checked.ruling],
+      checked: [isChecked && agrees && checked.ruling, isChecked && !isDrawWrong && checked.draw],
       word: [votes && (isChecked ? word.judges : word.ruling)],
     };
   }

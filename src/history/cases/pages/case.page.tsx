@@ -1,6 +1,6 @@
 // The page of one case: the outcome and each side's statements, with the subject's history alongside.
-import { answerDeadline, listPartiesYetToAnswer, judgesOf, type CaseRow, type StatementRow } from '../index.ts';
-import { FINDINGS } from '#governance';
+import { listYetToAnswer, judgesOf, type CaseRow, type StatementRow } from '../index.ts';
+import { answerDeadline, FINDINGS } from '#governance';
 import { msOf } from '#kernel';
 import { CaseFileLink } from '../../case-files/pages/link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
@@ -25,8 +25,8 @@ interface Props {
   readonly maySpeak: boolean;
 }
 
-const partiesWithoutStatement = ({ parties, heard }: CaseRow): readonly string[] =>
-  parties.filter((party) => !heard.includes(party));
+const partiesWithoutStatement = ({ parties, named, heard }: CaseRow): readonly string[] =>
+  [...new Set([...parties, ...named])].filter((party) => !heard.includes(party));
 
 function JudgesOpinions({ visit, row }: Props) {
   const { opinion } = visit.words.cases;
@@ -76,6 +76,7 @@ function StatementsSection({ visit, tables, row, statements }: Props) {
   };
   return (
     <Section title={words.title}>
+      {row.named.length > 0 && <p>{words.names({ names: visit.say.list(row.named.map((one) => visit.name(one))) })}</p>}
       {statements.map((one) => (
         <article class={one.party === row.party ? 'said complains' : 'said'}>
           <h3>{formatAuthor(one)}</h3>
@@ -164,7 +165,7 @@ function OpinionForm({ visit, row, mayJudge }: Props) {
 
 function AwaitedAnswers({ visit, row }: Props) {
   const answerBy = answerDeadline(msOf(row.openedAt), row.until);
-  const awaited = listPartiesYetToAnswer(row, answerBy, visit.now).map((party) => visit.name(party));
+  const awaited = listYetToAnswer(row, answerBy, visit.now).map((party) => visit.name(party));
   if (row.state !== 'open' || judgesOf(row).length === 0 || awaited.length === 0) return null;
   return (
     <p class="wait">
@@ -178,6 +179,9 @@ function JudgesSection(props: Props) {
   const { bench, statement, withdraw } = visit.words.cases;
   const judges = judgesOf(row);
   const names = judges.flatMap((judge) => visit.nameOf(judge) ?? []);
+  const { person = '' } = visit.viewer;
+  const { disputes } = visit.words;
+  const mayHaveStandIns = row.named.length + row.steppedAside.length > 0;
   if (row.state !== 'open') return null;
   return (
     <Section title={bench.title}>
@@ -189,13 +193,26 @@ function JudgesSection(props: Props) {
         </p>
       ) : (
         <>
-          <p>{bench.drawn[row.office]({ count: judges.length, names: visit.say.list(names) })}</p>
+          {row.office === 'member' || mayHaveStandIns ? (
+            <p>
+              {names.length > 0 && <b>{visit.say.list(names)}. </b>}
+              {disputes.drawn.filled}
+            </p>
+          ) : (
+            <p>{bench.drawn[row.office]({ count: judges.length, names: visit.say.list(names) })}</p>
+          )}
+          {row.steppedAside.map((one) => (
+            <p class="soft">{disputes.steppedAside({ name: visit.capitalisedName(one) })}</p>
+          ))}
           <p>{bench.deadline({ deadline: visit.formatDeadline(row.until) })}</p>
         </>
       )}
       <JudgesOpinions {...props} />
-      {!visit.isPast && !maySpeak && !judges.includes(visit.viewer.person ?? '') && (
-        <p class="soft">{statement.whoCan}</p>
+      {!visit.isPast && !maySpeak && !judges.includes(person) && <p class="soft">{statement.whoCan}</p>}
+      {!visit.isPast && judges.includes(person) && !row.opinions.some(({ judge }) => judge === person) && (
+        <p>
+          <a href={`/cases/${row.key}/recusal`}>{disputes.stepAside.title}</a>
+        </p>
       )}
       {!visit.isPast && row.by === visit.viewer.person && (
         <p>

@@ -1,9 +1,10 @@
 // Pages and forms for cases.
 import { Controller } from '@nestjs/common';
-import { AddCaseStatement, GiveCaseOpinion, OpenCase, WithdrawCase } from '../case.commands.ts';
+import { AddCaseStatement, GiveCaseOpinion, OpenCase, StepAsideFromCase, WithdrawCase } from '../case.commands.ts';
 import { caseById, casesView, listCases, listCaseStatements, type CaseRow } from '../index.ts';
 import { CaseOutlooks } from '../outlook.service.ts';
 import { assertMembersOnly } from '#governance';
+import { listPeopleToName } from '#governance/disputes/pages/naming.tsx';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { defined, isUuid, type Rejection } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
@@ -74,7 +75,7 @@ export class CasePages {
     return this.pages.show(visit, {
       title: words.cases.opening.title,
       section: 'materials',
-      main: OpenCasePage({ visit, named, subject, outlook, obstacle }),
+      main: OpenCasePage({ visit, named, subject, outlook, obstacle, people: await listPeopleToName(visit) }),
       ...(obstacle && { status: obstacle.status }),
     });
   }
@@ -140,12 +141,21 @@ export class CasePages {
   }
 }
 
+async function loadCaseSubject(visit: Visit) {
+  const row = await requireCase(visit);
+  return { title: describeSubject(visit, await readSubjectTables(visit), row).title, href: `/cases/${row.key}` };
+}
+
+export const stepAsideForm = commandForm(StepAsideFromCase, {
+  path: 'cases/:case/recusal',
+  section: 'materials',
+  subject: loadCaseSubject,
+  text: (words) => words.disputes.stepAside,
+});
+
 export const withdrawalForm = commandForm(WithdrawCase, {
   path: 'cases/:case/withdrawal',
   section: 'materials',
-  async subject(visit) {
-    const row = await requireCase(visit);
-    return { title: describeSubject(visit, await readSubjectTables(visit), row).title, href: `/cases/${row.key}` };
-  },
+  subject: loadCaseSubject,
   text: (words) => words.cases.withdraw,
 });

@@ -1,10 +1,12 @@
 // The form that opens a case. It says in advance who would judge, or that nobody can.
 import type { NamedSubject } from '../index.ts';
 import type { CaseOutlook } from '../outlook.service.ts';
+import { NamingField } from '#governance/disputes/pages/naming.tsx';
 import { defined, type Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { StatementFields } from './parts.tsx';
 import type { SubjectLink } from './subject.ts';
@@ -14,6 +16,8 @@ interface Props {
   readonly named: NamedSubject;
   readonly subject: SubjectLink;
   readonly outlook: CaseOutlook;
+  /** The members whom the reader can name. */
+  readonly people: readonly Named[];
   /** Why the reader cannot open a case. */
   readonly obstacle: Rejection | undefined;
 }
@@ -37,6 +41,14 @@ function WhoWouldJudgeNote({ visit, outlook: { office, judges, until } }: Props)
   );
 }
 
+function Naming({ visit, people, outlook: { firstNames } }: Props) {
+  const { opening } = visit.words.cases;
+  if (!firstNames) return <NamingField visit={visit} people={people} />;
+  if (!visit.viewer.member) return null;
+  const names = visit.say.list(firstNames.map((one) => visit.name(one)));
+  return <p>{firstNames.length === 0 ? opening.keptNoNames : opening.keptNames({ names })}</p>;
+}
+
 export function OpenCasePage(props: Props) {
   const { visit, named, subject, obstacle } = props;
   const { opening: words, statement, seeCase } = visit.words.cases;
@@ -51,7 +63,10 @@ export function OpenCasePage(props: Props) {
         <b>{words.title}</b>
       </h1>
       {obstacle && <p class="big">{refusalText(visit, obstacle)}</p>}
-      <ErrorSummary visit={visit} labels={{ statement: words.complaint, evidence: statement.file }} />
+      <ErrorSummary
+        visit={visit}
+        labels={{ statement: words.complaint, evidence: statement.file, named: visit.words.disputes.naming.label }}
+      />
       {pending !== undefined && (
         <p class="acts">
           <ButtonLink href={`/cases/${pending}`}>{seeCase}</ButtonLink>
@@ -64,6 +79,7 @@ export function OpenCasePage(props: Props) {
             <input type="hidden" name={name} value={id} />
           ))}
           <StatementFields visit={visit} label={words.complaint} />
+          <Naming {...props} />
           <p class="consequence">{words.consequence}</p>
           <div class="acts">
             <button class="btn">{words.submit}</button>

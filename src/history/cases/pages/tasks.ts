@@ -29,7 +29,8 @@ function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row
   const side = findPartySpokenFor(viewer, row.parties, isOurPartyInView(people));
   const isJudge = judgesOf(row).includes(viewer.person ?? '');
   const hasActed = viewer.member && row.acted.includes(viewer.person ?? '');
-  if (side === undefined && !isJudge && !hasActed) return undefined;
+  const isNamed = viewer.member && row.named.includes(viewer.person ?? '');
+  if (side === undefined && !isJudge && !hasActed && !isNamed) return undefined;
   const [href, { title }] = [`/cases/${row.key}`, describeSubject(visit, tables, row)];
   if (row.closedAt !== null) {
     const isOwnDoing =
@@ -45,14 +46,14 @@ function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row
       : { ...pressing, kind: 'cases-to-judge', title: tasks.drawn({ subject: title }), action: tasks.judge };
   }
   const isHeard =
-    side === undefined
+    side === undefined || isNamed
       ? [...cases.statement.scan({ case: row.key })].some(({ by }) => by === viewer.person)
       : row.heard.includes(side);
   if (isHeard) return undefined;
   return {
     ...pressing,
     kind: 'cases-to-answer',
-    title: tasks.opened({ party: visit.capitalisedName(row.party), subject: title }),
+    title: (isNamed ? tasks.named : tasks.opened)({ party: visit.capitalisedName(row.party), subject: title }),
     action: tasks.answer,
   };
 }

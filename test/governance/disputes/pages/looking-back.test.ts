@@ -87,6 +87,31 @@ describe('a dispute', () => {
     expect(text).toContain('Announced Now Yes 2 2 No 1 1');
   });
 
+  test('that names a steward asks for her side, and a judge can step aside for a member', async () => {
+    const { page } = await town.decides({ kind: 'resolution' }, ['yes', 'yes', 'no']);
+    const [mara, zara, iva] = [await as(town.mara), await as(town.zara), await as(town.iva)];
+    const sent = await mara.send(`/proposals/${page.key}/dispute`, { ...COMPLAINT, 'named[]:second': town.zara.id });
+    const path = sent.location ?? '';
+    await town.passes({});
+    const waiting = (await iva.open(path)).text;
+    expect(waiting).toMatch(/Zara has not answered yet\..*Iva has not given an opinion yet\. Step aside/);
+    expect(waiting).not.toContain('Give my opinion');
+    await iva.send(`${path}/recusal`);
+
+    expect((await zara.open('/?waits=all')).html).toContain(`href="${path}/answers"`);
+    expect((await zara.open(`${path}/answers`)).text).toContain(COMPLAINT.reasons);
+    await zara.send(`${path}/answers`, { statement: 'I counted twice.' });
+    expect((await zara.open('/?waits=all')).html).not.toContain(`href="${path}/answers"`);
+    expect((await (await as(town.rana)).open(path)).text).not.toMatch(/counted twice|Zara/);
+
+    const { lot } = await town.reads<{ lot: { arbiters: string[] } }>(town.mara, path);
+    expect([[town.kim.id], [town.lee.id]]).toContainEqual(lot.arbiters);
+    const judge = await browserOf(town.service, lot.arbiters.join());
+    expect((await judge.open(path)).text).toMatch(/I counted twice\..*Iva stepped aside\..*Give my opinion/);
+    await judge.send(`${path}/opinions`, { finding: 'rejected', reasons: 'She did.' });
+    expect((await mara.open(`/case-files/vote/${page.key}`)).text).toContain('the draw gives the same judges');
+  });
+
   test('is not offered if nobody could rule on it, and the page says what to do instead', async () => {
     // Oren proposes, and it is about Iva. That leaves Zara as the only steward.
     const { page } = await town.decides({ kind: 'grant-role', person: town.iva.id, role: 'keeper' });

@@ -59,7 +59,7 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
   const early = (await zara.open(path)).text;
   expect(early).toContain('The judges must first wait for an answer');
   expect(early).not.toContain('Give my opinion');
-  expect((await mara.open(path)).text).toContain('Only the parties and the people who acted');
+  expect((await mara.open(path)).text).toContain('Only the parties, the people named');
 
   expect((await kim.send(`${path}/statements`, { statement: '   ' })).text).toContain('Fill this in.');
   await kim.send(`${path}/statements`, { statement: 'Our scale is old.' });
@@ -172,6 +172,40 @@ test('a subject has one case at a time, and opening it again brings the same jud
   const second = await opens(rana, named);
   const judges = async (path: string) => (await town.reads(town.rana, path))['judges'];
   expect(await judges(second)).toEqual(await judges(first));
+});
+
+test('a steward who is named is heard instead of drawn, also when the case is opened again', async () => {
+  const subject = await sale();
+  const named = { 'named[]:first': town.zara.id, 'named[]:second': '' };
+  expect((await rana.open(formFor(subject))).html).not.toContain('named[]');
+  const blank = await kim.send('/cases', { ...subject, ...named, statement: ' ' });
+  expect(fieldsOn(blank.html, '/cases')).toMatchObject({ 'named[]:first': town.zara.id });
+  await kim.send(`${await opens(kim, { ...subject, ...named })}/withdrawal`);
+
+  expect((await kim.open(formFor(subject))).text).toContain('so it still names Zara, and nobody else');
+  const renamed = await town.tries(town.kim, 'POST /cases', { ...subject, statement: 'Again.', named: [town.oren.id] });
+  expect(renamed.body['name']).toBe('FirstNamesKept');
+  const path = await opens(kim, subject);
+  const judges = async () => (await town.reads<{ judges: string[] }>(town.kim, path)).judges;
+  await town.passes({});
+  expect(await judges()).toHaveLength(3);
+  expect(await judges()).not.toContain(town.zara.id);
+
+  expect((await oren.open(path)).html).toContain(`href="${path}/recusal"`);
+  expect((await oren.send(`${path}/recusal`)).location).toBe(path);
+  expect((await oren.open(path)).text).toMatch(/The complaint names Zara\..*Oren stepped aside\./);
+  expect(await judges()).toHaveLength(3);
+
+  await rana.send(`${path}/statements`, { statement: 'It was short.' });
+  const opinion = { finding: 'rejected', reasons: 'It was right.' };
+  expect((await town.tries(town.iva, `POST ${path}/opinions`, opinion)).body['name']).toBe('OtherSideNotHeard');
+  expect((await zara.open('/?waits=all')).text).toContain('opened a case that names you');
+  await zara.send(`${path}/statements`, { statement: 'I never touched the scale.' });
+  for (const judge of (await judges()).filter((one) => one !== town.iva.id))
+    await (await browserOf(town.service, judge)).send(`${path}/opinions`, opinion);
+  const file = await kim.open(path.replace('/cases', '/case-files/case'));
+  expect(file.text).toContain('Repeated, the draw gives the same judges.');
+  expect((await rana.open(path)).html).not.toMatch(/\b(Zara|Oren)\b/);
 });
 
 test('a member who is not involved is told who can open a case', async () => {

@@ -1,0 +1,144 @@
+// Draws the judges for a dispute about a vote or a case about material. Naming somebody in the complaint, or stepping
+// aside, never shrinks the panel. Otherwise a party could narrow it down to a judge of their choice.
+import { drawCandidates } from '#community';
+import { defineRejections, instantOf, msOf, type Instant, type Rejection } from '#kernel';
+import { BENCHES, JUDGE_ROLES, type Bench, type JudgeRole, type Pool } from './dispute.events.ts';
+
+export const MOST_NAMED = 2;
+
+/** Only this many members, the first in the draw, are recorded as candidates. A whole town would not fit in an event. */
+const MOST_MEMBERS_RECORDED = 100;
+
+export const panelRejections = defineRejections({
+  CannotBeNamed: [422, 'a complaint can name only other members', 'Describe anybody else in your text.'],
+  TooFewJudgesLeft: [
+    422,
+    'without the people you name, too few would be left to judge',
+    'Name fewer people, and say in your text who was involved.',
+  ],
+  OtherSideNotHeard: [
+    409,
+    'the other side still has time to answer',
+    'Give your opinion once they have answered, or when half of the time for the case has passed.',
+  ],
+  TooLateToStepAside: [
+    409,
+    'you have already given an opinion, so you cannot step aside',
+    'You can change it until there is a ruling.',
+  ],
+  NobodyToStepIn: [
+    409,
+    'nobody uninvolved is left to take your place',
+    'You need not give an opinion. Without a majority by the deadline, there is no ruling.',
+  ],
+});
+
+/** The people in good standing when a complaint was made. */
+export interface Candidates {
+  readonly holders: Readonly<Record<Bench, readonly string[]>>;
+  /** A function, because reading every member of a town is slow and seldom needed. */
+  readonly members: () => readonly string[];
+}
+
+export interface DrawTerms extends Candidates {
+  readonly isBarred: (person: string) => boolean;
+  /** People who are drawn only if nobody else is left. */
+  readonly lastResort?: readonly string[];
+}
+
+/** Whether a person holds a role now. */
+export type Holds = (role: JudgeRole, person: string) => boolean;
+
+/** The groups that have somebody who may judge, in the order in which they are drawn from. */
+function* poolsOf(terms: DrawTerms, roles: readonly JudgeRole[], without: readonly string[] = []): Generator<Pool> {
+  const { holders, members, isBarred, lastResort = [] } = terms;
+  for (const spared of lastResort.length === 0 ? [without] : [[...without, ...lastResort], without]) {
+    for (const office of roles) {
+      const all = office === 'member' ? members() : holders[office];
+      const candidates = all.filter((one) => !isBarred(one) && !spared.includes(one)).toSorted();
+      if (candidates.length > 0) yield { office, candidates };
+    }
+  }
+}
+
+/** The largest odd number up to `count`, or zero. With an odd panel, upholding and rejecting need the same majority. */
+const roundDownToOdd = (count: number): number => (count % 2 === 1 ? count : Math.max(0, count - 1));
+
+/** Who judges if the complaint names nobody: arbiters, or stewards if no arbiter can. This sets the panel's size. */
+export function findUsualBench(terms: DrawTerms, panel: number) {
+  const [{ office, candidates } = { office: 'steward', candidates: [] }] = poolsOf(terms, BENCHES);
+  const seats = roundDownToOdd(Math.min(panel, candidates.length));
+  return { office: office === 'arbiter' ? office : 'steward', candidates, seats } as const;
+}
+
+const shortlistOf = (seed: string, { office, candidates }: Pool): readonly string[] =>
+  office === 'member' ? drawCandidates(seed, candidates, MOST_MEMBERS_RECORDED).toSorted() : candidates;
+
+/** Draws from each pool in turn until the seats are filled. Returns the judges, and the pools that were needed. */
+export function fillSeats(seed: string, seats: number, pools: Iterable<Pool>) {
+  const judges: string[] = [];
+  const used: Pool[] = [];
+  for (const { office, candidates: all } of seats === 0 ? [] : pools) {
+    const candidates = shortlistOf(seed, { office, candidates: all.filter((one) => !judges.includes(one)) });
+    if (candidates.length > 0) used.push({ office, candidates });
+    if (judges.push(...drawCandidates(seed, candidates, seats - judges.length)) === seats) break;
+  }
+  return { judges, used };
+}
+
+export interface Draw extends Pool {
+  /** The further pools that were needed, because the complaint names people who could have been drawn. */
+  readonly reserves?: readonly Pool[];
+  readonly judges: readonly string[];
+}
+
+export function drawPanel(seed: string, terms: DrawTerms, panel: number, named: readonly string[]): Draw {
+  const { office, candidates, seats } = findUsualBench(terms, panel);
+  function* pools(): Generator<Pool> {
+    yield { office, candidates: candidates.filter((one) => !named.includes(one)) };
+    yield* poolsOf(terms, JUDGE_ROLES, named);
+  }
+  const { judges, used } = fillSeats(seed, seats, pools());
+  const [first = { office, candidates: [] }, ...reserves] = used;
+  // `checkNames` made sure that there are enough people, but somebody may have become a party since.
+  return { ...first, ...(reserves.length > 0 && { reserves }), judges: judges.slice(0, roundDownToOdd(judges.length)) };
+}
+
+export function checkNames(
+  named: readonly string[],
+  terms: DrawTerms,
+  panel: number,
+  { actor, holds }: { readonly actor: string; readonly holds: Holds },
+): Rejection | undefined {
+  if (named.length === 0) return undefined;
+  if (named.some((one) => one === actor || !holds('member', one))) return panelRejections.CannotBeNamed();
+  const { seats } = findUsualBench(terms, panel);
+  return drawPanel('', terms, panel, named).judges.length < seats
+    ? panelRejections.TooFewJudgesLeft({ seats })
+    : undefined;
+}
+
+/** The next in the draw who can still serve. `from` lists the people left in that pool, so that anybody can check. */
+export function findSuccessor(
+  seed: string,
+  terms: DrawTerms,
+  without: readonly string[],
+  holds: Holds,
+): { readonly judge: string; readonly from: Pool } | undefined {
+  for (const pool of poolsOf(terms, JUDGE_ROLES, without)) {
+    const { office } = pool;
+    const order = drawCandidates(seed, shortlistOf(seed, pool), Infinity);
+    const judge = order.find((one) => holds(office, one));
+    if (judge !== undefined)
+      return { judge, from: { office, candidates: order.slice(order.indexOf(judge)).toSorted() } };
+  }
+  return undefined;
+}
+
+/** The role that a judge must keep until the ruling. Somebody who fills in from another pool need only be a member. */
+export const roleRequiredOf = (judge: string, { office, candidates }: Pool): JudgeRole =>
+  candidates.includes(judge) ? office : 'member';
+
+/** The deadline for the other side's answer: halfway to the ruling's, which leaves the judges the second half. */
+export const answerDeadline = (opened: number, until: Instant): Instant =>
+  instantOf(Math.floor((opened + msOf(until)) / 2));

@@ -1,0 +1,59 @@
+import { defineRejections } from '#kernel';
+
+export const disputeRejections = defineRejections({
+  NotContestable: [
+    409,
+    'this vote cannot be disputed now',
+    'Where the charter allows disputes, they are open for a limited time after the result is certified. Check the proposal’s deadlines.',
+  ],
+  NoStanding: [
+    403,
+    'only people affected by this vote can dispute it',
+    'That means its proposer, anyone it is about, and anyone who was on its roll, was struck off it or claimed a place on it. ' +
+      'Raise your concern with one of them.',
+  ],
+  DisputedAlready: [
+    409,
+    'you have already disputed this vote',
+    'You can correct your claim until an arbiter gives an opinion.',
+  ],
+  TooManyDisputes: [
+    409,
+    'this vote has reached the limit of 100 disputes',
+    'You can join an open dispute by making the same claim.',
+  ],
+  RecountedAlready: [
+    409,
+    'a recount has already been held or ordered',
+    'A second would count the same ballots. See the vote’s disputes for the result.',
+  ],
+  CouldNotChangeOutcome: [
+    422,
+    'too few ballots are affected to change the outcome',
+    'The vote cannot be annulled for that. Check the number, or ask for a recount.',
+  ],
+  NoSuchDispute: [
+    404,
+    'this dispute could not be found',
+    'It may have been joined to another one. Check the vote’s list of disputes.',
+  ],
+  NotTheDisputant: [403, 'only the person who made this claim can correct it', 'Get in touch with them.'],
+  HeardAlready: [
+    409,
+    'an arbiter has already given an opinion, so the claim can no longer be corrected',
+    'Wait for the ruling.',
+  ],
+  NotNamedInDispute: [
+    403,
+    'only the people whom the complaint names can answer it here',
+    'Write a comment on the proposal instead.',
+  ],
+  DisputeAnsweredAlready: [409, 'you have already given your side', 'To add something, comment on the proposal.'],
+  NotAnArbiter: [403, 'only serving arbiters who were drawn for this dispute can do this', 'Leave the ruling to them.'],
+  OpinionGivenAlready: [409, 'you have already given this opinion', 'You can change it until there is a ruling.'],
+  DisputeSettled: [
+    409,
+    'this dispute is not open for this step',
+    'It may have been decided, or its deadline may have passed. Reload to see where things stand.',
+  ],
+});
