@@ -144,6 +144,10 @@ export class Formats {
     daysFromNow: (at: Instant | number): number => this.daysFromNow(this.lastDayOfDeadline(at)),
   };
 
+  /** The end of a period: the time alone if it ends on the day it starts, and otherwise with its date. */
+  endOfPeriod = (start: Instant, end: Instant): string =>
+    this.daysFromNow(start) === this.end.daysFromNow(end) ? this.end.time(end) : this.end.moment(end);
+
   /** `2147-09-24T13:00`, the format of `datetime-local` inputs. */
   local = (at: Instant | number): string =>
     `${this.format(at, 'key', 'en-GB').split('/').toReversed().join('-')}T${this.format(at, 'time')}`;

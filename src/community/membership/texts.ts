@@ -26,7 +26,7 @@ export const membership = {
   },
   calendar: {
     title: 'Get deadlines in your calendar',
-    how: 'Subscribe to a calendar link, and votes, meetings and offers to you appear in your calendar app.',
+    how: 'Subscribe to a calendar link, and votes, meetings, gatherings and offers to you appear in your calendar app.',
     label: 'What is it for?',
     labelHint: 'For example: My phone',
     secret: 'Anybody who has the link can read your calendar. They cannot act as you.',

@@ -37,6 +37,7 @@ import {
 } from './gathering.commands.ts';
 import { listGatherings, gatheringById } from './gatherings.queries.ts';
 import { gatheringRow, materialReport } from './gatherings.schemas.ts';
+import { toGatheringEntry } from './calendar.ts';
 import { gatheringsView } from './gatherings.view.ts';
 import { MaterialReports } from './material.service.ts';
 
@@ -128,20 +129,9 @@ export class GatheringsController {
     const { position, gathering } = await this.readGathering(id, at);
     const { tables } = await this.views.read(communityView, { asOf: position, waitFor: position });
     const { community, timeZone, language } = readCommunity(tables) ?? notFound('community', 'self');
-    const { title, description, where, startsAt, endsAt, cancelledBecause, since } = gathering;
-    const entry = {
-      uid: `gathering-${id}@${community}`,
-      at: startsAt,
-      until: endsAt,
-      isCalledOff: cancelledBecause !== null,
-      summary: title,
-      description: cancelledBecause ?? description ?? title,
-      location: where,
-      url: `${this.site.url}/gatherings/${id}`,
-      since,
-    };
+    const entry = toGatheringEntry(gathering, community, this.site.url);
     const parts = {
-      name: title,
+      name: gathering.title,
       timeZone,
       language: noticeLocaleOf(language),
       timeOf: createPositionTimeLookup(this.log),

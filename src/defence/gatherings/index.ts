@@ -2,6 +2,7 @@ import type { Registered } from '#runtime';
 import { gatheringEvents } from './gathering.events.ts';
 import { gatheringsView } from './gatherings.view.ts';
 
+export * from './calendar.ts';
 export * from './gathering.events.ts';
 export * from './gathering.ts';
 export * from './gatherings.queries.ts';

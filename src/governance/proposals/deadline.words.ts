@@ -8,6 +8,8 @@ export interface Deadline {
   /** Unique in the community. It stays the same when the deadline is rescheduled. */
   readonly id: string;
   readonly at: Instant;
+  /** The end of a session. */
+  readonly until?: Instant;
   readonly what: DeadlineKind;
   readonly title: string;
   readonly fact?: string;
@@ -66,7 +68,7 @@ export function toCalendarEntries(
   site: string,
 ) {
   const written = pickNoticeLanguage(language);
-  return deadlines.map(({ id, at, what, title, fact, path, since, isCalledOff = false }) => {
+  return deadlines.map(({ id, at, until, what, title, fact, path, since, isCalledOff = false }) => {
     const outcome = what === 'closes' ? paperWordsIn(written).outcome[fact as Outcome] : undefined;
     const details = { outcome, protocol: fact, place: fact, until: fact, lot: fact };
     const [summary, description] = wordsIn(written)[what](details);
@@ -74,6 +76,7 @@ export function toCalendarEntries(
     return {
       uid: `${id}@${community}`,
       at,
+      ...(until !== undefined && { until }),
       isEnd,
       isCalledOff,
       summary: `${summary}: ${title}`,

@@ -2,7 +2,6 @@ import { Global, Module } from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/tasks.ts';
-import { CalendarController } from './calendar.controller.ts';
 import { proposalsRegistry } from './index.ts';
 import { PrivateDecisionsGuard } from './private-decisions.guard.ts';
 import { ProposalController } from './proposal.controller.ts';
@@ -23,7 +22,7 @@ import { decisionsTasks } from './pages/tasks.ts';
   featureModule({
     registry: proposalsRegistry,
     handlers: [renewalHandlers, proposalHandlers],
-    controllers: [CalendarController, ProposalController, ProtocolController, ResolutionController],
+    controllers: [ProposalController, ProtocolController, ResolutionController],
     pages: [ProposalPages, ProtocolPages, ...proposalForms, ChangingPages, WritingPages, RewritingPages],
     providers: [{ provide: APP_GUARD, useClass: PrivateDecisionsGuard }, Sheets, provideTasks(decisionsTasks)],
   }),

@@ -10,13 +10,23 @@ const MAX_ROWS = 100;
 const newest = { order: 'newest', limit: MAX_ROWS } as const;
 
 /**
- * The calendar entry for a session's start. A cancelled session keeps its entry, so that subscribed calendars learn of
+ * The calendar entry for a session. A cancelled session keeps its entry, so that subscribed calendars learn of
  * the cancellation.
  */
-export const sessionStartDeadline = ({ key, state, kind, title, place, beginsAt, since }: SessionRow): Deadline[] => [
+export const sessionStartDeadline = ({
+  key,
+  state,
+  kind,
+  title,
+  place,
+  beginsAt,
+  endsAt,
+  since,
+}: SessionRow): Deadline[] => [
   {
     id: `${key}.begins`,
     at: beginsAt,
+    until: endsAt,
     what: kind === 'emergency' ? 'emergency' : 'session',
     title,
     fact: place,
@@ -34,7 +44,7 @@ interface Ending {
   readonly since: number;
 }
 
-/** The start times of sessions, and the end times of barriers and rallies. */
+/** Sessions, and the end times of barriers and rallies. */
 export function councilDeadlines(
   { session }: SessionTables,
   { barrier, rally }: ReaderOf<typeof mandatesView.tables>,

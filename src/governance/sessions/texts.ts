@@ -113,6 +113,8 @@ export const sessions = {
       '{place} time. Leave it empty, and it begins as soon as it may: {notice} after your call.',
     ),
     place: 'Where?',
+    ends: 'When does it end at the latest? (optional)',
+    endsHint: 'It closes by itself then, so leave time to spare. If you leave this empty, it closes after 12 hours.',
     placeHint: 'A room, or a link to an online meeting.',
     reasons: 'Why can it not wait?',
     proposals: 'Which proposals are on the agenda?',

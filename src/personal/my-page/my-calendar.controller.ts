@@ -10,6 +10,7 @@ import {
   type Somebody,
 } from '#community';
 import { materialCustodyView } from '#custody';
+import { gatheringsView, listGatheringEntries } from '#defence/gatherings';
 import {
   toCalendarEntries,
   councilDeadlines,
@@ -96,7 +97,7 @@ export class MyCalendarController {
   @ForLinkedPersons()
   @Describes(
     'Your calendar',
-    'The deadlines you may see, including those for your ballots and for offers to you, in iCalendar format.',
+    'Everything in `/calendar`, and the deadlines for your ballots and for offers to you, in iCalendar format.',
   )
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
   mine(@Reading() at: Reading, @Viewing() viewer: Somebody): Promise<Answer> {
@@ -165,11 +166,12 @@ export class MyCalendarController {
   private async buildCalendarAnswer(viewer: Somebody, at: Reading): Promise<Answer> {
     const { position, tables: community } = await this.views.read(communityView, at);
     const same = { asOf: position, waitFor: position };
-    const [governance, custody, sessions, mandates] = await Promise.all([
+    const [governance, custody, sessions, mandates, gatherings] = await Promise.all([
       this.views.read(protocolStatusView, same),
       this.views.read(materialCustodyView, same),
       this.views.read(sessionsView, same),
       this.views.read(mandatesView, same),
+      this.views.read(gatheringsView, same),
     ]);
     const here = readCommunity(community) ?? notFound('community', 'self');
     const decrypt = (sealed: string) => this.secrets.open(sealed);
@@ -183,7 +185,10 @@ export class MyCalendarController {
       renderCalendar({
         ...here,
         language: noticeLocaleOf(here.language),
-        entries: toCalendarEntries(deadlines, here, this.site.url),
+        entries: [
+          ...toCalendarEntries(deadlines, here, this.site.url),
+          ...listGatheringEntries(gatherings.tables, here.community, this.site.url),
+        ],
         timeOf: createPositionTimeLookup(this.log),
       }),
       CALENDAR,

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { CalendarController } from './calendar.controller.ts';
 import { DeadlineController } from './deadline.controller.ts';
 import { myPageRegistry } from './index.ts';
 import { MyCalendarController } from './my-calendar.controller.ts';
@@ -13,7 +14,7 @@ import { MyPages } from './pages/my-page.controller.ts';
   featureModule({
     registry: myPageRegistry,
     handlers: [handlers],
-    controllers: [MyPageController, MyCalendarController, DeadlineController, ReceiptController],
+    controllers: [MyPageController, CalendarController, MyCalendarController, DeadlineController, ReceiptController],
     pages: [CalendarPages, MyPages],
   }),
 )

@@ -10,10 +10,8 @@ import type { Visit } from '#web/visit.ts';
 const MOST_ON_TODAY = 3;
 
 /** For example `Saturday 20 January, 10:00 – 16:00`. */
-export function formatGatheringTimes({ say }: Visit, { startsAt, endsAt }: GatheringDetails): string {
-  const isOneDay = say.daysFromNow(startsAt) === say.end.daysFromNow(endsAt);
-  return `${say.moment(startsAt)} – ${isOneDay ? say.end.time(endsAt) : say.end.moment(endsAt)}`;
-}
+export const formatGatheringTimes = ({ say }: Visit, { startsAt, endsAt }: GatheringDetails): string =>
+  `${say.moment(startsAt)} – ${say.endOfPeriod(startsAt, endsAt)}`;
 
 function GatheringList({
   visit,

@@ -8,6 +8,7 @@ import { parseLocalTime } from '#web/formats.ts';
 
 const MAX_ITEM_LENGTH = 500;
 const MAX_ITEMS = 100;
+const LOCAL_TIME = /^[12]\d{3}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2})?$/;
 
 const nonEmptyLinesOf = (text: string): string[] =>
   text
@@ -53,8 +54,13 @@ export class FilledSession extends FilledItems {
   /** Local time, such as `2147-09-24T13:00`. If an emergency session has none, it begins as soon as the rules allow. */
   @ValidateIf(({ kind }: FilledSession, value) => kind !== 'emergency' || value !== undefined)
   @IsISO8601({ strict: true })
-  @Matches(/^[12]\d{3}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2})?$/)
+  @Matches(LOCAL_TIME)
   readonly beginsAt?: string;
+
+  @Optional()
+  @IsISO8601({ strict: true })
+  @Matches(LOCAL_TIME)
+  readonly endsAt?: string;
 
   @IsText(500)
   readonly place!: string;
@@ -77,8 +83,9 @@ const START_GRACE_MS = 3_600_000;
  * once. `now` is in milliseconds.
  */
 export function toConveneSession(filled: FilledSession, timeZone: string, now: number): ConveneSession {
-  const { kind, title, place, reasons, beginsAt } = filled;
+  const { kind, title, place, reasons, beginsAt, endsAt } = filled;
   const at = beginsAt === undefined ? undefined : parseLocalTime(beginsAt, timeZone);
+  const end = endsAt === undefined ? undefined : parseLocalTime(endsAt, timeZone);
   const isNow = at === undefined || (at <= now && at > now - START_GRACE_MS);
   return Object.assign(new ConveneSession(), {
     kind,
@@ -86,6 +93,7 @@ export function toConveneSession(filled: FilledSession, timeZone: string, now: n
     place,
     ...(reasons === undefined ? {} : { reasons }),
     ...(isNow ? {} : { beginsAt: instantOf(at) }),
+    ...(end === undefined ? {} : { endsAt: instantOf(end) }),
     ...parseAgenda(filled),
   });
 }

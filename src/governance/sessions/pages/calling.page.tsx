@@ -150,6 +150,7 @@ function CallSessionForm({ visit, calling }: { readonly visit: Visit; readonly c
       <input type="hidden" name="kind" value={kind} />
       <Field visit={visit} name="title" label={words.title} required autocomplete="off" />
       <StartTimeField visit={visit} calling={calling} />
+      <Field visit={visit} name="endsAt" type="datetime-local" label={words.ends} hint={words.endsHint} />
       <Field visit={visit} name="place" label={words.place} hint={words.placeHint} required />
       {kind === 'emergency' && <Field visit={visit} name="reasons" label={words.reasons} rows={2} />}
       <AgendaFields visit={visit} kind={kind} proposals={proposals} />
@@ -215,6 +216,7 @@ export function CallSessionPage({ visit, calling }: { readonly visit: Visit; rea
         labels={{
           title: words.title,
           beginsAt: words.when,
+          endsAt: words.ends,
           place: words.place,
           reasons: words.reasons,
           items: words.items,

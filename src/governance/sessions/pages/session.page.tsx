@@ -67,7 +67,7 @@ function SessionHeader({ visit, seen }: Props) {
         <b>{row.title}</b>
       </h1>
       <p class="big">
-        {say.full(row.beginsAt)}, {say.time(row.beginsAt)}
+        {say.full(row.beginsAt)}, {say.time(row.beginsAt)} – {say.endOfPeriod(row.beginsAt, row.endsAt)}
         <br />
         {row.place}
       </p>

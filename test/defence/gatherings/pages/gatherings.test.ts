@@ -183,9 +183,10 @@ describe('a gathering', () => {
       }),
     );
     expect((await visitor().open('/')).html).toContain(`href="${path}"`);
-    expect((await visitor().open(`${path}/calendar`)).html).toMatch(
-      /DTSTART.*DTEND.*SUMMARY:Open day.*LOCATION:The yard/s,
-    );
+    const [entry = ''] = /BEGIN:VEVENT.*END:VEVENT/s.exec((await visitor().open(`${path}/calendar`)).html) ?? [];
+    expect(entry).toMatch(/DTSTART.*DTEND.*SUMMARY:Open day.*LOCATION:The yard/s);
+    expect((await town.anybody.reads('/calendar')).text).toContain(entry);
+    expect((await town.mara.reads('/my-page/calendar')).text).toContain(entry);
 
     await passes({ hours: 2 });
     expect((await rana.send(`${path}/announcements`, { text: 'Go home.' })).status).toBe(403);

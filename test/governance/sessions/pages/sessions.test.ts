@@ -83,6 +83,7 @@ describe('an ordinary session', () => {
     const called = await (steward as Browser).send('/sessions', {
       ...filled,
       beginsAt: local(town.in({ days: 3 })),
+      endsAt: local(town.in({ days: 3, hours: 10 })),
     });
     expect(called).toMatchObject({ status: 303, location: expect.stringMatching(/^\/sessions\/[\da-f-]{36}$/) });
     at = called.location as string;
@@ -108,6 +109,9 @@ describe('an ordinary session', () => {
       'SUMMARY:Session: Spring council',
       expect.stringContaining(at),
     ]);
+    const end = town.in({ days: 3, hours: 10 });
+    expect(text).toContain(`– ${local(end).slice(-'hh:mm'.length)} Main hall`);
+    expect(calendar).toContain(`DTEND:${end.replace(/[-:]|\.\d+/g, '')}`);
   });
 
   test('can have its agenda changed while there is time', async () => {

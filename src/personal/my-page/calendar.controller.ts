@@ -1,6 +1,15 @@
-// The council's public calendar of deadlines, which anyone can subscribe to.
+// The community's calendar of deadlines, sessions and gatherings, which anyone can subscribe to.
 import { Controller, Get } from '@nestjs/common';
 import { readCommunity, communityView, noticeLocaleOf } from '#community';
+import { gatheringsView, listGatheringEntries } from '#defence/gatherings';
+import {
+  councilDeadlines,
+  listVisibleDeadlines,
+  mandatesView,
+  protocolStatusView,
+  sessionsView,
+  toCalendarEntries,
+} from '#governance';
 import type { Viewer } from '#kernel';
 import {
   answer,
@@ -17,12 +26,6 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { mandatesView } from '../sessions/mandates.view.ts';
-import { councilDeadlines } from '../sessions/session.deadlines.ts';
-import { sessionsView } from '../sessions/sessions.view.ts';
-import { toCalendarEntries } from './deadline.words.ts';
-import { listVisibleDeadlines } from './deadlines.ts';
-import { protocolStatusView } from './protocol-status.view.ts';
 
 @Controller('calendar')
 export class CalendarController {
@@ -36,18 +39,19 @@ export class CalendarController {
   @Public()
   @Describes(
     'Deadlines as a calendar to subscribe to',
-    'Public dates in iCalendar format: when votes open and close, sessions begin, and protocols, barriers and rallies end. ' +
-      'Your personal calendar is at `/my-page/calendar`.',
+    'Public dates in iCalendar format: sessions and gatherings, when votes open and close, and when protocols, ' +
+      'barriers and rallies end. Your personal calendar is at `/my-page/calendar`.',
   )
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
   async calendar(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position: asOf, tables } = await this.views.read(communityView, at);
     const community = readCommunity(tables) ?? notFound('community', 'self');
     const same = { asOf, waitFor: asOf };
-    const [governance, sessions, mandates] = await Promise.all([
+    const [governance, sessions, mandates, gatherings] = await Promise.all([
       this.views.read(protocolStatusView, same),
       this.views.read(sessionsView, same),
       this.views.read(mandatesView, same),
+      this.views.read(gatheringsView, same),
     ]);
     const entries = toCalendarEntries(
       [
@@ -62,7 +66,7 @@ export class CalendarController {
       renderCalendar({
         ...community,
         language: noticeLocaleOf(community.language),
-        entries,
+        entries: [...entries, ...listGatheringEntries(gatherings.tables, community.community, this.site.url)],
         timeOf: createPositionTimeLookup(this.log),
       }),
       CALENDAR,
