@@ -53,7 +53,9 @@ inBrowser('the alarm', (browser) => {
     expect(await page.locator('.where').textContent()).toBe('Loom');
     await page.getByRole('button', { name: 'Somebody is hurt' }).click();
     await nobodyTold.waitFor();
-    expect(await page.getByRole('main').innerText()).toMatch(/Call 112 now.*Nobody has been told.*Stop the loom/s);
+    expect(await page.getByRole('main').innerText()).toMatch(
+      /Call 112 now.*Nobody has been told.*Stay with the injured.*Stop the loom/s,
+    );
     expect(await barriers(page)).toEqual([]);
     expect(await alarmsAt('Loom')).toEqual([]);
     network.restore();

@@ -4,13 +4,15 @@ import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, Matches, ValidateBy }
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, Optional } from '#validation';
 import { ALARM_KINDS, type AlarmKind } from './incident.events.ts';
+import { readPhoneNumbers } from './phone-numbers.ts';
 
 const IsPhoneNumber = (): PropertyDecorator =>
   ValidateBy({
     name: 'isPhoneNumber',
     validator: {
-      validate: (text) => typeof text === 'string' && /^[\d +()/.-]+$/.test(text) && /\d.*\d/.test(text),
-      defaultMessage: () => '$property must be a phone number, such as 112 or +351 21 000 0000',
+      validate: (text) => typeof text === 'string' && readPhoneNumbers(text).length > 0,
+      defaultMessage: () =>
+        '$property must be a phone number, such as 112 or +351 21 000 0000; write several in full, with a slash between them',
     },
   });
 
@@ -98,10 +100,10 @@ export class SaveAlarmPlan {
   @IsText(100)
   readonly call?: string;
 
-  @Doc('The phone number to call.')
+  @Doc('The phone number to call, or several with a slash between them. An extension follows `ext.`.')
   @Optional()
   @Personal()
-  @IsText(30)
+  @IsText(100)
   @IsPhoneNumber()
   readonly phone?: string;
 }

@@ -8,6 +8,7 @@ export * from './incident.events.ts';
 export * from './incident.ts';
 export * from './incidents.queries.ts';
 export { incidentsView } from './incidents.view.ts';
+export { readPhoneNumbers } from './phone-numbers.ts';
 export { incidentRejections } from './rejections.ts';
 export * from './site.ts';
 

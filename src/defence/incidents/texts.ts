@@ -58,6 +58,7 @@ export const incidents = {
       other: 'Get to safety, and keep others away from any danger.',
       sabotage: 'Keep people away, and leave everything as it is.',
     },
+    ifSafe: 'If it is safe, follow the plan for this place:',
     call: message<{ whom: string }>('Call {whom}'),
     callAnybody: 'Call or fetch a keeper or a steward.',
   },
@@ -146,9 +147,15 @@ export const incidents = {
   plan: {
     title: 'Edit the plan',
     fields: {
-      firstStep: { label: 'First thing to do', hint: 'For example: Turn the heating off at the red switch outside.' },
+      firstStep: {
+        label: 'First thing to do',
+        hint: 'For example: Turn the heating off at the red switch outside. It is shown for every kind of alarm, below the general safety advice.',
+      },
       call: { label: 'Whom to call' },
-      phone: { label: 'Their phone number', hint: 'Digits only, such as +44 20 7946 0123.' },
+      phone: {
+        label: 'Their phone number',
+        hint: 'For example: 020 7946 0123 ext. 212. Put a slash between two numbers.',
+      },
       contacts: { label: 'Who is alerted', hint: 'If you tick nobody, all keepers and stewards are alerted.' },
     },
     consequence: 'All members can see the plan. Labels that are already printed keep working.',

@@ -40,10 +40,9 @@ function showAdvice({ body }: UnsentAlarm): void {
   const plan = queryAll('[data-advice="plan"]').find(
     ({ dataset }) => body.site && dataset['sites']?.includes(body.site),
   );
-  for (const part of queryAll('[data-advice]')) {
-    const { advice } = part.dataset;
-    part.hidden = advice === 'number' ? body.kind !== 'hurt' : plan ? part !== plan : advice !== body.kind;
-  }
+  const wanted = [body.kind, body.kind === 'hurt' && 'number', !plan && 'no-plan'];
+  for (const part of queryAll('[data-advice]'))
+    part.hidden = part !== plan && !wanted.includes(part.dataset['advice'] ?? '');
   for (const part of queryAll('.alarm .tapped')) part.hidden = false;
   scrollTo(0, 0);
 }

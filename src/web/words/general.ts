@@ -114,7 +114,8 @@ export const faults: Readonly<Record<string, string>> = {
   noResponse: 'Enter a number of refusals, tick a role, or do both.',
   candidateTwice: 'This person is already a candidate. Choose somebody else, or remove this option.',
   isLasting: 'Choose a time between one minute and 366 days.',
-  isPhoneNumber: 'Enter a phone number in digits, such as 112 or +44 20 7946 0123.',
+  isPhoneNumber:
+    'Enter a phone number in digits, such as 112 or +44 20 7946 0123. If there are two, write each in full, with a slash between them.',
   isEmail: 'Write it like name@example.org.',
   share: 'Enter a share, such as 1/3 or 40%.',
   shareAboveZero: 'Enter more than 0%.',

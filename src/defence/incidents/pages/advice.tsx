@@ -1,50 +1,82 @@
-// Tells somebody who raised an alarm what to do first and whom to call, using the site's plan if there is one.
-import type { IncidentKind, PlanRow } from '../index.ts';
-import { ButtonLink } from '#web/kit/button-link.tsx';
+// Tells somebody who raised an alarm what to do first and whom to call. A site's plan adds to the safety advice.
+import { readPhoneNumbers, type IncidentKind, type PlanRow } from '../index.ts';
+import { ButtonLink, type ButtonStyle } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 
 /** The default emergency number. Mobile phones connect it to the emergency services in most countries. */
 export const DEFAULT_EMERGENCY_NUMBER = '112';
 
-/** Turns a phone number into a `tel:` link. Drops the `(0)` in numbers like `+49 (0)30`, because it is not dialled. */
-const toTelUrl = (number: string): string => `tel:${number.replace(/^(\+\d+\s*)\(0\)/, '$1').replace(/[^\d+]/g, '')}`;
+interface CallProps extends Pick<ButtonStyle, 'variant'> {
+  readonly phone: string;
+  readonly label: (number: string) => string;
+}
 
-export function EmergencyCallButton({ visit, number }: { readonly visit: Visit; readonly number: string | null }) {
+/** One button for each number. If it is unclear what to dial, the text is shown without a link. */
+function CallButtons({ phone, label, variant }: CallProps) {
+  const numbers = readPhoneNumbers(phone);
+  if (numbers.length === 0) return <p class="step">{label(phone)}</p>;
+  return (
+    <div class="calls">
+      {numbers.map(({ written, dialled }) => (
+        <ButtonLink variant={variant} wide href={`tel:${dialled}`}>
+          {label(written.replaceAll(' ', '\u00a0'))}
+        </ButtonLink>
+      ))}
+    </div>
+  );
+}
+
+interface EmergencyProps {
+  readonly visit: Visit;
+  readonly number: string | null;
+}
+
+export function EmergencyCallButton({ visit, number }: EmergencyProps) {
   const { advice } = visit.words.incidents;
   return (
     <div class="emergency">
-      <ButtonLink wide href={toTelUrl(number ?? DEFAULT_EMERGENCY_NUMBER)}>
-        {advice.emergency({ number: number ?? DEFAULT_EMERGENCY_NUMBER })}
-      </ButtonLink>
+      <CallButtons phone={number ?? DEFAULT_EMERGENCY_NUMBER} label={(one) => advice.emergency({ number: one })} />
       {number === null && <p class="small">{advice.usualNumber({ number: DEFAULT_EMERGENCY_NUMBER })}</p>}
     </div>
   );
 }
 
-export const FireBrigadeCallButton = ({ visit, number }: { readonly visit: Visit; readonly number: string | null }) => (
-  <ButtonLink variant="secondary" wide href={toTelUrl(number ?? DEFAULT_EMERGENCY_NUMBER)}>
-    {visit.words.incidents.advice.fire({ number: number ?? DEFAULT_EMERGENCY_NUMBER })}
-  </ButtonLink>
-);
-
-interface Props {
-  readonly visit: Visit;
-  readonly kind: IncidentKind;
-  readonly plan?: PlanRow | undefined;
+/** The advice that holds everywhere, for one kind of alarm. */
+export function SafetyAdvice({ visit, kind, number }: EmergencyProps & { readonly kind: IncidentKind }) {
+  const { advice } = visit.words.incidents;
+  return (
+    <>
+      <p class="step">{advice.steps[kind]}</p>
+      {kind === 'heat' && (
+        <CallButtons
+          variant="secondary"
+          phone={number ?? DEFAULT_EMERGENCY_NUMBER}
+          label={(one) => advice.fire({ number: one })}
+        />
+      )}
+    </>
+  );
 }
 
-export function FirstStepAdvice({ visit, kind, plan }: Props) {
+/** What the site's plan adds, and whom to call. */
+export function PlanAdvice({ visit, plan }: { readonly visit: Visit; readonly plan?: PlanRow | undefined }) {
   const { advice } = visit.words.incidents;
   const { firstStep = null, call = null, phone = null } = plan ?? {};
   return (
     <>
-      <p class="step">{firstStep ?? advice.steps[kind]}</p>
+      {firstStep !== null && (
+        <p class="plan-step">
+          {advice.ifSafe} <b>{firstStep}</b>
+        </p>
+      )}
       {phone === null ? (
         <p>{call === null ? advice.callAnybody : `${advice.call({ whom: call })}.`}</p>
       ) : (
-        <ButtonLink variant="secondary" wide href={toTelUrl(phone)}>
-          {advice.call({ whom: [call ?? [], phone.replaceAll(' ', '\u00a0')].flat().join(', ') })}
-        </ButtonLink>
+        <CallButtons
+          variant="secondary"
+          phone={phone}
+          label={(number) => advice.call({ whom: call === null ? number : `${call}, ${number}` })}
+        />
       )}
     </>
   );

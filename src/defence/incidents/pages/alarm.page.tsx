@@ -4,7 +4,7 @@ import { ALARM_KINDS, type AlarmKind } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { FirstStepAdvice, EmergencyCallButton, FireBrigadeCallButton } from './advice.tsx';
+import { EmergencyCallButton, PlanAdvice, SafetyAdvice } from './advice.tsx';
 import type { AlarmSite } from './sites.ts';
 
 interface Props {
@@ -44,15 +44,17 @@ function AfterTapPanel({ visit, site, others, number }: Props) {
       </div>
       {ALARM_KINDS.map((kind) => (
         <div data-advice={kind}>
-          <FirstStepAdvice visit={visit} kind={kind} />
-          {kind === 'heat' && <FireBrigadeCallButton visit={visit} number={number} />}
+          <SafetyAdvice visit={visit} kind={kind} number={number} />
         </div>
       ))}
+      <div data-advice="no-plan">
+        <PlanAdvice visit={visit} />
+      </div>
       {(site ? [site] : others).map(
         ({ ids, plan }) =>
           plan && (
             <div data-advice="plan" data-sites={ids.join(' ')}>
-              <FirstStepAdvice visit={visit} kind="other" plan={plan} />
+              <PlanAdvice visit={visit} plan={plan} />
             </div>
           ),
       )}

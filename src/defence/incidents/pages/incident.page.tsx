@@ -9,9 +9,9 @@ import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { FirstStepAdvice, EmergencyCallButton, FireBrigadeCallButton } from './advice.tsx';
+import { EmergencyCallButton, PlanAdvice, SafetyAdvice } from './advice.tsx';
 import type { AlarmSite } from './sites.ts';
-import { describeAlarmKinds } from './subject.ts';
+import { describeAlarmKinds, kindsByUrgency } from './subject.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -35,8 +35,10 @@ interface Props {
 function FirstStepSection({ visit, row, site, number }: Props) {
   return (
     <Section class="night" title={visit.words.incidents.advice.title}>
-      <FirstStepAdvice visit={visit} kind={row.kinds.includes('hurt') ? 'hurt' : row.kind} plan={site?.plan} />
-      {row.kinds.includes('heat') && <FireBrigadeCallButton visit={visit} number={number} />}
+      {kindsByUrgency(row).map((kind) => (
+        <SafetyAdvice visit={visit} kind={kind} number={number} />
+      ))}
+      <PlanAdvice visit={visit} plan={site?.plan} />
     </Section>
   );
 }

@@ -1,13 +1,15 @@
 // Loads an incident and builds its title, for pages and forms.
 import { notFound } from '#http';
-import { incidentById, incidentsView, type IncidentRow } from '../index.ts';
+import { incidentById, incidentsView, type IncidentKind, type IncidentRow } from '../index.ts';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import type { Visit } from '#web/visit.ts';
 
-/** Lists the kinds of all the incident's alarms. An injury always comes first, even if it was reported later. */
-export const describeAlarmKinds = ({ words: { incidents } }: Visit, { kinds }: IncidentRow): string =>
-  kinds
-    .toSorted((a, b) => Number(b === 'hurt') - Number(a === 'hurt'))
+/** The kinds of all the incident's alarms. An injury always comes first, even if it was reported later. */
+export const kindsByUrgency = ({ kinds }: IncidentRow): IncidentKind[] =>
+  kinds.toSorted((a, b) => Number(b === 'hurt') - Number(a === 'hurt'));
+
+export const describeAlarmKinds = ({ words: { incidents } }: Visit, row: IncidentRow): string =>
+  kindsByUrgency(row)
     .map((kind) => incidents.wrong[kind])
     .join(' · ');
 

@@ -47,15 +47,22 @@ test('a plan says what to do and whom to call, and the incident leads Today unti
   const refused = await kim.send(form, { ...plan, phone: 'ask Kim' });
   expect([refused.status, refused.html]).toEqual([400, expect.stringContaining('value="Close the &lt;red>')]);
   expect(refused.text).toContain('Enter a phone number in digits');
-  await kim.send(form, { ...plan, phone: '+44 (0)20 7946 0123' });
+  await kim.send(form, { ...plan, phone: '+44 (0)20 7946 0123 ext. 212 / 07700 900123' });
 
   const path = await taps(mara, label, 'leak');
   const opened = await town.head();
   const { text, html } = await mara.open(path);
-  expect(text).toMatch(/East yard: Leaking.*Close the <red> valve.*Call Lee.*For Lee\./);
-  expect(html).toContain('href="tel:+442079460123"');
+  expect(text).toMatch(/East yard: Leaking.*do not touch what is leaking.*Close the <red> valve.*Call Lee.*For Lee\./);
+  expect(html.match(/tel:[^"]*/g)).toEqual(['tel:+442079460123', 'tel:07700900123']);
+  await taps(kim, label, 'break-in');
+  expect((await mara.open(path)).text).toMatch(/what is leaking.*Do not go in alone.*Close the <red> valve/);
   const { tasks } = await town.reads<{ tasks: object[] }>(town.kim, '/my-page');
-  expect(tasks[0]).toMatchObject({ kind: 'incidents', urgency: 'alarm', title: 'East yard: Leaking', href: path });
+  expect(tasks[0]).toMatchObject({
+    kind: 'incidents',
+    urgency: 'alarm',
+    title: 'East yard: Leaking · Broken into',
+    href: path,
+  });
 
   await mara.send(`${path}/notes`, { text: 'It smells of diesel.', 'evidence[]': '' });
   await kim.send(`${path}/closure`, { cause: 'A rusty drum.', lost: '40 litres', change: 'Check the drums.' });
