@@ -31,6 +31,7 @@ import {
   lotEvents,
   materialEvents,
   movementEvents,
+  placeEvents,
   reportEvents,
   requestEvents,
   yieldEvents,
@@ -97,6 +98,7 @@ export const catalogue = new EventCatalogue([
   attemptEvents,
   evidenceEvents,
   sabotageEvents,
+  placeEvents,
   ...(incidentsRegistry.events ?? []),
 ]);
 

@@ -23,8 +23,8 @@ test('no meaning is written for an event that does not exist', () => {
 
 test('a sentence of the record names the event’s properties, and loses its links', () => {
   expect(eventMeanings(catalogue)).toContainEqual({
-    name: 'SabotageReported',
-    type: 'defence.sabotage-reported.v1',
-    meaning: '`reporter` reported sabotage at `facility`.',
+    name: 'SiphonAttempted',
+    type: 'defence.siphon-attempted.v1',
+    meaning: '`party` tried to get some `material` and was refused.',
   });
 });

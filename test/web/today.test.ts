@@ -124,7 +124,7 @@ describe('the task list', () => {
 
   test('begins with the vote that closes first, and continues by urgency', async () => {
     const proposals = [{ proposal: 'p', title: 'Bicycles' }];
-    const sabotage = [{ sabotage: 's', facility: 'f', reportedAt: NOON, corroborations: 1, needed: 3 }];
+    const sabotage = [{ sabotage: 's', facility: 'f', location: null, reportedAt: NOON, corroborations: 1, needed: 3 }];
     const tasks = await waits({ proposals, sabotage, ballots: [ballot('Later', 9), ballot('Soon', 2)] });
     expect(tasks.map(({ kind, title, href }) => [kind, title, href])).toEqual([
       ['ballots', 'Soon', '/proposals/Soon'],

@@ -52,7 +52,7 @@ export const holdRejections = defineRejections({
   HoldNeedsPlace: [
     409,
     'this incident has no place, so there are no lots to put on hold',
-    'Raise an alarm at the place where the lots are.',
+    'Say where it is on the incident’s page first.',
   ],
   OnHoldAlready: [409, 'the lots at this place are already on hold', 'Reload to see until when.'],
   HoldNeedsVote: [

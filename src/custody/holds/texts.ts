@@ -28,7 +28,6 @@ export const holds = {
   covers: message<{ place: string }>('It covers the lots at {place}. Only members are shown the place.'),
   protect: 'Protect the lots',
   whatFor: 'A hold stops the lots here from being sold, handed over, used or changed for up to 72 hours.',
-  needsPlace: 'This incident names no place. To put lots on hold, raise the alarm at the place where they are.',
   whoCan: 'A keeper or a guardian can order one.',
   off: 'The charter does not allow putting lots on hold.',
   seeRule: 'See the rule',

@@ -3,6 +3,7 @@
 import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
+import { sabotageVisibility } from '../sabotage/sabotage.ts';
 import { corroborationKey, defenceLogView } from './defence-log.view.ts';
 
 type T = typeof defenceLogView.tables;
@@ -20,7 +21,6 @@ export type RefusedRequest = AttemptRow & { readonly called: typeof ATTEMPT_LABE
 
 const COMMUNITY: readonly Audience[] = ['community'];
 const attemptAudience = ({ party }: AttemptRow): readonly Audience[] => ['community', { party }];
-const sabotageAudience = ({ facility }: SabotageRow): readonly Audience[] => ['community', { party: facility }];
 
 /**
  * Builds a list's `where` option from the filter's defined values. The table needs an index for each field and for
@@ -111,7 +111,7 @@ export function listSabotageReports(
     ...page
   }: RequestedPage & { readonly facility?: string | undefined; readonly state?: string | undefined } = {},
 ): Page<WithDecryptedStatement<SabotageRow>> {
-  const visible = readVisiblePage(viewer, sabotageAudience, (later) =>
+  const visible = readVisiblePage(viewer, sabotageVisibility, (later) =>
     sabotage.list({ ...toWhere({ facility, state }), order: 'newest', ...toPageOptions(page, later) }),
   );
   return mapPage(visible, (row) => ({ ...row, statement: decryptStatement(secrets, row.statement) }));
@@ -130,7 +130,7 @@ export function findSabotageReport(
   page: RequestedPage = {},
 ): SabotageReport | undefined {
   const row = sabotage.get(id);
-  if (!row || !maySee(viewer, sabotageAudience(row))) return undefined;
+  if (!row || !maySee(viewer, sabotageVisibility(row))) return undefined;
   const corroborations = corroboration.list({ where: { sabotage: id }, ...toPageOptions(page) });
   const corroborators = mapPage(corroborations, (one) => ({
     ...one,
@@ -144,21 +144,27 @@ export function findEvidence({ evidence }: DefenceTables, viewer: Viewer, hash: 
   return row && maySee(viewer, COMMUNITY) ? row : undefined;
 }
 
-/**
- * Unconfirmed reports that the viewer can still corroborate. The viewer must be a member who has neither filed nor
- * corroborated the report.
- */
-export function reportsToCorroborate(
-  { sabotage, corroboration }: DefenceTables,
+export const hasSeenNothing = (
+  { declined }: DefenceTables,
+  { person }: Viewer,
+  { key }: { readonly key: string },
+): boolean => person !== undefined && declined.get(corroborationKey(key, person)) !== undefined;
+
+/** Whether the report needs witnesses, and the viewer is a member who has neither filed nor answered it. */
+export function isAskedToCorroborate(
+  tables: DefenceTables,
   viewer: Viewer,
-  limit: number,
-): SabotageRow[] {
-  const { person } = viewer;
-  if (!viewer.member || person === undefined) return [];
+  report: Pick<SabotageRow, 'key' | 'reporter' | 'awaitsWitnesses'>,
+): boolean {
+  const { person, member } = viewer;
+  if (!member || person === undefined || person === report.reporter || !report.awaitsWitnesses) return false;
+  return !tables.corroboration.get(corroborationKey(report.key, person)) && !hasSeenNothing(tables, viewer, report);
+}
+
+export function reportsToCorroborate(tables: DefenceTables, viewer: Viewer, limit: number): SabotageRow[] {
+  if (!viewer.member) return [];
   const waiting: SabotageRow[] = [];
-  for (const row of sabotage.scan({ state: 'reported' })) {
-    if (row.reporter === person || corroboration.get(corroborationKey(row.key, person))) continue;
-    if (waiting.push(row) === limit) break;
-  }
+  for (const row of tables.sabotage.scan({ awaitsWitnesses: true }))
+    if (isAskedToCorroborate(tables, viewer, row) && waiting.push(row) === limit) break;
   return waiting;
 }

@@ -3,6 +3,7 @@ import { instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { AttemptEvent } from '#custody';
 import type { EvidenceEvent } from '#community';
+import type { Alarm, IncidentEvent } from '../incidents/index.ts';
 import type { SabotageEvent } from '../sabotage/sabotage.ts';
 
 /** Columns shared by refused requests and denied offers. */
@@ -45,7 +46,7 @@ const tables = {
   /** Sabotage reports, keyed by the report's id. The statement is encrypted. */
   sabotage: temporal(
     {
-      facility: 'text',
+      facility: 'text?',
       reporter: 'text',
       statement: 'text',
       evidence: 'json',
@@ -55,11 +56,19 @@ const tables = {
       state: 'text',
       reportedAt: 'instant',
       confirmedAt: 'instant?',
+      place: 'text?',
+      location: 'text?',
+      outcome: 'text?',
+      awaitsWitnesses: 'boolean',
     },
-    [['facility'], ['state'], ['facility', 'state']],
+    [['facility'], ['state'], ['facility', 'state'], ['awaitsWitnesses']],
   ),
   /** Witnesses' corroborations of sabotage reports, keyed by `<report id>/<person id>`. */
   corroboration: temporal({ sabotage: 'text', by: 'text', statement: 'text?', at: 'instant' }, [['sabotage']]),
+  /** The members who said that they saw nothing, keyed like `corroboration`. */
+  declined: temporal({ at: 'instant' }),
+  /** The ids of each incident's sabotage reports, keyed by the incident's id. */
+  incidentReports: temporal({ ids: 'json' }),
 };
 
 type Rows = RowsOf<typeof tables>;
@@ -75,11 +84,21 @@ function countAttempt(rows: Rows, { party, clauses, barriers = [] }: Attempted):
   else rows.attempts.open(party, { all: 1, under });
 }
 
+const reportsOfIncident = (rows: Rows, incident: string) =>
+  rows.incidentReports.cell(incident, 'ids') as readonly string[] | undefined;
+
+function linkReportToIncident({ data: { incident, sabotage } }: { readonly data: Alarm }, rows: Rows): void {
+  if (sabotage === undefined) return;
+  const ids = reportsOfIncident(rows, incident);
+  if (ids) rows.incidentReports.change(incident, { ids: [...ids, sabotage] });
+  else rows.incidentReports.open(incident, { ids: [sabotage] });
+}
+
 export const corroborationKey = (sabotage: string, by: string): string => `${sabotage}/${by}`;
 
-export const defenceLogView = view<AttemptEvent | EvidenceEvent | SabotageEvent>()({
+export const defenceLogView = view<AttemptEvent | EvidenceEvent | IncidentEvent | SabotageEvent>()({
   name: 'defence-log',
-  version: 6,
+  version: 7,
   tables,
   project: {
     SiphonAttempted({ data, time }, rows) {
@@ -104,8 +123,9 @@ export const defenceLogView = view<AttemptEvent | EvidenceEvent | SabotageEvent>
       rows.evidence.open(hash, { ...filed, filedAt: instantOf(time) }),
 
     SabotageReported({ data, time }, rows) {
-      const { sabotage, occurredAt = null, ...rest } = data;
-      const reported = { ...rest, occurredAt, corroborations: 0, state: 'reported', confirmedAt: null };
+      const { sabotage, occurredAt = null, facility = null, place = null, location = null, ...rest } = data;
+      const waiting = { corroborations: 0, state: 'reported', confirmedAt: null, outcome: null, awaitsWitnesses: true };
+      const reported = { ...rest, occurredAt, facility, place, location, ...waiting };
       rows.sabotage.open(sabotage, { ...reported, reportedAt: instantOf(time) });
     },
     SabotageCorroborated({ data, time }, rows) {
@@ -118,6 +138,14 @@ export const defenceLogView = view<AttemptEvent | EvidenceEvent | SabotageEvent>
       rows.sabotage.change(sabotage, { evidence: [...before, ...evidence] });
     },
     SabotageConfirmed: ({ data, time }, rows) =>
-      rows.sabotage.change(data.sabotage, { state: 'confirmed', confirmedAt: instantOf(time) }),
+      rows.sabotage.change(data.sabotage, { state: 'confirmed', confirmedAt: instantOf(time), awaitsWitnesses: false }),
+    CorroborationDeclined: ({ data: { sabotage, by }, time }, rows) =>
+      rows.declined.open(corroborationKey(sabotage, by), { at: instantOf(time) }),
+    IncidentOpened: linkReportToIncident,
+    AlarmJoined: linkReportToIncident,
+    IncidentClosed({ data: { incident, outcome } }, rows) {
+      for (const sabotage of reportsOfIncident(rows, incident) ?? [])
+        rows.sabotage.change(sabotage, { outcome, awaitsWitnesses: false });
+    },
   },
 });

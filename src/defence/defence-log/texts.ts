@@ -7,9 +7,7 @@ export const defence = {
     link: 'Report sabotage',
     headline: ['What', 'did you see?'],
     membersOnly: 'Members report sabotage. Sign in first, if you are one.',
-    noFacility: 'No facility is registered yet, so there is nothing to report on.',
     where: 'Where?',
-    choose: 'Choose a place',
     what: 'What happened?',
     whatHint: 'As you saw it. Members can read it.',
     photo: 'A photo, video, recording or document, if you have one',
@@ -44,7 +42,7 @@ export const defence = {
   ),
   noneThisWeek: 'No outsider’s request was refused in the last seven days.',
   noneOfYours: 'None of your requests were refused in the last seven days.',
-  confirmedState: 'Confirmed',
+  endings: { confirmed: 'Confirmed', unconfirmed: 'Closed without being confirmed', falseAlarm: 'False alarm' },
 
   refusedTitle: 'A refused request',
   asked: 'Asked',
@@ -70,7 +68,13 @@ export const defence = {
   allOf: message<{ party: string }>('All refused requests from {party}'),
 
   sabotageAt: message<{ facility: string }>('Sabotage at {facility}'),
-  isConfirmed: sentence<{ facility: string }>('Sabotage at <b>{facility}</b> is confirmed.'),
+  endingHeadlines: {
+    confirmed: sentence<{ facility: string }>('Sabotage at <b>{facility}</b> is confirmed.'),
+    unconfirmed: sentence<{ facility: string }>(
+      'Sabotage at {facility} was <b>not confirmed</b>. The incident is closed.',
+    ),
+    falseAlarm: sentence<{ facility: string }>('The report of sabotage at {facility} was <b>a false alarm</b>.'),
+  },
   waitsForWitnesses: sentence<{ facility: string; missing: number }>(
     'Sabotage at {facility}: <b><spelled>{missing}</spelled> more {missing, plural, =1 {witness} other {witnesses}}</b> {missing, plural, =1 {is} other {are}} needed.',
   ),
@@ -98,12 +102,15 @@ export const defence = {
   whatYouKnow: 'What you know about it',
   whatYouKnowHint: 'You can leave this empty. Members see your name and what you write.',
   corroborate: 'I can confirm it',
+  sawNothing: 'I saw nothing',
+  saidNothing: 'You said that you saw nothing, so you will not be asked again.',
   noWitness: {
     reporter: 'You reported this. Others have to confirm it.',
     witness: 'You have confirmed this.',
     stranger: 'Members confirm what they saw.',
   },
   acts: {
+    CorroborationDeclined: 'Saw nothing of reported sabotage',
     EvidenceFiled: 'Filed evidence',
     SabotageCorroborated: 'Confirmed a report of sabotage',
     SabotageEvidenceAdded: 'Added a file to a report of sabotage',
@@ -113,9 +120,9 @@ export const defence = {
   recordSentences: {
     SiphonAttempted: '{party} tried to get {what} and was [refused](/refused-requests/{attempt}).',
     OfferDenied: 'The rules stopped {from} from offering {what} (lot {lot}) to {intendedReceiver}.',
+    'SabotageReported location': '{reporter} reported [sabotage](/sabotage/{sabotage}) at {location}.',
     SabotageReported: '{reporter} reported [sabotage](/sabotage/{sabotage}) at {facility}.',
-    SabotageCorroborated: '{by} confirmed the [report of sabotage](/sabotage/{sabotage}) at {facility}.',
-    SabotageConfirmed:
-      'The [report of sabotage](/sabotage/{sabotage}) at {facility} had enough witnesses to count as confirmed.',
+    SabotageCorroborated: '{by} confirmed a [report of sabotage](/sabotage/{sabotage}).',
+    SabotageConfirmed: 'A [report of sabotage](/sabotage/{sabotage}) had enough witnesses to count as confirmed.',
   },
 };

@@ -1,11 +1,8 @@
-// Deciders for raising the alarm, by button or by sabotage report. An alarm opens an incident, or joins the one already
-// open at that site.
+// The decider for raising the alarm. An alarm opens an incident, or joins the one already open at that site.
 import { isMember, type Membership } from '#community';
-import type { ReportSabotage } from '../sabotage/sabotage.commands.ts';
-import { reportSabotageDecider, type ReportContext, type SabotageEvent } from '../sabotage/index.ts';
-import { accept, after, decider, instantOf, msOf, msOfDuration, refuse, type Act, type Decision } from '#kernel';
+import { accept, after, decider, instantOf, msOf, msOfDuration, refuse, type Act, type Instant } from '#kernel';
 import type { RaiseAlarm } from './incident.commands.ts';
-import type { Alarm, IncidentEvent, Site } from './incident.events.ts';
+import type { Alarm, IncidentEvent, IncidentKind, Site } from './incident.events.ts';
 import type { Incident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
 
@@ -24,15 +21,19 @@ export interface Scene {
   readonly open: Incident;
 }
 
-function toAlarmEvent(
+export function isRepeat(open: Incident, kind: IncidentKind, now: Instant): boolean {
+  const last = open.status === 'open' ? open.alertedAt[kind] : undefined;
+  return last !== undefined && now < after(last, QUIET_PERIOD);
+}
+
+export function toAlarmEvent(
   details: Pick<Alarm, 'incident' | 'kind' | 'tappedAt' | 'sabotage'>,
   { site, contacts, open }: Scene,
   { actor, now }: Act,
 ): IncidentEvent {
   const alarm = { ...details, ...site, by: actor, contacts: contacts.filter((person) => person !== actor) };
   if (open.status !== 'open') return { type: 'IncidentOpened', data: alarm };
-  const last = open.alertedAt[details.kind];
-  const repeats = last !== undefined && now < after(last, QUIET_PERIOD);
+  const repeats = isRepeat(open, details.kind, now);
   return { type: 'AlarmJoined', data: { ...alarm, incident: open.incident, repeats } };
 }
 
@@ -58,32 +59,6 @@ export const alarmDecider = decider<IncidentEvent, null>()({
       return accept(
         toAlarmEvent({ incident: act.newId(), kind: command.kind, ...tapTimeIfDelayed(command, act) }, act.scene, act),
       );
-    },
-  },
-});
-
-/**
- * Records a sabotage report and its alarm in one append. The alarm is raised here and not by a process that reacts to
- * reports, because such a process would also raise alarms for old reports in the log.
- */
-export const sabotageAlarmDecider = decider<SabotageEvent | IncidentEvent, null>()({
-  name: 'reporting-with-alarm',
-  initial: null,
-  evolve: () => null,
-  decide: {
-    ReportSabotage(
-      command: ReportSabotage,
-      _: null,
-      act: ReportContext & { readonly scene: Scene },
-    ): Decision<SabotageEvent | IncidentEvent> {
-      const report = reportSabotageDecider.decide.ReportSabotage(command, reportSabotageDecider.initial, act);
-      if (!report.accepted) return report;
-      const alarm = toAlarmEvent(
-        { incident: act.newId('incident'), kind: 'sabotage', sabotage: act.newId() },
-        act.scene,
-        act,
-      );
-      return accept<SabotageEvent | IncidentEvent>(...report.events, alarm);
     },
   },
 });

@@ -3,10 +3,11 @@ import { evidenceRejections, holdsRole, isMember, type Membership } from '#commu
 import { accept, decider, defined, refuse, type Act, type Decision } from '#kernel';
 import type { AddIncidentNote, CloseFalseAlarm, CloseIncident } from './incident.commands.ts';
 import { sceneOf, type IncidentEvent } from './incident.events.ts';
-import { incidentFold, type Incident } from './incident.ts';
+import { incidentFold, type Incident, type KnownIncident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
 
 type MemberContext = Act & { readonly membership: Membership };
+type ClosingContext = MemberContext & { readonly parts: readonly KnownIncident[] };
 type ClosingDetails = Omit<Extract<IncidentEvent, { type: 'IncidentClosed' }>['data'], 'incident' | 'scene' | 'by'>;
 
 export const incidentNoteDecider = decider<IncidentEvent, Incident>()({
@@ -28,26 +29,29 @@ export const incidentNoteDecider = decider<IncidentEvent, Incident>()({
 
 function decideClosing(
   state: Incident,
-  { membership, actor }: MemberContext,
+  { membership, actor, parts }: ClosingContext,
   ending: ClosingDetails,
 ): Decision<IncidentEvent> {
   if (!isMember(membership) || state.status === 'absent') return refuse(incidentRejections.NoSuchIncident());
   if (state.status !== 'open') return refuse(incidentRejections.IncidentOver());
+  if (state.partOf !== undefined) return refuse(incidentRejections.PartOfAnotherIncident({ incident: state.partOf }));
+  const all = [state, ...parts];
   const isOfficer = (['keeper', 'steward', 'guardian'] as const).some((role) => holdsRole(membership, role));
   // A member who tapped by mistake can close their own false alarm, unless somebody else has raised the alarm too.
-  const isOwnFalseAlarm = ending.outcome === 'false-alarm' && state.raisers.every((person) => person === actor);
-  if (!isOfficer && !state.contacts.includes(actor) && !isOwnFalseAlarm)
+  const isOwnFalseAlarm =
+    ending.outcome === 'false-alarm' && all.flatMap(({ raisers }) => raisers).every((person) => person === actor);
+  if (!isOfficer && !all.some(({ contacts }) => contacts.includes(actor)) && !isOwnFalseAlarm)
     return refuse(incidentRejections.MayNotCloseIncident());
-  const { incident, kind } = state;
-  return accept({ type: 'IncidentClosed', data: { incident, scene: sceneOf(state, kind), by: actor, ...ending } });
+  const data = { scene: sceneOf(state, state.kind), by: actor, ...ending };
+  return accept(...all.map(({ incident }): IncidentEvent => ({ type: 'IncidentClosed', data: { incident, ...data } })));
 }
 
 export const closeIncidentDecider = decider<IncidentEvent, Incident>()({
   ...incidentFold,
   decide: {
-    CloseIncident: ({ cause, lost, change }: CloseIncident, state: Incident, act: MemberContext) =>
+    CloseIncident: ({ cause, lost, change }: CloseIncident, state: Incident, act: ClosingContext) =>
       decideClosing(state, act, { outcome: 'closed', cause, ...defined({ lost, change }) }),
-    CloseFalseAlarm: ({ reason }: CloseFalseAlarm, state: Incident, act: MemberContext) =>
+    CloseFalseAlarm: ({ reason }: CloseFalseAlarm, state: Incident, act: ClosingContext) =>
       decideClosing(state, act, { outcome: 'false-alarm', cause: reason }),
   },
 });

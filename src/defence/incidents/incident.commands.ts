@@ -38,6 +38,18 @@ class OnIncident {
   readonly incident!: string;
 }
 
+export class LocateIncident extends OnIncident {
+  @Doc('Id of the place or facility.')
+  @Optional()
+  @IsUUID()
+  readonly site?: string;
+
+  @Doc('Instead of `site`: the name of a place to add to the community’s places.')
+  @Optional()
+  @IsText(200)
+  readonly newPlace?: string;
+}
+
 export class AddIncidentNote extends OnIncident {
   @Doc('What you see or know.')
   @Optional()

@@ -1,12 +1,21 @@
 // Loads the state that the decisions in incident.handlers.ts need.
-import { isKnownParty, isMember, membership, memberStream, party, partyStream } from '#community';
-import { facilityFold, facilityStream, placeFold, placeStream } from '#custody';
+import {
+  charter,
+  CHARTER_STREAM,
+  isKnownParty,
+  isMember,
+  membership,
+  memberStream,
+  party,
+  partyStream,
+} from '#community';
+import { facilityFold, facilityStream, placeFold, placeStream, type PlaceEvent } from '#custody';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { planFold, planStream } from './alarm-plan.ts';
 import type { Scene } from './alarm.decider.ts';
-import { incidentStream, sceneOf, sceneStream, type IncidentKind } from './incident.events.ts';
-import { incidentFold, sceneFold, type Incident } from './incident.ts';
+import { incidentStream, sceneOf, sceneStream, type IncidentKind, type Site } from './incident.events.ts';
+import { incidentFold, sceneFold, type Incident, type KnownIncident } from './incident.ts';
 import { alarmPlanLookupIds, resolveSite, type SiteLookup } from './site.ts';
 
 export const loadMembership = (load: Load, { actor }: Act) => ({ membership: load(membership, memberStream(actor)) });
@@ -14,7 +23,7 @@ export const loadMembership = (load: Load, { actor }: Act) => ({ membership: loa
 export const isInGoodStanding = (load: Load, person: string): boolean =>
   isMember(load(membership, memberStream(person)));
 
-export const createSiteLookup = (load: Load): SiteLookup => ({
+const createSiteLookup = (load: Load): SiteLookup => ({
   facility(id) {
     const known = load(party, partyStream(id));
     if (!isKnownParty(known) || known.kind !== 'facility') return undefined;
@@ -26,14 +35,15 @@ export const createSiteLookup = (load: Load): SiteLookup => ({
   },
 });
 
+export const loadSite = (id: string, load: Load): Site | undefined => resolveSite(id, createSiteLookup(load));
+
 /**
- * Loads an alarm's site, the site's contacts, and any incident that is open there.
+ * Loads a site's contacts, and any incident that is open there.
  * Loading the scene's stream adds it to the append's concurrency check. If two alarms race, the second is retried and
  * joins the first.
  * The stream of `newIncidentId` is loaded too, because an event may only be written to streams that were loaded.
  */
-export function loadScene(siteId: string | undefined, kind: IncidentKind, newIncidentId: string, load: Load): Scene {
-  const site = siteId === undefined ? {} : resolveSite(siteId, createSiteLookup(load));
+export function loadScene(site: Site | undefined, kind: IncidentKind, newIncidentId: string, load: Load): Scene {
   const plan = alarmPlanLookupIds(site ?? {})
     .map((id) => load(planFold, planStream(id)))
     .find((one) => one !== null);
@@ -45,14 +55,44 @@ export function loadScene(siteId: string | undefined, kind: IncidentKind, newInc
   };
 }
 
+export interface ChosenScene extends Scene {
+  /** The event that adds the place, if it is new. */
+  readonly registration: readonly PlaceEvent[];
+}
+
+/**
+ * Loads the scene at a known site or at a new place. Any member may add the place for the community, because they cannot
+ * wait for a keeper to do it.
+ */
+export function loadChosenScene(
+  { site, newPlace }: { readonly site?: string | undefined; readonly newPlace?: string | undefined },
+  load: Load,
+  { newId }: Act,
+): ChosenScene {
+  const loadSceneAt = (found: Site | undefined) => loadScene(found, 'other', newId('incident'), load);
+  if (newPlace === undefined)
+    return { ...loadSceneAt(site === undefined ? undefined : loadSite(site, load)), registration: [] };
+  const [place, name, founded] = [newId('place'), newPlace.trim(), load(charter, CHARTER_STREAM)];
+  load(placeFold, placeStream(place));
+  return {
+    ...loadSceneAt({ place, location: name }),
+    registration:
+      founded.status === 'absent' ? [] : [{ type: 'PlaceRegistered', data: { place, name, party: founded.community } }],
+  };
+}
+
 export const incidentStreamForCommand = ({ incident }: { readonly incident: string }): string =>
   incidentStream(incident);
 
 /**
- * Loads the context for closing an incident. The scene's stream must be loaded too, because `IncidentClosed` is also
- * written to it.
+ * Loads the context for closing or locating an incident, with the incidents that are part of it. The scene's stream
+ * must be loaded too, because both events are also written to it.
  */
-export function loadClosingContext(_: object, load: Load, act: Act, state: Incident) {
-  if (state.status !== 'absent') load(sceneFold, sceneStream(sceneOf(state, state.kind)));
-  return loadMembership(load, act);
+export function loadIncidentContext(_: object, load: Load, act: Act, state: Incident) {
+  if (state.status === 'absent') return { ...loadMembership(load, act), parts: [] };
+  load(sceneFold, sceneStream(sceneOf(state, state.kind)));
+  const parts = state.joinedBy
+    .map((id) => load(incidentFold, incidentStream(id)))
+    .filter((part): part is KnownIncident => part.status === 'open' && part.partOf === state.incident);
+  return { ...loadMembership(load, act), parts };
 }

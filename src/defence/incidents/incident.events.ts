@@ -1,4 +1,4 @@
-// The events of an incident: the alarms that open or join it, notes, and its closing. Only members see them.
+// The events of an incident: the alarms that open or join it, its place, notes, and its closing. Only members see them.
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Encrypted } from '#runtime';
 
@@ -30,7 +30,7 @@ export interface Site {
 export const sceneOf = ({ place, facility }: Site, kind: IncidentKind): string => place ?? facility ?? kind;
 
 /**
- * The stream of one alarm location (see `sceneOf`). Opening or closing an incident also writes to this stream, so that
+ * The stream of one alarm location (see `sceneOf`). Opening, locating or closing an incident also writes to this stream, so that
  * a location can have only one open incident.
  */
 export const sceneStream = (scene: string): string => `scene-${scene}`;
@@ -52,8 +52,22 @@ export interface Alarm extends Site {
 
 export type IncidentEvent =
   | Event<'IncidentOpened', Alarm>
-  /** `repeats` is true if the same kind of alarm went out a few minutes ago, in which case nobody is alerted again. */
-  | Event<'AlarmJoined', Alarm & { readonly repeats: boolean }>
+  /**
+   * `repeats` is true if the same kind of alarm went out a few minutes ago, in which case nobody is alerted again.
+   * `passedOn` marks an earlier alarm that goes out again, because the incident has been located.
+   */
+  | Event<'AlarmJoined', Alarm & { readonly repeats: boolean; readonly passedOn?: true }>
+  /** The incident got a place, or another one. If an incident is open there already, it becomes part of that one. */
+  | Event<
+      'IncidentLocated',
+      Site & {
+        readonly incident: string;
+        readonly by: string;
+        readonly scene: string;
+        readonly formerScene: string;
+        readonly partOf?: string;
+      }
+    >
   | Event<
       'IncidentNoteAdded',
       {
@@ -88,10 +102,18 @@ export const incidentEvents = describeEvents<IncidentEvent>({
     visibility: 'community',
     touches: ({ incident }) => [incidentStream(incident)],
   },
+  IncidentLocated: {
+    wire: 'incidents.incident-located.v1',
+    visibility: 'community',
+    touches: ({ scene, formerScene, partOf }) => [
+      sceneStream(formerScene),
+      partOf === undefined ? sceneStream(scene) : incidentStream(partOf),
+    ],
+  },
   IncidentNoteAdded: { wire: 'incidents.incident-note-added.v1', visibility: 'community' },
   IncidentClosed: {
     wire: 'incidents.incident-closed.v1',
     visibility: 'community',
-    touches: ({ scene }) => [sceneStream(scene)],
+    touches: ({ incident, scene }) => [incidentStream(incident), sceneStream(scene)],
   },
 });

@@ -1,50 +1,46 @@
-// Command handlers for alarms, incidents and sabotage reports.
+// Command handlers for alarms, incidents and alarm plans.
 import { CommandHandler } from '@nestjs/cqrs';
-import { charter, CHARTER_STREAM, evidenceDecider, evidenceStream, party, partyStream } from '#community';
+import { evidenceDecider, evidenceStream } from '#community';
 import { DeciderHandler } from '#http';
-import { ReportSabotage } from '../sabotage/sabotage.commands.ts';
-import { sabotageStream } from '../sabotage/index.ts';
 import { alarmPlanDecider, emergencyNumberDecider } from './alarm-plan.decider.ts';
 import { EMERGENCY_NUMBER_STREAM, planStream } from './alarm-plan.ts';
-import { alarmDecider, sabotageAlarmDecider } from './alarm.decider.ts';
+import { alarmDecider } from './alarm.decider.ts';
 import { closeIncidentDecider, incidentNoteDecider } from './follow-up.decider.ts';
 import {
   AddIncidentNote,
   CloseFalseAlarm,
   CloseIncident,
+  LocateIncident,
   RaiseAlarm,
   SaveAlarmPlan,
   SetEmergencyNumber,
 } from './incident.commands.ts';
 import {
-  loadClosingContext,
+  loadChosenScene,
+  loadIncidentContext,
   isInGoodStanding,
   loadMembership,
   loadScene,
-  createSiteLookup,
+  loadSite,
   incidentStreamForCommand,
 } from './incident.context.ts';
-import { resolveSite } from './site.ts';
+import { locateIncidentDecider } from './locating.decider.ts';
 
 @CommandHandler(RaiseAlarm)
 export class RaiseAlarmHandler extends DeciderHandler(alarmDecider, RaiseAlarm, {
   stream: ({ site, kind }) => `alarms-${site ?? kind}`,
   context: ({ site, kind }, load, act) => ({
     ...loadMembership(load, act),
-    scene: loadScene(site, kind, act.newId(), load),
+    scene: loadScene(site === undefined ? {} : loadSite(site, load), kind, act.newId(), load),
   }),
 }) {}
 
-/** Records a sabotage report for other members to corroborate, and raises the alarm at the facility. */
-@CommandHandler(ReportSabotage)
-export class ReportSabotageHandler extends DeciderHandler(sabotageAlarmDecider, ReportSabotage, {
-  stream: (_, act) => sabotageStream(act.newId()),
-  context: (command, load, act) => ({
-    ...loadMembership(load, act),
-    charter: load(charter, CHARTER_STREAM),
-    facility: load(party, partyStream(command.facility)),
-    evidence: command.evidence.map((hash) => load(evidenceDecider, evidenceStream(hash))),
-    scene: loadScene(command.facility, 'sabotage', act.newId('incident'), load),
+@CommandHandler(LocateIncident)
+export class LocateIncidentHandler extends DeciderHandler(locateIncidentDecider, LocateIncident, {
+  stream: incidentStreamForCommand,
+  context: (command, load, act, state) => ({
+    ...loadIncidentContext(command, load, act, state),
+    scene: loadChosenScene(command, load, act),
   }),
 }) {}
 
@@ -60,13 +56,13 @@ export class AddIncidentNoteHandler extends DeciderHandler(incidentNoteDecider, 
 @CommandHandler(CloseIncident)
 export class CloseIncidentHandler extends DeciderHandler(closeIncidentDecider, CloseIncident, {
   stream: incidentStreamForCommand,
-  context: loadClosingContext,
+  context: loadIncidentContext,
 }) {}
 
 @CommandHandler(CloseFalseAlarm)
 export class CloseFalseAlarmHandler extends DeciderHandler(closeIncidentDecider, CloseFalseAlarm, {
   stream: incidentStreamForCommand,
-  context: loadClosingContext,
+  context: loadIncidentContext,
 }) {}
 
 @CommandHandler(SaveAlarmPlan)
@@ -74,7 +70,7 @@ export class SaveAlarmPlanHandler extends DeciderHandler(alarmPlanDecider, SaveA
   stream: ({ site }) => planStream(site),
   context: ({ site, contacts = [] }, load, act) => ({
     ...loadMembership(load, act),
-    isSite: resolveSite(site, createSiteLookup(load)) !== undefined,
+    isSite: loadSite(site, load) !== undefined,
     strangers: contacts.filter((person) => !isInGoodStanding(load, person)),
   }),
 }) {}

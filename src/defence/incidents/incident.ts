@@ -17,27 +17,56 @@ export interface KnownIncident extends Site {
   readonly contacts: readonly string[];
   /** When people were last alerted to each kind of alarm. */
   readonly alertedAt: Readonly<Partial<Record<IncidentKind, Instant>>>;
+  /** Whether a sabotage report or another member's alarm has named its place, which can then no longer be changed. */
+  readonly isPlaceConfirmed: boolean;
+  /** The incident that was already open where this one was located. The two are shown and closed together. */
+  readonly partOf?: string | undefined;
+  /** The incidents that have become part of this one, including any that were moved away again. */
+  readonly joinedBy: readonly string[];
 }
 
 export type Incident = { readonly status: 'absent' } | KnownIncident;
 
 export const union = <T>(some: readonly T[], others: readonly T[]): T[] => [...new Set([...some, ...others])];
 
+type DataOf<T> = Extract<IncidentEvent, { type: T }>['data'];
+
+function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: number): KnownIncident {
+  const { by, kind, contacts, location, sabotage, repeats, passedOn } = alarm;
+  const confirmsPlace = !passedOn && location !== undefined && (sabotage !== undefined || by !== state.raisers[0]);
+  return {
+    ...state,
+    raisers: passedOn ? state.raisers : union(state.raisers, [by]),
+    contacts: union(state.contacts, contacts),
+    alertedAt: repeats ? state.alertedAt : { ...state.alertedAt, [kind]: instantOf(time) },
+    isPlaceConfirmed: state.isPlaceConfirmed || confirmsPlace,
+  };
+}
+
+function relocate(
+  state: KnownIncident,
+  { place, facility, location, partOf }: DataOf<'IncidentLocated'>,
+): KnownIncident {
+  const { place: _place, facility: _facility, ...rest } = state;
+  return { ...rest, ...defined({ place, facility, location }), partOf };
+}
+
 function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>): Incident {
   if (type === 'IncidentOpened') {
-    const { incident, kind, by, contacts, place, facility, location } = data;
-    const site = defined({ place, facility, location });
-    return { status: 'open', incident, kind, ...site, raisers: [by], contacts, alertedAt: { [kind]: instantOf(time) } };
+    const { incident, kind, by, contacts, place, facility, location, sabotage } = data;
+    const site = { ...defined({ place, facility, location }), isPlaceConfirmed: sabotage !== undefined };
+    const alertedAt = { [kind]: instantOf(time) };
+    return { status: 'open', incident, kind, ...site, raisers: [by], contacts, alertedAt, joinedBy: [] };
   }
   if (state.status === 'absent') return state;
+  // The stream also has events about the incidents that are part of this one.
+  if (data.incident !== state.incident)
+    return type === 'IncidentLocated' ? { ...state, joinedBy: union(state.joinedBy, [data.incident]) } : state;
   switch (type) {
     case 'AlarmJoined':
-      return {
-        ...state,
-        raisers: union(state.raisers, [data.by]),
-        contacts: union(state.contacts, data.contacts),
-        alertedAt: data.repeats ? state.alertedAt : { ...state.alertedAt, [data.kind]: instantOf(time) },
-      };
+      return addAlarm(state, data, time);
+    case 'IncidentLocated':
+      return relocate(state, data);
     case 'IncidentClosed':
       return { ...state, status: data.outcome };
     default:
@@ -51,7 +80,11 @@ export const incidentFold: Fold<IncidentEvent, Incident> = { name: 'incident', i
 export const sceneFold: Fold<IncidentEvent, string | null> = {
   name: 'scene',
   initial: null,
-  evolve: (_, { type, data }) => (type === 'IncidentOpened' ? data.incident : null),
+  evolve(open, { type, data }) {
+    // Any further event about the open incident closes it or moves it away.
+    if (open !== null) return open === data.incident ? null : open;
+    return type === 'IncidentClosed' ? null : data.incident;
+  },
 };
 
 /**

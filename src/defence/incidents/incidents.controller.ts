@@ -26,6 +26,7 @@ import {
   AddIncidentNote,
   CloseFalseAlarm,
   CloseIncident,
+  LocateIncident,
   RaiseAlarm,
   SaveAlarmPlan,
   SetEmergencyNumber,
@@ -50,7 +51,7 @@ class IncidentListing extends Paging {
   readonly state?: IncidentState;
 }
 
-const NOT_CLOSED = ['NoSuchIncident', 'IncidentOver', 'MayNotCloseIncident'];
+const NOT_CLOSED = ['NoSuchIncident', 'IncidentOver', 'PartOfAnotherIncident', 'MayNotCloseIncident'];
 
 @Controller('incidents')
 export class IncidentsController {
@@ -69,6 +70,25 @@ export class IncidentsController {
   )
   @Rejects('MayNotRaiseAlarm', 'NoSuchSite')
   raise(@Command(RaiseAlarm) command: RaiseAlarm, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':incident/location')
+  @ForLinkedPersons()
+  @Describes(
+    'Say where an incident is, or correct its place',
+    'For members. Its alarms go out again, as if they had been raised there. If an incident is open there already, ' +
+      'this one becomes part of it and closes with it.',
+  )
+  @Rejects(
+    'NoSuchIncident',
+    'IncidentOver',
+    'NeedsOnePlace',
+    'NoSuchSite',
+    'IncidentThereAlready',
+    'IncidentPlaceConfirmed',
+  )
+  locate(@Command(LocateIncident) command: LocateIncident, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

@@ -7,6 +7,7 @@ import { incidentsRegistry } from './index.ts';
 import { AlarmPages } from './pages/alarm.controller.ts';
 import { closureForm, emergencyNumberForm, falseAlarmForm, planForm } from './pages/incident.forms.ts';
 import { IncidentPages } from './pages/incidents.controller.ts';
+import { LocationPages } from './pages/location.controller.ts';
 import { incidentsTasks } from './pages/tasks.ts';
 
 @Module(
@@ -14,7 +15,7 @@ import { incidentsTasks } from './pages/tasks.ts';
     registry: incidentsRegistry,
     handlers: [handlers],
     controllers: [IncidentsController],
-    pages: [AlarmPages, IncidentPages, closureForm, falseAlarmForm, planForm, emergencyNumberForm],
+    pages: [AlarmPages, IncidentPages, LocationPages, closureForm, falseAlarmForm, planForm, emergencyNumberForm],
     providers: [provideTasks(incidentsTasks)],
   }),
 )

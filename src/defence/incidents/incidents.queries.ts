@@ -2,7 +2,7 @@
 import { maySee, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
 import type { IncidentKind } from './incident.events.ts';
-import type { IncidentState } from './incident.ts';
+import { union, type IncidentState } from './incident.ts';
 import { EMERGENCY_ROW, type incidentsView } from './incidents.view.ts';
 
 export type IncidentTables = ReaderOf<typeof incidentsView.tables>;
@@ -35,6 +35,26 @@ export const listIncidents = (
   maySeeIncidents(viewer)
     ? (tables.incident.find({ where, order: 'newest', ...asked }) as Page<IncidentRow>)
     : { rows: [] };
+
+/** The incidents that have become part of this one. */
+export const listIncidentParts = (tables: IncidentTables, { key }: IncidentRow): IncidentRow[] =>
+  [...tables.incident.scan({ partOf: key })] as IncidentRow[];
+
+/** Adds the kinds of its parts to an incident, as the pages show it. */
+export const withKindsOfParts = (tables: IncidentTables, row: IncidentRow): IncidentRow => ({
+  ...row,
+  kinds: union(
+    row.kinds,
+    listIncidentParts(tables, row).flatMap(({ kinds }) => kinds),
+  ),
+});
+
+/** Like `listIncidents`, but an incident and its parts are one row. */
+export function listWholeIncidents(...query: Parameters<typeof listIncidents>): Page<IncidentRow> {
+  const [tables] = query;
+  const page = listIncidents(...query);
+  return { ...page, rows: page.rows.flatMap((row) => (row.partOf === null ? withKindsOfParts(tables, row) : [])) };
+}
 
 /** An incident's alarms, oldest first. */
 export const listIncidentAlarms = (tables: IncidentTables, { key }: IncidentRow): AlarmRow[] =>

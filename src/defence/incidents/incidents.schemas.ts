@@ -20,6 +20,8 @@ export const incidentRow = rowOf(incidentsView.tables.incident, {
   cause: 'What caused it, or why it was a false alarm; null while it is open.',
   lost: 'The material that was lost, if any was recorded.',
   change: 'What to change, if anything was recorded.',
+  partOf:
+    'Id of the incident that was already open where this one was located, and with which it closes; otherwise null.',
 });
 
 const alarmRow = rowOf(incidentsView.tables.alarm, {
@@ -32,6 +34,8 @@ const alarmRow = rowOf(incidentsView.tables.alarm, {
   sabotage: 'Id of the sabotage report that raised it, if one did.',
   tappedAt: 'When the button was tapped, if the alarm could only be sent later.',
   at: 'When it arrived.',
+  location: 'The name of the place or facility that it named, if any.',
+  passedOn: 'Whether this is an earlier alarm that went out again because `by` located the incident.',
 });
 
 const noteRow = rowOf(incidentsView.tables.note, {

@@ -23,8 +23,9 @@ const tables = {
       cause: 'text?',
       lost: 'text?',
       change: 'text?',
+      partOf: 'text?',
     },
-    [['state'], ['scene']],
+    [['state'], ['scene'], ['partOf']],
   ),
   /** One row for each alarm, keyed by its log position. */
   alarm: temporal(
@@ -37,6 +38,8 @@ const tables = {
       sabotage: 'text?',
       tappedAt: 'instant?',
       at: 'instant',
+      location: 'text?',
+      passedOn: 'boolean',
     },
     [['incident'], ['sabotage']],
   ),
@@ -53,19 +56,21 @@ export const EMERGENCY_ROW = 'public';
 type AlarmEvent = Recorded<Extract<IncidentEvent, { type: 'IncidentOpened' | 'AlarmJoined' }>>;
 
 function addAlarm({ type, data, position, time }: AlarmEvent, rows: RowsOf<typeof tables>): void {
-  const { incident, kind, by, contacts, sabotage = null, tappedAt = null } = data;
+  const { incident, kind, by, contacts, sabotage = null, tappedAt = null, location = null } = data;
   const repeats = type === 'AlarmJoined' && data.repeats;
-  rows.alarm.open(String(position), { incident, kind, by, contacts, repeats, sabotage, tappedAt, at: instantOf(time) });
+  const passedOn = type === 'AlarmJoined' && data.passedOn === true;
+  const row = { incident, kind, by, contacts, repeats, sabotage, tappedAt, location, passedOn };
+  rows.alarm.open(String(position), { ...row, at: instantOf(time) });
 }
 
 export const incidentsView = view<IncidentEvent | PlanEvent>()({
   name: 'incidents',
-  version: 1,
+  version: 2,
   tables,
   project: {
     IncidentOpened(event, rows) {
       const { incident, kind, by, place = null, facility = null, location = null } = event.data;
-      const site = { scene: sceneOf(event.data, kind), place, facility, location };
+      const site = { scene: sceneOf(event.data, kind), place, facility, location, partOf: null };
       const open = { state: 'open', closedAt: null, closedBy: null, cause: null, lost: null, change: null };
       rows.incident.open(incident, { kind, kinds: [kind], by, openedAt: instantOf(event.time), ...site, ...open });
       addAlarm(event, rows);
@@ -76,6 +81,10 @@ export const incidentsView = view<IncidentEvent | PlanEvent>()({
       rows.incident.change(incident, { kinds: union(kinds, [kind]) });
       addAlarm(event, rows);
     },
+    IncidentLocated: (
+      { data: { incident, scene, place = null, facility = null, location = null, partOf = null } },
+      rows,
+    ) => rows.incident.change(incident, { scene, place, facility, location, partOf }),
     IncidentNoteAdded: ({ data: { incident, by, text = null, evidence }, position, time }, rows) =>
       rows.note.open(String(position), { incident, by, text, evidence, at: instantOf(time) }),
     IncidentClosed: ({ data: { incident, by, outcome, cause, lost = null, change = null }, time }, rows) =>

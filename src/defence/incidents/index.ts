@@ -4,6 +4,8 @@ import { incidentEvents } from './incident.events.ts';
 import { incidentsView } from './incidents.view.ts';
 
 export { ALARM_PLAN_ROLES } from './alarm-plan.ts';
+export { toAlarmEvent } from './alarm.decider.ts';
+export { loadChosenScene, type ChosenScene } from './incident.context.ts';
 export * from './incident.events.ts';
 export * from './incident.ts';
 export * from './incidents.queries.ts';

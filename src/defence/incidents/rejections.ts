@@ -8,6 +8,18 @@ export const incidentRejections = defineRejections({
     'Tell a member at once. If somebody is in danger, call the emergency number.',
   ],
   NoSuchSite: [422, 'this place or facility could not be found', 'Choose one from the list.'],
+  NeedsOnePlace: [422, 'exactly one place is needed', 'Choose one from the list, or name a new one.'],
+  IncidentThereAlready: [409, 'the incident is already at this place', 'You do not need to do anything else.'],
+  IncidentPlaceConfirmed: [
+    409,
+    'another alarm or a sabotage report has named this place, so it cannot be changed',
+    'If something is wrong somewhere else, raise a new alarm there.',
+  ],
+  PartOfAnotherIncident: [
+    409,
+    'this incident has joined another one at the same place',
+    'Close that one, and both will end.',
+  ],
   NoSuchIncident: [404, 'this incident could not be found', 'Check the link, or look for it in the list of incidents.'],
   IncidentOver: [409, 'this incident has been closed', 'If something is wrong again, raise a new alarm.'],
   EmptyNote: [422, 'the note is empty', 'Write something or add a photo.'],

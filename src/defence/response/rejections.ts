@@ -3,6 +3,8 @@ import { defineRejections } from '#kernel';
 
 export const responseRejections = defineRejections({
   MayNotRespond: [403, 'only members in good standing can work on an incident', 'Tell a member what you know.'],
+  OnYourWayAlready: [409, 'the others already know that you are coming', 'You do not need to do anything else.'],
+  NotOnYourWay: [409, 'you are not listed as coming', 'You do not need to do anything else.'],
   CountdownInThePast: [422, 'this time has already passed', 'Choose a later one.'],
   NoCountdownRunning: [409, 'this incident has no countdown running', 'You do not need to do anything.'],
   TooManyTasks: [409, 'this incident already has 100 unfinished tasks', 'Finish some before you add more.'],

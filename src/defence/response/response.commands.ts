@@ -11,6 +11,10 @@ class OnIncident {
   readonly incident!: string;
 }
 
+export class SetOutForIncident extends OnIncident {}
+
+export class TurnBackFromIncident extends OnIncident {}
+
 export class SetCountdown extends OnIncident {
   @Doc('What is lost when the time runs out, such as “The starter culture dies”.')
   @IsText(200)

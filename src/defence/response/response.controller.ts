@@ -1,4 +1,4 @@
-// Routes for an incident's countdown and tasks.
+// Routes for who is coming to an incident, and for its countdown and tasks.
 import { Controller, Get, Post } from '@nestjs/common';
 import {
   Acting,
@@ -24,10 +24,12 @@ import {
   GiveBackIncidentTask,
   ReportOnIncidentTask,
   SetCountdown,
+  SetOutForIncident,
   StopCountdown,
   TakeIncidentTask,
+  TurnBackFromIncident,
 } from './response.commands.ts';
-import { listTaskReports, listIncidentTasks } from './response.queries.ts';
+import { listTaskReports, listIncidentTasks, listResponders } from './response.queries.ts';
 import { incidentResponse } from './response.schemas.ts';
 import { responseView } from './response.view.ts';
 
@@ -41,6 +43,22 @@ export class ResponseController {
     private readonly secrets: Secrets,
     private readonly views: Views,
   ) {}
+
+  @Post('responders')
+  @ForLinkedPersons()
+  @Describes('Say that you are on your way to an incident', 'For members.')
+  @Rejects(...RESPONDING, 'OnYourWayAlready')
+  setOut(@Command(SetOutForIncident) command: SetOutForIncident, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('responders/withdrawal')
+  @ForLinkedPersons()
+  @Describes('Say that you cannot come after all')
+  @Rejects(...RESPONDING, 'NotOnYourWay')
+  turnBack(@Command(TurnBackFromIncident) command: TurnBackFromIncident, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
 
   @Post('countdown')
   @ForLinkedPersons()
@@ -100,7 +118,7 @@ export class ResponseController {
 
   @Get('response')
   @ForLinkedPersons()
-  @Describes('An incident’s countdown and tasks', 'For members.')
+  @Describes('An incident’s countdown and tasks, and who is coming', 'For members.')
   @Answers(incidentResponse)
   async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(responseView, at);
@@ -110,6 +128,10 @@ export class ResponseController {
       ...task,
       reports: listTaskReports(tables, task, (sealed) => this.secrets.open(sealed)),
     }));
-    return answer(position, { countdown: tables.countdown.get(id) ?? null, tasks });
+    return answer(position, {
+      countdown: tables.countdown.get(id) ?? null,
+      tasks,
+      coming: listResponders(tables, incident),
+    });
   }
 }

@@ -1,4 +1,4 @@
-// The events of an incident's countdown and tasks. Only members see them.
+// The events of an incident's countdown and tasks, and of who is coming. Only members see them.
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Encrypted } from '#runtime';
 
@@ -37,11 +37,17 @@ type CountdownEvent =
     >
   | Event<'CountdownStopped', { readonly incident: string; readonly by: string }>;
 
-export type ResponseEvent = TaskEvent | CountdownEvent;
+type ResponderEvent =
+  | Event<'ResponderSetOut', { readonly incident: string; readonly by: string }>
+  | Event<'ResponderTurnedBack', { readonly incident: string; readonly by: string }>;
+
+export type ResponseEvent = TaskEvent | CountdownEvent | ResponderEvent;
 
 const visibility = 'community';
 
 export const responseEvents = describeEvents<ResponseEvent>({
+  ResponderSetOut: { wire: 'incidents.responder-set-out.v1', visibility },
+  ResponderTurnedBack: { wire: 'incidents.responder-turned-back.v1', visibility },
   CountdownSet: { wire: 'incidents.countdown-set.v1', visibility },
   CountdownStopped: { wire: 'incidents.countdown-stopped.v1', visibility },
   IncidentTaskAdded: { wire: 'incidents.task-added.v1', visibility },

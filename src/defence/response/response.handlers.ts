@@ -14,8 +14,10 @@ import {
   ReopenOverdueTasks,
   ReportOnIncidentTask,
   SetCountdown,
+  SetOutForIncident,
   StopCountdown,
   TakeIncidentTask,
+  TurnBackFromIncident,
 } from './response.commands.ts';
 import { responseStream } from './response.events.ts';
 import { responseDecider } from './response.ts';
@@ -28,6 +30,12 @@ const loadResponseContext = ({ incident }: OnIncident, load: Load, { actor }: Ac
 });
 
 const streams = { stream: ({ incident }: OnIncident) => responseStream(incident), context: loadResponseContext };
+
+@CommandHandler(SetOutForIncident)
+export class SetOutForIncidentHandler extends DeciderHandler(responseDecider, SetOutForIncident, streams) {}
+
+@CommandHandler(TurnBackFromIncident)
+export class TurnBackFromIncidentHandler extends DeciderHandler(responseDecider, TurnBackFromIncident, streams) {}
 
 @CommandHandler(SetCountdown)
 export class SetCountdownHandler extends DeciderHandler(responseDecider, SetCountdown, streams) {}

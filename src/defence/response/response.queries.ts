@@ -10,6 +10,11 @@ type RowIn<T extends keyof ResponseTables> = NonNullable<ReturnType<ResponseTabl
 export type CountdownRow = RowIn<'countdown'>;
 export type TaskRow = RowIn<'task'> & { readonly state: (typeof TASK_STATES)[number] };
 
+/** Who has said that they are on their way, earliest first. */
+export const listResponders = (tables: ResponseTables, { key }: IncidentRow): RowIn<'responder'>[] => [
+  ...tables.responder.scan({ incident: key }),
+];
+
 /** An incident's tasks, oldest first. */
 export const listIncidentTasks = (tables: ResponseTables, { key }: IncidentRow): TaskRow[] =>
   [...tables.task.scan({ incident: key })] as TaskRow[];

@@ -11,6 +11,13 @@ const countdown = rowOf(responseView.tables.countdown, {
   stoppedAt: 'When it was stopped; null if it was not.',
 });
 
+const responder = rowOf(responseView.tables.responder, {
+  key: 'A unique key for this row.',
+  incident: 'The incident’s id.',
+  by: 'Id of the member.',
+  at: 'When they said that they were on their way.',
+});
+
 const report = rowOf(responseView.tables.report, {
   key: 'A unique key for this row.',
   task: 'The task’s id.',
@@ -36,6 +43,7 @@ const task = withProperties(
 export const incidentResponse = objectOf({
   countdown: { oneOf: [countdown, { type: 'null' }], description: 'The countdown; null if none was set.' },
   tasks: { type: 'array', items: task, description: 'The tasks, oldest first.' },
+  coming: { type: 'array', items: responder, description: 'Who is on their way, earliest first.' },
 });
 
 export const holdRow = withProperties(

@@ -1,4 +1,5 @@
-// The decider for an incident's countdown and tasks. A task reopens if the person who took it does not report in time.
+// The decider for who is coming to an incident, its countdown and its tasks. A task reopens if the person who took it
+// does not report in time.
 import { isMember, type Membership } from '#community';
 import {
   accept,
@@ -22,8 +23,10 @@ import type {
   ReopenOverdueTasks,
   ReportOnIncidentTask,
   SetCountdown,
+  SetOutForIncident,
   StopCountdown,
   TakeIncidentTask,
+  TurnBackFromIncident,
 } from './response.commands.ts';
 import type { OfTask, ResponseEvent, TaskEvent } from './response.events.ts';
 
@@ -37,6 +40,7 @@ type Task = { readonly title: string } & (
 );
 
 interface Response {
+  readonly coming: readonly string[];
   readonly isCounting: boolean;
   readonly tasks: Readonly<Record<string, Task>>;
 }
@@ -49,6 +53,9 @@ function taskStateAfterEvent({ type, data }: TaskEvent): Task {
 }
 
 function evolve(state: Response, event: ResponseEvent): Response {
+  if (event.type === 'ResponderSetOut') return { ...state, coming: [...state.coming, event.data.by] };
+  if (event.type === 'ResponderTurnedBack')
+    return { ...state, coming: state.coming.filter((person) => person !== event.data.by) };
   if (event.type === 'CountdownSet' || event.type === 'CountdownStopped')
     return { ...state, isCounting: event.type === 'CountdownSet' };
   return { ...state, tasks: { ...state.tasks, [event.data.task]: taskStateAfterEvent(event) } };
@@ -56,7 +63,7 @@ function evolve(state: Response, event: ResponseEvent): Response {
 
 const responseFold: Fold<ResponseEvent, Response> = {
   name: 'response',
-  initial: { isCounting: false, tasks: {} },
+  initial: { coming: [], isCounting: false, tasks: {} },
   evolve,
 };
 
@@ -113,6 +120,18 @@ function acceptWithNextDue(state: Response, ...events: readonly TaskEvent[]) {
 export const responseDecider = decider<ResponseEvent, Response>()({
   ...responseFold,
   decide: {
+    SetOutForIncident(_: SetOutForIncident, { coming }, context: ResponseContext) {
+      const data = requireResponder(context);
+      if (coming.includes(data.by)) throw rejections.OnYourWayAlready();
+      return accept({ type: 'ResponderSetOut', data });
+    },
+
+    TurnBackFromIncident(_: TurnBackFromIncident, { coming }, context: ResponseContext) {
+      const data = requireResponder(context);
+      if (!coming.includes(data.by)) throw rejections.NotOnYourWay();
+      return accept({ type: 'ResponderTurnedBack', data });
+    },
+
     SetCountdown(command: SetCountdown, _, context: ResponseContext) {
       const who = requireResponder(context);
       const endsAt = instantOf(msOf(command.endsAt));

@@ -1,9 +1,11 @@
-// The view of incidents' countdowns, tasks and task reports.
+// The view of who is coming to each incident, and of its countdown, tasks and task reports.
 import { instantOf, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { ResponseEvent } from './response.events.ts';
 
 const tables = {
+  /** The members who are on their way, keyed by `<incident id>/<person id>`. */
+  responder: temporal({ incident: 'text', by: 'text', at: 'instant' }, [['incident']]),
   /** Each incident's countdown, keyed by incident id. */
   countdown: temporal({ loss: 'text', endsAt: 'instant', stoppedAt: 'instant?' }),
   task: temporal(
@@ -38,9 +40,12 @@ const openTaskColumns = (time: number) => ({
 
 export const responseView = view<ResponseEvent>()({
   name: 'incident-response',
-  version: 1,
+  version: 2,
   tables,
   project: {
+    ResponderSetOut: ({ data, time }, rows) =>
+      rows.responder.open(`${data.incident}/${data.by}`, { ...data, at: instantOf(time) }),
+    ResponderTurnedBack: ({ data }, rows) => rows.responder.close(`${data.incident}/${data.by}`),
     CountdownSet({ data: { incident, loss, endsAt } }, { countdown }) {
       const row = { loss, endsAt, stoppedAt: null };
       if (countdown.current(incident)) countdown.change(incident, row);

@@ -4,6 +4,24 @@ import { message } from '#messages';
 export const response = {
   title: 'Who does what',
   none: 'There are no tasks yet. Add what needs doing, so that somebody can take it.',
+  coming: {
+    heading: message<{ count: number }>(
+      '{count, plural, =0 {Nobody is on their way yet} =1 {One person is coming} other {{count} people are coming}}',
+    ),
+    since: message<{ when: string }>('On their way since {when}'),
+    setOut: {
+      title: 'Say that you are coming',
+      fields: {},
+      consequence: 'The incident’s page shows that you are coming.',
+      submit: 'I’m on my way',
+    },
+    turnBack: {
+      title: 'Say that you cannot come',
+      fields: {},
+      consequence: 'The incident’s page no longer shows you as coming.',
+      submit: 'I can’t come after all',
+    },
+  },
   status: {
     open: 'Nobody yet.',
     taken: message<{ name: string; due: string }>('{name} will report by {due}.'),
@@ -83,6 +101,8 @@ export const response = {
     take: 'See the task',
   },
   acts: {
+    ResponderSetOut: 'Set out for an incident',
+    ResponderTurnedBack: 'Could not come to an incident after all',
     CountdownSet: 'Set a countdown',
     CountdownStopped: 'Stopped a countdown',
     IncidentTaskAdded: 'Added a task to an incident',
@@ -92,6 +112,8 @@ export const response = {
     IncidentTaskGivenBack: 'Gave a task back',
   },
   recordSentences: {
+    ResponderSetOut: '{by} set out for an [incident](/incidents/{incident}).',
+    ResponderTurnedBack: '{by} could not come to an [incident](/incidents/{incident}) after all.',
     CountdownSet: '{by} set the countdown of an [incident](/incidents/{incident}) to {endsAt}: “{loss}”.',
     CountdownStopped: '{by} stopped the countdown of an [incident](/incidents/{incident}).',
     IncidentTaskAdded: '{by} added the task “{title}” to an [incident](/incidents/{incident}).',

@@ -5,8 +5,20 @@ import { Doc, IsInstant, IsText, Optional } from '#validation';
 import { MOST_EVIDENCE } from './sabotage.ts';
 
 export class ReportSabotage {
+  @Doc('Id of the facility. Give exactly one of `facility`, `site` and `newPlace`.')
+  @Optional()
   @IsUUID()
-  readonly facility!: string;
+  readonly facility?: string;
+
+  @Doc('Id of the place or facility.')
+  @Optional()
+  @IsUUID()
+  readonly site?: string;
+
+  @Doc('The name of a place to add to the community’s places.')
+  @Optional()
+  @IsText(200)
+  readonly newPlace?: string;
 
   @Doc('What you saw.')
   @Personal()
@@ -37,6 +49,11 @@ export class AddSabotageEvidence {
   @ArrayUnique()
   @Matches(/^[0-9a-f]{64}$/, { each: true, message: 'evidence must be hashes of 64 hexadecimal digits' })
   readonly evidence!: readonly string[];
+}
+
+export class DeclineToCorroborate {
+  @IsUUID()
+  readonly sabotage!: string;
 }
 
 export class CorroborateSabotage {

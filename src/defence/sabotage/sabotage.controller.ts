@@ -22,7 +22,7 @@ import type { Viewer } from '#kernel';
 import { findSabotageReport, listSabotageReports } from '../defence-log/defence-log.queries.ts';
 import { defenceLogView } from '../defence-log/defence-log.view.ts';
 import { reportPage, reportRow, SabotageListing } from './sabotage.schemas.ts';
-import { AddSabotageEvidence, CorroborateSabotage, ReportSabotage } from './sabotage.commands.ts';
+import { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate, ReportSabotage } from './sabotage.commands.ts';
 
 @Controller('sabotage')
 export class SabotageController {
@@ -35,14 +35,14 @@ export class SabotageController {
   @Post()
   @ForLinkedPersons()
   @Describes(
-    'Report sabotage of a facility',
-    'Members only. File any evidence first. The statement is stored encrypted. It also opens or joins an incident, but the answer lists only the report.',
+    'Report sabotage at a place or a facility',
+    'Members only. File any evidence first. The statement is stored encrypted. It also opens or joins an incident, but the answer lists only the report and any new place.',
   )
-  @Rejects('MayNotReport', 'NotAFacility', 'EvidenceNotFiled', 'NotYetHappened')
+  @Rejects('MayNotReport', 'NeedsOnePlace', 'NoSuchSite', 'NotAFacility', 'EvidenceNotFiled', 'NotYetHappened')
   async report(@Command(ReportSabotage) command: ReportSabotage, @Acting() acting: Acting) {
     const done = await this.commands.run(command, acting);
-    // Leave out the incident's events, because existing API clients expect the report to be the only event.
-    return Object.assign(done, { events: done.events.slice(0, 1) });
+    // Leave out the alarm, which comes last, because existing API clients expect the report to be the only event.
+    return Object.assign(done, { events: done.events.slice(0, -1) });
   }
 
   @Post(':sabotage/evidence')
@@ -68,6 +68,24 @@ export class SabotageController {
   )
   @Rejects('MayNotReport', 'NoSuchReport', 'OwnReport', 'CorroboratedAlready', 'SabotageConfirmedAlready')
   corroborate(@Command(CorroborateSabotage) command: CorroborateSabotage, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':sabotage/saw-nothing')
+  @ForLinkedPersons()
+  @Describes(
+    'Say that you saw nothing',
+    'The report leaves your tasks, and you can still corroborate it later. Only you see this event.',
+  )
+  @Rejects(
+    'MayNotReport',
+    'NoSuchReport',
+    'OwnReport',
+    'CorroboratedAlready',
+    'SabotageConfirmedAlready',
+    'DeclinedAlready',
+  )
+  decline(@Command(DeclineToCorroborate) command: DeclineToCorroborate, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

@@ -2,6 +2,7 @@
 import { IsIn, IsUUID } from 'class-validator';
 import { listOf, Paging, rowOf, text } from '#http';
 import { defenceLogView } from '../defence-log/defence-log.view.ts';
+import { OUTCOMES } from '../incidents/index.ts';
 import { SABOTAGE_STATES, type SabotageState } from './sabotage.ts';
 import { Doc, Optional } from '#validation';
 import { pageSchema } from '../defence-log/defence-log.schemas.ts';
@@ -17,6 +18,11 @@ const REPORT_FIELDS = {
   corroborations: 'How many members have corroborated it.',
   reportedAt: 'When the report was filed.',
   confirmedAt: 'When the report was confirmed; null until then.',
+  facility: 'Id of the facility; null if the report names a place.',
+  place: 'Id of the place; null if the report names a facility.',
+  location: 'The name of that place at the time; null if the report names a facility.',
+  outcome: { enum: [...OUTCOMES, null], description: 'How the report’s incident ended; null until it has.' },
+  awaitsWitnesses: 'Whether members are asked to corroborate it: until it is confirmed or its incident is closed.',
 };
 const DECRYPTED_STATEMENT = {
   statement: {

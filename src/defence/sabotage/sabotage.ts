@@ -1,22 +1,11 @@
-// Events and deciders for sabotage of a facility. One member reports it with evidence, and it is confirmed once enough
-// others corroborate it.
-import {
-  evidenceRejections,
-  isMember,
-  isRegistered,
-  type Charter,
-  type Evidence,
-  type EvidenceHash,
-  type Membership,
-  type Party,
-} from '#community';
+// Events and deciders for a sabotage report, which is confirmed once enough other members corroborate it.
+import { evidenceRejections, isMember, type Evidence, type EvidenceHash, type Membership } from '#community';
 import {
   accept,
   decider,
   defineRejections,
+  defined,
   describeEvents,
-  instantOf,
-  msOf,
   refuse,
   type Act,
   type Audience,
@@ -26,7 +15,7 @@ import {
   type Recorded,
 } from '#kernel';
 import type { Encrypted } from '#runtime';
-import type { AddSabotageEvidence, CorroborateSabotage, ReportSabotage } from './sabotage.commands.ts';
+import type { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate } from './sabotage.commands.ts';
 
 export type SabotageId = string;
 
@@ -40,7 +29,10 @@ export type SabotageEvent =
       'SabotageReported',
       {
         readonly sabotage: SabotageId;
-        readonly facility: string;
+        /** A report names either a facility, or a place with its name at the time. */
+        readonly facility?: string;
+        readonly place?: string;
+        readonly location?: string;
         readonly reporter: string;
         readonly statement: Encrypted;
         readonly evidence: readonly EvidenceHash[];
@@ -51,39 +43,41 @@ export type SabotageEvent =
     >
   | Event<
       'SabotageCorroborated',
-      { readonly sabotage: SabotageId; readonly facility: string; readonly by: string; readonly statement?: Encrypted }
+      { readonly sabotage: SabotageId; readonly facility?: string; readonly by: string; readonly statement?: Encrypted }
     >
   | Event<
       'SabotageEvidenceAdded',
       {
         readonly sabotage: SabotageId;
-        readonly facility: string;
+        readonly facility?: string;
         readonly by: string;
         readonly evidence: readonly EvidenceHash[];
       }
     >
-  | Event<'SabotageConfirmed', { readonly sabotage: SabotageId; readonly facility: string; readonly k: number }>;
+  | Event<'SabotageConfirmed', { readonly sabotage: SabotageId; readonly facility?: string; readonly k: number }>
+  /** The member saw nothing, and is not asked again. It does not count against the report. */
+  | Event<'CorroborationDeclined', { readonly sabotage: SabotageId; readonly by: string }>;
 
 /** Sabotage events are visible to members and to the facility's representatives. */
-const sabotageVisibility = ({ facility }: { readonly facility: string }): readonly Audience[] => [
-  'community',
-  { party: facility },
-];
+export const sabotageVisibility = ({ facility }: { readonly facility?: string | null }): readonly Audience[] =>
+  facility ? ['community', { party: facility }] : ['community'];
 
 export const sabotageEvents = describeEvents<SabotageEvent>({
   SabotageReported: { wire: 'defence.sabotage-reported.v1', visibility: sabotageVisibility },
   SabotageCorroborated: { wire: 'defence.sabotage-corroborated.v1', visibility: sabotageVisibility },
   SabotageEvidenceAdded: { wire: 'defence.sabotage-evidence-added.v1', visibility: sabotageVisibility },
   SabotageConfirmed: { wire: 'defence.sabotage-confirmed.v1', visibility: sabotageVisibility },
+  CorroborationDeclined: { wire: 'defence.corroboration-declined.v1', visibility: ({ by }) => [{ person: by }] },
 });
 
 export const sabotageRejections = defineRejections({
   MayNotReport: [403, 'only members in good standing can report or confirm sabotage', 'Tell a member what you saw.'],
-  NotAFacility: [422, 'this is not a registered facility', 'Choose one that is, or ask a steward to register it.'],
+  NotAFacility: [422, 'this is not a registered facility', 'Choose one that is, or name the place instead.'],
   NotYetHappened: [422, 'the time you entered is in the future', 'Enter when the incident happened.'],
   NoSuchReport: [404, 'this report could not be found', 'Check the link, or look for it in the list.'],
   OwnReport: [403, 'you cannot confirm your own report', 'Ask other members who saw what happened.'],
   CorroboratedAlready: [409, 'you have already confirmed this report', 'You do not need to do anything else.'],
+  DeclinedAlready: [409, 'you have already said that you saw nothing', 'You do not need to do anything else.'],
   NotAWitness: [
     403,
     'only the reporter and those who confirmed the report can add files',
@@ -106,22 +100,15 @@ export type Sabotage =
   | { readonly status: 'absent' }
   | {
       readonly status: SabotageState;
-      readonly facility: string;
+      readonly facility: string | undefined;
       readonly reporter: string;
       readonly needed: number;
       /** The ids of the members who corroborated the report, in order. */
       readonly corroborators: readonly string[];
+      /** The ids of the members who said that they saw nothing. */
+      readonly declined: readonly string[];
       readonly evidence: readonly EvidenceHash[];
     };
-
-export interface ReportContext extends Act {
-  /** The membership of the person who sent the command. */
-  readonly membership: Membership;
-  readonly charter: Charter;
-  readonly facility: Party;
-  /** The state of each piece of evidence that the report names. */
-  readonly evidence: readonly Evidence[];
-}
 
 export interface CorroborationContext extends Act {
   readonly membership: Membership;
@@ -132,18 +119,20 @@ export interface AddEvidenceContext extends CorroborationContext {
   readonly evidence: readonly Evidence[];
 }
 
-const findUnfiledHashes = (hashes: readonly EvidenceHash[], states: readonly Evidence[]): EvidenceHash[] =>
+export const findUnfiledHashes = (hashes: readonly EvidenceHash[], states: readonly Evidence[]): EvidenceHash[] =>
   hashes.filter((_, index) => states[index]?.status !== 'filed');
 
 function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
   if (event.type === 'SabotageReported') {
     const { facility, reporter, needed, evidence } = event.data;
-    return { status: 'reported', facility, reporter, needed, evidence, corroborators: [] };
+    return { status: 'reported', facility, reporter, needed, evidence, corroborators: [], declined: [] };
   }
   if (state.status === 'absent') return state;
   switch (event.type) {
     case 'SabotageCorroborated':
       return { ...state, corroborators: [...state.corroborators, event.data.by] };
+    case 'CorroborationDeclined':
+      return { ...state, declined: [...state.declined, event.data.by] };
     case 'SabotageEvidenceAdded':
       return { ...state, evidence: [...state.evidence, ...event.data.evidence] };
     case 'SabotageConfirmed':
@@ -154,34 +143,6 @@ function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
 }
 
 const sabotageFold = { name: 'sabotage', initial: { status: 'absent' } as Sabotage, evolve };
-
-export const reportSabotageDecider = decider<SabotageEvent, Sabotage>()({
-  ...sabotageFold,
-  decide: {
-    ReportSabotage(command: ReportSabotage, _: Sabotage, context: ReportContext): Decision<SabotageEvent> {
-      const { membership, charter, facility, now, actor } = context;
-      if (!isMember(membership) || charter.status === 'absent') return refuse(sabotageRejections.MayNotReport());
-      if (!isRegistered(facility) || facility.kind !== 'facility') return refuse(sabotageRejections.NotAFacility());
-      const missing = findUnfiledHashes(command.evidence, context.evidence);
-      if (missing.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing }));
-      const occurredAt = command.occurredAt === undefined ? undefined : instantOf(msOf(command.occurredAt));
-      if (occurredAt !== undefined && occurredAt > now)
-        return refuse(sabotageRejections.NotYetHappened({ occurredAt }));
-      return accept({
-        type: 'SabotageReported',
-        data: {
-          sabotage: context.newId(),
-          facility: facility.party,
-          reporter: actor,
-          statement: command.statement,
-          evidence: command.evidence,
-          ...(occurredAt === undefined ? {} : { occurredAt }),
-          needed: charter.rules.corroborations,
-        },
-      });
-    },
-  },
-});
 
 export const addEvidenceDecider = decider<SabotageEvent, Sabotage>()({
   ...sabotageFold,
@@ -203,38 +164,47 @@ export const addEvidenceDecider = decider<SabotageEvent, Sabotage>()({
       if (state.evidence.length + evidence.length > MOST_EVIDENCE) return refuse(sabotageRejections.TooMuchEvidence());
       return accept({
         type: 'SabotageEvidenceAdded',
-        data: { sabotage: command.sabotage, facility, by: actor, evidence },
+        data: { sabotage: command.sabotage, ...defined({ facility }), by: actor, evidence },
       });
     },
   },
 });
 
+/** Runs `decide` if the report still waits for the actor to say what they saw. */
+function answerReport(
+  state: Sabotage,
+  { membership, actor }: CorroborationContext,
+  decide: (report: Exclude<Sabotage, { status: 'absent' }>) => Decision<SabotageEvent>,
+): Decision<SabotageEvent> {
+  if (!isMember(membership)) return refuse(sabotageRejections.MayNotReport());
+  if (state.status === 'absent') return refuse(sabotageRejections.NoSuchReport());
+  if (actor === state.reporter) return refuse(sabotageRejections.OwnReport());
+  if (state.corroborators.includes(actor)) return refuse(sabotageRejections.CorroboratedAlready());
+  if (state.status === 'confirmed') return refuse(sabotageRejections.SabotageConfirmedAlready());
+  return decide(state);
+}
+
 export const corroborationDecider = decider<SabotageEvent, Sabotage>()({
   ...sabotageFold,
   decide: {
-    CorroborateSabotage(
-      command: CorroborateSabotage,
-      state: Sabotage,
-      context: CorroborationContext,
-    ): Decision<SabotageEvent> {
-      const { membership, actor } = context;
-      if (!isMember(membership)) return refuse(sabotageRejections.MayNotReport());
-      if (state.status === 'absent') return refuse(sabotageRejections.NoSuchReport());
-      const { facility, reporter, corroborators, needed } = state;
-      if (actor === reporter) return refuse(sabotageRejections.OwnReport());
-      if (corroborators.includes(actor)) return refuse(sabotageRejections.CorroboratedAlready());
-      if (state.status === 'confirmed') return refuse(sabotageRejections.SabotageConfirmedAlready());
-      const { sabotage, statement } = command;
-      const optionalStatement = statement === undefined ? {} : { statement };
-      const corroborated: SabotageEvent = {
-        type: 'SabotageCorroborated',
-        data: { sabotage, facility, by: actor, ...optionalStatement },
-      };
-      if (corroborators.length + 1 < needed) return accept(corroborated);
-      return accept<SabotageEvent>(corroborated, {
-        type: 'SabotageConfirmed',
-        data: { sabotage, facility, k: needed },
+    CorroborateSabotage({ sabotage, statement }: CorroborateSabotage, state: Sabotage, context: CorroborationContext) {
+      return answerReport(state, context, ({ facility, corroborators, needed }) => {
+        const report = { sabotage, ...defined({ facility }) };
+        const corroborated: SabotageEvent = {
+          type: 'SabotageCorroborated',
+          data: { ...report, by: context.actor, ...defined({ statement }) },
+        };
+        if (corroborators.length + 1 < needed) return accept(corroborated);
+        return accept<SabotageEvent>(corroborated, { type: 'SabotageConfirmed', data: { ...report, k: needed } });
       });
+    },
+
+    DeclineToCorroborate({ sabotage }: DeclineToCorroborate, state: Sabotage, context: CorroborationContext) {
+      return answerReport(state, context, ({ declined }) =>
+        declined.includes(context.actor)
+          ? refuse(sabotageRejections.DeclinedAlready())
+          : accept({ type: 'CorroborationDeclined', data: { sabotage, by: context.actor } }),
+      );
     },
   },
 });

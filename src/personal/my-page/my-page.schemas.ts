@@ -202,7 +202,11 @@ export const page = objectOf<MyPage & { readonly contact: ContactShown; readonly
         ...listOf(
           objectOf<ReportToCorroborate>({
             sabotage: text(),
-            facility: text(),
+            facility: {
+              type: ['string', 'null'],
+              description: 'Id of the facility; null if the report names a place.',
+            },
+            location: { type: ['string', 'null'], description: 'The name of that place; otherwise null.' },
             reportedAt: instant('When the report was filed.'),
             corroborations: count('How many members have corroborated it.'),
             needed: count('How many corroborations it takes to confirm the report.'),

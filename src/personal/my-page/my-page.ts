@@ -207,7 +207,8 @@ export interface TitledProposal {
 
 export interface ReportToCorroborate {
   readonly sabotage: string;
-  readonly facility: string;
+  readonly facility: string | null;
+  readonly location: string | null;
   readonly reportedAt: Instant;
   readonly corroborations: number;
   readonly needed: number;
@@ -303,9 +304,10 @@ export function listAwaitingAttention(
     overdue: listOverdueLots(tables.custody, viewer, MOST, viewer.roles.includes('keeper') ? undefined : movers),
     reports: movers.flatMap((party) => outstandingReportsOf(tables.accounts, party, MOST)),
     sabotage: reportsToCorroborate(tables.defence, viewer, MOST).map(
-      ({ key: sabotage, facility, reportedAt, corroborations, needed }) => ({
+      ({ key: sabotage, facility, location, reportedAt, corroborations, needed }) => ({
         sabotage,
         facility,
+        location,
         reportedAt,
         corroborations,
         needed,

@@ -65,6 +65,7 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   YieldsRevised: 'A correction changed the amounts that clauses share out.',
 
   // Defence
+  SabotageReported: '`reporter` reported sabotage at `facility`, or else at `place`.',
   CaseRuled: 'The judges ruled on a case, with a `finding` and the votes `for` and `against` it.',
   GateMarked: '`place` was marked as a gate or, if `gate` is false, as no longer being one.',
   HelpPledged: 'Somebody pledged `amount` towards a need in a call for help.',

@@ -145,6 +145,8 @@ export const COMMUNITY_LISTS: ListSheets = {
       make.choice('state', make.visit.words.spreadsheets.sabotage),
       make.number('corroborations'),
       make.date('confirmedAt'),
+      make.text('location'),
+      make.choice('outcome', make.visit.words.incidents.states),
     ],
   },
 };

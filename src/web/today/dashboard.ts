@@ -1,11 +1,13 @@
 // Members' first page as plain data: everything as of one moment.
 import { listActsOfPerson, SELF, type CommunityTables } from '#community';
 import {
+  hasSeenNothing,
   listVisibleAttemptCounts,
   subtractAttemptCounts,
   type AttemptCounts,
   type DefenceTables,
 } from '#defence/defence-log';
+import { sabotageSiteName } from '#defence/sabotage/pages/report.ts';
 import { upcomingExpiries, proposalsUnderWay, type Clock, type mandatesView } from '#governance';
 import { after, type Instant } from '#kernel';
 import {
@@ -91,13 +93,14 @@ async function emergenciesIn(
   );
 }
 
-const unwitnessed = (visit: Visit, { sabotage }: DefenceTables): Unwitnessed[] =>
-  sabotage
-    .list({ where: { state: 'reported' }, order: 'newest', limit: 50 })
-    .rows.map(({ key, facility, needed, corroborations }) => ({
-      sabotage: key,
-      facility: visit.name(facility),
-      missing: needed - corroborations,
+const unwitnessed = (visit: Visit, defence: DefenceTables): Unwitnessed[] =>
+  defence.sabotage
+    .list({ where: { awaitsWitnesses: true }, order: 'newest', limit: 50 })
+    .rows.filter((report) => !hasSeenNothing(defence, visit.viewer, report))
+    .map((report) => ({
+      sabotage: report.key,
+      facility: sabotageSiteName(visit, report),
+      missing: report.needed - report.corroborations,
     }));
 
 /** Since the reader's last act on an earlier day, but for a week at least. */

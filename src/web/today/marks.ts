@@ -18,7 +18,9 @@ export function marksOf(
   );
   const decided = listed.map(({ since, title, at }): Mark => ({ at: since, title, time: at }));
   if (!defence || !maySee(visit.viewer, ['community'])) return decided;
-  const reports = defence.sabotage.list({ order: 'newest', limit: MOST }).rows;
+  const reports = defence.sabotage
+    .list({ order: 'newest', limit: MOST })
+    .rows.filter(({ outcome }) => outcome !== 'false-alarm');
   return [
     ...decided,
     ...reports.map(({ since, reportedAt, confirmedAt }): Mark => ({

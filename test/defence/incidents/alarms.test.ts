@@ -6,6 +6,7 @@ import {
   AddIncidentNote,
   CloseFalseAlarm,
   CloseIncident,
+  LocateIncident,
   RaiseAlarm,
   SaveAlarmPlan,
 } from '#defence/incidents/incident.commands.ts';
@@ -117,6 +118,70 @@ describe('an incident', () => {
     await raises('mara');
     expect(await refused(takesBack(await raises('nils')))).toBe('MayNotCloseIncident');
     expect(incidents().map(({ state }) => state)).toEqual(['false-alarm', 'open']);
+  });
+});
+
+describe('an alarm without a place', () => {
+  let incident: string;
+  const raisesAnywhere = (by: string) => town.makes(by, RaiseAlarm, { kind: 'hurt' });
+  const locates = (where: Partial<LocateIncident>, by = 'mara') =>
+    town.does(by, LocateIncident, { incident, ...where });
+  const lastAlarm = () => town.events('AlarmJoined').at(-1)?.data as Alarm;
+  beforeEach(async () => {
+    incident = await raisesAnywhere('mara');
+  });
+
+  test('gets one afterwards, goes out to its contacts, and is joined by later alarms there', async () => {
+    await town.does('zara', SaveAlarmPlan, { site: works, contacts: people('iva') });
+    await locates({ site: works });
+    expect(lastAlarm()).toMatchObject({ incident, kind: 'hurt', facility: works, repeats: false });
+    expect(alerted(lastAlarm())).toEqual(people('iva'));
+    expect(await raises('nils')).toMatchObject({ type: 'AlarmJoined', incident });
+    expect(await raisesAnywhere('nils')).not.toBe(incident);
+    expect(incidents()).toHaveLength(2);
+  });
+
+  test('is located by a member, at one place that exists or is new', async () => {
+    expect(await refused(locates({ site: works }, 'works-agent'))).toBe('NoSuchIncident');
+    expect(await refused(locates({ site: idOf('nowhere') }))).toBe('NoSuchSite');
+    expect(await refused(locates({ site: works, newPlace: 'Shed' }))).toBe('NeedsOnePlace');
+    await locates({ newPlace: 'Shed' }, 'nils');
+    expect(incidents()).toMatchObject([{ location: 'Shed', place: expect.any(String) }]);
+    await town.does('mara', CloseFalseAlarm, { incident, reason: 'A scratch' });
+    expect(await refused(locates({ site: works }))).toBe('IncidentOver');
+  });
+
+  test('can be corrected, which frees the wrong place, until somebody else raises the alarm there', async () => {
+    await locates({ site: works });
+    expect(await refused(locates({ site: works }))).toBe('IncidentThereAlready');
+    await locates({ site: await town.party('mill', 'facility') });
+    expect(await raises('nils')).toMatchObject({ type: 'IncidentOpened' });
+    await raises('iva', { site: idOf('mill') });
+    expect(await refused(locates({ site: works }))).toBe('IncidentPlaceConfirmed');
+  });
+
+  test('becomes part of the incident that is open there, and closes with it', async () => {
+    const { incident: open } = await raises('nils');
+    await locates({ site: works });
+    expect(town.tables(incidentsView).incident.get(incident)).toMatchObject({ partOf: open });
+    expect(await raises('nils')).toMatchObject({ type: 'AlarmJoined', incident: open });
+    expect(await refused(locates({ incident: open, newPlace: 'Shed' }))).toBe('IncidentPlaceConfirmed');
+    const reason = 'Steam';
+    expect(await refused(town.does('nils', CloseFalseAlarm, { incident: open, reason }))).toBe('MayNotCloseIncident');
+    expect(await refused(town.does('zara', CloseFalseAlarm, { incident, reason }))).toBe('PartOfAnotherIncident');
+    await town.does('zara', CloseIncident, { incident: open, cause: 'Rust' });
+    expect(incidents().map(({ state }) => state)).toEqual(['closed', 'closed']);
+    expect(await refused(locates({ newPlace: 'Shed' }))).toBe('IncidentOver');
+    expect(await raises('nils')).toMatchObject({ type: 'IncidentOpened' });
+  });
+
+  test('leaves an incident that it joined by mistake, and stays open when that one closes', async () => {
+    const { incident: open } = await raises('nils');
+    await locates({ site: works });
+    await locates({ newPlace: 'Shed' });
+    expect(await raises('nils')).toMatchObject({ type: 'AlarmJoined', incident: open });
+    await town.does('nils', CloseFalseAlarm, { incident: open, reason: 'Steam' });
+    expect(town.tables(incidentsView).incident.get(incident)).toMatchObject({ state: 'open', partOf: null });
   });
 });
 

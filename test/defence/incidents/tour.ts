@@ -6,6 +6,7 @@ export const incidents: YardTour = {
   sight: {
     IncidentOpened: MEMBERS,
     AlarmJoined: MEMBERS,
+    IncidentLocated: MEMBERS,
     IncidentNoteAdded: MEMBERS,
     IncidentClosed: MEMBERS,
     AlarmPlanSaved: MEMBERS,
@@ -20,7 +21,8 @@ export const incidents: YardTour = {
     await does(zara, 'POST /incidents/emergency-number', { number: '112' });
     await reads(zara, '/incidents/emergency-number');
 
-    const mistake = await makes(zara, 'POST /incidents', { site, kind: 'leak' });
+    const mistake = await makes(zara, 'POST /incidents', { kind: 'leak' });
+    await does(zara, `POST /incidents/${mistake}/location`, { site });
     await does(zara, `POST /incidents/${mistake}/false-alarm`, { reason: 'Tapped by mistake.' });
     const incident = await makes(zara, 'POST /incidents', { site, kind: 'heat' });
     await does(kim, 'POST /incidents', { site, kind: 'heat' });

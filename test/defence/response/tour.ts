@@ -4,6 +4,8 @@ import type { YardTour } from '../../tours/tour.ts';
 
 export const response: YardTour = {
   sight: {
+    ResponderSetOut: MEMBERS,
+    ResponderTurnedBack: MEMBERS,
     CountdownSet: MEMBERS,
     CountdownStopped: MEMBERS,
     IncidentTaskAdded: MEMBERS,
@@ -14,9 +16,14 @@ export const response: YardTour = {
   },
   checkedElsewhere: ['IncidentTaskOverdue'],
   async walk(town) {
-    const { community, kim, mara, does, makes, reads } = town;
+    const { community, kim, mara, does, makes, reads, refuses } = town;
     const site = await makes(kim, 'POST /places', { name: 'Cold store', party: community });
     const incident = `/incidents/${await makes(mara, 'POST /incidents', { site, kind: 'heat' })}`;
+    await does(kim, `POST ${incident}/responders`);
+    await refuses('OnYourWayAlready', kim, `POST ${incident}/responders`);
+    await does(mara, `POST ${incident}/responders`);
+    await does(mara, `POST ${incident}/responders/withdrawal`);
+    await refuses('NotOnYourWay', mara, `POST ${incident}/responders/withdrawal`);
     await does(kim, `POST ${incident}/countdown`, { loss: 'The culture dies', endsAt: town.in({ hours: 3 }) });
     const task = `${incident}/tasks/${await makes(kim, `POST ${incident}/tasks`, { title: 'Fetch ice' })}`;
     await does(mara, `POST ${task}/taking`, { minutes: 30 });

@@ -3,9 +3,17 @@ import { beforeEach, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, FOUNDING_RULES, membership, party, PUBLIC, type CharterEvent } from '#community';
 import { FileEvidence } from '#community/evidence/evidence.commands.ts';
+import { incidentsView } from '#defence/incidents';
+import { CloseFalseAlarm, CloseIncident } from '#defence/incidents/incident.commands.ts';
 import { reportsToCorroborate, defenceLogView, findSabotageReport, listSabotageReports } from '#defence/defence-log';
-import { corroborationDecider, reportSabotageDecider, type SabotageEvent } from '#defence/sabotage';
-import { AddSabotageEvidence, CorroborateSabotage, ReportSabotage } from '#defence/sabotage/sabotage.commands.ts';
+import { corroborationDecider, type SabotageEvent } from '#defence/sabotage';
+import { reportSabotageDecider } from '#defence/sabotage/report.decider.ts';
+import {
+  AddSabotageEvidence,
+  CorroborateSabotage,
+  DeclineToCorroborate,
+  ReportSabotage,
+} from '#defence/sabotage/sabotage.commands.ts';
 import { after, Rejection, type Viewer } from '#kernel';
 import { InMemoryTown, idOf, MIDSUMMER, refusal } from '../../custody/in-memory-town.ts';
 import { folded, given } from '../../support/given.ts';
@@ -56,6 +64,20 @@ describe('a report', () => {
   test('is about a facility that the community has registered', async () => {
     for (const facility of [idOf('meridian'), idOf('zara'), idOf('no facility')])
       expect((await refusal(report({ facility }))).name).toBe('NotAFacility');
+  });
+
+  test('can instead name any place, or a new one that any member may add, but only one', async () => {
+    const reportAt = (where: Partial<ReportSabotage>) =>
+      town.makes('oren', ReportSabotage, { ...where, statement: SAID, evidence: [] });
+    const first = row(await reportAt({ newPlace: ' Compost bays ' }));
+    expect(first).toMatchObject({ facility: null, location: 'Compost bays' });
+    const site = first?.place ?? '';
+    expect(row(await reportAt({ site }))).toMatchObject({ place: site, location: 'Compost bays' });
+    expect(town.tables(incidentsView).incident.count({ scene: site })).toBe(1);
+    expect(row(await reportAt({ site: works }))).toMatchObject({ facility: works, place: null });
+    expect((await refusal(reportAt({ site: idOf('meridian') }))).name).toBe('NoSuchSite');
+    for (const where of [{}, { site, facility: works }, { site, newPlace: 'Shed' }])
+      expect((await refusal(reportAt(where))).name).toBe('NeedsOnePlace');
   });
 
   test('must cite evidence that is on file, and any missing file is named', async () => {
@@ -195,10 +217,11 @@ describe('corroboration', () => {
         charter: folded(charter, founded),
         facility,
         evidence: [],
+        scene: { site: { facility: 'f' }, contacts: [], open: { status: 'absent' }, registration: [] },
       }).when('ReportSabotage', { facility: 'f', statement: 'sealed', evidence: [] });
       expect(decision).toMatchObject({
         accepted: true,
-        events: [{ type: 'SabotageReported', data: { needed: corroborations } }],
+        events: [{ type: 'SabotageReported', data: { needed: corroborations } }, { type: 'IncidentOpened' }],
       });
     }
   });
@@ -260,6 +283,32 @@ describe('reports are shown', () => {
     expect(reportsToCorroborate(tables(), town.viewer('mo'), 1)).toHaveLength(1);
     await corroborate(mine, 'mo');
     expect(waitsFor('kaito')).toEqual([idOf('oren')]);
+  });
+});
+
+describe('a report stops asking', () => {
+  const asks = (name: string) => reportsToCorroborate(tables(), town.viewer(name), 10).length;
+
+  test('a member who saw nothing, who can still corroborate it later', async () => {
+    const sabotage = await report();
+    const declines = (by: string) => town.does(by, DeclineToCorroborate, { sabotage });
+    await declines('mo');
+    expect([asks('mo'), asks('iva')]).toEqual([0, 1]);
+    expect((await refusal(declines('mo'))).name).toBe('DeclinedAlready');
+    expect((await refusal(declines('zara'))).name).toBe('OwnReport');
+    await corroborate(sabotage, 'mo');
+    expect(row(sabotage)).toMatchObject({ corroborations: 1 });
+  });
+
+  test('everybody when its incident closes, and keeps the outcome', async () => {
+    const openIncident = () => [...town.tables(incidentsView).incident.scan({ state: 'open' })][0]?.key ?? '';
+    const reports = [await report(), await report({}, 'oren')];
+    await town.does('kaito', CloseIncident, { incident: openIncident(), cause: 'Unknown' });
+    reports.push(await report());
+    expect(asks('mo')).toBe(1);
+    await town.does('kaito', CloseFalseAlarm, { incident: openIncident(), reason: 'Rust' });
+    expect(asks('mo')).toBe(0);
+    expect(reports.map((id) => row(id)?.outcome)).toEqual(['closed', 'closed', 'false-alarm']);
   });
 });
 

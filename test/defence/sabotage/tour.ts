@@ -9,6 +9,7 @@ export const sabotage: CastTour = {
     SabotageEvidenceAdded: { ...MEMBERS, parties: ['facility'] },
     SabotageCorroborated: { ...MEMBERS, parties: ['facility'] },
     SabotageConfirmed: { ...MEMBERS, parties: ['facility'] },
+    CorroborationDeclined: { kinds: [], persons: ['by'] },
   },
 
   async walk(town) {
@@ -42,6 +43,7 @@ export const sabotage: CastTour = {
     await readsAll(oren, '/my-page');
     await does(oren, `POST ${path}/corroborations`, { statement: personal('I heard the saw from the weir.') });
     await refuses('CorroboratedAlready', oren, `POST ${path}/corroborations`, {});
+    await does(zara, `POST ${path}/saw-nothing`);
     await does(goro, `POST ${path}/corroborations`, {});
     await refuses('SabotageConfirmedAlready', zara, `POST ${path}/corroborations`, {});
     await readsAll(

@@ -143,7 +143,7 @@ describe('descriptions', () => {
     expect(listed.flatMap((one) => (one.description ? [one.const] : [])).toSorted()).toEqual(types.toSorted());
     const { text } = await request(service.url).get('/docs').expect(200);
     expect(types.filter((type) => !text.includes(`<dt id="${type}">`))).toEqual([]);
-    expect(text).toContain('<code>reporter</code> reported sabotage at <code>facility</code>.');
+    expect(text).toContain('<code>reporter</code> reported sabotage at <code>facility</code>');
   });
 
   test('are never invented for items that have none', () => {

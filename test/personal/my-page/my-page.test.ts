@@ -261,7 +261,7 @@ describe('my tasks', () => {
     const others = ['anke', 'apollo', 'arno', 'goro', 'iva', 'kaito', 'mira', 'oren', 'zara'];
     expect(await corroborationFor()).toEqual(others);
     expect((await waiting('goro')).sabotage).toEqual([
-      { sabotage, facility: town.works, reportedAt: town.in({}), corroborations: 0, needed: 2 },
+      { sabotage, facility: town.works, location: null, reportedAt: town.in({}), corroborations: 0, needed: 2 },
     ]);
     await town.does(town.goro, `POST /sabotage/${sabotage}/corroborations`, {});
     expect(await corroborationFor()).toEqual(others.filter((name) => name !== 'goro'));

@@ -65,7 +65,7 @@ export const ownerOfNewPlace = (
     : custodian;
 
 /** @throws Rejection MalformedRequest, which highlights the field when the form is shown again */
-function requireName(property: string, name: string | undefined): string {
+export function requireName(property: string, name: string | undefined): string {
   if (name?.trim()) return name.trim();
   throw edgeRejections.MalformedRequest({
     problems: [{ property, problem: `${property} is missing`, code: 'missing' }],

@@ -12,10 +12,12 @@ import {
   findRefusedRequest,
   listRefusedRequests,
   findSabotageReport,
+  hasSeenNothing,
+  isAskedToCorroborate,
   listSabotageReports,
   type DefenceTables,
 } from '../index.ts';
-import { AddSabotageEvidence, CorroborateSabotage } from '../../sabotage/sabotage.commands.ts';
+import { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate } from '../../sabotage/sabotage.commands.ts';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, Secrets, Views, type Html } from '#http';
 import { isPositive, maySee } from '#kernel';
@@ -41,7 +43,12 @@ import type { Visit } from '#web/visit.ts';
 import { DefenceOverviewPage, RefusedRequestsPage, type ReportRow } from './overview.page.tsx';
 import { describeBlockingRules } from './refusal.ts';
 import { RefusalPage } from './refusal.page.tsx';
-import { listReportEvidence, whyCannotCorroborate } from '../../sabotage/pages/report.ts';
+import {
+  findReportEnding,
+  listReportEvidence,
+  sabotageSiteName,
+  whyCannotCorroborate,
+} from '../../sabotage/pages/report.ts';
 import { SabotageReportPage } from '../../sabotage/pages/report.page.tsx';
 
 const WEEK = 7;
@@ -191,9 +198,10 @@ export class DefencePages {
       time: at,
     }));
     const incident = await incidentLinkForReport(visit, id);
-    const seen = { report, evidence, incident, noWitness: whyCannotCorroborate(visit, report, hasCorroborated) };
+    const noWitness = whyCannotCorroborate(visit, report, hasCorroborated);
+    const seen = { report, evidence, incident, noWitness, sawNothing: hasSeenNothing(defence, viewer, report) };
     return this.pages.show(visit, {
-      title: visit.words.defence.sabotageAt({ facility: visit.name(report.facility) }),
+      title: visit.words.defence.sabotageAt({ facility: sabotageSiteName(visit, report) }),
       section: 'defence',
       marks,
       replay: await this.histories.loadReplayControls(visit, id),
@@ -204,6 +212,12 @@ export class DefencePages {
   @Form('sabotage/:sabotage/corroborations', 'report')
   @ForLinkedPersons()
   corroborate(@Command(CorroborateSabotage) command: CorroborateSabotage, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/sabotage/${command.sabotage}`);
+  }
+
+  @Form('sabotage/:sabotage/saw-nothing', 'report')
+  @ForLinkedPersons()
+  decline(@Command(DeclineToCorroborate) command: DeclineToCorroborate, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, `/sabotage/${command.sabotage}`);
   }
 
@@ -218,17 +232,12 @@ export class DefencePages {
     return listSabotageReports(defence, viewer, this.secrets, { limit: MOST_REPORTS }).rows.map((row) => ({
       sabotage: row.key,
       position: row.since,
-      facility: visit.name(row.facility),
+      facility: sabotageSiteName(visit, row),
       statement: shortenToExcerpt(row.statement ?? ''),
       reportedAt: row.reportedAt,
-      isConfirmed: row.state === 'confirmed',
+      ending: findReportEnding(row),
       missing: row.needed - row.corroborations,
-      isMine:
-        !visit.isPast &&
-        viewer.member &&
-        row.state === 'reported' &&
-        row.reporter !== viewer.person &&
-        !defence.corroboration.get(corroborationKey(row.key, viewer.person ?? '')),
+      isMine: !visit.isPast && isAskedToCorroborate(defence, viewer, row),
     }));
   }
 
@@ -251,7 +260,7 @@ export class DefencePages {
       (sum, { all }) => sum + all,
       0,
     );
-    const open = reports.filter(({ isConfirmed }) => !isConfirmed);
+    const open = reports.filter(({ ending }) => ending === undefined);
     const [one] = open;
     const isOwn = !maySee(viewer, ['community']);
     const none = [isOwn ? words.noneOfYours : words.noneThisWeek];

@@ -13,6 +13,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { RefusedShown } from '#web/today/outside.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
+import type { ReportEnding } from '../../sabotage/pages/report.ts';
 import type { Visit } from '#web/visit.ts';
 import { seesAllDecisions } from '#kernel';
 
@@ -21,7 +22,7 @@ export interface ReportRow {
   readonly facility: string;
   readonly statement: string;
   readonly reportedAt: string;
-  readonly isConfirmed: boolean;
+  readonly ending: ReportEnding | undefined;
   readonly missing: number;
   /** Whether the viewer can corroborate this report. */
   readonly isMine: boolean;
@@ -63,7 +64,7 @@ function SabotageReportList({ visit, reports }: { readonly visit: Visit; readonl
             <a href={visit.to(`/sabotage/${one.sabotage}`)}>{one.facility}</a>
             <span>{visit.words.people.said({ text: one.statement })}</span>
             <span class="small">
-              {one.isConfirmed ? defence.confirmedState : defence.missing({ count: one.missing })} ·{' '}
+              {one.ending ? defence.endings[one.ending] : defence.missing({ count: one.missing })} ·{' '}
               {say.day(one.reportedAt)}
             </span>
           </li>

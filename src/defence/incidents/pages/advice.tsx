@@ -1,18 +1,19 @@
 // Tells somebody who raised an alarm what to do first and whom to call. A site's plan adds to the safety advice.
 import { readPhoneNumbers, type IncidentKind, type PlanRow } from '../index.ts';
-import { ButtonLink, type ButtonStyle } from '#web/kit/button-link.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 
 /** The default emergency number. Mobile phones connect it to the emergency services in most countries. */
 export const DEFAULT_EMERGENCY_NUMBER = '112';
 
-interface CallProps extends Pick<ButtonStyle, 'variant'> {
+interface CallProps {
+  readonly variant?: 'primary' | 'secondary';
   readonly phone: string;
   readonly label: (number: string) => string;
 }
 
 /** One button for each number. If it is unclear what to dial, the text is shown without a link. */
-function CallButtons({ phone, label, variant }: CallProps) {
+function CallButtons({ phone, label, variant = 'primary' }: CallProps) {
   const numbers = readPhoneNumbers(phone);
   if (numbers.length === 0) return <p class="step">{label(phone)}</p>;
   return (

@@ -1,4 +1,4 @@
-// The page of one incident: what to do first, who is doing what, what is known, and how it ended.
+// The page of one incident: what to do first, whom to call, who is coming and doing what, what is known, and how it ended.
 import type { ComponentChildren } from 'preact';
 import type { EvidenceRow } from '../../defence-log/index.ts';
 import type { AlarmRow, IncidentRow, NoteRow } from '../index.ts';
@@ -10,6 +10,7 @@ import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { EmergencyCallButton, PlanAdvice, SafetyAdvice } from './advice.tsx';
+import { LocationForm } from './location.page.tsx';
 import type { AlarmSite } from './sites.ts';
 import { describeAlarmKinds, kindsByUrgency } from './subject.ts';
 
@@ -17,17 +18,16 @@ interface Props {
   readonly visit: Visit;
   readonly row: IncidentRow;
   readonly site: AlarmSite | undefined;
+  /** The sites to choose from, if the page should ask where the incident is. */
+  readonly sitesToChoose: readonly AlarmSite[] | undefined;
   readonly number: string | null;
   readonly alarms: readonly AlarmRow[];
   readonly notes: readonly NoteRow[];
   readonly fileOf: (hash: string) => EvidenceRow | undefined;
+  readonly mayLocate: boolean;
   readonly mayClose: boolean;
   readonly mayDismiss: boolean;
-  /**
-   * Rendered by the alerts feature: who has been reached. `wide` and `narrow` are other features' sections for the
-   * page's two columns.
-   */
-  readonly reached: ComponentChildren;
+  /** Other features' sections for the page's two columns. */
   readonly wide: ComponentChildren;
   readonly narrow: ComponentChildren;
 }
@@ -74,20 +74,25 @@ function IncidentOutcomeSection({ visit, row, site }: Props) {
   );
 }
 
-function AlarmEntry({ visit, alarm }: { readonly visit: Visit; readonly alarm: AlarmRow }) {
-  const { known: words, kinds } = visit.words.incidents;
-  const { by, kind, at, tappedAt, sabotage, contacts, repeats } = alarm;
+function AlarmEntry({ visit, row, alarms, alarm }: Props & { readonly alarm: AlarmRow }) {
+  const { known: words, kinds, location: place } = visit.words.incidents;
+  const { by, kind, at, tappedAt, sabotage, contacts, repeats, incident, location, passedOn } = alarm;
+  const name = visit.capitalisedName(by);
+  const isJoining = incident !== row.key && alarms.findLast((one) => one.incident === incident) === alarm;
   const names = visit.say.list(contacts.map((person) => visit.name(person)));
   return (
     <li>
       {sabotage === null ? (
-        <b>{words.raised({ name: visit.capitalisedName(by), what: kinds[kind] })}</b>
+        <b>{passedOn ? words.located({ name, place: location ?? '' }) : words.raised({ name, what: kinds[kind] })}</b>
       ) : (
-        <a href={visit.to(`/sabotage/${sabotage}`)}>{words.reported({ name: visit.capitalisedName(by) })}</a>
+        <a href={visit.to(`/sabotage/${sabotage}`)}>{words.reported({ name })}</a>
       )}
       <span>
         {visit.say.dayAndTime(at)}. {tappedAt !== null && `${words.late({ when: visit.say.dayAndTime(tappedAt) })} `}
-        {repeats ? words.repeats : contacts.length > 0 ? words.forContacts({ names }) : words.forOfficers}
+        {repeats ? words.repeats : contacts.length > 0 ? words.forContacts({ names }) : words.forOfficers}{' '}
+        {isJoining && row.state === 'open' && !visit.isPast && (
+          <a href={`/incidents/${incident}/place`}>{place.wrong}</a>
+        )}
       </span>
     </li>
   );
@@ -116,12 +121,12 @@ function IncidentTimeline(props: Props) {
     <Section id="known" title={words.title}>
       <ul class="news">
         {entries.map((one) =>
-          'kind' in one ? <AlarmEntry visit={visit} alarm={one} /> : <NoteEntry {...props} note={one} />,
+          'kind' in one ? <AlarmEntry {...props} alarm={one} /> : <NoteEntry {...props} note={one} />,
         )}
       </ul>
       {!visit.isPast && visit.viewer.member && (row.state === 'open' || visit.refused) && (
         <PostForm action={`/incidents/${row.key}/notes`}>
-          <Field visit={visit} name="text" label={row.location === null ? words.textAndPlace : words.text} rows={3} />
+          <Field visit={visit} name="text" label={words.text} rows={3} />
           <EvidenceUploadField visit={visit} label={words.photo} />
           <div class="acts">
             <button class="btn line">{words.add}</button>
@@ -155,7 +160,7 @@ function CloseIncidentButtons({ visit, row, mayClose, mayDismiss }: Props) {
 }
 
 export function IncidentPage(props: Props) {
-  const { visit, row, site, number } = props;
+  const { visit, row, site, sitesToChoose, number, mayLocate } = props;
   const { incidents: words } = visit.words;
   const isOpen = row.state === 'open';
   return (
@@ -169,16 +174,23 @@ export function IncidentPage(props: Props) {
           </>
         )}
         {visit.say.dayAndTime(row.openedAt)}
+        {site && mayLocate && (
+          <>
+            {' '}
+            · <a href={`/incidents/${row.key}/place`}>{words.location.wrong}</a>
+          </>
+        )}
       </p>
       <h1>
         {row.location !== null && `${row.location}: `}
         <b>{describeAlarmKinds(visit, row)}</b>
       </h1>
-      {isOpen ? props.reached : <p class="big">{words.states[row.state]}.</p>}
+      {!isOpen && <p class="big">{words.states[row.state]}.</p>}
       <ErrorSummary visit={visit} labels={{ text: words.known.text, evidence: words.known.photo }} />
       <div class="two">
         <div>
           {isOpen ? <FirstStepSection {...props} /> : <IncidentOutcomeSection {...props} />}
+          {sitesToChoose && <LocationForm visit={visit} row={row} sites={sitesToChoose} />}
           {props.wide}
         </div>
         <div>

@@ -4,14 +4,16 @@ import { alertsView } from '#personal/alerts';
 import { defenceLogView } from '../../defence-log/index.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
-import { AddIncidentNote, CloseFalseAlarm, CloseIncident } from '../incident.commands.ts';
+import { AddIncidentNote, CloseFalseAlarm, CloseIncident, LocateIncident } from '../incident.commands.ts';
 import {
   listIncidentAlarms,
   findEmergencyNumber,
   incidentsView,
-  listIncidents,
+  listWholeIncidents,
   listIncidentNotes,
+  listIncidentParts,
   alarmPlanLookupIds,
+  type IncidentRow,
 } from '../index.ts';
 import { defined } from '#kernel';
 import { AlertReach } from '#personal/alerts/pages/reached.tsx';
@@ -24,12 +26,19 @@ import { renderResponseSections } from '../../response/pages/sections.tsx';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { IncidentPage } from './incident.page.tsx';
-import { IncidentListPage } from './list.page.tsx';
+import { IncidentListPage, MOST_OPEN } from './list.page.tsx';
 import { AlarmPlansPage } from './plans.page.tsx';
 import { readSites } from './sites.ts';
 import { requireIncident } from './subject.ts';
 
-const MOST_OPEN = 500;
+/** The sections for calls for help and live pages. A part of an incident only shows those that it already has. */
+async function renderOutreachSections(visit: Visit, { key, state, partOf }: IncidentRow) {
+  const mayStart = state === 'open' && partOf === null;
+  return [
+    await renderCallsForHelpSection(visit, { occasion: 'incident', subject: key, mayCall: mayStart }),
+    await renderLivePageSection(visit, { occasion: 'incident', page: key, isAhead: mayStart }),
+  ];
+}
 
 @Controller('incidents')
 export class IncidentPages {
@@ -47,8 +56,8 @@ export class IncidentPages {
     const tables = await visit.read(incidentsView);
     const main = IncidentListPage({
       visit,
-      open: listIncidents(tables, viewer, { state: 'open' }, { limit: MOST_OPEN }).rows,
-      all: listIncidents(tables, viewer, {}, defined({ after: query['cursor'] || undefined })),
+      open: listWholeIncidents(tables, viewer, { state: 'open' }, { limit: MOST_OPEN }).rows,
+      all: listWholeIncidents(tables, viewer, {}, defined({ after: query['cursor'] || undefined })),
     });
     return this.pages.show(visit, { title: words.incidents.title, section: 'defence', scripts: ['alarm-copy'], main });
   }
@@ -72,36 +81,33 @@ export class IncidentPages {
     const { person } = visit.viewer;
     if (person === undefined) return new SeeOther(visit.signInPath);
     const { row, title } = await requireIncident(visit);
+    if (row.partOf !== null && !visit.refused) return new SeeOther(visit.to(`/incidents/${row.partOf}`));
     const [tables, defence] = [await visit.read(incidentsView), await visit.read(defenceLogView)];
+    const parts = listIncidentParts(tables, row);
+    const all = [row, ...parts];
     const mayRunCommand = async (command: object, sample: object): Promise<boolean> =>
       row.state === 'open' &&
       !visit.isPast &&
       !(await this.commands.previewRejection(Object.assign(command, { incident: row.key }, sample), person));
-    const { countdown, tasks, hold } = await renderResponseSections(visit, row);
-    const help = await renderCallsForHelpSection(visit, {
-      occasion: 'incident',
-      subject: row.key,
-      mayCall: row.state === 'open',
-    });
-    const live = await renderLivePageSection(visit, {
-      occasion: 'incident',
-      page: row.key,
-      isAhead: row.state === 'open',
-    });
+    const reached = AlertReach({ visit, alerts: await visit.read(alertsView), subject: row.key });
+    const { coming, countdowns, tasks, hold } = await renderResponseSections(visit, row, parts, reached);
+    const sites = await readSites(visit);
     const [site] = alarmPlanLookupIds(row);
+    const mayLocate = await mayRunCommand(new LocateIncident(), { newPlace: '?' });
     const main = IncidentPage({
       visit,
       row,
-      site: site === undefined ? undefined : (await readSites(visit)).one(site),
+      site: site === undefined ? undefined : sites.one(site),
+      sitesToChoose: mayLocate && site === undefined ? sites.all() : undefined,
       number: findEmergencyNumber(tables),
-      alarms: listIncidentAlarms(tables, row),
-      notes: listIncidentNotes(tables, row, visit.open),
+      alarms: all.flatMap((one) => listIncidentAlarms(tables, one)),
+      notes: all.flatMap((one) => listIncidentNotes(tables, one, visit.open)),
       fileOf: (hash) => defence.evidence.get(hash),
+      mayLocate,
       mayClose: await mayRunCommand(new CloseIncident(), { cause: '?' }),
       mayDismiss: await mayRunCommand(new CloseFalseAlarm(), { reason: '?' }),
-      reached: AlertReach({ visit, alerts: await visit.read(alertsView), subject: row.key }),
-      wide: [countdown, tasks],
-      narrow: [hold, help, live],
+      wide: [coming, countdowns, tasks],
+      narrow: [hold, await Promise.all(all.map((one) => renderOutreachSections(visit, one)))],
     });
     const replay = await this.histories.loadReplayControls(visit, row.key);
     return this.pages.show(visit, { title, section: 'defence', scripts: ['countdown'], replay, main });

@@ -2,12 +2,12 @@
 import type { ComponentChildren } from 'preact';
 import { assetPath } from '#http';
 import type { Sentence } from '#messages';
-import { incidentsView, listIncidents, maySeeIncidents } from '../index.ts';
+import { incidentsView, listWholeIncidents, maySeeIncidents } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { linkTo } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { IncidentList, RaiseAlarmButton } from './list.page.tsx';
+import { IncidentList, MOST_OPEN, RaiseAlarmButton } from './list.page.tsx';
 import { incidentTitle } from './subject.ts';
 
 const MOST_SHOWN = 5;
@@ -15,7 +15,7 @@ const MOST_SHOWN = 5;
 /** Picks one open incident for a headline, preferring one with an injury. */
 export async function buildIncidentHeadline(visit: Visit): Promise<readonly Sentence[]> {
   if (!maySeeIncidents(visit.viewer)) return [];
-  const { rows } = listIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' }, {});
+  const { rows } = listWholeIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' }, {});
   const row = rows.find(({ kinds }) => kinds.includes('hurt')) ?? rows[0];
   return row ? [[linkTo(visit.to(`/incidents/${row.key}`))(incidentTitle(visit, row), 'strong'), '.']] : [];
 }
@@ -24,10 +24,10 @@ export async function renderOpenIncidentsSection(visit: Visit): Promise<Componen
   if (!maySeeIncidents(visit.viewer)) return null;
   const { incidents: words } = visit.words;
   const tables = await visit.read(incidentsView);
-  const { rows } = listIncidents(tables, visit.viewer, { state: 'open' }, { limit: MOST_SHOWN });
+  const { rows } = listWholeIncidents(tables, visit.viewer, { state: 'open' }, { limit: MOST_OPEN });
   return (
-    <Section class="lead" title={words.list.heading({ count: tables.incident.count({ state: 'open' }) })}>
-      <IncidentList visit={visit} rows={rows} />
+    <Section class="lead" title={words.list.heading({ count: rows.length })}>
+      <IncidentList visit={visit} rows={rows.slice(0, MOST_SHOWN)} />
       <p class="acts">
         <RaiseAlarmButton visit={visit} />
         <a href={visit.to('/incidents')}>{words.list.all}</a>

@@ -8,6 +8,8 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { incidentTitle } from './subject.ts';
 
+export const MOST_OPEN = 500;
+
 export function IncidentList({ visit, rows }: { readonly visit: Visit; readonly rows: readonly IncidentRow[] }) {
   const { states, list } = visit.words.incidents;
   return (

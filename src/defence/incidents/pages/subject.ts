@@ -1,6 +1,6 @@
 // Loads an incident and builds its title, for pages and forms.
 import { notFound } from '#http';
-import { incidentById, incidentsView, type IncidentKind, type IncidentRow } from '../index.ts';
+import { incidentById, incidentsView, withKindsOfParts, type IncidentKind, type IncidentRow } from '../index.ts';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -19,6 +19,7 @@ export const incidentTitle = (visit: Visit, row: IncidentRow): string =>
 /** Loads the incident named by the path's `:incident` parameter. */
 export async function requireIncident(visit: Visit): Promise<Subject & { readonly row: IncidentRow }> {
   const id = visit.params['incident'] ?? '';
-  const row = incidentById(await visit.read(incidentsView), visit.viewer, id) ?? notFound('incident', id);
+  const tables = await visit.read(incidentsView);
+  const row = withKindsOfParts(tables, incidentById(tables, visit.viewer, id) ?? notFound('incident', id));
   return { title: incidentTitle(visit, row), href: `/incidents/${id}`, row };
 }

@@ -1,10 +1,10 @@
 // One urgent task for each open incident that the reader may see.
-import { incidentsView, listIncidents } from '../index.ts';
+import { incidentsView, listWholeIncidents } from '../index.ts';
 import type { ReadTasks } from '#web/tasks.ts';
 import { incidentTitle } from './subject.ts';
 
 export const incidentsTasks: ReadTasks = async (visit) =>
-  listIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' }).rows.map((row) => ({
+  listWholeIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' }).rows.map((row) => ({
     kind: 'incidents',
     urgency: 'alarm',
     title: incidentTitle(visit, row),

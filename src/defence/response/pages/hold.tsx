@@ -113,15 +113,7 @@ function OrderHoldSection({ visit, incident }: { readonly visit: Visit; readonly
       </HoldPanel>
     ) : null;
   }
-  if (incident.location === null) {
-    return (
-      <HoldPanel title={words.protect}>
-        <p class="soft">
-          {words.needsPlace} <a href="/alarm">{visit.words.incidents.raise}</a>
-        </p>
-      </HoldPanel>
-    );
-  }
+  if (incident.location === null) return null;
   return (
     <HoldPanel title={words.protect}>
       <p class="soft">{words.whatFor}</p>
@@ -141,8 +133,11 @@ function OrderHoldSection({ visit, incident }: { readonly visit: Visit; readonly
 export async function renderHoldSection(visit: Visit, incident: IncidentRow): Promise<VNode | null> {
   const tables = await visit.read(holdsView);
   const isOpen = incident.state === 'open';
-  // A recent hold from an earlier incident at the same site blocks a new one, so show that hold instead.
-  const recent = isOpen ? recentHolds(tables, visit.now).find((one) => isSameSite(one, incident)) : undefined;
+  // A recent hold from an earlier incident at the same site blocks a new one, so that hold is shown instead.
+  // So is an active hold that was ordered before the incident's place was corrected, until somebody lifts it.
+  const applies = (one: HoldRow) =>
+    isSameSite(one, incident) || (one.incident === incident.key && isHoldActive(one, visit.now));
+  const recent = isOpen ? recentHolds(tables, visit.now).find(applies) : undefined;
   const canOrder = isOpen && !recent && !visit.isPast;
   if (canOrder) return <OrderHoldSection visit={visit} incident={incident} />;
   const hold = recent ?? [...tables.hold.scan({ incident: incident.key })].at(-1);

@@ -11,8 +11,10 @@ import {
   OrderHold,
   ReportOnIncidentTask,
   SetCountdown,
+  SetOutForIncident,
   StopCountdown,
   TakeIncidentTask,
+  TurnBackFromIncident,
 } from '../response.commands.ts';
 import { after } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
@@ -48,6 +50,20 @@ const taskFormOptions = {
 } as const;
 
 export const responseForms = [
+  commandForm(SetOutForIncident, {
+    path: 'incidents/:incident/on-my-way',
+    section,
+    subject: requireIncident,
+    text: (words) => words.response.coming.setOut,
+    next: ({ incident }) => `/incidents/${incident}#coming`,
+  }),
+  commandForm(TurnBackFromIncident, {
+    path: 'incidents/:incident/turn-back',
+    section,
+    subject: requireIncident,
+    text: (words) => words.response.coming.turnBack,
+    next: ({ incident }) => `/incidents/${incident}#coming`,
+  }),
   commandForm(SetCountdown, {
     path: 'incidents/:incident/countdown/set',
     section,

@@ -19,7 +19,7 @@ interface Props {
 }
 
 /** Omits the date if it is today. */
-const formatShortTime = (visit: Visit, at: Instant): string =>
+export const formatShortTime = (visit: Visit, at: Instant): string =>
   visit.say.daysFromNow(at) === 0 ? visit.say.time(at) : visit.formatDayAndTime(at);
 
 export function describeTaskStatus(visit: Visit, { state, by, reportBy, changedAt }: TaskRow): string {
@@ -86,10 +86,19 @@ function AddTaskForm({ visit, incident }: { readonly visit: Visit; readonly inci
   );
 }
 
-export function TaskList({ visit, tables, incident }: { visit: Visit; tables: ResponseTables; incident: IncidentRow }) {
+interface ListProps {
+  readonly visit: Visit;
+  readonly tables: ResponseTables;
+  readonly incident: IncidentRow;
+  readonly parts: readonly IncidentRow[];
+}
+
+export function TaskList({ visit, tables, incident, parts }: ListProps) {
   const { response: words } = visit.words;
   const isLive = incident.state === 'open' && !visit.isPast;
-  const tasks = listIncidentTasks(tables, incident).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
+  const tasks = [incident, ...parts]
+    .flatMap((one) => listIncidentTasks(tables, one))
+    .toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   if (!isLive && tasks.length === 0) return null;
   return (
     <Section id="tasks" class="who-does-what" title={words.title}>

@@ -1,10 +1,12 @@
 // The form for reporting sabotage on the spot: where it happened, what happened, and a photo.
 import { Controller } from '@nestjs/common';
-import { ArrayMaxSize, ArrayUnique, IsArray, IsUUID, Matches } from 'class-validator';
+import { ArrayMaxSize, ArrayUnique, IsArray, Matches } from 'class-validator';
 import { ReportSabotage } from '../sabotage.commands.ts';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { IsText, Optional } from '#validation';
-import { listActiveParties } from '#web/kit/members.ts';
+import { ChosenPlace } from '#custody/lots/pages/inline-registration.ts';
+import { readChosenSite } from '../../incidents/pages/site-field.tsx';
+import { readSites } from '../../incidents/pages/sites.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -12,10 +14,7 @@ import type { Visit } from '#web/visit.ts';
 import { ReportSabotagePage } from './report-sabotage.page.tsx';
 
 /** Like `ReportSabotage`, but the evidence is optional, because there is not always a photo. */
-class FilledReport {
-  @IsUUID()
-  readonly facility!: string;
-
+class FilledReport extends ChosenPlace {
   @IsText(10_000)
   readonly statement!: string;
 
@@ -41,16 +40,20 @@ export class ReportSabotagePages {
       title: words.defence.telling.title,
       section: 'defence',
       alone: true,
-      main: ReportSabotagePage({ visit, facilities: listActiveParties(visit, 'facility') }),
+      main: ReportSabotagePage({ visit, sites: (await readSites(visit)).all() }),
     });
   }
 
   @Form('', 'fresh')
   @ForLinkedPersons()
-  tell(@Command(FilledReport) filled: FilledReport, @Acting() acting: Acting): Promise<SeeOther> {
-    const { facility, statement, evidence } = filled;
+  async tell(
+    @Visiting() visit: Visit,
+    @Command(FilledReport) filled: FilledReport,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    const { statement, evidence } = filled;
     return this.forms.carryOut(
-      Object.assign(new ReportSabotage(), { facility, statement, evidence }),
+      Object.assign(new ReportSabotage(), await readChosenSite(visit, filled), { statement, evidence }),
       acting,
       ({ id }) => `/sabotage/${id as string}`,
     );

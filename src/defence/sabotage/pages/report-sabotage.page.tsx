@@ -1,15 +1,10 @@
 import { EvidenceUploadField } from '#web/kit/file.tsx';
-import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
-import type { Named } from '#web/kit/members.ts';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { SiteField } from '../../incidents/pages/site-field.tsx';
+import type { AlarmSite } from '../../incidents/pages/sites.ts';
 import type { Visit } from '#web/visit.ts';
 
-export function ReportSabotagePage({
-  visit,
-  facilities,
-}: {
-  readonly visit: Visit;
-  readonly facilities: readonly Named[];
-}) {
+export function ReportSabotagePage({ visit, sites }: { readonly visit: Visit; readonly sites: readonly AlarmSite[] }) {
   const {
     words: {
       defence: { telling: words },
@@ -27,18 +22,11 @@ export function ReportSabotagePage({
       </h1>
       {!viewer.member ? (
         <p class="big">{words.membersOnly}</p>
-      ) : facilities.length === 0 ? (
-        <p class="big">{words.noFacility}</p>
       ) : (
         <>
-          <ErrorSummary visit={visit} labels={{ facility: words.where, statement: words.what }} />
+          <ErrorSummary visit={visit} labels={{ place: words.where, newPlace: words.where, statement: words.what }} />
           <PostForm action="/sabotage" class="proposing">
-            <Select
-              visit={visit}
-              name="facility"
-              label={words.where}
-              options={[['', words.choose], ...facilities.map(({ id, name }) => [id, name] as const)]}
-            />
+            <SiteField visit={visit} label={words.where} sites={sites} />
             <Field visit={visit} name="statement" label={words.what} hint={words.whatHint} rows={4} required />
             <EvidenceUploadField visit={visit} label={words.photo} />
             <div class="acts">

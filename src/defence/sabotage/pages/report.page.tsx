@@ -4,6 +4,8 @@ import { sessionKindsCallableBy } from '#governance';
 import { RaiseBarrierLinks } from '#governance/sessions/pages/mandates/barriers.page.tsx';
 import { mayPropose } from '#governance/enactment/pages/guardian.ts';
 import { ProposeRallyLink } from '#governance/sessions/pages/mandates/mandates.page.tsx';
+import type { Sentence } from '#messages';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
@@ -12,12 +14,14 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { type CorroborationObstacle } from './report.ts';
+import { findReportEnding, sabotageSiteName, type CorroborationObstacle } from './report.ts';
 
 export interface ReportSeen {
   readonly report: SabotageReport;
   readonly evidence: readonly EvidenceRow[];
   readonly noWitness: CorroborationObstacle | undefined;
+  /** Whether the reader has said that they saw nothing. */
+  readonly sawNothing: boolean;
   /** The link to the incident that the report opened or joined. */
   readonly incident?: ComponentChildren;
 }
@@ -74,7 +78,7 @@ function WitnessesSection({ visit, report }: { readonly visit: Visit; readonly r
             <span class="soft">{say.dayAndTime(at)}</span>
           </li>
         ))}
-        {missing > 0 && (
+        {report.awaitsWitnesses && (
           <li class="next">
             <b>{defence.missing({ count: missing })}</b>
             {defence.thenConfirmed}
@@ -85,30 +89,34 @@ function WitnessesSection({ visit, report }: { readonly visit: Visit; readonly r
   );
 }
 
-function CorroborationForm({
-  visit,
-  report,
-  noWitness,
-}: { readonly visit: Visit } & Pick<ReportSeen, 'report' | 'noWitness'>) {
+function CorroborationForm({ visit, report, noWitness, sawNothing }: { readonly visit: Visit } & ReportSeen) {
   const {
     words: { defence },
   } = visit;
-  // Show nothing when viewing the past, or if the report is confirmed: the page's heading already says so.
-  if (noWitness === 'past' || noWitness === 'confirmed') return null;
+  // Show nothing when viewing the past, or if the report is settled: the page's heading already says so.
+  if (noWitness === 'past' || noWitness === 'confirmed' || report.outcome === 'false-alarm') return null;
   if (noWitness !== undefined)
     return (
       <section>
         <p>{defence.noWitness[noWitness]}</p>
       </section>
     );
+  const isAsked = report.awaitsWitnesses && !sawNothing;
   return (
-    <PostForm action={`/sabotage/${report.key}/corroborations`} class="yours">
-      <h2>{defence.didYouSee}</h2>
-      <Field visit={visit} name="statement" label={defence.whatYouKnow} hint={defence.whatYouKnowHint} rows={3} />
-      <div class="acts">
-        <button class="btn">{defence.corroborate}</button>
-      </div>
-    </PostForm>
+    <Section class={isAsked ? 'yours' : ''} title={defence.didYouSee}>
+      {sawNothing && <p>{defence.saidNothing}</p>}
+      <PostForm action={`/sabotage/${report.key}/corroborations`}>
+        <Field visit={visit} name="statement" label={defence.whatYouKnow} hint={defence.whatYouKnowHint} rows={3} />
+        <div class="acts">
+          <button class="btn">{defence.corroborate}</button>
+        </div>
+      </PostForm>
+      {isAsked && (
+        <ActionButton action={`/sabotage/${report.key}/saw-nothing`} variant="secondary" class="acts">
+          {defence.sawNothing}
+        </ActionButton>
+      )}
+    </Section>
   );
 }
 
@@ -140,23 +148,24 @@ function SabotageNextSteps({ visit }: { readonly visit: Visit }) {
   );
 }
 
+function describeReport(visit: Visit, report: SabotageReport): Sentence {
+  const { defence } = visit.words;
+  const facility = sabotageSiteName(visit, report);
+  const ending = findReportEnding(report);
+  if (ending) return defence.endingHeadlines[ending]({ facility });
+  return defence.waitsForWitnesses({ facility, missing: report.needed - report.corroborations });
+}
+
 export function SabotageReportPage({ visit, seen }: { readonly visit: Visit; readonly seen: ReportSeen }) {
   const {
     words: { defence },
     say,
   } = visit;
-  const { report, noWitness } = seen;
-  const facility = visit.name(report.facility);
+  const { report } = seen;
   return (
     <>
       <h1>
-        <Phrase
-          of={
-            report.state === 'confirmed'
-              ? defence.isConfirmed({ facility })
-              : defence.waitsForWitnesses({ facility, missing: report.needed - report.corroborations })
-          }
-        />
+        <Phrase of={describeReport(visit, report)} />
       </h1>
       <ErrorSummary visit={visit} labels={{ statement: defence.whatYouKnow, evidence: defence.adding.label }} />
       {report.statement !== null && (
@@ -169,8 +178,8 @@ export function SabotageReportPage({ visit, seen }: { readonly visit: Visit; rea
       {seen.incident}
       <div class="two">
         <div>
-          <CorroborationForm visit={visit} report={report} noWitness={noWitness} />
-          {report.state === 'confirmed' && <SabotageNextSteps visit={visit} />}
+          <CorroborationForm visit={visit} {...seen} />
+          {findReportEnding(report) === 'confirmed' && <SabotageNextSteps visit={visit} />}
           <SabotageEvidenceSection visit={visit} seen={seen} />
         </div>
         <div>

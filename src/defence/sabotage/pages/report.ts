@@ -1,6 +1,21 @@
 // Prepares a sabotage report for its page, and works out whether the viewer can corroborate it.
-import type { DefenceTables, EvidenceRow, SabotageReport } from '../../defence-log/index.ts';
+import type { DefenceTables, EvidenceRow, SabotageReport, SabotageRow } from '../../defence-log/index.ts';
 import type { Visit } from '#web/visit.ts';
+
+/** The name of the facility or place that a report is about. */
+export const sabotageSiteName = (
+  visit: Pick<Visit, 'name'>,
+  { facility, location }: Pick<SabotageRow, 'facility' | 'location'>,
+): string => location ?? visit.name(facility ?? '');
+
+export type ReportEnding = 'falseAlarm' | 'confirmed' | 'unconfirmed';
+
+/** Undefined while the report waits for witnesses. A false alarm overrides a confirmation. */
+export function findReportEnding(report: Pick<SabotageRow, 'outcome' | 'state'>): ReportEnding | undefined {
+  if (report.outcome === 'false-alarm') return 'falseAlarm';
+  if (report.state === 'confirmed') return 'confirmed';
+  return report.outcome === null ? undefined : 'unconfirmed';
+}
 
 /**
  * Why the viewer cannot corroborate a report:

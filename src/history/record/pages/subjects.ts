@@ -6,6 +6,7 @@ import { incidentById, incidentsView } from '#defence/incidents';
 import { isUuid } from '#kernel';
 import { materialSubjectKey, protocolSubjectKey, parseSubjectCode } from '../index.ts';
 import { findPublishedStory, storiesView } from '#chronicle/stories';
+import { sabotageSiteName } from '#defence/sabotage/pages/report.ts';
 import { incidentTitle } from '#defence/incidents/pages/subject.ts';
 import { findPeople, filterByName, type Named } from '#web/kit/members.ts';
 import { formatLotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
@@ -40,7 +41,7 @@ async function findDefenceSubject(visit: Visit, id: string): Promise<Subject | u
   const defence = await visit.read(defenceLogView);
   const report = findSabotageReport(defence, viewer, visit, id, { limit: 1 });
   if (report)
-    return { name: words.defence.sabotageAt({ facility: visit.name(report.facility) }), path: `/sabotage/${id}` };
+    return { name: words.defence.sabotageAt({ facility: sabotageSiteName(visit, report) }), path: `/sabotage/${id}` };
   return (
     findRefusedRequest(defence, viewer, id) && { name: words.defence.refusedTitle, path: `/refused-requests/${id}` }
   );

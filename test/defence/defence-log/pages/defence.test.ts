@@ -114,6 +114,24 @@ describe('a report of sabotage', () => {
     expect([steward, guardian].map(({ html }) => html.includes('href="/barriers/new"'))).toEqual([false, true]);
   });
 
+  test('says so after a false alarm, and urges no rally', async () => {
+    const [incident] = /\/incidents\/[\w-]{36}/.exec((await as('zara').open(page)).html) ?? [];
+    await as('zara').send(`${incident}/false-alarm`, { reason: 'The caretaker had lost the key.' });
+    const { text } = await as('zara').open(page);
+    expect(text).toContain('The report of sabotage at The press was a false alarm');
+    expect(text).not.toContain('rally');
+  });
+
+  test('can name a new place, and leaves Today for a member who saw nothing', async () => {
+    const filled = { place: ':new', newPlace: 'Compost bays', statement: 'The fence is down.' };
+    const { location } = await as('kim').send('/sabotage', filled);
+    expect((await as('oren').open('/')).html).toContain(`href="${location}"`);
+    expect((await as('oren').open(`${location}`)).text).toMatch(/Sabotage at Compost bays.*I saw nothing/);
+    await as('oren').send(`${location}/saw-nothing`);
+    expect((await as('oren').open('/')).html).not.toContain(`href="${location}"`);
+    expect((await as('zara').open('/')).html).toContain(`href="${location}"`);
+  });
+
   test('is not for outsiders', async () => {
     expect([(await as('rana').open(page)).status, (await as('visitor').open(page)).status]).toEqual([404, 404]);
   });

@@ -28,7 +28,6 @@ test('with nothing prepared, an injury shows 112 first, and a tap by mistake can
   const { text, html } = await mara.open(path);
   expect(text).toMatch(/Call 112 now.*Somebody is hurt.*Stay with the injured person.*For all keepers and stewards/);
   expect(html).not.toContain(`${path}/closure`);
-  expect(text).toContain('To put lots on hold, raise the alarm at the place');
   expect((await mara.open('/defence')).html).toMatch(/<h1><a [^>]+><b>Somebody is hurt<\/b><\/a>\. <\/h1>/);
   expect((await mara.open('/incidents/plans')).text).toContain('No phone can open this yet');
   await mara.send(`${path}/false-alarm`, { reason: 'Tapped by mistake.' });
@@ -74,6 +73,30 @@ test('a plan says what to do and whom to call, and the incident leads Today unti
   expect((await mara.open(`/record?about=${path.split('/').at(-1)}`)).text).toContain('raised the alarm at East yard');
 });
 
+test('an alarm from Today asks for its place, and joins the incident there with its notes, tasks and helpers', async () => {
+  const there = await taps(kim, `/alarm/${town.place}`, 'leak');
+  const path = await taps(mara, '/alarm', 'hurt');
+  expect((await mara.open(path)).text).toMatch(/Stay with the injured.*Where is it\?.*Nobody is on their way yet/);
+  await mara.send(`${path}/notes`, { text: 'Lee has slipped.' });
+  await mara.send(`${path}/tasks/new`, { title: 'Fetch the first-aid box' });
+  await kim.send(`${path}/on-my-way`);
+  const blank = await mara.send(`${path}/place`, { place: ':new', newPlace: '' });
+  expect([blank.status, blank.text]).toEqual([400, expect.stringContaining('Where is it?')]);
+
+  await mara.send(`${path}/place`, { place: ':new', newPlace: 'east yard' });
+  expect((await mara.open(path)).location).toBe(there);
+  const { text, html } = await kim.open(there);
+  expect(text).toMatch(/Call 112 now.*East yard: Somebody is hurt · Leaking.*Close the <red> valve/);
+  expect(text).toMatch(/One person is coming Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*For Lee/);
+  expect(html).toContain(`href="${path}/place"`);
+  expect((await kim.open('/defence')).text).toContain('One open incident');
+
+  await kim.send(`${path}/turn-back`);
+  expect((await kim.open(there)).text).toMatch(/Nobody is on their way yet.*I’m on my way/);
+  await kim.send(`${there}/closure`, { cause: 'Oil on the floor.' });
+  expect((await kim.open('/incidents')).text).toContain('No open incidents');
+});
+
 test('a photo can follow the alarm without words, and only members see it, without its GPS position', async () => {
   const path = await taps(mara, '/alarm', 'break-in');
   const jpeg = Buffer.concat([Buffer.from('ffd8', 'hex'), jpegSegment(0xda, 'scan'), Buffer.from('01ffd9', 'hex')]);
@@ -96,7 +119,7 @@ test('a facility and its own place share one label and one incident, which a sab
 
   const path = await taps(mara, `/alarm/${own}`, 'break-in');
   expect(await taps(kim, `/alarm/${town.loom}`, 'other')).toBe(path);
-  const { location } = await kim.send('/sabotage', { facility: town.loom, statement: 'The warp is cut.' });
+  const { location } = await kim.send('/sabotage', { place: town.loom, statement: 'The warp is cut.' });
   expect((await mara.open(path)).html).toContain(`href="${location}"`);
 });
 

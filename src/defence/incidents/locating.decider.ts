@@ -1,0 +1,50 @@
+// The decider for giving an incident a place after the alarm, or correcting it.
+import { isMember, type Membership } from '#community';
+import type { PlaceEvent } from '#custody';
+import { accept, decider, defined, refuse, type Act } from '#kernel';
+import { isRepeat } from './alarm.decider.ts';
+import type { LocateIncident } from './incident.commands.ts';
+import type { ChosenScene } from './incident.context.ts';
+import { INCIDENT_KINDS, sceneOf, type IncidentEvent } from './incident.events.ts';
+import { incidentFold, type Incident, type KnownIncident } from './incident.ts';
+import { incidentRejections } from './rejections.ts';
+
+interface Context extends Act {
+  readonly membership: Membership;
+  readonly parts: readonly KnownIncident[];
+  readonly scene: ChosenScene;
+}
+
+export const locateIncidentDecider = decider<IncidentEvent | PlaceEvent, Incident>()({
+  name: 'locating-incident',
+  initial: incidentFold.initial,
+  evolve: (state, event) =>
+    event.type === 'PlaceRegistered' || event.type === 'PlaceRenamed' ? state : incidentFold.evolve(state, event),
+  decide: {
+    /** The alarms go out again with the place, so that they reach the people whom its plan names. */
+    LocateIncident(command: LocateIncident, state: Incident, { membership, parts, scene, actor, now }: Context) {
+      if (!isMember(membership) || state.status === 'absent') return refuse(incidentRejections.NoSuchIncident());
+      if (state.status !== 'open') return refuse(incidentRejections.IncidentOver());
+      if ((command.site === undefined) === (command.newPlace === undefined))
+        return refuse(incidentRejections.NeedsOnePlace());
+      const { site, open, registration } = scene;
+      if (!site) return refuse(incidentRejections.NoSuchSite());
+      const move = { formerScene: sceneOf(state, state.kind), scene: sceneOf(site, state.kind) };
+      if (move.scene === move.formerScene) return refuse(incidentRejections.IncidentThereAlready());
+      if (state.isPlaceConfirmed || parts.length > 0) return refuse(incidentRejections.IncidentPlaceConfirmed());
+
+      const located = { incident: state.incident, by: actor, ...site };
+      const partOf = open.status === 'open' ? open.incident : undefined;
+      const contacts = scene.contacts.filter((person) => person !== actor);
+      const alarms = INCIDENT_KINDS.filter((kind) => kind in state.alertedAt).map((kind): IncidentEvent => ({
+        type: 'AlarmJoined',
+        data: { ...located, kind, contacts, repeats: isRepeat(open, kind, now), passedOn: true },
+      }));
+      return accept<IncidentEvent | PlaceEvent>(
+        ...registration,
+        { type: 'IncidentLocated', data: { ...located, ...move, ...defined({ partOf }) } },
+        ...alarms,
+      );
+    },
+  },
+});

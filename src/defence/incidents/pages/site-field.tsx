@@ -1,0 +1,31 @@
+// The field for choosing a place or a facility, or naming a new place.
+import { isSameName } from '#custody/intake/pages/screens/index.ts';
+import { requireName, type ChosenPlace } from '#custody/lots/pages/inline-registration.ts';
+import { PlaceField } from '#custody/lots/pages/place-field.tsx';
+import { NEW_OPTION } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { readSites, type AlarmSite } from './sites.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly label: string;
+  readonly sites: readonly AlarmSite[];
+}
+
+export function SiteField({ visit, label, sites }: Props) {
+  const options = sites.map(({ key, name }) => [key, name] as const);
+  return (
+    <PlaceField visit={visit} label={label} options={[['', visit.words.incidents.alarm.choosePlace], ...options]} />
+  );
+}
+
+/** Turns what a `SiteField` sent into a command's properties. A typed name that is in the list adds no second place. */
+export async function readChosenSite(
+  visit: Visit,
+  { place, newPlace }: ChosenPlace,
+): Promise<{ readonly site: string } | { readonly newPlace: string }> {
+  if (place !== NEW_OPTION) return { site: place };
+  const name = requireName('newPlace', newPlace);
+  const known = (await readSites(visit)).all().find((site) => isSameName(site.name, name));
+  return known ? { site: known.key } : { newPlace: name };
+}

@@ -1,0 +1,60 @@
+// Who is on their way to an incident, and the button for saying so.
+import type { ComponentChildren } from 'preact';
+import type { IncidentRow } from '../../incidents/index.ts';
+import { listResponders, type ResponseTables } from '../index.ts';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { Section } from '#web/kit/section.tsx';
+import type { Visit } from '#web/visit.ts';
+import { formatShortTime } from './task-list.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly tables: ResponseTables;
+  readonly incident: IncidentRow;
+  readonly parts: readonly IncidentRow[];
+  /** Says how many people the alerts have reached. */
+  readonly reached: ComponentChildren;
+}
+
+export function WhoIsComing({ visit, tables, incident, parts, reached }: Props) {
+  if (incident.state !== 'open') return null;
+  const { coming: words } = visit.words.response;
+  const answers = [incident, ...parts].flatMap((one) => listResponders(tables, one));
+  const coming = answers.filter(({ by }, index) => answers.findIndex((one) => one.by === by) === index);
+  const mine = coming.find(({ by }) => by === visit.viewer.person);
+  const mayAnswer = visit.viewer.member && !visit.isPast;
+  return (
+    <Section
+      id="coming"
+      class={coming.length === 0 ? 'coming yours' : 'coming'}
+      title={words.heading({ count: coming.length })}
+    >
+      {coming.length > 0 && (
+        <ul class="news">
+          {coming.map(({ by, at }) => (
+            <li>
+              <b>{visit.capitalisedName(by)}</b>
+              <span>{words.since({ when: formatShortTime(visit, at) })}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+      {reached}
+      {mayAnswer && mine && (
+        <ActionButton action={`/incidents/${mine.incident}/turn-back`} variant="link" class="acts">
+          {words.turnBack.submit}
+        </ActionButton>
+      )}
+      {mayAnswer && !mine && (
+        <ActionButton
+          action={`/incidents/${incident.key}/on-my-way`}
+          variant={incident.by === visit.viewer.person ? 'secondary' : 'primary'}
+          wide
+          class="acts"
+        >
+          {words.setOut.submit}
+        </ActionButton>
+      )}
+    </Section>
+  );
+}
