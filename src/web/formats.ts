@@ -1,6 +1,6 @@
 // Formats numbers, dates and lists in the reader's language and the community's time zone.
-import { dayEndedBy, msOf, offsetIfAmbiguous, type Instant } from '#kernel';
 import { LOCALES, message, translatable, type Language, isolate } from '#messages';
+import { dayEndedBy, msOf, msOfLocalTime, offsetIfAmbiguous, type Instant } from '#kernel';
 
 const DAY = 86_400_000;
 const HOUR = 3_600_000;
@@ -187,20 +187,10 @@ const toEpochMs = (at: Instant | number): number => (typeof at === 'number' ? at
 
 /**
  * Converts a local time such as `2147-09-24T13:00` to epoch ms, or returns undefined if it is invalid. A date alone
- * means 23:59 on that day. In the hour that repeats when the clocks go back, it picks one of the two instants.
+ * means 23:59 on that day. In the hour that repeats when the clocks go back, it picks the first instant.
  */
 export function parseLocalTime(text: string, timeZone: string): number | undefined {
   const [, day, time = '23:59'] = /^([12]\d{3}-\d{2}-\d{2})(?:[T ](\d{2}:\d{2})(?::\d{2})?)?$/.exec(text) ?? [];
-  const wanted = day === undefined ? Number.NaN : Date.parse(`${day}T${time}:00Z`);
-  if (Number.isNaN(wanted)) return undefined;
-  const wallClockAsUtcMs = (ms: number): number => {
-    const [date = '', clock = ''] = [
-      dateFormatOf('en-GB', timeZone, 'key').format(ms),
-      dateFormatOf('en-GB', timeZone, 'time').format(ms),
-    ];
-    return Date.parse(`${date.split('/').toReversed().join('-')}T${clock}:00Z`);
-  };
-  const first = wanted - (wallClockAsUtcMs(wanted) - wanted);
-  const at = first - (wallClockAsUtcMs(first) - wanted);
+  const at = day === undefined ? Number.NaN : msOfLocalTime(`${day}T${time}`, timeZone);
   return Number.isNaN(at) ? undefined : at;
 }

@@ -28,6 +28,15 @@ describe('a picked date and time', () => {
     }
   });
 
+  test.each([
+    ['the first of two', '2026-10-25T02:30', 'Europe/Berlin', '2026-10-25T00:30Z'],
+    ['the first of two', '2026-11-01T01:30', 'America/New_York', '2026-11-01T05:30Z'],
+    ['an hour later', '2026-03-29T02:30', 'Europe/Berlin', '2026-03-29T01:30Z'],
+    ['an hour later', '2026-03-08T02:30', 'America/New_York', '2026-03-08T07:30Z'],
+  ])('means %s when the clocks change: %s in %s', (_, local, timeZone, instant) => {
+    expect(parseLocalTime(local, timeZone)).toBe(Date.parse(instant));
+  });
+
   test('means the end of the day if only a date is given, and nothing if it is invalid', () => {
     expect(new Date(parseLocalTime('2026-07-01', 'UTC') ?? 0).toISOString()).toBe('2026-07-01T23:59:00.000Z');
     expect(parseLocalTime('yesterday', 'UTC')).toBeUndefined();

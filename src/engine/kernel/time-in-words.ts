@@ -1,4 +1,4 @@
-// Formats times, taking care over two cases that are easy to misread: the hour that occurs twice when the clocks go
+// Reads and formats times, taking care over two cases that are easy to misread: the hour that occurs twice when the clocks go
 // back, and a deadline at midnight.
 import { instantOf, msOf, type Instant } from './clock.ts';
 import { formatLocalTime } from './local-time.ts';
@@ -14,6 +14,18 @@ function offsetAt(ms: number, timeZone: string): { readonly text: string; readon
   formats.set(timeZone, format);
   const [text = '+00:00', sign, hours = 0, minutes = 0] = /([+-])(\d\d):(\d\d)/.exec(format.format(ms)) ?? [];
   return { text, ms: (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * MINUTE };
+}
+
+/**
+ * Converts a local time such as `2026-10-25T02:30` to epoch ms, or NaN if it is invalid. As in calendars, a time that
+ * occurs twice means the first, and one that the clocks skip is moved forward.
+ */
+export function msOfLocalTime(local: string, timeZone: string): number {
+  const wallClock = Date.parse(`${local}Z`);
+  if (Number.isNaN(wallClock)) return wallClock;
+  const [before, after] = [offsetAt(wallClock - DAY, timeZone).ms, offsetAt(wallClock + DAY, timeZone).ms];
+  const offset = [before, after].find((one) => offsetAt(wallClock - one, timeZone).ms === one);
+  return wallClock - (offset ?? before);
 }
 
 /** Returns a suffix such as ` UTC+02:00` for a local time that occurs twice, and '' for any other time. */
