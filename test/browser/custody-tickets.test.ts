@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { uploadTickets } from '../support/ticket-file.ts';
-import { workbook } from '../support/workbook.ts';
+import { hideRows, workbook } from '../support/workbook.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 const FILE = [
@@ -111,15 +111,17 @@ inBrowser('a file of tickets', (browser) => {
     const heap = (await town.reads<{ rows: { key: string }[] }>(kim, `/lots?material=${cork}`)).rows[0]?.key;
     await town.does(kim, 'POST /counts', { place, lots: [{ lot: heap, quantity: kg(1010) }] });
     const day = new Date('2024-04-05');
-    const buffer = await workbook({
-      Notes: [['Printed at the gate']],
+    const sheets = await workbook({
       April: [
         ['Slip No', 'Date', 'Vendor', 'Material', 'Qty', 'Unit', 'Price', 'Net', 'Type'],
         [31, day, 'Bark Lane', 'Cork', 30.125, 'kg', 2, 60.25, 'Purchase'],
         [32, day, 'Hat Works', 'Cork', 50, 'kg', 3, 150, 'Sale'],
         ['Total', null, null, null, 90],
+        [33, day, 'Bark Lane', 'Cork', 7, 'kg', 2, 14, 'Purchase'],
       ],
+      Notes: [['Printed at the gate']],
     });
+    const buffer = hideRows(sheets, 5);
     const page = await browser.page(PHONE);
     const press = (name: string) => page.getByRole('button', { name }).click();
     const sees = async (heading: string): Promise<void> => {
@@ -132,6 +134,9 @@ inBrowser('a file of tickets', (browser) => {
     await press('Check the file');
     await sees('This workbook has several sheets');
     await page.getByLabel('April').check();
+    await press('Continue');
+    await sees('1 row is hidden in this sheet');
+    await page.getByLabel('Only the visible rows').check();
     await press('Continue');
     await sees('What is in each column?');
     await page.getByLabel('Qty', { exact: true }).selectOption('Net amount');

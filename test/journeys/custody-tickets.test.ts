@@ -5,6 +5,7 @@ import { LiveViews } from '#engine/runtime/views/live-views.ts';
 import { browserOf } from '../support/plain-browser.ts';
 import { uploadTickets } from '../support/ticket-file.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+import { hideRows, workbook } from '../support/workbook.ts';
 
 let town: TownWithYard;
 beforeAll(async () => {
@@ -49,6 +50,17 @@ test('tickets become lots in the keeper’s name, and a dry run records nothing'
     { amount: '80', method: 'estimated', ticket: '10', custodian: town.loom, place: town.place },
   ]);
   expect(log.readAll(position).find(({ type }) => type.includes('lot-registered'))?.metadata.actor).toBe(town.kim.id);
+});
+
+test('the keeper says whether a workbook’s hidden rows count, and skipped ones are listed', async () => {
+  await town.material('Loam');
+  const loads = [40, 90, 25].map((amount) => [7000 + amount, '4.3.24', 'Ott', 'Loam', amount]);
+  const file = hideRows(await workbook({ March: [['Ticket', 'Date', 'Source', 'Material', 'Net kg'], ...loads] }), 3);
+  const send = (answer: string) =>
+    uploadTickets(town.service.url, town.kim.token, `place=${town.place}${answer}`, file);
+  expect(await send('')).toMatchObject(asks('hidden', 3));
+  expect(await send('&hidden=skip')).toMatchObject({ recorded: 2, skipped: [{ reason: 'hidden', lines: [3] }] });
+  expect(await send('&hidden=take')).toMatchObject({ recorded: 1, skipped: [{ reason: 'known', lines: [2, 4] }] });
 });
 
 test('a file cannot put the community’s loads at an outside party’s place', async () => {

@@ -5,7 +5,7 @@ export async function uploadTickets(
   url: string,
   token: string | undefined,
   query: string,
-  lines: readonly string[],
+  lines: readonly string[] | Buffer,
   more: object = {},
 ) {
   const headers = {
@@ -14,6 +14,7 @@ export async function uploadTickets(
     'content-type': 'text/csv',
     ...more,
   };
-  const response = await fetch(`${url}/ticket-files?${query}`, { method: 'POST', body: lines.join('\r\n'), headers });
+  const body = Buffer.isBuffer(lines) ? new Uint8Array(lines) : lines.join('\r\n');
+  const response = await fetch(`${url}/ticket-files?${query}`, { method: 'POST', body, headers });
   return (await response.json()) as Record<string, unknown>;
 }

@@ -1,4 +1,5 @@
 // Makes an .xlsx file from rows of cells, by the names of its sheets.
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import writeWorkbook from 'write-excel-file/node';
 
 type Cell = string | number | Date | null;
@@ -9,3 +10,17 @@ export const workbook = (sheets: Readonly<Record<string, readonly (readonly Cell
   writeWorkbook(
     Object.entries(sheets).map(([sheet, rows]) => ({ sheet, data: rows.map((row) => row.map(cellOf)) })),
   ).toBuffer();
+
+/** Rewrites the XML inside a workbook, for what the library cannot write. `edits` are keyed by the path below `xl/`. */
+export function editWorkbook(bytes: Buffer, edits: Readonly<Record<string, (xml: string) => string>>): Buffer {
+  const parts = unzipSync(bytes);
+  for (const [name, edit] of Object.entries(edits))
+    parts[`xl/${name}`] = strToU8(edit(strFromU8(parts[`xl/${name}`] ?? new Uint8Array())));
+  return Buffer.from(zipSync(parts, { level: 1 }));
+}
+
+/** Hides rows of the first sheet, as a filter does. */
+export const hideRows = (bytes: Buffer, ...rows: readonly number[]): Buffer =>
+  editWorkbook(bytes, {
+    'worksheets/sheet1.xml': (xml) => xml.replace(new RegExp(`<row r="(${rows.join('|')})"`, 'g'), '$& hidden="1"'),
+  });

@@ -5,7 +5,7 @@ import { NOT_A_NAMESAKE } from '../membership/membership.ts';
 import { cleanCellText, isMangledNumber, normaliseRegisterNumber } from './card-number.ts';
 import { readFullName, type Column } from './columns.ts';
 import type { UploadLimit } from '../sheets/index.ts';
-import { TOTAL, forEachRecord, type RegisterTable } from './register-table.ts';
+import { REGISTER_SHEET, TOTAL, forEachRecord, type RegisterTable } from './register-table.ts';
 import { personIdForNumber, registerRejections } from './register.ts';
 
 /**
@@ -15,6 +15,8 @@ import { personIdForNumber, registerRejections } from './register.ts';
  * - not-utf-8: the file's encoding has garbled some letters
  * - malformed: an unclosed quote, or more fields than the header row has
  * - not-csv: the file is neither CSV nor .xlsx
+ * - hidden-sheet: only hidden sheets have data
+ * - hidden-rows: the steward must say whether the sheet's hidden rows count
  * - no-such-column, unclear-column: a problem with the header row
  * - namesake: a member has the same name, and the line does not say whether they are the same person
  * - no-such-member: the member that the line refers to does not exist
@@ -30,6 +32,8 @@ const ROW_FAULTS = [
   'not-csv',
   'too-large',
   'unclear-sheet',
+  'hidden-sheet',
+  'hidden-rows',
   'no-such-column',
   'unclear-column',
   'namesake',
@@ -67,7 +71,7 @@ export interface RegisterRow {
 
 export interface RegisterFile {
   readonly rows: readonly RegisterRow[];
-  /** How many lines a filter column excluded. */
+  /** How many lines were hidden, or excluded by a filter column. */
   readonly skipped: number;
   /** Keyed hash over all rows, in order. */
   readonly digest: string;
@@ -76,7 +80,7 @@ export interface RegisterFile {
 /** The most characters in a number or a name. */
 const MAX_CELL_LENGTH = 100;
 export const REGISTER_UPLOAD: UploadLimit = {
-  bytes: 64 * 1024 * 1024,
+  bytes: REGISTER_SHEET.bytes,
   tooLarge: registerRejections.RegisterTooLarge,
   incomplete: registerRejections.RegisterIncomplete,
 };
@@ -212,5 +216,5 @@ export async function readRegister(
       faults: reading.faults.toSorted((a, b) => a.line - b.line),
       total: reading.total,
     });
-  return { rows: reading.rows, skipped: reading.skipped, digest: reading.digest.digest('hex') };
+  return { rows: reading.rows, skipped: reading.skipped + table.hidden, digest: reading.digest.digest('hex') };
 }

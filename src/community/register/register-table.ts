@@ -1,7 +1,7 @@
 // The table in a register's file: its sheet, its records, and what its columns hold.
 import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
-import { CsvError, parse, type InfoRecord } from 'csv-parse';
+import { CsvError, parse, type InfoRecord, type Parser } from 'csv-parse';
 import {
   resolveColumns,
   MOST_COLUMNS,
@@ -11,6 +11,8 @@ import {
   type ColumnAnswers,
   type ColumnStep,
   type LayoutMemory,
+  type SheetAnswers,
+  type SheetLimit,
   type TableFault,
 } from '../sheets/index.ts';
 import { cleanCellText } from './card-number.ts';
@@ -20,16 +22,28 @@ import { registerRejections } from './register.ts';
 
 /** The longest line that the parser accepts, in bytes. */
 const LONGEST_LINE = 10_000;
+/** The parser does not count separators towards that limit, so this one on all characters backs it up. */
+const LONGEST_RECORD = 1_000_000;
 /** How many lines to parse before yielding to the event loop. A file may have hundreds of thousands. */
 const LINES_PER_TURN = 500;
 /** Matches the label of a totals row below the last person. */
 export const TOTAL = /^(?:summe|gesamt\p{L}*|insgesamt|zusammen|anzahl|totals?|sum|count|grand total)\b:?/iu;
+
+/** Excel's own limit. A register may have more rows than people, because some rows do not count. */
+const MOST_ROWS = 2 ** 20;
+export const REGISTER_SHEET: SheetLimit = {
+  rows: MOST_ROWS,
+  bytes: 64 * 1024 * 1024,
+  tooLong: () => registerRejections.RegisterTooLarge({ lines: MOST_ROWS }),
+};
 
 export interface RegisterTable {
   readonly csv: Buffer;
   /** The number of columns. */
   readonly width: number;
   readonly step: ColumnStep<Column>;
+  /** How many hidden rows the steward chose to skip. */
+  readonly hidden: number;
 }
 
 interface ScanResult {
@@ -41,6 +55,20 @@ interface ScanResult {
 
 const isHeaderRow = (record: readonly string[], headings: readonly string[]): boolean =>
   headings.every((heading, index) => heading.toLowerCase() === (record[index] ?? '').toLowerCase());
+
+/** Hands the text to the parser piece by piece, and watches over stretches that give no record, such as empty lines. */
+async function* feedInTurns(text: Iterable<string>, parser: Parser): AsyncGenerator<string> {
+  let [ended, sinceRecord] = [0, 0];
+  for (const piece of text) {
+    const { records, empty_lines: empty, lines } = parser.info;
+    if (lines > MOST_ROWS) throw REGISTER_SHEET.tooLong();
+    sinceRecord = records + empty > ended ? 0 : sinceRecord + piece.length;
+    ended = records + empty;
+    if (sinceRecord > LONGEST_RECORD) throw new CsvError('CSV_MAX_RECORD_SIZE', 'a record has too many fields');
+    yield piece;
+    await turn();
+  }
+}
 
 /** Calls `take` for each record. It skips header rows, which printed lists repeat on every page. */
 export async function forEachRecord(
@@ -61,7 +89,7 @@ export async function forEachRecord(
     trim: true,
     max_record_size: LONGEST_LINE,
   });
-  const source = Readable.from(text).on('error', (error) => parser.destroy(error));
+  const source = Readable.from(feedInTurns(text, parser)).on('error', (error) => parser.destroy(error));
   source.pipe(parser);
   let headings: readonly string[] | undefined;
   let [records, last] = [0, above];
@@ -115,16 +143,19 @@ function unclearColumnsRejection(
 
 /**
  * Finds the table in an uploaded file and works out what its columns hold.
- * @throws Rejection EmptyRegister, or InvalidRegister with `sheets` to choose from or a `question` about the columns
+ * @throws Rejection EmptyRegister, or InvalidRegister with `sheets` to choose from, `hiddenRows`, or a `question`
+ * about the columns
  */
 export async function openRegister(
   bytes: Buffer,
-  answers: ColumnAnswers & { readonly sheet?: string | undefined } = {},
+  answers: ColumnAnswers & SheetAnswers = {},
   { layouts, today }: { readonly layouts?: LayoutMemory; readonly today?: string } = {},
 ): Promise<RegisterTable> {
-  const table = await openTable(bytes, answers.sheet);
+  const table = await openTable(bytes, answers, REGISTER_SHEET);
   if ('fault' in table) throw unreadableRegisterRejection(table.fault);
   if ('sheets' in table) throw invalidRegisterRejection({ line: 1, fault: 'unclear-sheet' }, { sheets: table.sheets });
+  if ('hiddenRows' in table)
+    throw invalidRegisterRejection({ line: table.hiddenRows.lines[0] ?? 1, fault: 'hidden-rows' }, table);
   let columns: SurveyedColumn[] | undefined;
   const walked = await forEachRecord(table.csv, (record, _, headings) => {
     if (headings.length > MOST_COLUMNS) throw unreadableRegisterRejection('too-large');
@@ -137,5 +168,5 @@ export async function openRegister(
   if (!columns) throw registerRejections.EmptyRegister();
   const step = resolveColumns(columns, describeRegisterTable(columns), answers, layouts);
   if (!step.isClear) throw unclearColumnsRejection(walked, step, step.layout !== undefined);
-  return { csv: table.csv, width: columns.length, step };
+  return { csv: table.csv, width: columns.length, step, hidden: table.skippedRows.length };
 }

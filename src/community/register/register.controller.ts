@@ -84,6 +84,7 @@ export class RegisterController {
     'Stewards only. Send a CSV or .xlsx file with one person per line and the columns `number` and `name` (common alternative headings work ' +
       'too), plus `member` for existing members. A file with errors is refused as a whole, with the errors listed by line. ' +
       'If the sheet or the columns are unclear, the refusal has `sheets` or a `question`: answer with `sheet`, `column` and `lines`. ' +
+      'If it has `hiddenRows`, answer with `hidden`. ' +
       `The meanings for \`column\` are ${REGISTER_MEANINGS.join(', ')}. ` +
       'A dry run shows who is new, renamed or missing, and records nothing. Resend with the same key to resume an interrupted import.',
   )

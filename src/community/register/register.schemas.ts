@@ -99,7 +99,7 @@ export const IMPORT_RESULT = objectOf<ImportResult, 'columns' | 'skipped'>(
   },
   {
     columns: READ_COLUMNS,
-    skipped: count('In a dry run: how many lines a `filter` column keeps from counting.'),
+    skipped: count('In a dry run: how many lines do not count, because of `hidden` or a `filter` column.'),
   },
 );
 

@@ -4,9 +4,9 @@ import type { RowFaultKind } from '../index.ts';
 import { columns } from '../sheets/texts.ts';
 
 /**
- * The faults that are shown to the steward as errors. For an unclear sheet or column, the page asks a question instead.
+ * The faults that are shown to the steward as errors. For the others, the page asks a question instead.
  */
-export type ToldFault = Exclude<RowFaultKind, 'unclear-sheet' | 'no-such-column' | 'unclear-column'>;
+export type ToldFault = Exclude<RowFaultKind, 'unclear-sheet' | 'hidden-rows' | 'no-such-column' | 'unclear-column'>;
 type FaultTexts = Readonly<Record<ToldFault, (of: { readonly sameAs: string; readonly text: string }) => string>>;
 
 export const register = {
@@ -68,6 +68,9 @@ export const register = {
     'too-large': message(
       'The table has over 500 columns, or the workbook unpacks to over 64 MiB or five million cells. Copy the columns you need into a new file.',
     ),
+    'hidden-sheet': message(
+      'Only hidden sheets of this workbook have data. Unhide the one you mean, and save the file again.',
+    ),
     namesake: message('Somebody with this name is a member already.'),
     'no-such-member': message('The column “member” names somebody who is not a member. Leave it empty.'),
   } satisfies FaultTexts as FaultTexts,
@@ -113,7 +116,7 @@ export const register = {
   savedHow: 'The pages need a moment to catch up with it. You need not send anything again.',
   toSaved: 'See where it stands',
   skipped: message<{ formatted: string; count: number }>(
-    '{formatted} {count, plural, =1 {line of the file was} other {lines of the file were}} skipped because of a column such as a status or a leaving date.',
+    '{formatted} {count, plural, =1 {line of the file was} other {lines of the file were}} skipped for being hidden, or because of a column such as a status or a leaving date.',
   ),
   askHow: 'Nothing changes until they have confirmed it.',
   otherFile: 'Choose another file',

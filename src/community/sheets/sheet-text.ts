@@ -5,7 +5,7 @@ import { isUtf8 } from 'node:buffer';
 type ColumnOf = (heading: string) => string | undefined;
 
 /** How many bytes to decode at a time. */
-const PIECE = 64 * 1024;
+const PIECE = 16 * 1024;
 /** How many lines to search for the header row, which may follow a title. */
 const LINES_ABOVE = 30;
 const LONGEST_HEAD = 100_000;
@@ -26,11 +26,14 @@ export function detectEncoding(bytes: Buffer): string {
   return marked?.[2] ?? (isUtf8(bytes) ? 'utf-8' : 'windows-1252');
 }
 
-function* decodeInChunks(bytes: Buffer): Generator<string> {
-  const decoder = new TextDecoder(detectEncoding(bytes));
-  for (let from = 0; from < bytes.length; from += PIECE)
-    yield decoder.decode(bytes.subarray(from, from + PIECE), { stream: true });
-  yield decoder.decode();
+/** Leaves out the first `skipped` characters. */
+function* decodeInChunks(bytes: Buffer, encoding: string, skipped = 0): Generator<string> {
+  const decoder = new TextDecoder(encoding);
+  for (let from = 0, passed = 0; from < bytes.length; from += PIECE) {
+    const piece = decoder.decode(bytes.subarray(from, from + PIECE), { stream: from + PIECE < bytes.length });
+    if (passed + piece.length > skipped) yield piece.slice(Math.max(0, skipped - passed));
+    passed += piece.length;
+  }
 }
 
 const readDeclaredSeparator = (line: string): string | undefined => /^"?sep=(.)"?/i.exec(line)?.[1];
@@ -108,13 +111,9 @@ function findHeaderRow(all: readonly string[], columnOf: ColumnOf): Head {
 }
 
 export function readSheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
-  const pieces = decodeInChunks(bytes);
+  const encoding = detectEncoding(bytes);
   let beginning = '';
-  while (beginning.length < LONGEST_HEAD) {
-    const { value, done } = pieces.next();
-    if (done) break;
-    beginning += value;
-  }
+  for (const piece of decodeInChunks(bytes, encoding)) if ((beginning += piece).length >= LONGEST_HEAD) break;
   const lines = beginning.slice(0, LONGEST_HEAD).split(LINE);
   const { line, delimiter, hasHeadings } = findHeaderRow(lines.slice(0, LINES_ABOVE), columnOf);
   let from = 0;
@@ -128,11 +127,6 @@ export function readSheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
     title: titles.findLast(({ length }) => length > 0) ?? [],
     hasHeadings,
     hasLines: lines.length > 1,
-    text: prependChunk(beginning.slice(from), pieces),
+    text: decodeInChunks(bytes, encoding, from),
   };
-}
-
-function* prependChunk(beginning: string, pieces: Iterable<string>): Generator<string> {
-  yield beginning;
-  yield* pieces;
 }

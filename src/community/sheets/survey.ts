@@ -88,6 +88,11 @@ export class SurveyedColumn {
     return [...this.counts.values()].every((count) => count === 1);
   }
 
+  /** Whether the values are many, or occur at most twice on average. */
+  get mostlyDiffers(): boolean {
+    return this.counts.size > MOST_VALUES || this.counts.size * 2 >= this.filled;
+  }
+
   /** Whether at least three quarters of the sample values pass the test. The margin allows for a few typing errors. */
   mostSamplesMatch(fits: (cell: string) => unknown): boolean {
     return this.filled > 0 && this.samples.filter((cell) => fits(cell)).length >= this.counts.size * 0.75;

@@ -1,17 +1,23 @@
 // The parameters with which a client says how to read an uploaded table.
 import { Transform } from 'class-transformer';
-import { IsString, Length, Matches } from 'class-validator';
+import { IsIn, IsString, Length, Matches } from 'class-validator';
 import { Doc, Optional } from '#validation';
+import { HIDDEN_ANSWERS } from './workbook.ts';
 
 /** Wraps the value in an array, because a query parameter that is given once arrives as a string. */
 export const AsList = (): PropertyDecorator => Transform(({ value }: { value: unknown }) => [value].flat());
 
 export class TableAnswers {
-  @Doc('The name of the sheet to read, if a workbook has several.')
+  @Doc('The name of the sheet to read, if a workbook has several. A hidden sheet is read only if it is named here.')
   @Optional()
   @IsString()
   @Length(1, 200)
   readonly sheet?: string;
+
+  @Doc('Whether the sheet’s hidden rows count, such as those that a filter hides. Required if it has any.')
+  @Optional()
+  @IsIn(HIDDEN_ANSWERS)
+  readonly hidden?: (typeof HIDDEN_ANSWERS)[number];
 
   @Doc(
     '`COLUMN=MEANING` says what a column holds. Name it by its heading, or by its number from 1. The route’s description lists ' +

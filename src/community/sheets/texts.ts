@@ -4,6 +4,17 @@ import { message } from '#messages';
 export const columns = {
   sheets: 'This workbook has several sheets',
   whichSheet: 'Which one should be read?',
+  hidden: {
+    title: message<{ formatted: string; count: number }>(
+      '{formatted} {count, plural, =1 {row is} other {rows are}} hidden in this sheet',
+    ),
+    which: message<{ numbers: string; count: number }>(
+      'Your spreadsheet does not show {count, plural, =1 {row} other {rows}} {numbers}, perhaps because a filter is on.',
+    ),
+    question: 'Which rows count?',
+    take: 'All rows, including hidden ones',
+    skip: 'Only the visible rows',
+  },
   title: 'What is in each column?',
   how: 'Nothing is recorded yet. Once it is, your answers are remembered for files with the same headings.',
   toCheck: 'Please check',

@@ -156,7 +156,10 @@ function* readTicketsFromTable(
 ): Generator<void, Ticket[]> {
   if ('fault' in table) findings.addFault(table.fault, 1);
   if ('sheets' in table) findings.ask({ about: 'sheet', line: 1, text: '', sheets: table.sheets });
+  if ('hiddenRows' in table)
+    findings.ask({ about: 'hidden', line: table.hiddenRows.lines[0] ?? 1, text: '', ...table });
   if (!('csv' in table)) return [];
+  for (const line of table.skippedRows) findings.skipLines('hidden', line);
   const knowledge: Knowledge = {
     // Remembered column layouts are looked up without a secret key, because ticket files hold nothing secret.
     layouts: { ...NO_MEMORY, recall: (key) => files.layout.get(key)?.layout as Layout | undefined },

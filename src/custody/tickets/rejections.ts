@@ -1,4 +1,4 @@
-import type { UploadLimit } from '#community';
+import type { SheetLimit, UploadLimit } from '#community';
 import { defineRejections } from '#kernel';
 
 export const ticketRejections = defineRejections({
@@ -23,4 +23,11 @@ export const TICKET_UPLOAD: UploadLimit = {
   bytes: 4 * 1024 * 1024,
   tooLarge: ticketRejections.TicketFileTooLarge,
   incomplete: ticketRejections.TicketFileIncomplete,
+};
+
+/** A workbook is compressed, so it may hold more text than a CSV file. The extra rows are for titles and headings. */
+export const TICKET_SHEET: SheetLimit = {
+  rows: MOST_LINES + 100,
+  bytes: 4 * TICKET_UPLOAD.bytes,
+  tooLong: () => ticketRejections.TicketFileTooLarge({ lines: MOST_LINES }),
 };

@@ -36,7 +36,8 @@ const REASON =
   'Why they were skipped. `known`: already on record. `changed`, `cancelled-since`: on record, but the file now says otherwise. ' +
   '`overtaken`: another file recorded that number meanwhile; send this one again. ' +
   '`refused`: a protocol or the keeper’s rights changed during recording. `negative`: cancels no ticket in this file. ' +
-  '`filtered`: a `filter` column says that the line does not count.';
+  '`filtered`: a `filter` column says that the line does not count. `hidden`: a hidden row of a workbook. ' +
+  '`no-load`: it has a date, but no ticket, material or amount.';
 
 const skipped = {
   type: 'array',

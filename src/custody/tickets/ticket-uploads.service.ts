@@ -16,7 +16,7 @@ import { movementRejections } from '../movements/rejections.ts';
 import { checkTicketFile, type CheckedTicketFile } from './check.ts';
 import { readImportProgress, type Progress } from './progress.ts';
 import { groupByReason } from './reading/findings.ts';
-import { ticketRejections } from './rejections.ts';
+import { TICKET_SHEET, ticketRejections } from './rejections.ts';
 import { AcceptTicketFile, RecordTickets, StageTickets, type TicketFileOptions } from './ticket-file.commands.ts';
 import type { Destination, TicketsRecorded } from './ticket-file.events.ts';
 import { ticketFilesView } from './ticket-files.view.ts';
@@ -86,7 +86,7 @@ export class TicketUploads {
       custodian: options.custodian ?? place.party,
       owner: options.owner ?? books.community,
     };
-    const table = await openTable(bytes, options.sheet);
+    const table = await openTable(bytes, options, TICKET_SHEET);
     const checked = { ...(await runInSteps(checkTicketFile(table, options, books))), to, position };
     if (!checked.findings.isClear) return checked;
     const executor = this.modules.get(CommandExecutor, { strict: false });

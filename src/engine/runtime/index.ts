@@ -27,5 +27,6 @@ export type { OpenObligation } from './to-do-list.ts';
 export * from './turns.ts';
 export * from './view.ts';
 export * from './views/index.ts';
+export { readWorkbook } from './workbooks/read-workbook.ts';
 export * from './workbooks/write-workbook.ts';
 export type { Registered } from './registered.ts';

@@ -1,46 +1,10 @@
-// Workbooks, and the columns of a register.
+// The columns of a register.
 import { describe, expect, test } from '@jest/globals';
-import { strToU8, unzipSync, zipSync } from 'fflate';
 import { readRegister } from '#community/register/register-file.ts';
 import { openRegister } from '#community/register/register-table.ts';
-import { openTable, type ColumnAnswers, type ColumnReport } from '#community/sheets';
+import type { ColumnAnswers, ColumnReport } from '#community/sheets';
 import type { Rejection } from '#kernel';
 import { workbook } from '../../support/workbook.ts';
-
-describe('a workbook', () => {
-  const withPart = async (name: string, content: Uint8Array): Promise<Buffer> =>
-    Buffer.from(zipSync({ ...unzipSync(await workbook({ March: [['a']] })), [name]: content }, { level: 1 }));
-
-  test('becomes CSV, one line per row, with unambiguous dates and numbers', async () => {
-    const row = [new Date('2024-03-04T08:15:00Z'), 1.125, 0.1 + 0.2, 12_345_678_901_234_568, 'Two\n"lines"'];
-    const table = await openTable(await workbook({ March: [['Title'], [], row] }));
-    expect('csv' in table && table.csv.toString().split('\n')[2]).toBe(
-      '"2024-03-04 08:15:00"\t"1.1250"\t"0.3"\t"1.2345678901234568E+16"\t"Two ""lines"""',
-    );
-  });
-
-  test('with several filled sheets needs one to be chosen', async () => {
-    const bytes = await workbook({ March: [['a']], Empty: [], April: [['b']] });
-    for (const sheet of [undefined, 'May'])
-      expect(await openTable(bytes, sheet)).toEqual({ sheets: ['March', 'April'] });
-    expect(await openTable(bytes, 'April')).toEqual({ sheet: 'April', csv: Buffer.from('"b"\n') });
-  });
-
-  test('is refused if it unpacks too large, or has a cell far outside the table', async () => {
-    const corner = '<worksheet><sheetData><row r="900000"><c r="XFD900000"><v>1</v></c></row></sheetData></worksheet>';
-    expect(await openTable(await withPart('xl/worksheets/sheet1.xml', strToU8(corner)))).toEqual({
-      fault: 'too-large',
-    });
-    expect(await openTable(await withPart('xl/big.xml', new Uint8Array(65 * 2 ** 20)))).toEqual({ fault: 'too-large' });
-  });
-
-  test('is refused if it is damaged, or in another format', async () => {
-    const cut = (await workbook({ March: [['a']] })).subarray(0, 700);
-    const ods = Buffer.from(zipSync({ 'content.xml': strToU8('<document/>') }));
-    for (const bytes of [cut, ods, Buffer.from('d0cf11e0a1b11ae1', 'hex'), Buffer.from('<html><table>')])
-      expect(await openTable(bytes)).toEqual({ fault: 'not-csv' });
-  });
-});
 
 describe('the columns of a register', () => {
   const names = async (file: string | Buffer, answers?: ColumnAnswers): Promise<string[]> =>
@@ -98,5 +62,21 @@ describe('the columns of a register', () => {
     const { layout } = (await openRegister(csv, { lines: ['Carer=Uma=take'] })).step;
     expect(layout?.meanings).toEqual(['number', 'name', 'filter']);
     expect(JSON.stringify(layout)).not.toMatch(/carer|\buma\b/i);
+  });
+});
+
+describe('a register is refused before it fills the memory', () => {
+  const open = (rest: string) => openRegister(Buffer.from(`Number;Name\n7;Pia Lind\n${rest}`));
+
+  test('if it has more lines than a spreadsheet can hold', async () => {
+    await expect(open('\n'.repeat(1_200_000))).rejects.toMatchObject({ name: 'RegisterTooLarge' });
+  });
+
+  test('if a line is an endless row of separators', async () => {
+    await expect(
+      readRegister(await open(`8;Nils Berg${';'.repeat(1_200_000)}`), Buffer.alloc(32)),
+    ).rejects.toMatchObject({
+      details: { faults: [{ line: 3, fault: 'malformed' }] },
+    });
   });
 });

@@ -46,7 +46,7 @@ describe('the keeper is asked, and nothing is read,', () => {
       'if there are no headings',
       '7101;4.3.24;Ott;Reed;5',
       '7102;4.3.24;Roe;Clay;6',
-      ['1: ?', '2: date', '3: ?', '4: material'],
+      ['1: ?', '2: date', '3: ?', '4: material', '5: ?'],
     ],
     ['if an unknown column may hold the material', 'Date;Source;What;Net kg', '4.3.24;Ott;Moss;5', ['What: ?']],
     [
@@ -90,6 +90,14 @@ describe('the keeper is asked, and nothing is read,', () => {
     expect(asked).toEqual([`${heading}: filter`]);
   });
 
+  test.each([[['207/03/26']], [['W-9', 'W-8']], [['7']], [['310', '144', '144', '902']]])(
+    'if no ticket column is known, and another holds %j',
+    async (cells) => {
+      const { asked } = await read(['Kz;Date;Material;Net kg', ...cells.map((cell) => `${cell};4.3.24;Reed;5`)]);
+      expect(asked).toEqual(['Kz: ?']);
+    },
+  );
+
   test('if no column can be the amount', async () => {
     for (const head of ['Date;Gross kg', 'Date;Net (€)'])
       expect((await read([head, '4.3.24;9000'])).questions).toMatchObject([{ about: 'column', missing: ['net'] }]);
@@ -108,6 +116,7 @@ test.each([
     `${HEAD};Price;Amount;Net value;Driver;Vehicle type`,
     '1;4.3.24;Ott;Reed;1500;2;30;30;Al;Van',
   ],
+  ['figures that are no ticket numbers', 'Date;Material;Net kg;Damp;Left;Km', '4.3.24;Reed;1500;12%;14:05;7.5'],
   ['the net in two units', 'Date;Material;Net t;Net kg', '4.3.24;Reed;1.5;1500'],
   ['a status that is always fine', `${HEAD};Ticket status`, '1;4.3.24;Ott;Reed;1500;Complete'],
   ['a weekday beside the date', 'Day;Date;Material;Net kg', 'Monday;4.3.24;Reed;1500'],

@@ -40,6 +40,12 @@ test.each([
   '14 de março de 2024',
   '14-Mar-24',
   '20240314',
+  'Mar 14 2024',
+  'Thursday 14 March 2024',
+  'Thu Mar 14 2024',
+  'Thursday the 14th of March 2024',
+  'Donnerstag, den 14.03.2024',
+  'quinta-feira 14 de março de 2024',
 ])('%s is 14 March 2024', async (written) =>
   expect((await read(['Date;Net kg', `${written};5`])).tickets).toMatchObject([{ day: '2024-03-14' }]),
 );
@@ -90,6 +96,22 @@ test('titles, sums, and outgoing, open and repeated tickets are listed by line',
   });
 });
 
+test('in a sheet kept by hand, days without a load and the sums of weeks and months are listed', async () => {
+  const lines = [
+    'Date;Material;Net kg;Note',
+    'Mon 4 Mar 2024;Reed;70;',
+    'Tue 5 Mar 2024;;;snow',
+    'Wed 6 Mar 2024;;closed;',
+    'Week 10;;70;',
+    'Mon 11 Mar 2024;Reed;5;',
+    'March;;75;',
+  ];
+  expect(await read(lines)).toMatchObject({
+    amounts: ['70 KGM', '5 KGM'],
+    skipped: { 'no-load': [3, 4], sum: [5, 7] },
+  });
+});
+
 test('a cancellation removes its ticket and keeps the replacement', async () => {
   const lines = [
     'Ticket;Date;Net kg;Status',
@@ -121,6 +143,11 @@ test('two weighings make one load, and a lone one is never taken for a load', as
 test.each([
   ['2 date', ['Date;Net kg', '30.02.2024;5']],
   ['2 amount', ['Date;Material;Net kg', '4.3.24;Sand;5-6']],
+  ['2 amount', ['Date;Material;Net kg', '4.3.24;Sand;']],
+  ['2 amount', ['Date;Source;Net kg', '4.3.24;Ott 50;']],
+  ['2 date', ['Date;Source;Net kg', 'Week 10;Ott;50']],
+  ['2 date', ['Date;Net kg', 'before 4 March 2024;5']],
+  ['4 date', ['Date;Source;Net kg', '4.3.24;"Ott', 'Quay";5', 'soon;Ott;6']],
   ['2 unit', ['Date;Net (gal)', '4.3.24;5']],
   ['2 pieces', ['Date;Qty', '4.3.24;1.5 pcs']],
   ['2 net', ['Date;Gross kg;Tare kg;Net kg', '4.3.24;900;700;300']],

@@ -3,7 +3,8 @@ import { Controller } from '@nestjs/common';
 import { findPendingImport, type RowFault } from '#community';
 import { assertSteward, RegisterImports, type RegisterUpload } from '../register-imports.service.ts';
 import { REGISTER_UPLOAD } from '../register-file.ts';
-import { unlessLagging, type ColumnReport } from '../../sheets/index.ts';
+import { unlessLagging, type ColumnReport, type HiddenRows } from '../../sheets/index.ts';
+import { HiddenRowsPage } from '../../sheets/pages/hidden-rows.page.tsx';
 import { Acting, Command, FileContent, ForLinkedPersons, SeeOther, SentFile, type Html } from '#http';
 import { Rejection } from '#kernel';
 import { ColumnsPage, SheetChoicePage } from '#web/kit/columns.tsx';
@@ -33,6 +34,7 @@ interface Invalid {
   readonly faults: readonly RowFault[];
   readonly total: number;
   readonly sheets?: readonly string[];
+  readonly hiddenRows?: HiddenRows;
   readonly question?: ColumnReport;
 }
 
@@ -96,13 +98,14 @@ export class RegisterPages {
   }
 
   /**
-   * Renders the page for an invalid register. If the steward can resolve it by answering a question (sheet, columns or
-   * namesakes), it asks that. Otherwise it lists the errors to correct in the file.
+   * Renders the page for an invalid register. If the steward can resolve it by answering a question (sheet, hidden rows,
+   * columns or namesakes), it asks that. Otherwise it lists the errors to correct in the file.
    */
   private showInvalidRegister(upload: UploadState, { details, status }: Rejection): Html {
     const { visit } = upload;
-    const { faults, total, sheets, question } = details as unknown as Invalid;
+    const { faults, total, sheets, hiddenRows, question } = details as unknown as Invalid;
     if (sheets) return this.renderPage(visit, SheetChoicePage({ ...columnStepProps(upload), sheets }));
+    if (hiddenRows) return this.renderPage(visit, HiddenRowsPage(columnStepProps(upload), hiddenRows));
     if (question) return this.renderPage(visit, ColumnsPage({ ...columnStepProps(upload), report: question }));
     const isUnclear = total === faults.length && faults.every(({ fault }) => fault === 'namesake');
     return this.renderPage(

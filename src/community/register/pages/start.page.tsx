@@ -163,7 +163,7 @@ export function RegisterErrorsPage(upload: UploadState, faults: readonly RowFaul
 
 /** Hidden fields that carry the file and the answers to the next step. */
 export function HiddenRegisterFields({
-  sent: { whole, who, sheet, column, lines },
+  sent: { whole, who, sheet, hidden, column, lines },
   kept,
 }: Pick<UploadState, 'sent' | 'kept'>) {
   return (
@@ -173,6 +173,7 @@ export function HiddenRegisterFields({
         <input type="hidden" name={`who.${line}`} value={member} />
       ))}
       {sheet !== undefined && <input type="hidden" name="sheet" value={sheet} />}
+      {hidden !== undefined && <input type="hidden" name="hidden" value={hidden} />}
       <CarriedColumns column={column} lines={lines} />
       <input type="hidden" name="kept" value={kept} />
     </>
@@ -201,12 +202,12 @@ export function ColumnSummaryForm(upload: UploadState) {
  * Builds the props for the page that maps columns. The earlier column answers are not carried over, because that page's
  * own fields replace them.
  */
-export const columnStepProps = ({ visit, sent: { whole, who, sheet }, kept }: UploadState) => ({
+export const columnStepProps = ({ visit, sent: { whole, who, sheet, hidden }, kept }: UploadState) => ({
   visit,
   words: visit.words.register.columns,
   action: '/register/look',
   start: '/register',
-  carried: <HiddenRegisterFields sent={{ whole, who, ...defined({ sheet }) }} kept={kept} />,
+  carried: <HiddenRegisterFields sent={{ whole, who, ...defined({ sheet, hidden }) }} kept={kept} />,
 });
 
 /** Shown instead of an error when the import was saved but the views have not caught up. */

@@ -1,5 +1,6 @@
 // The column-mapping step for a file of weighbridge tickets.
-import type { ColumnReport } from '#community';
+import type { ColumnReport, HiddenRows } from '#community';
+import { HiddenRowsPage } from '#community/sheets/pages/hidden-rows.page.tsx';
 import { defined } from '#kernel';
 import { ColumnsPage, SheetChoicePage } from '#web/kit/columns.tsx';
 import { CarriedFields, type Step } from './step.tsx';
@@ -11,10 +12,14 @@ const withoutUnnamedAnswers = (answers: readonly string[] = []): string[] =>
  * Builds the props for the column-mapping step. Changing the columns changes the questions, so it drops the keeper's
  * answers about units, amounts, and lines without a material or source.
  */
-function toColumnStepProps({ visit, kept, options: { place, custodian, owner, sheet, material, source } }: Step) {
+function toColumnStepProps({
+  visit,
+  kept,
+  options: { place, custodian, owner, sheet, hidden, material, source },
+}: Step) {
   const options = {
     place,
-    ...defined({ custodian, owner, sheet }),
+    ...defined({ custodian, owner, sheet, hidden }),
     material: withoutUnnamedAnswers(material),
     source: withoutUnnamedAnswers(source),
   };
@@ -29,6 +34,8 @@ function toColumnStepProps({ visit, kept, options: { place, custodian, owner, sh
 
 export const TicketSheetPage = (step: Step, sheets: readonly string[]) =>
   SheetChoicePage({ ...toColumnStepProps(step), sheets });
+
+export const TicketHiddenRowsPage = (step: Step, rows: HiddenRows) => HiddenRowsPage(toColumnStepProps(step), rows);
 
 export const TicketColumnsPage = (step: Step, report: ColumnReport) =>
   ColumnsPage({ ...toColumnStepProps(step), report });

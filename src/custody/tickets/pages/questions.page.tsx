@@ -60,7 +60,14 @@ function QuestionField({ step, question }: { readonly step: Step; readonly quest
   const { visit } = step;
   const { tickets: words } = visit.words.custody;
   const { about, line, text } = question;
-  if (about === 'confirmed' || about === 'lookalikes' || about === 'sheet' || about === 'column' || about === 'inCount')
+  if (
+    about === 'confirmed' ||
+    about === 'lookalikes' ||
+    about === 'sheet' ||
+    about === 'hidden' ||
+    about === 'column' ||
+    about === 'inCount'
+  )
     return null;
   if (about === 'material') return <UnknownMaterialFields step={step} written={text} />;
   if (about === 'source') return <Field visit={visit} name={sourceFieldName('')} label={words.noSource} required />;

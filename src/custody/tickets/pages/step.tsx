@@ -1,5 +1,6 @@
 // Components shared by the steps of a ticket file import.
 import type { ComponentChildren } from 'preact';
+import { formatRanges } from '#community/sheets/pages/line-ranges.ts';
 import type { CustodyTables } from '#custody';
 import { LEFT_OUT } from '../matching.ts';
 import type { Intake } from '../ticket-file.events.ts';
@@ -105,13 +106,6 @@ export function MaterialChoice({
       </select>
     </label>
   );
-}
-
-/** Formats line numbers as ranges, such as `1, 5–7, 9`. */
-function formatRanges(lines: readonly number[]): string {
-  const firsts = lines.filter((line, at) => lines[at - 1] !== line - 1);
-  const lasts = lines.filter((line, at) => lines[at + 1] !== line + 1);
-  return firsts.map((first, at) => (first === lasts[at] ? first : `${first}–${lasts[at]}`)).join(', ');
 }
 
 export function SkippedLines({ visit, skipped }: { readonly visit: Visit; readonly skipped: readonly Skipped[] }) {

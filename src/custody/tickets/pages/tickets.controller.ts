@@ -25,7 +25,7 @@ import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { loadProtectedMaterialsHint } from '../../lots/pages/protected.ts';
-import { TicketColumnsPage, TicketSheetPage } from './columns.page.tsx';
+import { TicketColumnsPage, TicketHiddenRowsPage, TicketSheetPage } from './columns.page.tsx';
 import { StockCountQuestionPage } from './counted.page.tsx';
 import { FilePage } from './file.page.tsx';
 import { LookalikesPage } from './lookalikes.page.tsx';
@@ -136,6 +136,7 @@ export class TicketFilePages {
     };
     const [first] = questions;
     if (first?.sheets) return this.showImportPage(visit, TicketSheetPage(step, first.sheets));
+    if (first?.hiddenRows) return this.showImportPage(visit, TicketHiddenRowsPage(step, first.hiddenRows));
     if (columns && (show || first?.about === 'column'))
       return this.showImportPage(visit, TicketColumnsPage(step, columns));
     if (faults.length > 0) return this.showImportPage(visit, FaultsPage(step), { status: 422 });

@@ -1,6 +1,6 @@
 // Parses dates and times as they appear in files: `4.5.26`, `05/04/2026 2:30 PM`, `20 mai 2026`, `2026-05-20T07:55`,
 // `46077.5`.
-import { defined } from '#kernel';
+import { defined, msOfLocalTime } from '#kernel';
 import { normaliseName } from './vocabulary.ts';
 
 export interface WrittenDate {
@@ -28,6 +28,10 @@ const MONTHS = [
   'december dezember dezembro decembre',
 ];
 
+const WEEKDAYS = `monday tuesday wednesday thursday friday saturday sunday montag dienstag mittwoch donnerstag freitag
+  samstag sonnabend sonntag segunda terca quarta quinta sexta sabado domingo lundi mardi mercredi jeudi vendredi samedi
+  dimanche`.split(/\s+/);
+
 function parseMonthName(word: string): number {
   const hasNameStartingWithWord = (names: string): boolean => ` ${names}`.includes(` ${word}`);
   return MONTHS.filter(hasNameStartingWithWord).length === 1 ? MONTHS.findIndex(hasNameStartingWithWord) + 1 : 0;
@@ -46,7 +50,7 @@ function parseUnambiguousDate(text: string): string | undefined {
   const dotted = /^(\d\d?)\. ?(\d\d?)\. ?(\d+)$/.exec(text);
   if (dotted) return toIsoDate(dotted[3], dotted[2], dotted[1]);
   const words = normaliseName(text)
-    .replace(/ de\b|(?<=\d)(st|nd|rd|th|er)\b/g, '')
+    .replace(/\b(de|of|the|den|le) |(?<=\d)(st|nd|rd|th|er)\b/g, '')
     .replace(/^(\d\d?)([a-z]{3})(\d+)$/, '$1 $2 $3')
     .replace(/^([a-z]+) (\d+)/, '$2 $1');
   const [, day, month, year] = /^(\d\d?) ([a-z]{3,}) (\d+)$/.exec(words) ?? [];
@@ -74,6 +78,7 @@ function parseTime(text: string): string | undefined {
  */
 const SERIAL_DAY = /^[45]\d{4}(?:[.,]\d+)?$/;
 const PART_OF_DAY = /^0[.,]\d{3,}$/;
+/** Matches what can only be a weekday, in any language: a word before a comma, or a short one before a date in figures. */
 const WEEKDAY = /^[\p{L}.-]+, |^\p{L}{2,3}\.? (?=\d+[./-])/u;
 
 /** Converts a spreadsheet's serial number to a date or time, and strips the `#` that databases put around dates. */
@@ -84,11 +89,28 @@ function normaliseDateCell(cell: string): string {
   return instant.slice(PART_OF_DAY.test(cell) ? 11 : 0, 16);
 }
 
+/** `Thursday 26 February 2026` and `qui. 26/02/2026` lose their first word. */
+function withoutWeekday(text: string): string {
+  const [written = '', word = ''] = /^(\p{L}{2,})(?:-feira)?[., ]+(?:den )?/iu.exec(text) ?? [];
+  const isWeekday = word !== '' && WEEKDAYS.some((name) => name.startsWith(normaliseName(word)));
+  return isWeekday ? text.slice(written.length) : text.replace(WEEKDAY, '');
+}
+
+/** Whether a cell names a week or a month, as the label of a sum does: `Week 9`, `KW 9/2026`, `February 2026`. */
+export function namesPeriod(cell: string): boolean {
+  const text = cell.length > 30 ? '' : normaliseName(cell);
+  const [, month] = /^([a-z]{3,})(?: \d{4})?$/.exec(text) ?? [];
+  return /^(\d\d? )?(week|wk|woche|kw|semana|semaine)(?![a-z])/.test(text) || (!!month && parseMonthName(month) > 0);
+}
+
 /** Either cell may hold both the date and the time. */
 export function parseDateCells(writtenDay: string, writtenTime: string): WrittenDate | undefined {
   if (writtenDay.length + writtenTime.length > 100) return undefined;
   const [dateCell, timeCell] = [normaliseDateCell(writtenDay), normaliseDateCell(writtenTime)];
-  const readings = possibleDatesOf((dateCell || timeCell).replace(TIME, '').replace(WEEKDAY, ''));
+  const day = (dateCell || timeCell).replace(TIME, '');
+  // Try the whole text first, because "Mar" is a month in English and a weekday in French.
+  const whole = possibleDatesOf(day);
+  const readings = Object.keys(whole).length > 0 ? whole : possibleDatesOf(withoutWeekday(day));
   const withColon = timeCell
     .replace(/^(\d\d?)\.(\d\d)(?:\.\d\d)?$/, '$1:$2')
     .replace(/^(\d\d)(\d\d)(?:\d\d)?$/, '$1:$2');
@@ -103,13 +125,8 @@ export const isTimeOfDay = (cell: string): boolean => TIME.exec(cell)?.index ===
 
 /** Returns a function that converts a local date and time to epoch milliseconds. A missing time counts as noon. */
 export function localTimeConverter(timeZone: string): (day: string, time: string) => number {
-  const format = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
-  const offsetAt = (ms: number): string => format.format(ms).split('GMT')[1] || 'Z';
   return (day, time) => {
     const local = `${day}T${time || '12:00'}`;
-    if (/[Z+-]/.test(time)) return Date.parse(local);
-    // Look up the offset twice, because the first estimate may fall on the wrong side of a daylight saving change.
-    const estimate = Date.parse(local + offsetAt(Date.parse(`${local}Z`)));
-    return Date.parse(local + offsetAt(estimate));
+    return /[Z+-]/.test(time) ? Date.parse(local) : msOfLocalTime(local, timeZone);
   };
 }

@@ -1,5 +1,5 @@
 // The findings from checking a ticket file: lines to skip, lines to correct, and questions for the keeper.
-import type { ColumnReport, Layout } from '#community';
+import type { ColumnReport, HiddenRows, Layout } from '#community';
 import { UNITS, type Instant, type Quantity } from '#kernel';
 
 export const SKIP_REASONS = [
@@ -8,11 +8,13 @@ export const SKIP_REASONS = [
   'refused',
   'overtaken',
   'negative',
+  'no-load',
   'open',
   'cancelled',
   'outgoing',
   'zero',
   'filtered',
+  'hidden',
   'left-out',
   'repeated',
   'known',
@@ -27,19 +29,22 @@ export interface Skipped {
 }
 
 /** Groups skipped lines by reason, starting with the reasons that need the keeper's attention. */
-export const groupByReason = (skipped: readonly Skipped[]): Skipped[] =>
-  SKIP_REASONS.flatMap((reason) => {
-    const lines = [...new Set(skipped.flatMap((one) => (one.reason === reason ? one.lines : [])))].toSorted(
-      (a, b) => a - b,
-    );
-    return lines.length > 0 ? [{ reason, lines }] : [];
+export function groupByReason(skipped: readonly Skipped[]): Skipped[] {
+  const linesFor = (reason: SkipReason) => new Set(skipped.flatMap((one) => (one.reason === reason ? one.lines : [])));
+  const hidden = linesFor('hidden');
+  return SKIP_REASONS.flatMap((reason) => {
+    // A skipped hidden row is read as an empty line, but is not one.
+    const lines = [...linesFor(reason)].filter((line) => reason === 'hidden' || !hidden.has(line));
+    return lines.length > 0 ? [{ reason, lines: lines.toSorted((a, b) => a - b) }] : [];
   });
+}
 
 export const FAULTS = {
   'not-csv':
     'Only CSV and .xlsx files can be read. If this is an .ods or .xls file, open it, choose “Save as”, then “Excel (.xlsx)”, without a password.',
   'too-large':
     'The table has over 500 columns, or the workbook unpacks to over 64 MiB or five million cells. Copy the tickets into a new file.',
+  'hidden-sheet': 'Only hidden sheets of this workbook have data. Unhide the one you mean, and save the file again.',
   'no-date-column': 'The file has no table with dates and amounts.',
   headings: 'A table with other headings starts here. Save it as a separate file.',
   quotes: 'A quotation mark is not closed.',
@@ -84,6 +89,7 @@ export interface Notation {
 /** Keyed by the parameter that answers each question. */
 const QUESTIONS = {
   sheet: 'Which of the workbook’s sheets has the tickets? Answer with sheet=NAME.',
+  hidden: 'The sheet has hidden rows. Do they count? Answer with hidden=take or hidden=skip.',
   column:
     'How should these columns be read? Answer for each column that has a question, and for each missing meaning, with column=COLUMN=MEANING or lines=COLUMN=VALUE=take|skip.',
   ton: 'Is that a metric, short or long ton? Answer with ton=TNE, ton=STN or ton=LTN.',
@@ -120,6 +126,7 @@ export interface Question extends Partial<ColumnReport> {
   readonly readings?: Readonly<Record<string, string>>;
   readonly quantity?: Quantity;
   readonly sheets?: readonly string[];
+  readonly hiddenRows?: HiddenRows;
   /** The heap, when it was counted, and how many of the file’s loads are dated before that. */
   readonly count?: { readonly lot: string; readonly at: Instant; readonly counted: Quantity; readonly loads: number };
   readonly loads?: { readonly inFile: LoadFacts; readonly onRecord: LoadFacts };

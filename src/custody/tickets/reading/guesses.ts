@@ -80,13 +80,22 @@ const hasUnit = ({ unit, seen }: Candidate): boolean =>
   unit !== '' || seen.mostSamplesMatch((cell) => parseAmountCell(cell)?.unit);
 const headingMentionsWeight = ({ seen }: Candidate): boolean => /weight|wt|gewicht|peso|poids/i.test(seen.heading);
 
-function holdsSerialNumbers({ seen, unit }: Candidate): boolean {
-  if (unit !== '' || saysSum(seen.heading)) return false;
+/**
+ * Whether a column could hold ticket numbers: codes such as `207/03/26` that mostly differ, or numbers in order. If such
+ * a column were left out, a load could be taken for an earlier one of the same day and weight.
+ */
+function mightHoldTickets({ seen, unit }: Candidate): boolean {
   const { samples } = seen;
-  const rises = samples.every(
-    (cell, at) => at === 0 || cell.localeCompare(samples[at - 1] ?? '', 'en', { numeric: true }) > 0,
-  );
-  return seen.isDistinct && rises && seen.mostSamplesMatch((cell) => /^[A-Z]{0,4}[-/]?\d{3,}$/i.test(cell));
+  if (unit !== '' || saysSum(seen.heading) || !seen.mostlyDiffers) return false;
+  const isCode = (cell: string): boolean =>
+    /^(?=.*\d)\S{1,40}( \S{1,20}){0,2}$/.test(cell) &&
+    !/^\d+[.,]\d\d?$|[%€£$]/.test(cell) &&
+    !parseUnitWord(parseAmountCell(cell)?.unit ?? '') &&
+    !isTimeOfDay(cell) &&
+    (/^\d+$/.test(cell) || !parseDateCells(cell, ''));
+  const steps = samples.slice(1).map((cell, at) => cell.localeCompare(samples[at] ?? '', 'en', { numeric: true }));
+  const isInOrder = new Set(steps).size <= 1;
+  return seen.mostSamplesMatch((cell) => isCode(cell) && (isInOrder || cell.length > 2));
 }
 
 /** Whether a cell's line should be imported. Undefined unless a known heading and a known word make that certain. */
@@ -327,8 +336,8 @@ class ColumnGuesser {
   private askAboutUnknownColumns(): void {
     const lacksColumnFor = (meaning: TicketMeaning): boolean =>
       !this.columnFor(meaning) && !this.clues.supplied.includes(meaning);
-    if (lacksColumnFor('ticket'))
-      this.markAsCandidates('ticket', this.unrecognisedColumns.filter(holdsSerialNumbers).slice(0, 1));
+    if (!this.columnFor('ticket')?.seen.filled)
+      this.markAsCandidates('ticket', this.unrecognisedColumns.filter(mightHoldTickets));
     const names = this.unrecognisedColumns.filter(
       (column) => holdsNames(column) || column.seen.heading === SUBHEADINGS,
     );

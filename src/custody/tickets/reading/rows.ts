@@ -1,7 +1,7 @@
 // Turns a file's tables into rows with named cells, separating out titles and totals.
 import { resolveColumns, SurveyedColumn, type ColumnAnswers, type ColumnStep, type LayoutMemory } from '#community';
 import { parseAmountCell } from './amounts.ts';
-import { parseDateCells, type WrittenDate } from './dates.ts';
+import { namesPeriod, parseDateCells, type WrittenDate } from './dates.ts';
 import type { Findings } from './findings.ts';
 import { lineStateFromCell, guessTicketTable, type Clues, type TicketMeaning } from './guesses.ts';
 import { readTables, type Line, type Table } from './tables.ts';
@@ -118,11 +118,20 @@ class RowReader {
   }
 }
 
-function classifyLine({ written }: Line, { cell }: SumRow, date: WrittenDate | undefined): 'title' | 'sum' | 'load' {
+function classifyLine(
+  { written }: Line,
+  { cell, state }: SumRow,
+  date: WrittenDate | undefined,
+): 'title' | 'sum' | 'no-load' | 'load' {
   const filled = written.filter(Boolean);
   const hasAmount = MEASURES.some((measure) => parseAmountCell(cell(measure)) && filled.includes(cell(measure)));
   if (!hasAmount && filled.length <= (date ? 1 : 2) && !/\d[;,|]\S|\S[;,|]\d/.test(filled.join(' ')))
     return filled.some(saysSum) ? 'sum' : 'title';
+  const namesLoad = cell('ticket') + cell('material') + cell('wasteCode') !== '';
+  // Any figure besides the date could be an amount in the wrong cell.
+  const hasFigures = filled.some((text) => /\d/.test(text) && text !== cell('date') && text !== cell('time'));
+  if (date && state === 'incoming' && !namesLoad && !hasFigures) return 'no-load';
+  if (!date && cell('ticket') + cell('source') === '' && namesPeriod(cell('date'))) return 'sum';
   // A supplier may be called "Total", so search the source cell only if the line has no material or no date.
   const labels =
     cell('material') === '' || cell('date') + cell('time') === ''

@@ -1,9 +1,9 @@
 // Splits a file's text into tables. Handles two-line headings, repeated headings, and subheadings between the loads.
-import { CsvError, parse } from 'csv-parse/sync';
+import { CsvError, parse, type Options } from 'csv-parse/sync';
 import { MOST_COLUMNS, readSheetText } from '#community';
 import { MOST_LINES, ticketRejections } from '../rejections.ts';
 import { parseAmountCell } from './amounts.ts';
-import { parseDateCells } from './dates.ts';
+import { namesPeriod, parseDateCells } from './dates.ts';
 import type { Findings } from './findings.ts';
 import { recogniseHeading, saysSum, parseUnitWord, WARNING_WORDS } from './vocabulary.ts';
 
@@ -37,42 +37,62 @@ const tidyCell = (cell: string): string =>
     .replace(/^'(?=\d)|^[-–—]$/, '')
     .normalize();
 
-function parseCsvLines(csv: Buffer, findings: Findings) {
+/** The most bytes in one record. */
+const LONGEST_RECORD = 100_000;
+
+/** Parses the record at the start of the text. Returns undefined if a quotation mark is never closed. */
+function parseFirstRecord(text: Buffer, delimiter: string) {
+  let record: { readonly cells: string[]; readonly lines: number; readonly bytes: number } | undefined;
+  const keepRecord: Options['on_record'] = (cells, { lines, bytes }) => {
+    record = { cells, lines, bytes };
+    return null;
+  };
+  try {
+    parse(text, {
+      delimiter,
+      record_delimiter: '\n',
+      ltrim: delimiter !== '\t',
+      relax_quotes: true,
+      to: 1,
+      on_record: keepRecord,
+    });
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error;
+  }
+  return record;
+}
+
+function* parseCsvLines(csv: Buffer, findings: Findings) {
   const { text, delimiter, above, title, hasHeadings } = readSheetText(
     csv,
     (heading) => recogniseHeading(heading)?.column,
   );
-  const whole = [...text]
-    .join('')
-    .replace(/\r{1,2}\n|\r/g, '\n')
-    .trimEnd();
+  let whole = '';
+  for (const piece of text) {
+    whole += piece;
+    yield;
+  }
+  whole = whole.replace(/\r{1,2}\n|\r/g, '\n').trimEnd();
   if (whole.includes('\0')) return findings.addFault('not-csv', 1);
   if (whole.split('\n', MOST_LINES + 2).length > MOST_LINES + 1)
     throw ticketRejections.TicketFileTooLarge({ lines: MOST_LINES });
   for (let line = 1; line <= above; line += 1) findings.skipLines('title', line);
   const lines: WrittenLine[] = [];
   let line = above + 1;
-  const collectRecord = (cells: string[], read: { readonly lines: number }): null => {
+  for (let rest = Buffer.from(whole && `${whole}\n`); rest.length > 0;) {
+    yield;
+    const record = parseFirstRecord(rest.subarray(0, LONGEST_RECORD), delimiter);
+    if (!record) return findings.addFault('quotes', line);
+    const { cells, bytes } = record;
+    if (cells.length > MOST_COLUMNS) return findings.addFault('too-large', line);
+    if (bytes >= LONGEST_RECORD) return findings.addFault('text', line, cells.join(' | '));
     // A stray quotation mark can swallow the tickets that follow it.
     const containsFollowingLines = (cell: string): boolean =>
       cell.includes('\n') && cell.split(delimiter).length >= Math.max(cells.length, 3);
     if (cells.some(containsFollowingLines)) findings.addFault('quotes', line);
-    else if (cells.length > MOST_COLUMNS) findings.addFault('too-large', line);
     else lines.push({ line, written: cells.map(tidyCell) });
-    line = above + read.lines + 1;
-    return null;
-  };
-  try {
-    parse(whole, {
-      delimiter,
-      ltrim: delimiter !== '\t',
-      relax_column_count: true,
-      relax_quotes: true,
-      on_record: collectRecord,
-    });
-  } catch (error) {
-    if (!(error instanceof CsvError)) throw error;
-    return findings.addFault('quotes', line);
+    line += record.lines;
+    rest = rest.subarray(bytes);
   }
   return { lines, title: title.map(tidyCell), hasHeadings };
 }
@@ -98,7 +118,10 @@ const joinHeadingLines = (headings: readonly string[], below: readonly string[])
 /** "Product: Slate" gives "Slate". Totals and page numbers are not subheadings. */
 function parseSubheading(cells: readonly string[]): string | undefined {
   const filled = cells.filter(Boolean);
-  const isLoad = filled.length === 2 && filled.some((cell) => parseDateCells(cell, '')) && filled.some(parseAmountCell);
+  const isLoad =
+    filled.length === 2 &&
+    filled.some((cell) => parseDateCells(cell, '') || namesPeriod(cell)) &&
+    filled.some(parseAmountCell);
   if (filled.length === 0 || filled.length > 2 || isLoad || filled.some(saysSum)) return undefined;
   const text = filled.join(' ');
   const isOther = /\b(page|seite|página) \d|^sep=/i.test(text) || !(/\p{L}/u.test(text) || parseDateCells(text, ''));
@@ -108,32 +131,41 @@ function parseSubheading(cells: readonly string[]): string | undefined {
 /**
  * Builds a table. If the report is grouped by subheadings, such as material or direction, they become an extra column.
  */
-function buildTable(
+function* buildTable(
   line: number,
   headings: readonly string[],
   written: readonly WrittenLine[],
   title: readonly string[],
-): Table {
+): Generator<void, Table> {
   const width = headings.length;
   let current = parseSubheading(title) ?? '';
-  const groups = written.map(({ written: cells }) => {
-    const subheading = parseSubheading(cells);
+  const firstLoad = written.find(({ written: cells }) => cells.filter(Boolean).length > 2);
+  const dateColumn = firstLoad?.written.findIndex((cell) => parseDateCells(cell, '')) ?? -1;
+  const groups: string[] = [];
+  for (const { written: cells } of written) {
+    // A note beside a date, such as "no collection", is about that day and not about the lines below it.
+    const isNote = cells.filter(Boolean).length === 2 && parseDateCells(cells[dateColumn] ?? '', '');
+    const subheading = isNote ? undefined : parseSubheading(cells);
     current = subheading ?? current;
     const isSum = cells.some(saysSum) || cells.filter(Boolean).every(parseAmountCell);
-    return subheading !== undefined || isSum ? '' : current;
-  });
+    groups.push(subheading !== undefined || isSum ? '' : current);
+    yield;
+  }
   const used = [...new Set(groups)].filter(Boolean);
   const isGrouped = width > 2 && (used.length > 1 || used.some((text) => WARNING_WORDS.test(text)));
-  const lines = written.map((one, at) => {
-    const cells = headings.map((_, index) => one.written[index] ?? '');
-    return { ...one, cells: isGrouped ? [...cells, groups[at] ?? ''] : cells };
-  });
+  const lines: Line[] = [];
+  for (const [at, one] of written.entries()) {
+    // Most lines have a cell for each heading, and need no copy.
+    const cells = one.written.length === width ? one.written : headings.map((_, index) => one.written[index] ?? '');
+    lines.push({ ...one, cells: isGrouped ? [...cells, groups[at] ?? ''] : cells });
+    yield;
+  }
   return { line, headings: isGrouped ? [...headings, SUBHEADINGS] : headings, width, lines };
 }
 
 /** A file nearly always has one table. A new one starts wherever the headings or their units change. */
 export function* readTables(csv: Buffer, findings: Findings): Generator<void, Table[]> {
-  const { lines = [], title = [], hasHeadings = true } = parseCsvLines(csv, findings) ?? {};
+  const { lines = [], title = [], hasHeadings = true } = (yield* parseCsvLines(csv, findings)) ?? {};
   const [first] = lines;
   if (!first) return [];
   let head = hasHeadings ? first.written : first.written.map(() => '');
@@ -158,9 +190,13 @@ export function* readTables(csv: Buffer, findings: Findings): Generator<void, Ta
     } else table.lines.push(one);
     yield;
   }
-  return tables.map((one, at) => {
+  const built: Table[] = [];
+  for (const [at, one] of tables.entries()) {
     // A later table's own title, such as "Outgoing", is the last line of the table before it.
     const above = tables[at - 1]?.lines.findLast(({ written }) => written.some(Boolean))?.written ?? [];
-    return buildTable(one.line, one.headings, one.lines, parseSubheading(above) === undefined ? title : above);
-  });
+    built.push(
+      yield* buildTable(one.line, one.headings, one.lines, parseSubheading(above) === undefined ? title : above),
+    );
+  }
+  return built;
 }

@@ -1,7 +1,5 @@
-// Writes .xlsx files in a worker thread, one at a time, because the longest list takes many seconds and hundreds of
-// megabytes.
-import { once } from 'node:events';
-import { Worker } from 'node:worker_threads';
+// Writes .xlsx files in a worker thread.
+import { runWorkbookThread } from './thread.ts';
 
 export interface Worksheet {
   /** The sheet's name, at most 31 characters long. */
@@ -18,22 +16,5 @@ export interface Worksheet {
   readonly rows: readonly (readonly (string | number | Date | null)[])[];
 }
 
-async function writeInWorker(sheet: Worksheet): Promise<Buffer> {
-  const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-  const worker = new Worker(new URL(`./workbook-worker.${extension}`, import.meta.url), { workerData: sheet });
-  try {
-    const [bytes] = (await once(worker, 'message')) as [Uint8Array];
-    return Buffer.from(bytes);
-  } finally {
-    await worker.terminate();
-  }
-}
-
-let previous: Promise<unknown> = Promise.resolve();
-
-export function writeWorkbook(sheet: Worksheet): Promise<Buffer> {
-  const written = previous.then(() => writeInWorker(sheet));
-  // The next workbook waits for this one, but must not fail if this one does.
-  previous = Promise.allSettled([written]).then(() => undefined);
-  return written;
-}
+export const writeWorkbook = async (sheet: Worksheet): Promise<Buffer> =>
+  Buffer.from(await runWorkbookThread<Uint8Array>('write', { workerData: sheet }));

@@ -6,6 +6,7 @@ import { communityView, personIdForNumber, REGISTER_KEY } from '#community';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
+import { hideRows, workbook } from '../../../support/workbook.ts';
 
 const OBJECTIONS = { days: 15 };
 
@@ -45,6 +46,21 @@ test('stewards see first who would be struck off, however many people are new', 
   const { text } = await zara.open(`${address}/persons`);
   await zara.send(`${address}/rejection`, { reason: 'Ola still lives here.' });
   expect(text.includes('Ola Berg')).toBe(true);
+});
+
+test('the steward is asked whether hidden rows count, and the answer is carried to the next step', async () => {
+  const rows = [
+    ['Number', 'Name'],
+    [71, 'Edda Moor'],
+    [72, 'Finn Dale'],
+  ];
+  const kept = gzipSync(hideRows(await workbook({ People: rows }), 3)).toString('base64');
+  expect((await zara.send('/register/look', { kept })).text).toContain('1 row is hidden');
+  const { text, html } = await zara.send('/register/look', { kept, hidden: 'skip' });
+  expect(text).toContain('Edda Moor');
+  expect(text).not.toContain('Finn Dale');
+  expect(text).toContain('1 line of the file was skipped');
+  expect(html).toContain('name="hidden" value="skip"');
 });
 
 test('a renamed member who applies under the new name gets no second vote unnoticed', async () => {

@@ -1,0 +1,38 @@
+// Reads one sheet of an .xlsx file as CSV, in a worker thread.
+import { runWorkbookThread } from './thread.ts';
+
+export interface SheetRequest {
+  readonly bytes: Uint8Array;
+  /** The sheet's name. Needed only if several visible sheets have data, or to read a hidden one. */
+  readonly sheet: string | undefined;
+  /** Whether hidden rows are left empty. */
+  readonly skipsHidden: boolean;
+  /** Reading stops at the first cell beyond one of these. `bytes` limits the text of all cells together. */
+  readonly limit: { readonly rows: number; readonly columns: number; readonly bytes: number };
+}
+
+/**
+ * - unreadable: the file is damaged, or is another kind of archive
+ * - too-large: the workbook unpacks too large, or the sheet is too wide
+ * - too-long: the sheet has more rows or text than the request allows
+ * - hidden-sheet: only hidden sheets have data
+ */
+export type WorkbookFault = 'unreadable' | 'too-large' | 'too-long' | 'hidden-sheet';
+
+export type ReadSheet =
+  /** `csv` has a line for each row, with tabs between the cells. `hiddenRows` are the hidden ones that have data. */
+  | { readonly csv: Uint8Array; readonly hiddenRows: readonly number[] }
+  /** The visible sheets with data, of which one must be chosen. */
+  | { readonly sheets: readonly string[] }
+  | { readonly fault: WorkbookFault };
+
+/** Enough for any workbook that may be unpacked. */
+const LIMITS = { maxOldGenerationSizeMb: 256, maxYoungGenerationSizeMb: 12 };
+
+export const readWorkbook = (request: SheetRequest): Promise<ReadSheet> =>
+  runWorkbookThread<ReadSheet>('read', { workerData: request, resourceLimits: LIMITS }).catch(
+    (error: NodeJS.ErrnoException) => {
+      if (error.code === 'ERR_WORKER_OUT_OF_MEMORY') return { fault: 'too-large' };
+      throw error;
+    },
+  );
