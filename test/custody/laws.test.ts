@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { lotFold, lotStream, totalMassOfFlows, type HeldLot } from '#custody';
 import { checkCustody } from '#custody/ledger';
-import { isPositive, subtract, type Quantity, type Recorded } from '#kernel';
+import { add, isNegative, isPositive, msOf, subtract, type Quantity, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { interleave } from '../support/interleaving.ts';
@@ -82,6 +82,31 @@ test('at every position the books add up, no lot is negative, and material passe
   const checked = checkCustody(history, (lot) => folds.load(lotFold, lotStream(lot)).state);
   expect(checked.fault).toBeUndefined();
   expect(checked.lots).toBe(lots.size);
+});
+
+test('added up by date, no lot is ever negative, and none is handed over before it arrived', async () => {
+  const { timeZone } = await town.reads<{ timeZone: string }>(town.kim, '/community');
+  const dayOf = new Intl.DateTimeFormat('sv', { timeZone }).format;
+  const then = new Map<string, HeldLot>();
+  const entries: { lot: string; day: string; change: Quantity }[] = [];
+  const heldOn = (lot: string, day: string) =>
+    entries.reduce<Quantity>((sum, one) => (one.lot === lot && one.day <= day ? add(sum, one.change) : sum), kg(0));
+  for (const event of history) {
+    const { lot, occurredAt, corrects } = event.data as { lot: string; occurredAt?: string; corrects?: number };
+    const day = dayOf(occurredAt === undefined ? event.time : msOf(occurredAt));
+    const before = lotsNamedBy(event).map((id) => [id, then.get(id)?.quantity ?? kg(0)] as const);
+    foldInto(then, event);
+    for (const [id, quantity] of before) {
+      const change = subtract(then.get(id)?.quantity ?? quantity, quantity);
+      // What a correction adds was there all along.
+      const isOfOld = corrects !== undefined && occurredAt === undefined && isPositive(change);
+      if (change.amount !== '0') entries.push({ lot: id, day: isOfOld ? '' : day, change });
+    }
+    if (event.type === 'OfferAccepted')
+      expect(isNegative(subtract(heldOn(lot, day), then.get(lot)!.quantity))).toBe(false);
+  }
+  expect(entries.filter(({ lot, day }) => isNegative(heldOn(lot, day)))).toEqual([]);
+  expect(answers.map(({ name }) => name)).toContain('NotInLotThen');
 });
 
 test('the holders’ balances count each gram once', async () => {

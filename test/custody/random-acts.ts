@@ -45,7 +45,12 @@ export function randomActs(
     lotThat((one) => one.place === place),
     lotThat((one) => one.custodian === dealer),
   ];
-  const when = pick([{}, { occurredAt: town.in({ hours: -1 }) }]);
+  const when = pick([
+    {},
+    {},
+    { occurredAt: town.in({ hours: -1 }) },
+    { occurredAt: town.in({ days: -pick([1, 2, 5]) }) },
+  ]);
   const on = (what: string, body: object): Request => [
     by(lot.custodian),
     `POST /lots/${lot.lot}/${what}`,
@@ -106,7 +111,7 @@ export function randomActs(
     sell: on('handovers', { ...terms, to: dealer, ...pick([{}, { quantity: amount() }]) }),
     comeBack: [kim, `POST /lots/${sold.lot}/handovers`, { ...terms, to: community, place, ...when }],
     buyHeld: [kim, `POST /lots/${lot.lot}/offers`, { to: lot.custodian, passes: 'ownership-and-custody' }],
-    accept: answer('acceptance', {}),
+    accept: answer('acceptance', when),
     weigh: answer('acceptance', { arrived: amount(), ...pick([{}, { refused: kg(2), reason: 'Wet' }]) }),
     decline: answer('refusal', {}),
     correct: [
@@ -115,7 +120,7 @@ export function randomActs(
       { ...pick([{}, { quantity: amount() }, { quantity: kg(900) }]), reason: 'A slip' },
     ],
     confirm: [lee, `POST /corrections/${recent('CorrectionProposed')['correction']}/confirmation`],
-    count: [kim, 'POST /counts', { place, lots: [{ lot: here.lot, quantity: amount() }] }],
+    count: [kim, 'POST /counts', { place, lots: [{ lot: here.lot, quantity: amount() }], ...when }],
     confirmCount: [lee, `POST /counts/${counted['count']}/lots/${counted['lot']}/confirmation`],
     pack: [kim, 'POST /containers', { name: 'Pallet', place, lots: [here.lot] }],
     unpack: [
@@ -132,6 +137,7 @@ export function randomActs(
         facility: loom,
         inputs: [{ lot: atLoom.lot, quantity: kg(7) }],
         outputs,
+        ...when,
         losses: [{ name: 'Water', mass: kg(1) }],
       },
     ],

@@ -1,7 +1,8 @@
 // Keepers count the yard while material keeps moving.
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Count } from '#custody/counts';
 import type { Somebody } from '../support/person.ts';
+import { browserOf } from '../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 let town: TownWithYard;
@@ -324,3 +325,103 @@ test.each([30, 50, 70])(
     expect([await amount(heap), await amount(part), await booked(count)]).toEqual([100 - taken, taken, 0]);
   },
 );
+
+describe('a heap of 100 kg that got 900 kg more eight days later', () => {
+  /** 11:00 UTC on a day counted from the first load. All twenty days have passed. */
+  const day = (n: number, time = '11:00') => `${town.in({ days: n - 20 }).slice(0, 10)}T${time}:00.000Z`;
+  const takesIn = (kilograms: number, n: number, more: object) =>
+    town.makes(town.kim, 'POST /intakes', {
+      material: glass,
+      quantity: kg(kilograms),
+      owner: town.community,
+      custodian: town.community,
+      provenance: 'Kiln Road',
+      occurredAt: day(n),
+      ...more,
+    });
+  async function heapHeldBy(custodian = town.community): Promise<string> {
+    const heap = await takesIn(100, 0, { custodian, place: town.place });
+    await takesIn(900, 8, { custodian, into: heap });
+    return heap;
+  }
+  const use = (lot: string, kilograms: number, occurredAt: string) =>
+    town.tries(town.kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(kilograms), occurredAt });
+
+  let dealer: string;
+  beforeAll(async () => {
+    dealer = await town.party('external', 'Dealer');
+  });
+
+  const takings: Record<string, (lot: string) => Promise<[request: string, body: object]> | [string, object]> = {
+    'write-off': (lot) => [`/lots/${lot}/write-offs`, { cause: 'used', quantity: kg(600) }],
+    theft: (lot) => [`/lots/${lot}/write-offs`, { cause: 'taken', quantity: kg(600), reason: 'Fence cut' }],
+    split: (lot) => [`/lots/${lot}/splits`, { parts: [kg(60), kg(60)] }],
+    'offer of a part': (lot) => [`/lots/${lot}/offers`, { to: town.mara.id, passes: 'custody', quantity: kg(600) }],
+    'offer of it all': (lot) => [`/lots/${lot}/offers`, { to: town.mara.id, passes: 'custody' }],
+    sale: (lot) => [`/lots/${lot}/handovers`, { to: dealer, passes: 'ownership-and-custody' }],
+    merge: async (lot) => [`/lots/${await town.lot(glass, 1, { custodian: town.loom })}/merges`, { lots: [lot] }],
+    async acceptance(lot) {
+      const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, {
+        to: town.community,
+        passes: 'custody',
+      });
+      return [`/lots/${lot}/offers/${transfer}/acceptance`, {}];
+    },
+    run: (lot) => [
+      '/runs',
+      {
+        facility: town.loom,
+        inputs: [{ lot, quantity: kg(600) }],
+        outputs: [{ material: glass, quantity: kg(600) }],
+        losses: [],
+      },
+    ],
+  };
+
+  test.each(Object.entries(takings))('allows no %s before enough had arrived', async (_, taking) => {
+    const [path, body] = await taking(await heapHeldBy(town.loom));
+    const on = async (occurredAt: string) => (await town.tries(town.kim, `POST ${path}`, { ...body, occurredAt })).body;
+    const name = 'NotInLotThen';
+    expect(await on(day(-10))).toMatchObject({ name, details: { quantity: kg(0), arrivedAt: day(0) } });
+    expect(await on(day(2))).toMatchObject({ name, details: { quantity: kg(100) } });
+    // The time of day does not matter.
+    expect(await on(day(8, '09:00'))).toHaveProperty('events');
+  });
+
+  test('keeps enough for what was taken on a later day', async () => {
+    const heap = await heapHeldBy();
+    await use(heap, 70, day(5));
+    const later = { at: day(5), quantity: kg(30) };
+    expect((await use(heap, 31, day(2))).body['details']).toMatchObject({ quantity: kg(100), later });
+    expect(await outcomes(await counts({ [heap]: 69 }, day(2)))).toEqual(['-31 gone']);
+    expect((await use(heap, 30, day(2))).status).toBe(200);
+  });
+
+  test('has more on earlier days once a forgotten load is entered, or a slip corrected', async () => {
+    const [forgotten, mistyped] = [await heapHeldBy(), await heapHeldBy()];
+    await takesIn(200, 1, { into: forgotten });
+    await town.does(town.kim, `POST /lots/${mistyped}/corrections`, { quantity: kg(300) });
+    for (const heap of [forgotten, mistyped]) {
+      expect((await use(heap, 301, day(2))).body['details']).toMatchObject({ quantity: kg(300) });
+      expect((await use(heap, 300, day(2))).status).toBe(200);
+    }
+  });
+
+  test('gives nothing to a part, another heap or a new holder before the day they got it', async () => {
+    const [heap, other, occurredAt] = [await heapHeldBy(), await heapHeldBy(), day(10)];
+    const part = await town.makes(town.kim, `POST /lots/${heap}/splits`, { parts: [kg(50)], occurredAt });
+    await town.does(town.kim, `POST /lots/${other}/merges`, { lots: [heap], occurredAt });
+    expect((await use(part, 1, day(9))).body['details']).toMatchObject({ arrivedAt: occurredAt });
+    expect((await use(other, 1001, day(9))).body['details']).toMatchObject({ quantity: kg(1000) });
+    const transfer = await town.makes(town.kim, `POST /lots/${other}/offers`, { to: town.loom, passes: 'custody' });
+    await town.does(town.kim, `POST /lots/${other}/offers/${transfer}/acceptance`, { occurredAt: day(12) });
+    expect((await use(other, 1, day(11))).body['details']).toMatchObject({ arrivedAt: day(12) });
+  });
+
+  test('can be brought to a facility on an earlier day, for a run that is entered late', async () => {
+    const [lot, kim] = [await heapHeldBy(), await browserOf(town.service, town.kim.id)];
+    await kim.send(`/facilities/${town.loom}/supplies`, { lot, when: day(9).slice(0, 16) });
+    const [, run] = await takings['run']!(lot);
+    expect((await town.tries(town.kim, 'POST /runs', { ...run, occurredAt: day(9) })).status).toBe(200);
+  });
+});

@@ -103,11 +103,9 @@ describe('a load', () => {
 
   test('that is a little heavier needs no answer, and says where and when it arrived', async () => {
     const { mara, place } = town;
-    const occurredAt = '2020-01-01T08:00:00.000Z';
-    const { lot, transfer, path } = await offer(await town.lot(glass, 1000, { location: 'Quay' }), {
-      to: mara.id,
-      occurredAt,
-    });
+    const [load, occurredAt] = [await town.lot(glass, 1000, { location: 'Quay' }), town.in({ hours: 1 })];
+    await town.passes({ days: 1 });
+    const { lot, transfer, path } = await offer(load, { to: mara.id, occurredAt });
     await town.does(mara, `POST ${path}/acceptance`, { arrived: { amount: '1.01', unit: 'TNE' }, place, occurredAt });
     expect(await read(`/transfers/${transfer}`)).toMatchObject({
       difference: 'tolerated',

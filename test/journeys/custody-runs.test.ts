@@ -84,6 +84,8 @@ describe('a facility', () => {
   test('is linked for a representative who is not a member, and they can record an earlier run', async () => {
     const { facility, lot, silk } = await workshop();
     const { id } = await town.representative(facility, 'Otto');
+    const day = town.in({ days: 1 }).slice(0, 10);
+    await town.passes({ days: 3 });
     await town.shown();
     const otto = await browserOf(town.service, id);
     for (const path of ['/', '/lots'])
@@ -92,10 +94,10 @@ describe('a facility', () => {
       [`inputs.${lot}.amount`]: '10',
       'outputs.0.material': silk,
       'outputs.0.amount': '10',
-      when: '2020-03-04T12:00',
+      when: `${day}T12:00`,
     };
     const { location } = await otto.send(`/facilities/${facility}/runs`, typed);
-    expect((await town.reads<RunShown>(town.kim, location ?? '')).at).toMatch(/^2020-03-04/);
+    expect((await town.reads<RunShown>(town.kim, location ?? '')).at).toContain(day);
   });
 
   test('receives only the materials it accepts, and nothing while it is paused', async () => {

@@ -1,10 +1,11 @@
 import { CommandHandler } from '@nestjs/cqrs';
-import { loadEligibleConfirmers } from '#community';
+import { charter, CHARTER_STREAM, loadEligibleConfirmers } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { loadIntakeContext } from '../lots/intake.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
+import { loadDailyStock } from '../movements/daily-stock.ts';
 import { occurredAtField } from '../movements/movement.ts';
 import { placeFold, placeStream } from '../movements/place.ts';
 import { custodyRejections } from '../lots/rejections.ts';
@@ -15,7 +16,8 @@ import { lotAsOf, lotBookFold, type Tally } from './lot-book.ts';
 import { countRejections } from './rejections.ts';
 
 function loadCountLine(id: LotId, tally: Tally, load: Load, act: Act): Line {
-  const book = load(lotBookFold, lotStream(id));
+  const dailyStock = loadDailyStock(id, load(charter, CHARTER_STREAM), load);
+  const { book } = dailyStock;
   const { lot } = book;
   if (lot.status === 'absent') throw custodyRejections.NoSuchLot({ lot: id });
   const whenCounted = lotAsOf(lot, book, tally.occurredAt);
@@ -23,7 +25,7 @@ function loadCountLine(id: LotId, tally: Tally, load: Load, act: Act): Line {
   return {
     tally,
     lot,
-    book,
+    dailyStock,
     whenCounted,
     context: { ...counter, ...loadIntakeContext({ ...whenCounted, material: lot.material }, load, counter) },
   };

@@ -11,6 +11,7 @@ import {
   defined,
   isNegative,
   isPositive,
+  negated,
   quantity,
   subtract,
   type Act,
@@ -20,20 +21,21 @@ import { asUnpacked } from '../containers/container.ts';
 import { actsFor, isInNameOf, isOutside } from '../lots/holder.ts';
 import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import { whyNotInLotThen, type DailyStock } from '../movements/daily-stock.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
 import { requireValidQuantity, Movement } from '../movements/movement.ts';
 import { placeFieldsOf, type Place } from '../movements/place.ts';
 import { custodyRejections } from '../lots/rejections.ts';
 import type { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
 import type { Comparison, CountEvent, Outcome } from './count.events.ts';
-import type { lotAsOf, LotBook, Tally } from './lot-book.ts';
+import type { lotAsOf, Tally } from './lot-book.ts';
 import { countRejections as rejections } from './rejections.ts';
 
 /** One counted lot, with the state needed to compare it with the books. */
 export interface Line {
   readonly tally: Tally;
   readonly lot: HeldLot;
-  readonly book: LotBook;
+  readonly dailyStock: DailyStock;
   readonly whenCounted: ReturnType<typeof lotAsOf>;
   /** The person who counted, and the lot's owner and holder at that time. */
   readonly context: IntakeContext;
@@ -41,11 +43,17 @@ export interface Line {
 
 type Events = readonly (CountEvent | AnyLotEvent)[];
 
-function decideCountOutcome({ tally, lot, book, whenCounted, context }: Line, difference: Quantity): Outcome {
+/** Whether booking a loss would leave less than nothing, now or on any day since the count. */
+const isTooLittleLeft = ({ tally, dailyStock }: Line, difference: Quantity): boolean =>
+  isNegative(difference) && whyNotInLotThen(dailyStock, tally.occurredAt, negated(difference)) !== undefined;
+
+function decideCountOutcome(line: Line, difference: Quantity): Outcome {
+  const { tally, lot, dailyStock, whenCounted, context } = line;
+  const { book } = dailyStock;
   if (book.countedAt !== undefined && book.countedAt > tally.occurredAt) return 'superseded';
   if (difference.amount === '0') return 'agrees';
   const hasChangedHands = lot.custodian !== whenCounted.custodian || lot.owner !== whenCounted.owner;
-  if (hasChangedHands || lot.mergedInto !== undefined || isNegative(add(lot.quantity, difference))) return 'gone';
+  if (hasChangedHands || lot.mergedInto !== undefined || isTooLittleLeft(line, difference)) return 'gone';
   if (lot.offer || (lot.trust && !lot.trust.ended)) return 'locked';
   return isPositive(difference) && (isOutside(context.custodian) || findIntakeViolations(lot, context))
     ? 'forbidden'
@@ -83,7 +91,7 @@ function bookDifference({ lot, context }: Line, { count, counted, book, occurred
 function countLot(line: Line, { place, location }: ReturnType<typeof placeFieldsOf>, isAlone: boolean): Events {
   const {
     lot: { lot },
-    book,
+    dailyStock: { book },
     whenCounted,
     context,
   } = line;

@@ -39,14 +39,14 @@ export interface LotBook {
   readonly waiting?: (Comparison & Tally) | undefined;
 }
 
-const occurredOrRecordedAt = ({ data, time }: Recorded<AnyLotEvent>): Instant =>
+export const occurredOrRecordedAt = ({ data, time }: Recorded<AnyLotEvent>): Instant =>
   ('occurredAt' in data ? data.occurredAt : undefined) ?? instantOf(time);
 
 /**
  * When a change happened. A correction is dated to the time of the entry that it corrects. Returns undefined if that
  * entry is too old to be in `changes`.
  */
-function effectiveTimeOf(event: Recorded<AnyLotEvent>, changes: readonly Change[]): Instant | undefined {
+export function effectiveTimeOf(event: Recorded<AnyLotEvent>, changes: readonly Change[]): Instant | undefined {
   if (event.type !== 'QuantityBooked' || event.data.corrects === undefined) return occurredOrRecordedAt(event);
   const { corrects, load } = event.data;
   return changes.find((change) => change.position === corrects || (load !== undefined && change.load === load))?.at;

@@ -27,7 +27,7 @@ export class HeapsController {
     'Split parts off a lot',
     'For its holder. The lot keeps its id. `id` names the first part, and the events name them all.',
   )
-  @Rejects(...HOLDER_REJECTIONS, ...AMOUNT_REJECTIONS, 'NotEnoughInLot', 'NothingWouldStay')
+  @Rejects(...HOLDER_REJECTIONS, ...AMOUNT_REJECTIONS, 'NotEnoughInLot', 'NotInLotThen', 'NothingWouldStay')
   split(@Command(SplitLot) command: SplitLot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -38,7 +38,7 @@ export class HeapsController {
     'Merge other lots into this one',
     'For their holder. Material, owner and chain-of-custody model must match. Time limits run from the oldest lot.',
   )
-  @Rejects(...HOLDER_REJECTIONS, 'LotsDoNotMix')
+  @Rejects(...HOLDER_REJECTIONS, 'LotsDoNotMix', 'NotInLotThen')
   merge(@Command(MergeLots) command: MergeLots, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -65,6 +65,7 @@ export class HeapsController {
     ...HOLDER_REJECTIONS,
     ...AMOUNT_REJECTIONS,
     'NotEnoughInLot',
+    'NotInLotThen',
     'NotYoursToUse',
     'DisposalNeedsCode',
     'CodeIsForDisposal',

@@ -20,20 +20,20 @@ const newMovementStream = (_: object, act: Act): string => movementStream(act.ne
 @CommandHandler(SplitLot)
 export class SplitLotHandler extends DeciderHandler(splitDecider, SplitLot, {
   stream: newMovementStream,
-  context: ({ lot, parts }, load, act) =>
-    loadMovementContext([lot, ...parts.map((_, index) => partId(act, index))], load, act),
+  context: ({ lot, parts, occurredAt }, load, act) =>
+    loadMovementContext([lot, ...parts.map((_, index) => partId(act, index))], load, act, occurredAt),
 }) {}
 
 @CommandHandler(MergeLots)
 export class MergeLotsHandler extends DeciderHandler(mergeDecider, MergeLots, {
   stream: newMovementStream,
-  context: ({ lot, lots }, load, act) => loadMovementContext([lot, ...lots], load, act),
+  context: ({ lot, lots, occurredAt }, load, act) => loadMovementContext([lot, ...lots], load, act, occurredAt),
 }) {}
 
 @CommandHandler(WriteOff)
 export class WriteOffHandler extends DeciderHandler(writeOffDecider, WriteOff, {
   stream: newMovementStream,
-  context: ({ lot }, load, act) => loadMovementContext([lot, partId(act)], load, act),
+  context: ({ lot, occurredAt }, load, act) => loadMovementContext([lot, partId(act)], load, act, occurredAt),
 }) {}
 
 @CommandHandler(MoveLot)

@@ -164,6 +164,7 @@ export class LotController {
     'LotIsEmpty',
     'LotIsPacked',
     'NotEnoughInLot',
+    'NotInLotThen',
     'NothingThere',
     'PiecesAreWhole',
     'UnitsDoNotAgree',
@@ -202,7 +203,7 @@ export class LotController {
     'PiecesAreWhole',
     'UnitsDoNotAgree',
   )
-  @Rejects('LotIsPacked', 'NoSuchPlace', 'EvidenceNotFiled', 'NotHappenedYet')
+  @Rejects('LotIsPacked', 'NoSuchPlace', 'EvidenceNotFiled', 'NotHappenedYet', 'NotInLotThen')
   accept(@Command(AcceptOffer) command: AcceptOffer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -13,6 +13,7 @@ import {
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { loadAccountSummary, type AccountSummary } from '../limits/account.ts';
+import { loadDailyStocks, type DailyStocks } from '../movements/daily-stock.ts';
 import { placeFold, placeStream, type Place } from '../movements/place.ts';
 import { loadHolder, type Holder } from './holder.ts';
 import type { AcceptOffer, OfferCustody } from './lot.commands.ts';
@@ -33,6 +34,7 @@ export interface TransferContext extends Act {
   readonly recipient: Holder;
   /** The account summaries of the custodian, owner and recipient, keyed by party id. */
   readonly reckonings: Readonly<Record<string, AccountSummary>>;
+  readonly dailyStocks: DailyStocks;
 }
 
 export interface OfferContext extends TransferContext {
@@ -66,6 +68,7 @@ interface PartialOfferTerms {
   readonly transfer?: string | undefined;
   readonly passes?: Passes | undefined;
   readonly purpose?: string | undefined;
+  readonly occurredAt?: string | undefined;
 }
 
 /**
@@ -94,7 +97,7 @@ function loadTransferContext(
   const loadParty = (id: string | undefined) => loadHolderIfAny(id, standing.charter, load);
   const { custodian, owner } = lot.status === 'held' ? lot : {};
   const parties = { custodian: loadParty(custodian), owner: loadParty(owner), recipient: loadParty(offered.to) };
-  if (lot.status === 'absent') return { ...standing, ...parties, reckonings: {} };
+  if (lot.status === 'absent') return { ...standing, ...parties, reckonings: {}, dailyStocks: new Map() };
   const query = { charter: standing.charter, material: lot.material, now: act.now, transfer: offered.transfer };
   const giverSummaries = [parties.custodian, parties.owner].map(
     (end) => [end.id, loadAccountSummary(end, query, load)] as const,
@@ -108,6 +111,7 @@ function loadTransferContext(
     ...standing,
     ...parties,
     reckonings: Object.fromEntries([...giverSummaries, [parties.recipient.id, recipientSummary]]),
+    dailyStocks: loadDailyStocks([lot], offered.occurredAt, standing.charter, load),
   };
 }
 
@@ -147,7 +151,7 @@ export function loadAnswerContext(
   const { offer: open, forbidden = undefined } = lot.status === 'held' ? lot : {};
   const offer = forbidden?.transfer === terms.transfer ? forbidden : open;
   return {
-    ...loadTransferContext(lot, offer ?? {}, load, act),
+    ...loadTransferContext(lot, { ...offer, occurredAt: terms.occurredAt }, load, act),
     seconds: (offer?.confirmedBy ?? []).map((person) => ({ person, standing: load(membership, memberStream(person)) })),
     place: terms.place === undefined ? undefined : load(placeFold, placeStream(terms.place)),
     unfiled: (terms.evidence ?? []).filter((hash) => load(evidenceDecider, evidenceStream(hash)).status === 'absent'),

@@ -141,6 +141,7 @@ export function decideAuthorisedOffer(
   const offered = terms.quantity
     ? movement.takeOut(lot.lot, splitPartId(context, lot.lot), requireValidQuantity(terms.quantity))
     : lot;
+  movement.assertInLotThen(offered.lot);
 
   const violations = checkTransfer(
     charter,
@@ -207,6 +208,7 @@ export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: An
   const { charter, membership, now } = context;
 
   const movement = new Movement(context, [target.lot], terms.occurredAt);
+  if (isOpenOffer(found)) movement.assertInLotThen(id);
   const arrival = isOpenOffer(found)
     ? bookArrival(movement, { lot: id, transfer, refusedLot: splitPartId(context, id) }, terms)
     : undefined;

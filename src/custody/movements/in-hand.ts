@@ -6,6 +6,7 @@ import { actsFor, isInNameOf, loadHolder, type Holder } from '../lots/holder.ts'
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
 import { custodyRejections } from '../lots/rejections.ts';
+import { loadDailyStocks, type DailyStocks } from './daily-stock.ts';
 import { movementRejections } from './rejections.ts';
 
 export interface MovementContext {
@@ -13,17 +14,27 @@ export interface MovementContext {
   /** The actor's membership. */
   readonly membership: Membership;
   readonly lots: readonly Lot[];
+  readonly dailyStocks: DailyStocks;
   /** The owners and custodians of those lots, keyed by party id. */
   readonly holders: ReadonlyMap<string, Holder>;
 }
 
-/** @param ids Every lot that the command changes, including new ones. */
-export function loadMovementContext(ids: readonly LotId[], load: Load, { actor }: Act): MovementContext {
+/**
+ * @param ids Every lot that the command changes, including new ones.
+ * @param takenAt The time given for a command that takes from these lots, if it is backdated.
+ */
+export function loadMovementContext(
+  ids: readonly LotId[],
+  load: Load,
+  { actor }: Act,
+  takenAt?: string,
+): MovementContext {
   const rules = load(charter, CHARTER_STREAM);
   const lots = ids.map((id) => load(lotFold, lotStream(id)));
   const parties = new Set(lots.flatMap((lot) => (lot.status === 'held' ? [lot.owner, lot.custodian] : [])));
   const holders = new Map([...parties].map((id) => [id, loadHolder(id, rules, load)]));
-  return { charter: rules, membership: load(membership, memberStream(actor)), lots, holders };
+  const dailyStocks = loadDailyStocks(lots, takenAt, rules, load);
+  return { charter: rules, membership: load(membership, memberStream(actor)), lots, dailyStocks, holders };
 }
 
 /**

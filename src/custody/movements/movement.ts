@@ -22,6 +22,7 @@ import { activeHoldsOnLot, rejectionIfOnHold } from '../holds/on-hold.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
 import { custodyRejections } from '../lots/rejections.ts';
+import { evolveDailyStock, whyNotInLotThen, type DailyStock, type DailyStocks } from './daily-stock.ts';
 import { explainCountDifference, type InCount, type LastCount } from './late-entry.ts';
 import type { Booking, InheritedRestrictions, OnLot } from './movement.events.ts';
 import { placeFieldsOf, type Place } from './place.ts';
@@ -70,18 +71,33 @@ function lotsChangedBy({ type, data }: AnyLotEvent): readonly LotId[] {
 const isAllowedOnHold = ({ type, data }: AnyLotEvent): boolean =>
   type === 'LotMoved' || (type === 'QuantityBooked' && data.partOf?.kind === 'count');
 
+/** How much a step takes out of its lot. Undefined if it takes nothing, or only reverses a count's find. */
+function amountTakenBy({ type, data }: AnyLotEvent): Quantity | undefined {
+  if (type === 'LotSplit' || type === 'LotMerged') return data.quantity;
+  const takes = type === 'QuantityBooked' && isNegative(data.change) && data.corrects === undefined;
+  return takes ? negated(data.change) : undefined;
+}
+
+interface MovementAct extends Act {
+  readonly charter: Charter;
+  /** Needed for the lots that a backdated movement takes from. */
+  readonly dailyStocks?: DailyStocks;
+}
+
 export class Movement {
   readonly events: AnyLotEvent[] = [];
   private readonly lots = new Map<LotId, Lot>();
-  private readonly act: Act & { readonly charter: Charter };
+  private readonly dailyStocks: Map<LotId, DailyStock>;
+  private readonly act: MovementAct;
   private readonly when: { readonly occurredAt?: Instant };
 
   /**
    * @param lots Every lot that the movement changes. The handler must load new lots too, so that the append is guarded
    * on their streams.
    */
-  constructor(act: Act & { readonly charter: Charter }, lots: readonly Lot[], occurredAt?: string) {
+  constructor(act: MovementAct, lots: readonly Lot[], occurredAt?: string) {
     this.act = act;
+    this.dailyStocks = new Map(act.dailyStocks);
     this.when = occurredAtField(occurredAt, act.now);
     for (const lot of lots) if (lot.status === 'held') this.lots.set(lot.lot, lot);
   }
@@ -91,6 +107,13 @@ export class Movement {
     const lot = this.lots.get(id);
     if (lot?.status !== 'held') throw custodyRejections.NoSuchLot({ lot: id });
     return lot;
+  }
+
+  /** Checks that a backdated movement can take this much from a lot. Steps check themselves; a handover calls this. */
+  assertInLotThen(id: LotId, amount = this.lot(id).quantity): void {
+    const [stock, { occurredAt }] = [this.dailyStocks.get(id), this.when];
+    const rejection = stock && occurredAt && whyNotInLotThen(stock, occurredAt, amount, this.act.dailyStocks?.get(id));
+    if (rejection) throw rejection;
   }
 
   /** Splits `amount` off a lot into the new lot `part`. Something must remain in the original lot. */
@@ -200,6 +223,8 @@ export class Movement {
       const onHold = lot?.status === 'held' && rejectionIfOnHold(lot, this.act);
       if (onHold) throw onHold;
     }
+    const taken = amountTakenBy(event);
+    if (taken) this.assertInLotThen(event.data.lot, taken);
     this.apply(event);
   }
 
@@ -215,7 +240,9 @@ export class Movement {
         actor,
         commandId,
       };
-      this.lots.set(id, evolveLot(this.lots.get(id) ?? lotFold.initial, { ...event, ...place }));
+      const [recorded, stock] = [{ ...event, ...place }, this.dailyStocks.get(id)];
+      this.lots.set(id, evolveLot(this.lots.get(id) ?? lotFold.initial, recorded));
+      if (stock) this.dailyStocks.set(id, evolveDailyStock(stock, recorded));
     }
     this.events.push(event);
   }

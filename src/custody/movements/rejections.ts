@@ -9,6 +9,11 @@ export const movementRejections = defineRejections({
     'the books have less in this lot than that',
     'Check the amount. If the books are wrong, correct them first.',
   ],
+  NotInLotThen: [
+    422,
+    'this lot did not have that much to spare on that day',
+    'Check the date and the amount. If a load is missing from the books, enter it first, with the day it came.',
+  ],
   NothingWouldStay: [
     422,
     'that is the whole lot, so there is nothing to split off',

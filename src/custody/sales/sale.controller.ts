@@ -32,7 +32,7 @@ export class SaleController {
     'FacilityNotInUse',
     'FacilityDoesNotTake',
   )
-  @Rejects('NotEnoughInLot', 'NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree', 'NotHappenedYet')
+  @Rejects('NotEnoughInLot', 'NotInLotThen', 'NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree', 'NotHappenedYet')
   @Rejects('NoSuchPlace', 'PlaceIsInOtherHands')
   record(@Command(RecordHandover) command: RecordHandover, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

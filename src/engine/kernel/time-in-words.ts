@@ -35,10 +35,13 @@ export function offsetIfAmbiguous(ms: number, timeZone: string): string {
   return ` UTC${offsetAt(ms, timeZone).text}`;
 }
 
+/** Numbers the calendar days of a zone, counting from 1 January 1970. */
+export const localDayNumber = (ms: number, timeZone: string): number =>
+  Math.floor((ms + offsetAt(ms, timeZone).ms) / DAY);
+
 /** If a deadline is exactly at local midnight, returns 23:59 on the day before, in ms. Otherwise returns undefined. */
 export function dayEndedBy(ms: number, timeZone: string): number | undefined {
-  const localDayNumber = (at: number): number => Math.floor((at + offsetAt(at, timeZone).ms) / DAY);
-  return localDayNumber(ms - MINUTE) < localDayNumber(ms) ? ms - MINUTE : undefined;
+  return localDayNumber(ms - MINUTE, timeZone) < localDayNumber(ms, timeZone) ? ms - MINUTE : undefined;
 }
 
 /** Formats the date and time at which something happens or begins. */

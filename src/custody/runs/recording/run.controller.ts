@@ -89,6 +89,7 @@ export class RunController {
     'NotInTheCatalogue',
     'CannotHold',
     'NotHappenedYet',
+    'NotInLotThen',
   )
   record(@Command(RecordRun) command: RecordRun, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -26,10 +26,15 @@ interface RunScope {
   readonly lots: readonly string[];
   /** The lines whose amount may increase, and so must be checked against the protocols. */
   readonly growing: readonly { readonly material: string }[];
+  readonly occurredAt?: string | undefined;
 }
 
-function loadRunContext({ facility, lots, growing }: RunScope, load: Load, act: Act): Omit<RunContext, keyof Act> {
-  const movement = loadMovementContext(lots, load, act);
+function loadRunContext(
+  { facility, lots, growing, occurredAt }: RunScope,
+  load: Load,
+  act: Act,
+): Omit<RunContext, keyof Act> {
+  const movement = loadMovementContext(lots, load, act, occurredAt);
   const holders = { custodian: facility, owner: movement.lots.find((lot) => lot.status === 'held')?.owner ?? facility };
   const materials = [...new Set(growing.map(({ material }) => material))];
   return {
@@ -43,9 +48,9 @@ function loadRunContext({ facility, lots, growing }: RunScope, load: Load, act: 
 @CommandHandler(RecordRun)
 export class RecordRunHandler extends DeciderHandler(runRecordingDecider, RecordRun, {
   stream: (_, act) => runStream(act.newId()),
-  context({ facility, inputs, outputs }, load, act) {
+  context({ facility, inputs, outputs, occurredAt }, load, act) {
     const lots = [...inputs.map(({ lot }) => lot), ...outputs.map((_, n) => productId(act, n))];
-    return loadRunContext({ facility, lots, growing: outputs }, load, act);
+    return loadRunContext({ facility, lots, growing: outputs, occurredAt }, load, act);
   },
 }) {}
 

@@ -18,4 +18,9 @@ export class FilledSupply {
   @Optional()
   @IsText(40)
   readonly amount?: string;
+
+  /** Local date and time. A run cannot be dated before its stock was brought. */
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
 }

@@ -4,6 +4,7 @@ import { whyFacilityCannotTake, type FacilityShown } from '../../index.ts';
 import type { Recipe } from '../../balance.ts';
 import { massOf, quantityOf, type Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { formatNonBreakingLotNumber, materialInSentence, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
@@ -46,6 +47,7 @@ export function BringStockForm({
 }: AtFacility & { readonly lots: readonly LotRow[]; readonly recipe: Recipe | undefined }) {
   const { visit, custody, facility } = seen;
   const { supply, fields } = visit.words.custody.runs;
+  const { earlier, when } = visit.words.custody.handovers.arrival;
   const formatLotOption = (lot: LotRow): string => {
     const held = visit.words.materials.of({
       amount: formatExactQuantity(visit, displayQuantityOf(lot)),
@@ -67,6 +69,7 @@ export function BringStockForm({
         inputMode="decimal"
         autocomplete="off"
       />
+      <BackdateField visit={visit} summary={earlier} label={when} />
       <div class="acts">
         <button class="btn">{supply.act}</button>
       </div>

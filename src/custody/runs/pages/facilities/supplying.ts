@@ -6,6 +6,7 @@ import { runRejections } from '../../rejections.ts';
 import { Commands, Views, type Acting } from '#http';
 import { defined, derivedId, Rejection } from '#kernel';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';
+import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import { Visits } from '#web/visits.ts';
 import { InlineRegistration } from '#custody/lots/pages/inline-registration.ts';
 import { mayMoveMaterialFor } from '../permissions.ts';
@@ -26,7 +27,7 @@ export class FacilitySupply {
    * Offers the lot and accepts it. If a protocol requires a second person or another role for the acceptance, the offer
    * stays open and is shown on the facility's pages.
    */
-  async moveToFacility(seen: FacilityPageProps, { lot, amount }: FilledSupply, acting: Acting): Promise<void> {
+  async moveToFacility(seen: FacilityPageProps, { lot, amount, when }: FilledSupply, acting: Acting): Promise<void> {
     const { visit, custody } = seen;
     const { facility, name, description } = seen.facility;
     if (!mayMoveMaterialFor(visit, facility)) throw runRejections.MayNotRun();
@@ -34,7 +35,13 @@ export class FacilitySupply {
     if (!row) throw custodyRejections.NoSuchLot();
     const quantity =
       amount === undefined ? undefined : parseTypedQuantity(visit, 'amount', amount, displayQuantityOf(row).unit);
-    const offer = Object.assign(new OfferCustody(), { lot, to: facility, passes: 'custody', ...defined({ quantity }) });
+    const occurredAt = parseTypedTime(visit, when);
+    const offer = Object.assign(new OfferCustody(), {
+      lot,
+      to: facility,
+      passes: 'custody',
+      ...defined({ quantity, occurredAt }),
+    });
     const offered = await this.commands.run(offer, acting);
     await this.visits.waitForViews(offered);
 
@@ -42,7 +49,12 @@ export class FacilitySupply {
     const { tables } = await this.views.read(materialCustodyView, { waitFor: offered.position });
     const [known] = tables.place.scan({ party: facility });
     const place = description?.place ?? known?.key ?? (await this.adding.findOrAddPlace(visit, acting, name, facility));
-    const acceptance = Object.assign(new AcceptOffer(), { lot: tables.transfer.get(transfer)?.lot, transfer, place });
+    const acceptance = Object.assign(new AcceptOffer(), {
+      lot: tables.transfer.get(transfer)?.lot,
+      transfer,
+      place,
+      ...defined({ occurredAt }),
+    });
     try {
       const commandId = derivedId(acting.commandId, 'acceptance');
       await this.visits.waitForViews(await this.commands.run(acceptance, { ...acting, commandId }));

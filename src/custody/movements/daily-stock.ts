@@ -1,0 +1,150 @@
+// What a lot held at the end of each day, so that a late entry cannot take material that had not arrived yet.
+// Whole days in the community's time zone are compared, because times of day are often guessed or missing.
+import type { Charter } from '#community';
+import {
+  add,
+  compare,
+  defined,
+  instantOf,
+  isNegative,
+  isPositive,
+  localDayNumber,
+  msOf,
+  subtract,
+  type Fold,
+  type Instant,
+  type Quantity,
+  type Recorded,
+  type Rejection,
+} from '#kernel';
+import type { Load } from '#runtime';
+import { effectiveTimeOf, lotBookFold, occurredOrRecordedAt, type LotBook } from '../counts/lot-book.ts';
+import { lotStream, type LotId } from '../lots/lot.events.ts';
+import type { AnyLotEvent, HeldLot, Lot } from '../lots/lot.ts';
+import { movementRejections } from './rejections.ts';
+
+/** How many days with entries to keep per lot. Older entries count as if they were made on the lot's first day. */
+export const MOST_DAYS = 1000;
+
+interface Day {
+  readonly number: number;
+  /** Some moment of that day. */
+  readonly at: Instant;
+}
+
+export interface DailyStock {
+  readonly timeZone: string;
+  readonly book: LotBook;
+  /** The net change on each day that had one, oldest first. */
+  readonly days: readonly (Day & { readonly change: Quantity })[];
+  /** When the lot was last handed over. Its holder had none of it before that day. */
+  readonly handedOverAt?: Instant;
+}
+
+export type DailyStocks = ReadonlyMap<LotId, DailyStock>;
+
+/** The details of the rejection `NotInLotThen`. */
+export interface Shortfall {
+  readonly lot: LotId;
+  readonly occurredAt: Instant;
+  /** What the lot held at the end of that day. */
+  readonly quantity: Quantity;
+  /** When the lot arrived, if that was on a later day. */
+  readonly arrivedAt?: Instant;
+  /** The least that the lot held afterwards, if that is less. */
+  readonly later?: { readonly at: Instant; readonly quantity: Quantity };
+}
+
+const dayOf = (at: Instant, { timeZone }: DailyStock): Day => ({ number: localDayNumber(msOf(at), timeZone), at });
+
+/**
+ * A correction counts from the entry that it corrects. If that entry is not in the lot's book, the doubt favours the
+ * keeper: more counts from the start, and less only from now.
+ */
+function timeOfChange(event: Recorded<AnyLotEvent>, change: Quantity, book: LotBook): Instant {
+  if (event.type !== 'QuantityBooked' || event.data.occurredAt !== undefined) return occurredOrRecordedAt(event);
+  const correctsFirstEntry = event.data.load === undefined && book.forgottenUpTo === undefined;
+  const start = correctsFirstEntry || isPositive(change) ? book.begunAt : undefined;
+  return effectiveTimeOf(event, book.changes) ?? start ?? instantOf(event.time);
+}
+
+function addChange(days: DailyStock['days'], day: Day, change: Quantity): DailyStock['days'] {
+  const index = days.findLastIndex(({ number }) => number <= day.number);
+  const known = days[index];
+  if (known?.number === day.number) return days.with(index, { ...known, change: add(known.change, change) });
+  const all = days.toSpliced(index + 1, 0, { ...day, change });
+  const [first, second] = all;
+  if (all.length <= MOST_DAYS || !first || !second) return all;
+  return all.toSpliced(0, 2, { ...first, change: add(first.change, second.change) });
+}
+
+export function evolveDailyStock(stock: DailyStock, event: Recorded<AnyLotEvent>): DailyStock {
+  const book = lotBookFold.evolve(stock.book, event);
+  const [before, after] = [stock.book.lot, book.lot];
+  if (after.status === 'absent') return stock;
+  if (event.type === 'OfferAccepted' && before.status === 'held' && before.custodian !== after.custodian)
+    return { ...stock, book, handedOverAt: occurredOrRecordedAt(event) };
+  const change = before.status === 'held' ? subtract(after.quantity, before.quantity) : after.quantity;
+  if (change.amount === '0') return { ...stock, book };
+  return { ...stock, book, days: addChange(stock.days, dayOf(timeOfChange(event, change, stock.book), stock), change) };
+}
+
+export const dailyStockFold = (timeZone: string): Fold<AnyLotEvent, DailyStock> => ({
+  name: 'daily-stock',
+  initial: { timeZone, book: lotBookFold.initial, days: [] },
+  evolve: evolveDailyStock,
+});
+
+export const loadDailyStock = (lot: LotId, charter: Charter, load: Load): DailyStock =>
+  load(dailyStockFold(charter.status === 'absent' ? 'UTC' : charter.timeZone), lotStream(lot));
+
+/** Loads nothing for an act that is not backdated: what the lots hold now decides it. */
+export function loadDailyStocks(
+  lots: readonly Lot[],
+  occurredAt: string | undefined,
+  charter: Charter,
+  load: Load,
+): DailyStocks {
+  const ids = occurredAt === undefined ? [] : lots.flatMap((lot) => (lot.status === 'held' ? lot.lot : []));
+  return new Map(ids.map((id) => [id, loadDailyStock(id, charter, load)]));
+}
+
+/** What the lot held at the end of a day, and the least that it has held at the end of any day since. */
+function amountsSince(day: Day, { days }: DailyStock, lot: HeldLot) {
+  let quantity = lot.quantity;
+  let least = { at: day.at, quantity };
+  for (const { at, change } of days.slice(days.findLastIndex(({ number }) => number <= day.number) + 1).toReversed()) {
+    if (compare(quantity, least.quantity) <= 0) least = { at, quantity };
+    quantity = subtract(quantity, change);
+  }
+  return { quantity, later: compare(least.quantity, quantity) < 0 ? least : undefined };
+}
+
+const atLeastZero = (quantity: Quantity): Quantity => (isNegative(quantity) ? { ...quantity, amount: '0' } : quantity);
+
+/**
+ * Refuses to take an amount from a lot on a past day if that day, or any day since, would end with less than nothing.
+ * @param shown The stock to describe in the refusal, if `stock` already includes other steps of the same command.
+ */
+export function whyNotInLotThen(
+  stock: DailyStock,
+  occurredAt: Instant,
+  amount: Quantity,
+  shown: DailyStock = stock,
+): Rejection | undefined {
+  const { lot } = stock.book;
+  if (lot.status === 'absent' || shown.book.lot.status === 'absent') return undefined;
+  const day = dayOf(occurredAt, stock);
+  const refuse = (shortfall: Omit<Shortfall, 'lot' | 'occurredAt'>) =>
+    movementRejections.NotInLotThen({ lot: lot.lot, occurredAt, ...shortfall });
+  const arrivedAt = stock.handedOverAt ?? stock.days[0]?.at;
+  if (arrivedAt !== undefined && day.number < dayOf(arrivedAt, stock).number)
+    return refuse({ quantity: { ...lot.quantity, amount: '0' }, arrivedAt });
+  const held = amountsSince(day, stock, lot);
+  if (compare(amount, held.later?.quantity ?? held.quantity) <= 0) return undefined;
+  const { quantity, later } = amountsSince(day, shown, shown.book.lot);
+  return refuse({
+    quantity: atLeastZero(quantity),
+    ...defined({ later: later && { at: later.at, quantity: atLeastZero(later.quantity) } }),
+  });
+}
