@@ -116,6 +116,7 @@ function checkIncrease(quantity: Quantity, context: TrailContext): Violations | 
     holder,
     gets,
     takings,
+    remedies: [],
   } as const;
   return checkTransferLimits(charter, now, isOutside(holder) ? { ...check, leaves: {} } : check);
 }

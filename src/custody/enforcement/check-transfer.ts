@@ -5,6 +5,7 @@ import {
   activeBarriersOf,
   protocolBindingsAt,
   bindsProducts,
+  clauseKey,
   evaluateClauses,
   holdsRole,
   findProtocolInForce,
@@ -26,11 +27,12 @@ import {
   type Takings,
 } from '#community';
 import type { AttemptEvent, DecidingBarrier } from './attempt.events.ts';
-import { massOf, ROLES, type Act, type Instant, type Quantity, type Rejection, type Role } from '#kernel';
+import { defined, massOf, ROLES, type Act, type Instant, type Quantity, type Rejection, type Role } from '#kernel';
 import { isOutside, type Holder } from '../lots/holder.ts';
 import type { Passes } from '../lots/lot.events.ts';
 import type { HeldLot } from '../lots/lot.ts';
 import { custodyRejections } from '../lots/rejections.ts';
+import { findRemedies, type Remedy } from './remedies.ts';
 
 export interface Violations {
   /** Every clause that forbids the transfer, with its wording. */
@@ -39,7 +41,16 @@ export interface Violations {
   readonly barriers?: readonly DecidingBarrier[];
   /** The charter revision in force at the time of the check. */
   readonly charterRevision: number;
+  /** What would get the transfer past each of the clauses, by `clauseKey`. */
+  readonly remedies: ReadonlyMap<string, readonly Remedy[]>;
 }
+
+/** The violations as they are stored in events and reported in rejections. */
+export const violationFields = ({ clauses, barriers, charterRevision }: Violations) => ({
+  clauses,
+  ...defined({ barriers }),
+  charterRevision,
+});
 
 /** A transfer to check: the material, the party that would receive it, and the people involved. */
 export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'madeOf' | 'gets'> {
@@ -66,6 +77,8 @@ export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'made
    * over.
    */
   readonly leaves?: { readonly inTransitSince?: number };
+  /** What to advise if this check fails. Needed only if `holder` is not the recipient of a new handover. */
+  readonly remedies?: readonly Remedy[];
 }
 
 /**
@@ -126,6 +139,20 @@ export function toClauseInput(
   };
 }
 
+function remediesFor(
+  { protocol, clause: id }: Denial,
+  bindings: readonly Binding[],
+  check: TransferCheck,
+  movement: Movement,
+): readonly Remedy[] {
+  const clause = bindings.find((one) => one.protocol === protocol)?.clauses.find((one) => one.id === id);
+  const allows = (change: Partial<Movement>): boolean => {
+    const verdict = evaluateClauses(bindings, { ...movement, ...change });
+    return verdict.allowed || !verdict.denied.some((one) => one.protocol === protocol && one.clause === id);
+  };
+  return check.remedies ?? (clause ? findRemedies(clause, { movement, recipient: check.holder, allows }) : []);
+}
+
 function findViolations(
   bindings: readonly Binding[],
   charter: Charter,
@@ -134,14 +161,20 @@ function findViolations(
 ): Violations | undefined {
   if (charter.status === 'absent') return undefined;
   const brokenClauses = new Map<string, Denial>();
+  const remedies = new Map<string, readonly Remedy[]>();
   const raised = activeBarriersOf(charter, at);
   for (const check of checks) {
     const keptIn = raised.some((barrier) =>
       materialAndInputs(check).some((material) => barrierCoversMaterial(barrier, material)),
     );
-    const verdict = evaluateClauses(bindings, toClauseInput(check, at, keptIn));
-    if (!verdict.allowed)
-      for (const denial of verdict.denied) brokenClauses.set(`${denial.protocol} ${denial.clause}`, denial);
+    const movement = toClauseInput(check, at, keptIn);
+    const verdict = evaluateClauses(bindings, movement);
+    for (const denial of verdict.allowed ? [] : verdict.denied) {
+      const key = clauseKey(denial.protocol, denial.clause);
+      brokenClauses.set(key, denial);
+      // The giver is checked after the recipient. If the clause bars both, only the advice for the giver helps.
+      remedies.set(key, remediesFor(denial, bindings, check, movement));
+    }
   }
   const barriers = raised.filter((barrier) =>
     checks.some(
@@ -158,6 +191,7 @@ function findViolations(
     clauses: [...brokenClauses.values()],
     ...(blockingBarriers.length > 0 ? { barriers: blockingBarriers } : {}),
     charterRevision: charter.revision,
+    remedies,
   };
 }
 
@@ -202,17 +236,22 @@ export const isPartyBarred = (charter: Charter, { clauses, barriers }: Violation
  * Builds the rejection for a forbidden transfer. If the refusal is recorded as an event, pass that record's id as
  * `attempt`.
  */
-export const toRejection = (violations: Violations, attempt?: string): Rejection =>
-  custodyRejections[violations.clauses.length > 0 ? 'DeniedByProtocol' : 'DeniedByBarrier'](
-    attempt === undefined ? { ...violations } : { ...violations, attempt },
+export function toRejection(violations: Violations, attempt?: string): Rejection {
+  const { clauses, barriers } = violations;
+  const remedies = new Set(
+    clauses.flatMap(({ protocol, clause }) => violations.remedies.get(clauseKey(protocol, clause)) ?? []),
   );
+  if (barriers) remedies.add('wait-for-barrier');
+  const details = { ...violationFields(violations), remedies: [...remedies], ...defined({ attempt }) };
+  return custodyRejections[clauses.length > 0 ? 'DeniedByProtocol' : 'DeniedByBarrier'](details);
+}
 
 const refusalFields = ({ lot, material, quantity }: HeldLot, violations: Violations, { commandId, actor }: Act) => ({
   attempt: commandId,
   lot,
   material,
   quantity,
-  ...violations,
+  ...violationFields(violations),
   actor,
 });
 

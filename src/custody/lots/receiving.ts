@@ -74,6 +74,7 @@ export function buildOnwardTransferChecks(
     holder,
     gets,
     takings: asUnusedQuotas(reckonings[holder.id]?.takings),
+    remedies: ['offer-inside'],
   });
   return passes === 'custody'
     ? [asIfAcquiring(custodian, 'custody')]
@@ -89,7 +90,16 @@ export function buildSurplusChecks(
   { owner }: TransferContext,
 ): TransferCheck[] {
   if (!arrival || offer.passes !== 'custody' || compare(arrival.arrived, lot.quantity) <= 0) return [];
-  return [{ act: 'offer', material: lot.material, madeOf: lot.madeOf, holder: owner, gets: 'ownership' }];
+  return [
+    {
+      act: 'offer',
+      material: lot.material,
+      madeOf: lot.madeOf,
+      holder: owner,
+      gets: 'ownership',
+      remedies: ['smaller-amount'],
+    },
+  ];
 }
 
 /**

@@ -8,6 +8,7 @@ import {
   siphonAttemptByRequest,
   areAttemptsCounted,
   toRejection,
+  violationFields,
   checkTransfer,
   isPartyBarred,
   leavesCommunity,
@@ -148,7 +149,7 @@ function decideAmountRequest(
   const counts = areAttemptsCounted(charter, material) ? { counts: true as const } : {};
   const siphonAttempt: AttemptEvent = {
     type: 'SiphonAttempted',
-    data: { attempt, ...wanted, ...violations, actor, ...counts, kind: 'automatic', act: 'request' },
+    data: { attempt, ...wanted, ...violationFields(violations), actor, ...counts, kind: 'automatic', act: 'request' },
   };
   return refuse(toRejection(violations, attempt), siphonAttempt);
 }

@@ -61,7 +61,7 @@ export function RefusalNotice({ visit, refusal, labels }: RefusalProps) {
         }}
       />
     );
-  const { title, rules, barriers, ways, isOnRecord, lacksReport } = refusal;
+  const { title, rules, barriers, ways, hasSeveralCauses, isOnRecord, lacksReport } = refusal;
   return (
     <div class="wrong barred" role="alert" tabindex={-1} id="mend" autofocus>
       <h2>{title}</h2>
@@ -72,6 +72,7 @@ export function RefusalNotice({ visit, refusal, labels }: RefusalProps) {
         <DecidingRuleDetails visit={visit} rule={rule} />
       ))}
       <h3>{refused.now}</h3>
+      {hasSeveralCauses && <p>{refused.several}</p>}
       <ul>
         {ways.map((way) => (
           <li>{way}</li>

@@ -6,6 +6,7 @@ import type { ReaderOf } from '#runtime';
 import { describeVoteStanding, type VoteStanding } from '#governance/proposals/pages/proposal.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
+import type { Remedy } from '../remedies.ts';
 
 export interface DecidingRule {
   readonly protocol: string;
@@ -24,6 +25,8 @@ export interface RefusalExplained {
   readonly barriers: readonly string[];
   /** Suggestions for what the reader can do next. */
   readonly ways: readonly string[];
+  /** If so, a suggestion may remove only one of them. */
+  readonly hasSeveralCauses: boolean;
   readonly isOnRecord: boolean;
   /** Identifies the recorded attempt, so that it can be quoted. */
   readonly quotable: { readonly subject: string; readonly position: number } | undefined;
@@ -34,6 +37,7 @@ interface Details {
   readonly attempt?: string;
   readonly clauses?: readonly Denial[];
   readonly barriers?: readonly { readonly barrier: string; readonly words: string }[];
+  readonly remedies?: readonly Remedy[];
 }
 
 const isDeniedByRule = ({ name }: Rejection): boolean => name === 'DeniedByProtocol' || name === 'DeniedByBarrier';
@@ -53,7 +57,7 @@ export function explainRuleRefusal(
     viewer,
     say,
   } = visit;
-  const { clauses = [], barriers = [], attempt } = rejection.details as Details;
+  const { clauses = [], barriers = [], remedies = [], attempt } = rejection.details as Details;
   const position = rejection.recordedAt;
   const kinds: ClauseKind[] = [];
   const rules = [...new Set(clauses.map(({ protocol }) => protocol))].flatMap((code): DecidingRule[] => {
@@ -77,7 +81,6 @@ export function explainRuleRefusal(
       },
     ];
   });
-  const ways = viewer.member ? [...new Set(kinds)].flatMap((kind) => refused.can[kind]) : refused.outside;
   return {
     title: kinds[0] === undefined ? refused.barrier : refused.title[kinds[0]],
     rules,
@@ -89,7 +92,12 @@ export function explainRuleRefusal(
         visit.words.people.said({ text: raised.reasons }),
       ];
     }),
-    ways: [...ways, ...(barriers.length > 0 ? [refused.wait] : [])],
+    ways: [
+      ...remedies.map((remedy) => refused.remedies[remedy]),
+      ...(clauses.length > 0 ? [refused.proposeChange] : []),
+      ...(barriers.length > 0 ? [refused.proposeLifting] : []),
+    ],
+    hasSeveralCauses: clauses.length + barriers.length > 1,
     lacksReport: kinds.includes('reporting'),
     isOnRecord: position !== undefined,
     quotable: attempt === undefined || position === undefined ? undefined : { subject: attempt, position },
