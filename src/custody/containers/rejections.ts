@@ -19,6 +19,6 @@ export const containerRejections = defineRejections({
   LotMustTravelAlone: [
     422,
     'this lot would count towards a quota or a share, so it cannot be handed over in a container',
-    'The holder can take it out and offer it separately.',
+    'The holder can take it out and offer it separately, after withdrawing any offer of the container.',
   ],
 });

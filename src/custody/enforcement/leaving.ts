@@ -18,12 +18,13 @@ import { isOutside, type Holder } from '../lots/holder.ts';
 import { lotStream, type Passes } from '../lots/lot.events.ts';
 import { isEmpty, lotFold, type HeldLot } from '../lots/lot.ts';
 import { buildRecipientCheck } from '../lots/receiving.ts';
+import { custodyRejections } from '../lots/rejections.ts';
 import { loadAnswerContext, loadOfferContext, type TransferContext } from '../lots/transfer.context.ts';
 import { decideAuthorisedOffer } from '../lots/transfer.ts';
 
 /**
  * The reasons why a lot may or may not leave.
- * `depends`: a barrier or clause stops some outsiders, and no recipient was named.
+ * `depends`: a barrier or clause stops some outsiders, or the lot belongs to one, and no recipient was named.
  * `not-for-sale`: custody may pass but ownership may not, and there is no offer to say which is intended.
  */
 export const LEAVING_GROUNDS = ['refused', 'depends', 'not-for-sale', 'free', 'offered', 'handed-over'] as const;
@@ -134,6 +135,12 @@ function checkLotMayLeave(lot: HeldLot, namedRecipient: string | undefined, load
   });
   if (to === lot.custodian && isOutside(context.custodian) && !isEmpty(lot))
     return toLotLeaving('handed-over', rejectionIfOnHold(lot, context) ?? checkBarriersAfterHandover(lot, context));
+  // A lot that an outsider owns or holds is not ours to give to whoever turns up.
+  const claimant = [context.owner, context.custodian].find(isOutside)?.id;
+  if (claimant !== undefined && !lot.offer && !isEmpty(lot) && to !== lot.owner)
+    return to === undefined
+      ? toLotLeaving('depends')
+      : toLotLeaving('refused', custodyRejections.NotTheirsToTake({ party: claimant }));
   const whyRefused = (passes: Passes) => whyHandoverWouldFail(lot, to ?? ANY_OUTSIDER, passes, load, act);
   const refusal = whyRefused('custody');
   if (refusal || lot.offer) return toLotLeaving('offered', refusal);

@@ -18,7 +18,7 @@ export const custodyRejections = defineRejections({
   CannotHold: [
     422,
     'this person or party cannot hold material here',
-    'Choose the community, a member in good standing or a registered party.',
+    'Choose the community, a member in good standing or a registered party. If they already own or hold the lot, it must be handed over first.',
   ],
   NotTheCustodian: [
     403,
@@ -35,6 +35,11 @@ export const custodyRejections = defineRejections({
     'only the recipient, or someone acting for them, can answer this offer',
     'Ask them to accept or decline it.',
   ],
+  NotTheirsToTake: [
+    409,
+    'this lot was sold or handed over to somebody else',
+    'If this taker is collecting it for them, have that handover recorded first.',
+  ],
   InAnotherName: [
     403,
     'you are acting for a party that has no say in this step',
@@ -46,7 +51,7 @@ export const custodyRejections = defineRejections({
     'this lot is held in trust for a suspended member',
     'Wait until their suspension or their membership ends.',
   ],
-  AlreadyOffered: [409, 'this lot is already on offer', 'Withdraw that offer before making another.'],
+  AlreadyOffered: [409, 'this lot is already on offer', 'Wait for the answer, or withdraw that offer first.'],
   NoSuchOffer: [
     409,
     'this offer is not open',
@@ -75,7 +80,7 @@ export const custodyRejections = defineRejections({
   MayNotRequest: [
     403,
     'you are not currently authorised to handle requests for this party',
-    'Ask a steward to appoint you.',
+    'Ask a steward to appoint you. Only registered parties make requests, and not once they are expelled.',
   ],
   HeldAlready: [409, 'your party already holds this lot', 'There is no need to request it.'],
   NoSuchRequest: [404, 'this request could not be found', 'Check the link, or look for it in the list.'],

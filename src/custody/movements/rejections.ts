@@ -3,7 +3,11 @@ import { defineRejections } from '#kernel';
 
 export const movementRejections = defineRejections({
   LotIsEmpty: [409, 'nothing is left of this lot', 'Open its page to see what became of it, and choose another lot.'],
-  LotIsPacked: [409, 'this lot is packed in a container, which moves as one', 'Take it out of the container first.'],
+  LotIsPacked: [
+    409,
+    'this lot is packed in a container, which moves as one',
+    'Take it out of the container first. If it is on offer, answer or withdraw the offer on the container’s page.',
+  ],
   NotEnoughInLot: [
     422,
     'the books have less in this lot than that',
@@ -22,7 +26,7 @@ export const movementRejections = defineRejections({
   LotsDoNotMix: [
     422,
     'these lots cannot be merged',
-    'Choose different lots with the same material, owner, holder, kind of unit and chain-of-custody model. Identity-preserved lots stay apart.',
+    'Choose different lots with the same material, owner, holder, kind of unit and chain-of-custody model. Identity-preserved lots stay apart, as do those held in trust for different people.',
   ],
   LoadBeforeCount: [
     409,
@@ -35,5 +39,9 @@ export const movementRejections = defineRejections({
     'you cannot add a place for this party',
     'Ask a keeper, a steward or someone who acts for the party.',
   ],
-  NoSuchPlace: [422, 'there is no such place', 'Choose one from the list of places, or add it first.'],
+  NoSuchPlace: [
+    422,
+    'there is no such place',
+    'Choose one from the list of places, or add it first. Outside parties can choose only their own.',
+  ],
 });

@@ -15,12 +15,12 @@ export const runRejections = defineRejections({
   FacilityNotInUse: [
     409,
     'this facility is not in use',
-    'Choose another one, or ask someone who acts for it to put it into use.',
+    'Choose another one. Unless it is closed, a steward or one of its representatives can put it into use.',
   ],
   FacilityDoesNotTake: [
     422,
     'this facility does not take that material',
-    'Choose another facility, or add the material to what it takes.',
+    'Choose another facility, or ask a steward or one of its representatives to add the material.',
   ],
   MoreThanFits: [422, 'that is more than fits into this facility', 'Check the amounts, or record several runs.'],
   NoSuchRecipe: [404, 'this facility has no such recipe', 'Choose one of its recipes, or go on without one.'],

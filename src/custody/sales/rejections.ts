@@ -10,7 +10,7 @@ export const saleRejections = defineRejections({
   AnswersForItself: [
     409,
     'somebody in this handover has an account, and has to offer or accept the lot themselves',
-    'Use an ordinary offer instead.',
+    'Use an ordinary offer, and leave it to them to answer.',
   ],
   NotOurHandover: [
     403,

@@ -80,7 +80,7 @@ export class NetworkController {
   @Describes(
     'Whether a lot or container may leave',
     'For members. It is judged by the rules that a handover would meet, and nothing is recorded. Unless the lot is on offer, ' +
-      'both a sale and a change of custody are checked.',
+      'both a sale and a change of custody are checked. A lot that an outsider owns or holds may leave only with them.',
   )
   @Answers(gateCheck)
   @Rejects('MembersOnly', 'NoSuchLabel', 'LabelNotUnique', 'TooMuchContention', 'ShuttingDown')

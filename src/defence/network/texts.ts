@@ -70,9 +70,12 @@ export const network = {
       offered: message<{ party: string }>(
         'It is on offer to {party}, who may take it. The handover still has to be completed.',
       ),
-      handedOver: message<{ party: string }>('It has been handed over to {party}.'),
+      handedOver: message<{ party: string }>('It has been handed over to {party}. Nobody else may take it.'),
+      notTheirs: message<{ party: string }>(
+        'It is for {party}. If this taker is collecting it for them, have that handover recorded first.',
+      ),
       notForSale: 'It may be carried or stored, but not sold. Ask a keeper to record the offer, then check again.',
-      depends: 'A rule or a barrier can keep it from some outsiders. Say who is taking it, and check again.',
+      depends: 'Not every outsider may take it. Say who is taking it, and check again.',
     },
     emptyContainer: 'According to the books, this container is empty. Look inside before it goes.',
     taker: 'Who is taking it?',

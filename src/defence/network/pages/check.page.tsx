@@ -26,6 +26,8 @@ interface Props {
 
 function explainGateAnswer({ visit, checked }: Props, { ground, to, refusal }: LotLeaving): readonly string[] {
   const { grounds } = visit.words.network.check;
+  if (refusal?.name === 'NotTheirsToTake')
+    return [grounds.notTheirs({ party: visit.name(String(refusal.details['party'])) })];
   if (refusal) {
     const rejection = Rejection.fromJSON(refusal);
     const byRule = explainRuleRefusal(visit, checked.governance, checked.mandates, rejection);

@@ -195,6 +195,19 @@ describe('at a gate', () => {
     expect(await atTheGate(lot)).toMatch(/leave\? No .*“No slate”/);
   });
 
+  test('a lot that was sold, or that is stored for its owner, leaves with nobody else', async () => {
+    const [sold, stored] = [await town.lot('timber', 9), await town.lot('timber', 9, { owner: deepwell })];
+    await town.does(town.kim, `POST /lots/${sold}/handovers`, { to: deepwell, passes: 'ownership-and-custody' });
+    for (const lot of [sold, stored]) {
+      expect(await atTheGate(lot, deepwell)).toContain('leave? Yes');
+      for (const to of [town.meridian, ANY_OUTSIDER])
+        expect(await atTheGate(lot, to)).toMatch(/leave\? No .* It is for Deepwell/);
+    }
+    expect(await atTheGate(stored)).toContain('leave? Wait');
+    await town.does(town.kim, `POST /lots/${stored}/offers`, { to: town.meridian, passes: 'custody' });
+    expect(await atTheGate(stored, town.meridian)).toContain('leave? Yes');
+  });
+
   test('a rule against one outsider asks who is taking it, and then answers as the handover would', async () => {
     await town.enacts('no-silk', [
       { kind: 'untouchable', id: 'silk', materials: ['silk'], parties: [town.meridian], exceptions: [] },
