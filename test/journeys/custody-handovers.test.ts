@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Somebody } from '../support/person.ts';
+import { browserOf } from '../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 let town: TownWithYard;
@@ -149,6 +150,43 @@ test('sold material leaves our yard, and the stock says who has it', async () =>
   const lent = await offer(heap, { quantity: kg(20), passes: 'custody' });
   await town.does(town.rana, `POST ${lent.path}/acceptance`);
   expect(await stock()).toMatch(/We have <b>70\skg of bricks<\/b> in 2 lots\. Outside parties hold 20\skg of it/);
+});
+
+test('whoever chooses a place for an outsider’s load is told that the outsider will see it', async () => {
+  const { kim, rana, meridian, community, place } = town;
+  const theirs = () => town.lot(glass, 10, { owner: meridian, custodian: meridian });
+  const back = { to: community, passes: 'ownership-and-custody' };
+  const transfer = await town.makes(rana, `POST /lots/${await theirs()}/offers`, back);
+  const depot = await town.makes(rana, 'POST /places', { name: 'Depot', party: meridian });
+  const container = await town.makes(rana, 'POST /containers', { name: 'Crate', place: depot, lots: [await theirs()] });
+  await town.does(rana, `POST /containers/${container}/offers`, back);
+  for (const path of [`/transfers/${transfer}/arrival`, `/containers/${container}`, '/yard'])
+    expect(await page(kim, path)).toContain('The place is shown to Meridian.');
+
+  const dealer = await town.party('external', 'Dealer');
+  const lent = await town.lot(glass, 10, { custodian: dealer });
+  expect(await page(kim, `/lots/${lent}/return`)).toContain('The place is shown to Dealer.');
+  const ours = await offer(await town.lot(glass, 10), { to: town.loom });
+  expect(await page(kim, `/transfers/${ours.transfer}/arrival`)).not.toContain('The place is shown');
+
+  await town.does(
+    kim,
+    `POST /lots/${String((await read(`/transfers/${transfer}`))['lot'])}/offers/${transfer}/acceptance`,
+    { place },
+  );
+  expect(await town.reads(rana, `/transfers/${transfer}`)).toMatchObject({ place });
+});
+
+test('a sale without a purpose is told to name one, if the rule shares the material out by purpose', async () => {
+  const [wool, to] = [await town.material('Wool'), await town.party('external', 'Weavers')];
+  const shares = [{ to: 'repairs', share: { n: 1, d: 2 } }];
+  await town.enacts(wool, [{ kind: 'allocation', id: 'shares', materials: [wool], days: 30, shares }]);
+  const [path, kim] = [`/lots/${await town.lot(wool, 100)}/sale`, await browserOf(town.service, town.kim.id)];
+  await town.passes({});
+  const { text } = await kim.send(path, { to, amount: '10' });
+  expect(text).toMatch(/What you can do now It can be given for one of the purposes/);
+  expect(text).not.toContain('smaller');
+  expect((await kim.send(path, { to, amount: '10', purpose: 'repairs' })).status).toBe(303);
 });
 
 test('Today asks for a second person when only a product’s input needs one', async () => {

@@ -7,6 +7,8 @@ export const holds = {
     '{name} put the lots at {place} on hold until {until}.',
   ),
   voted: message<{ place: string; until: string }>('A vote put the lots at {place} on hold until {until}.'),
+  /** For outsiders, who are not told who ordered a hold, where, or for how long. */
+  withoutDetails: 'Some lots cannot be handed over for now.',
   onlyMoved: 'They can only be moved to safety or counted, and stay on hold when moved.',
   forbidden: 'Everything but moving and counting it, while it is on hold.',
   askSteward: 'Any steward can lift the hold.',

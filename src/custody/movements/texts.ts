@@ -6,6 +6,13 @@ export const lateEntries = {
   correction: message<{ happened: string; recorded: string }>(
     'Correction to the entry of {happened}, recorded on {recorded}',
   ),
+  notYetThere: message<{ day: string; arrived: string }>(
+    'On {day}, there was nothing in this lot yet. In the books, it arrived on {arrived}. Check the date: it cannot be earlier than that.',
+  ),
+  held: message<{ day: string; amount: string }>('On {day}, this lot held {amount}.'),
+  heldLater: message<{ day: string; amount: string }>('By {day}, later entries had left only {amount}.'),
+  checkDate:
+    'Check the date and the amount. If a load is missing from the books, enter it first, with the day it came.',
   changed: 'Later entries change this picture',
   known: 'This page shows what had been recorded by then. These entries were added afterwards:',
   more: 'There are more: see all entries',

@@ -7,7 +7,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { partyRelativeToReader, partyAsObject } from '../../lots/pages/naming.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
-import { placeOptions } from '../../lots/pages/place-options.ts';
+import { describeWhoSeesPlace, placeOptions } from '../../lots/pages/place-options.ts';
 import type { Recipients } from '../../lots/pages/recipients.ts';
 
 export interface Handover {
@@ -48,7 +48,13 @@ export function OpenContainerOffer({ visit, tables, row, holds, offer }: Handove
       {answers && (
         <PostForm id="accept" action={`${path}/acceptance`} onBehalfOf={onBehalfOf(visit, offer.to)}>
           {places.length > 0 && (
-            <Select visit={visit} name="place" label={answer.place} options={[['', words.stays], ...places]} />
+            <Select
+              visit={visit}
+              name="place"
+              label={answer.place}
+              hint={describeWhoSeesPlace(visit, offer)}
+              options={[['', words.stays], ...places]}
+            />
           )}
         </PostForm>
       )}

@@ -9,6 +9,7 @@ import { fieldErrorOf, Field, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { describeOwner } from '../../lots/pages/naming.ts';
+import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { parseArrivalAmounts } from './handovers.form.ts';
@@ -117,7 +118,8 @@ function RefusedPartFields(seen: ArrivalPageProps) {
 /**
  * The fields for where the load is stored and when it arrived. The place defaults to that of the receiver's newest lot.
  */
-function ArrivalPlaceAndTimeFields({ visit, tables, transfer: { to, lot } }: ArrivalPageProps) {
+function ArrivalPlaceAndTimeFields({ visit, tables, transfer }: ArrivalPageProps) {
+  const { to, lot } = transfer;
   const {
     materials: { answer },
     custody: {
@@ -128,14 +130,15 @@ function ArrivalPlaceAndTimeFields({ visit, tables, transfer: { to, lot } }: Arr
     .list({ where: { party: to }, limit: MOST_PLACES })
     .rows.map(({ key, name }) => [key, name] as const);
   const [last] = tables.lot.list({ where: { custodian: to }, order: 'newest', limit: 1 }).rows;
-  const [hasPlaces, hint] = [places.length > 0, answer.placeHint({ place: tables.lot.get(lot)?.location ?? '' })];
+  const [hasPlaces, whoSees] = [places.length > 0, describeWhoSeesPlace(visit, transfer)];
+  const hint = [whoSees, answer.placeHint({ place: tables.lot.get(lot)?.location ?? '' })].filter(Boolean).join(' ');
   const isOpen = Boolean(typedValueOf(visit, 'when') || (hasPlaces && typedValueOf(visit, 'location')));
   return (
     <>
       <details open={isOpen}>
         <summary>{hasPlaces ? words.earlierOrElsewhere : words.earlier}</summary>
         <Field visit={visit} name="when" label={words.when} type="datetime-local" />
-        {hasPlaces && <Field visit={visit} name="location" label={words.elsewhere} />}
+        {hasPlaces && <Field visit={visit} name="location" label={words.elsewhere} hint={whoSees} />}
       </details>
       {hasPlaces ? (
         <Select

@@ -17,6 +17,7 @@ import { massOf, quantityOf, UNITS } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
 import { formatFileSize } from '#web/kit/file.tsx';
 import { listActiveParties } from '#web/kit/members.ts';
+import { describeWhoSeesPlace } from '#custody/lots/pages/place-options.ts';
 import { describeHoldRefusal } from '#defence/response/pages/hold-words.ts';
 import type { Visit } from '#web/visit.ts';
 import { amountsSent } from '../../handovers/pages/requested-loads.tsx';
@@ -106,6 +107,7 @@ function listOpenOffers(
       transfer: offer.key,
       to: offer.to,
       giver: visit.name(offer.from),
+      whoSeesPlace: describeWhoSeesPlace(visit, offer),
       passesOwnership: offer.passes !== 'custody',
       needsSecond: missingConfirmationRoles(asking, offer).length > 0,
       mayAccept: may.answer.may,

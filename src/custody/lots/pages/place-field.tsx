@@ -5,6 +5,7 @@ import type { Visit } from '#web/visit.ts';
 interface Props {
   readonly visit: Visit;
   readonly label: string;
+  readonly hint?: string | undefined;
   readonly options: readonly (readonly [id: string, name: string])[];
   readonly value?: string | undefined;
 }

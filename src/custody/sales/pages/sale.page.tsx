@@ -10,6 +10,7 @@ import type { Visit } from '#web/visit.ts';
 import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
+import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { isCommunityOrFacility, isRecordedOnBehalf, mayRecordReturn, type Buyers } from './sale-options.ts';
@@ -136,7 +137,12 @@ export function ReturnPage(seen: SaleFormProps) {
     >
       {mayRecordReturn(visit, row) && (
         <PostForm action={`/lots/${row.key}/return`}>
-          <PlaceField visit={visit} label={words.place} options={places.map(({ key, name }) => [key, name])} />
+          <PlaceField
+            visit={visit}
+            label={words.place}
+            hint={describeWhoSeesPlace(visit, { from: row.custodian, owner: row.owner })}
+            options={places.map(({ key, name }) => [key, name])}
+          />
           {hasNoAccount(visit, row.owner) ? (
             <Radios
               visit={visit}
