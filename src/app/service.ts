@@ -94,6 +94,8 @@ export async function startService(
     {
       committed: (appends) => metrics.recordCommit(appends),
       viewFailed: (view, reason) => logger.error({ view, reason }, 'a view has failed'),
+      skipped: ({ stream, type }) =>
+        logger.warn({ stream: `${config.namespace}.${stream}`, type }, 'a foreign event was skipped'),
     },
     clock,
   );

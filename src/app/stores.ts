@@ -3,7 +3,7 @@
 import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ConfigError, type Config } from './config.ts';
-import { logFileIn, openSqliteLog, type EventLog } from '#event-log';
+import { logFileIn, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
 import { SimulatedClock, systemClock, type Clock } from '#kernel';
 import * as registry from '#registry.ts';
 import {
@@ -12,6 +12,7 @@ import {
   openBlobsDirectory,
   openSecretsDirectory,
   PublishedFiles,
+  SecretsMissing,
   type Blobs,
   type Secrets,
 } from '#runtime';
@@ -34,6 +35,8 @@ export interface StoresObserver {
   readonly committed?: (appends: number) => void;
   /** Called when a view fails. It keeps serving the data that it has. */
   readonly viewFailed?: (view: string, reason: string) => void;
+  /** Called for each event that somebody else wrote into the log's namespace in the cluster. */
+  readonly skipped?: (event: { readonly stream: string; readonly type: string }) => void;
 }
 
 /** How long to wait for the first events of a cluster's log, in ms. */
@@ -102,8 +105,11 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
     };
     return { clock, log, views, inquiries, secrets, blobs, published: new PublishedFiles(config.evidence), close };
   } catch (error) {
+    // A new log gets its keys only once the cluster works, so in that case the cluster is the cause.
+    const { state, reason = state } = log.status();
+    const isClusterAtFault = error instanceof SecretsMissing && log.head().position <= 1 && state !== 'ok';
     await log.shutdown();
-    throw error;
+    throw isClusterAtFault ? new LogUnavailable(reason, 'none') : error;
   }
 }
 
@@ -124,11 +130,12 @@ async function isLogEmpty(log: EventLog): Promise<boolean> {
 async function openLog(
   { data, eventLog, namespace, maxLag }: Config,
   clock: Clock,
-  { committed }: StoresObserver,
+  { committed, skipped }: StoresObserver,
 ): Promise<EventLog> {
   const onCommit = committed ? { onCommit: committed } : {};
   if (eventLog === 'sqlite') return openSqliteLog({ directory: data, namespace, clock, ...onCommit });
   // Loaded on demand, because the client brings its own HTTP/2 stack.
   const { openEventStoreDbLog } = await import('#engine/event-log/eventstoredb');
-  return openEventStoreDbLog({ connectionString: eventLog, directory: data, namespace, clock, maxLag, ...onCommit });
+  const observers = { ...onCommit, ...(skipped ? { onSkipped: skipped } : {}) };
+  return openEventStoreDbLog({ connectionString: eventLog, directory: data, namespace, clock, maxLag, ...observers });
 }

@@ -66,7 +66,7 @@ async function compareLocalCopyWithCluster(config: Config): Promise<void> {
     if (difference)
       throw new Failure(
         'CopyDiffers',
-        `position ${difference.position}, stream ${difference.stream}: ${difference.what}. Stop the service, remove its data directory's log and views, and start it: they are taken again`,
+        `position ${difference.position}, stream ${difference.stream}: ${difference.what}. Keep this copy, and see "If the cluster loses events" in the operations manual`,
       );
     printLine(`The copy is what the cluster holds: ${progress.end(compared)}.`);
   } finally {

@@ -48,7 +48,7 @@ test('a copy that differs is reported with the first differing event and what to
   records[index] = { ...record, data: Buffer.from('{}') };
   const { code, stderr } = await verify();
   expect(stderr).toMatch(
-    /CopyDiffers: position \d+, stream charter-self: its data are others in the cluster\. Stop the service/,
+    /CopyDiffers: position \d+, stream charter-self: its data are others in the cluster\. Keep this copy/,
   );
   expect(code).toBe(1);
 });

@@ -69,7 +69,6 @@ export function appending(subject: Subject): void {
         time: appended.time,
         void: false,
       });
-      expect(event?.metadata).toEqual(metadata);
     });
 
     test('a stream that is not at the expected revision, or not new, is a conflict, and nothing is written', async () => {

@@ -62,6 +62,8 @@ export interface AppendRequest {
   /** How many earlier attempts of this command are in the log as void events. 0 for the first attempt. */
   readonly attempt: number;
   readonly metadata: EventMetadata;
+  /** The position of the event that this command follows from, if a process sent it. */
+  readonly causedAt?: number | undefined;
 }
 
 export interface Appended {

@@ -35,6 +35,8 @@ export interface Submission {
   readonly commandId: string;
   /** Refuse with `StreamChanged` when the command's stream has an event after this position. */
   readonly ifPosition?: number;
+  /** The position of the event that this command follows from, if a process sends it. */
+  readonly causedAt?: number;
 }
 
 export interface CommandExecutorParts {
@@ -165,7 +167,7 @@ export class CommandExecutor {
   }
 
   private prepareExecution(bound: BoundCommand, submission: Submission): Execution {
-    const { command: given, actor, onBehalfOf, commandId, ifPosition } = submission;
+    const { command: given, actor, onBehalfOf, commandId, ifPosition, causedAt } = submission;
     const { secrets } = this;
     this.bodyKey ??= secrets.key('body-hash');
     const { name, personal, binding } = bound;
@@ -192,6 +194,7 @@ export class CommandExecutor {
       isBody: matchesFingerprint,
       commandId,
       ifPosition,
+      causedAt,
       stream: binding.stream(command as never, createAct()),
       metadata,
     };

@@ -49,6 +49,7 @@ export interface Execution {
   readonly isBody: (recorded: unknown) => boolean;
   /** Refuse with `StreamChanged` when the command's stream has an event after this position. */
   readonly ifPosition: number | undefined;
+  readonly causedAt: number | undefined;
   readonly stream: string;
   readonly metadata: EventMetadata;
 }
@@ -242,7 +243,7 @@ export class DecisionLoop {
   }
 
   private buildAppendRequest(
-    { commandId, stream, metadata }: Execution,
+    { commandId, stream, metadata, causedAt }: Execution,
     { expected, guards }: DecisionBasis,
     attempt: number,
     accepted: readonly Event[],
@@ -251,7 +252,7 @@ export class DecisionLoop {
       const touches = this.catalogue.touchedBy(event).filter((other) => other !== stream);
       return touches.length === 0 ? this.catalogue.encode(event) : { ...this.catalogue.encode(event), touches };
     });
-    return { stream, expected, events, guards, commandId, attempt, metadata };
+    return { stream, expected, events, guards, commandId, attempt, metadata, causedAt };
   }
 
   private async appendAccepted(
@@ -280,7 +281,7 @@ export class DecisionLoop {
    * force.
    */
   private async appendRefusal(
-    { commandId, metadata }: Execution,
+    { commandId, metadata, causedAt }: Execution,
     basis: DecisionBasis,
     attempt: number,
     { rejection, record }: { readonly rejection: Rejection; readonly record: readonly Event[] },
@@ -295,6 +296,7 @@ export class DecisionLoop {
       commandId,
       attempt,
       metadata: { ...metadata, refusal: rejection.toJSON() },
+      causedAt,
     });
     return rejection.withRecordedPosition(lastPosition);
   }

@@ -296,6 +296,7 @@ export class ObligationsRunner {
         command: executor.commandNamed(command, body),
         actor: SYSTEM_ACTOR,
         commandId: todo.commandId,
+        causedAt: todo.openedAt,
       });
       this.pauses = 0;
       await this.waitForPosition(position);

@@ -1,9 +1,7 @@
 // Following a cluster that other applications use, that drops, hangs, stalls and goes away, and coming back to it.
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { writeFileSync } from 'node:fs';
-import { LogDiverged, LogError, LogFileRejected, LogUnavailable, RevisionConflict } from '#event-log';
-import { SimulatedClock } from '#kernel';
-import { testCertificate } from '../../support/eventstoredb-server/tls.ts';
+import { LogError, LogFileRejected, LogUnavailable, RevisionConflict } from '#event-log';
+import { eventIdOf, SimulatedClock } from '#kernel';
 import { foreignEvent, notes, Place, request, settled } from './eventstoredb-place.ts';
 import { until } from '../../support/until.ts';
 
@@ -28,6 +26,23 @@ describe('a cluster that other applications use', () => {
     expect([first.firstPosition, second.firstPosition]).toEqual([2, 4]);
     expect(log.readAll(0).map((event) => event.stream)).toEqual(['log-opened', 'lot-1', 'lot-1', 'lot-1']);
     expect(log.status().state).toBe('ok');
+  });
+
+  it('their tools can trace an event to its command, and through processes to the command that began it', async () => {
+    place = await Place.make();
+    const log = await place.open();
+    const [vote, close, enact] = [request(), request({ causedAt: 2 }), request({ causedAt: 3 })];
+    for (const one of [vote, close, enact]) await log.append(one);
+    const traces = [vote, close, enact].map(({ stream }) => {
+      const { metadata } = place.server.store.eventAt(`grove.${stream}`, 0)!;
+      const { $correlationId, $causationId } = JSON.parse(Buffer.from(metadata).toString());
+      return [$correlationId, $causationId];
+    });
+    expect(traces).toEqual([
+      [vote.commandId, vote.commandId],
+      [vote.commandId, eventIdOf(vote.commandId, 0, 0)],
+      [vote.commandId, eventIdOf(close.commandId, 0, 0)],
+    ]);
   });
 
   it('the lag is known even while only other applications write', async () => {
@@ -134,25 +149,20 @@ describe('a cluster that drops, hangs and stalls', () => {
     expect(place.server.store.readable('grove.lot-1')).toEqual({ first: 0, last: 0 });
   });
 
-  it('a resend that finds the first half of its own append waits for the rest', async () => {
+  it('an append whose events arrive one by one is never seen in part, and a resend elsewhere gets all of it', async () => {
     place = await Place.make();
-    const log = await place.open();
-    const copy = Reflect.get(log, 'copy');
-    const follow = copy.follow.bind(copy);
-    const rest = Promise.withResolvers<void>();
-    let handed: Promise<unknown> = Promise.resolve();
-    copy.follow = (events: { index: number }[]) => {
-      for (const event of events)
-        handed = (event.index === 0 ? handed : handed.then(() => rest.promise)).then(() => follow([event]));
-      return handed;
-    };
-    const wanted = request({ events: notes(2) });
-    const first = log.append(wanted);
-    await until(() => log.head().position === 2, 'the first event in the copy');
-    const again = settled(log.append(wanted));
-    rest.resolve();
-    expect(await first).toMatchObject({ firstPosition: 2, lastPosition: 3 });
-    expect(await again).toEqual(await first);
+    const [ada, ben] = [await place.open('ada'), await place.open('ben')];
+    const heads = new Set<number>();
+    ben.onChange(() => void heads.add(ben.head().position));
+    place.server.fault({ trickle: 10, dropSubscriptionAfter: 8 });
+    const wanted = request({ events: notes(20) });
+    const [first, again] = await Promise.all([ada.append(wanted), ben.append(wanted)]);
+    expect(first).toMatchObject({ firstPosition: 2, lastPosition: 21 });
+    expect(again).toEqual(first);
+    place.server.fault({ trickle: 0 });
+    await ada.append(request({ events: notes(1_500) }));
+    await ben.catchUp();
+    expect([...heads]).toEqual([21, 1_521]);
   });
 
   it('a conflict is reported only once this replica has seen the other event', async () => {
@@ -240,12 +250,6 @@ describe('the options for opening a log', () => {
     expect(outcome).toBeInstanceOf(LogFileRejected);
   });
 
-  it('a namespace used by something else is refused as a log', async () => {
-    place = await Place.make();
-    await place.other().appendToStream('grove.lot-1', foreignEvent());
-    expect(await settled(place.open())).toBeInstanceOf(LogDiverged);
-  });
-
   it('a namespace cannot contain a dot, so none is a prefix of another', async () => {
     place = await Place.make();
     for (const namespace of ['', 'a.b', '$all', 'ü', 'x'.repeat(65)]) {
@@ -258,19 +262,6 @@ describe('the options for opening a log', () => {
     const outcome = await settled(place.open('ada', { connectionString: 'esdb://admin:changeit@host:port?tls=true' }));
     expect(outcome).toBeInstanceOf(LogError);
     expect(String((outcome as Error).stack)).not.toContain('changeit');
-  });
-
-  it('credentials and TLS settings come from the connection string', async () => {
-    place = await Place.make({ tls: testCertificate, credentials: { username: 'ada', password: 'p@ss:word' } });
-    const authority = `${place.copyOf('..')}/authority.pem`;
-    writeFileSync(authority, testCertificate.certificate);
-    const secured = `&tlsCAFile=${encodeURIComponent(authority)}`;
-    const log = await place.open('ada', { connectionString: place.server.connectionString + secured });
-    expect(await log.append(request())).toMatchObject({ firstPosition: 2 });
-    const stranger = `esdb://ben:guess@127.0.0.1:${place.server.port}?tls=true${secured}`;
-    expect(await settled(place.open('ben', { connectionString: stranger }))).toMatchObject({ outcome: 'none' });
-    const untrusting = await settled(place.open('cleo', { patience: IMPATIENT }));
-    expect(untrusting).toBeInstanceOf(LogUnavailable);
   });
 
   it('several nodes can be listed, and the leader is found among them', async () => {

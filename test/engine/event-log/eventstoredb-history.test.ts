@@ -1,8 +1,9 @@
 // The copy holds the cluster's history or says that it does not: deletions, truncations, restores, and the comparison on demand.
+import { jsonEvent } from '@eventstore/db-client';
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { compareWithCluster, type EventStoreDbLog } from '#engine/event-log/eventstoredb';
-import { LogUnavailable } from '#event-log';
-import { notes, Place, request, settled } from './eventstoredb-place.ts';
+import { compareWithCluster, restoreToCluster, type EventStoreDbLog } from '#engine/event-log/eventstoredb';
+import { backupLog, LogUnavailable } from '#event-log';
+import { foreignEvent, notes, Place, request, settled } from './eventstoredb-place.ts';
 import { until } from '../../support/until.ts';
 
 let place: Place;
@@ -31,7 +32,7 @@ describe('streams of the log that somebody else changes in the cluster', () => {
     await log.append(request({ stream: 'lot-1' }));
     await place.other().tombstoneStream('grove.lot-1');
     expect(await settled(log.append(request({ stream: 'lot-1', expected: 0 })))).toBeInstanceOf(LogUnavailable);
-    await expectDiverged(log, /grove\.lot-1/);
+    await expectDiverged(log, /lot-1/);
   });
 
   it.each([{ maxCount: 10 }, { maxAge: 3_600 }, { truncateBefore: 1 }])(
@@ -80,17 +81,108 @@ describe('streams of the log that somebody else changes in the cluster', () => {
     await expectDiverged(log, /lot-1 goes on with revision 3 where 0 was due/);
   });
 
-  it('a foreign event written into the log’s namespace is not treated as part of the log', async () => {
+  it('a copy taken later notices a stream of which only the tombstone is left', async () => {
+    place = await Place.make();
+    await (await place.open()).append(request({ stream: 'lot-1' }));
+    await place.other().tombstoneStream('grove.lot-1');
+    place.server.store.scavenge();
+    await expectDiverged(await place.open('ben'), /lot-1 was tombstoned/);
+  });
+
+  it('after a loss, a backup of the stopped replica fills an empty cluster, and the town goes on', async () => {
     place = await Place.make();
     const log = await place.open();
-    await place.other().appendToStream('grove.lot-1', {
-      id: crypto.randomUUID(),
-      type: 'made-up',
-      contentType: 'application/json',
-      data: {},
-      metadata: {},
-    });
-    await expectDiverged(log, /was not written by this log/);
+    await log.append(request({ stream: 'lot-1', events: notes(5) }));
+    await place.other().appendToStream('grove.lot-1', foreignEvent());
+    await place.other().deleteStream('grove.lot-1');
+    place.server.store.scavenge();
+    await expectDiverged(log, /keep the local copy/);
+    const { file } = await backupLog(log.location.file, place.copyOf('backup'));
+    const empty = await Place.make();
+    try {
+      await empty.other().appendToStream('grove.lot-1', [foreignEvent(), foreignEvent()]);
+      await restoreToCluster(file, empty.copyOf('restored'), empty.server.connectionString);
+      const replica = await empty.open();
+      await replica.catchUp();
+      expect(replica.head()).toEqual(log.head());
+      expect(await replica.append(request({ stream: 'lot-1', expected: 4 }))).toMatchObject({ revision: 5 });
+    } finally {
+      await empty.dispose();
+    }
+  });
+});
+
+describe('events that somebody else writes into the namespace', () => {
+  const compare = (log: EventStoreDbLog) => compareWithCluster(place.server.connectionString, log);
+
+  it('are skipped, reported once, and take no position on any replica or in a comparison', async () => {
+    place = await Place.make();
+    const skipped: string[] = [];
+    const onSkipped = ({ stream }: { stream: string }) => void skipped.push(stream);
+    const other = place.other();
+    await other.appendToStream('grove.log-opened', foreignEvent());
+    const before = await place.open('ada', { onSkipped });
+    await before.append(request());
+    const traced = jsonEvent({ type: 'Totals', data: {}, metadata: { $correlationId: 'report' } });
+    await other.appendToStream('grove.report-totals', traced);
+    await before.catchUp();
+    await before.shutdown();
+    const ada = await place.open('ada', { onSkipped });
+    expect(await ada.append(request())).toMatchObject({ firstPosition: 3 });
+    const ben = await place.open('ben');
+    await ben.catchUp();
+    expect([ben.head(), await compare(ada), skipped]).toEqual([
+      ada.head(),
+      { compared: 3 },
+      ['log-opened', 'report-totals'],
+    ]);
+  });
+
+  it('do not block one of our streams, or change its revisions', async () => {
+    place = await Place.make();
+    const before = await place.open();
+    const other = place.other();
+    await before.append(request({ stream: 'lot-1' }));
+    place.server.fault({ muteSubscriptions: true });
+    await other.appendToStream('grove.lot-1', [foreignEvent(), foreignEvent()]);
+    place.server.fault({ muteSubscriptions: false });
+    const sent = place.server.counts.batchAppend;
+    const overtaken = before.append(request({ stream: 'lot-1', expected: 0 }));
+    await until(() => place.server.counts.batchAppend > sent, 'the append to be refused');
+    place.server.dropSubscriptions();
+    expect(await overtaken).toMatchObject({ firstPosition: 3, revision: 1 });
+    await other.appendToStream('grove.lot-1', foreignEvent());
+    await before.catchUp();
+    await before.shutdown();
+    const [ada, ben] = [await place.open(), await place.open('ben')];
+    expect(await settled(ada.append(request({ stream: 'lot-1', expected: 0 })))).toMatchObject({ actual: 1 });
+    expect(await ada.append(request({ stream: 'lot-1', expected: 1 }))).toMatchObject({ revision: 2 });
+    await ben.catchUp();
+    expect([ben.head(), await compare(ada)]).toEqual([ada.head(), { compared: 4 }]);
+  });
+
+  it('may be trimmed and deleted, if their stream holds nothing of ours', async () => {
+    place = await Place.make();
+    const ada = await place.open();
+    const other = place.other();
+    await other.setStreamMetadata('grove.report-1', { maxCount: 1 });
+    for (const n of [1, 2, 3]) await other.appendToStream(`grove.report-${n}`, [foreignEvent(), foreignEvent()]);
+    await other.deleteStream('grove.report-2');
+    await other.tombstoneStream('grove.report-3');
+    await ada.catchUp();
+    await ada.append(request());
+    const ben = await place.open('ben');
+    await ben.catchUp();
+    expect([ben.head(), await compare(ada)]).toEqual([ada.head(), { compared: 2 }]);
+  });
+
+  it('stop the replica if they have some of our metadata, for they may be ours and damaged', async () => {
+    place = await Place.make();
+    const log = await place.open();
+    await place
+      .other()
+      .appendToStream('grove.report-1', jsonEvent({ type: 'x', data: {}, metadata: { actor: 'ada' } }));
+    await expectDiverged(log, /grove\.report-1 was not written by this log/);
   });
 });
 

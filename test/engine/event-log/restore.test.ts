@@ -99,6 +99,16 @@ test('a command that was void on the cluster takes effect on SQLite with its nex
   expect(await settled(local.append({ ...again, expected: 1, attempt: 2 }))).toBeInstanceOf(CommandAlreadyAppended);
 });
 
+test('a restore adds no tracing ids to events that have none, and keeps those of the others', async () => {
+  await restoreLog(await backUp(), origin.copyOf('local'));
+  const local = await onSqlite(origin.copyOf('local'));
+  await local.append(request());
+  await restore(await backUp(local));
+  const replica = await newReplica();
+  expect(replica.readAll(6).map(({ metadata }) => '$correlationId' in metadata)).toEqual([true, false]);
+  expect(replica.head()).toEqual(local.head());
+});
+
 test('lost replies and dropped connections write nothing twice', async () => {
   target.server.fault({ loseReplies: 2, dropBeforeCommit: 1 });
   await restore(await backUp());

@@ -9,7 +9,7 @@ import statusMessages from '@eventstore/db-client/generated/status_pb.js';
 import type * as StatusMessages from '@eventstore/db-client/generated/status_pb.js';
 import streams from '@eventstore/db-client/generated/streams_pb.js';
 import type * as Streams from '@eventstore/db-client/generated/streams_pb.js';
-import { settle, type Host } from './services.ts';
+import { mayWrite, settle, type Host } from './services.ts';
 import { MAX_APPEND_SIZE, type AppendOutcome, type Expected, type Proposed } from './store.ts';
 import * as wire from './wire.ts';
 
@@ -22,14 +22,16 @@ type BatchCall = ServerDuplexStream<Streams.BatchAppendReq, Streams.BatchAppendR
 
 export function batchAppend(host: Host, call: BatchCall): void {
   const open = new Map<string, Open>();
+  let isAuthenticated = false;
   call.on('error', () => {});
   call.on('end', () => call.end());
   call.on('data', (request: Streams.BatchAppendReq) => {
     if (host.faults.hang) return;
     host.counts.batchAppend++;
-    const refused = host.refuse(call);
+    const refused = host.refuse(isAuthenticated ? undefined : call);
     try {
       if (refused) throw refused;
+      isAuthenticated = true;
       const correlation = request.getCorrelationId()!;
       const started = open.get(correlation.getString()) ?? { options: request.getOptions()!, proposed: [] };
       open.set(correlation.getString(), started);
@@ -50,9 +52,10 @@ function finish(host: Host, call: BatchCall, correlation: Shared.UUID, { options
   }
   const stream = wire.streamNameOf(options.getStreamIdentifier());
   const expected = wire.expectedOf(options, options.getStreamPosition());
-  const outcome = host.store.append(stream, expected, proposed);
   const answer = new streams.BatchAppendResp().setCorrelationId(correlation);
   answer.setStreamIdentifier(options.getStreamIdentifier());
+  if (!mayWrite(host, stream)) return void call.write(answer.setError(accessDenied()));
+  const outcome = host.store.append(stream, expected, proposed);
   if (outcome.kind === 'ok') answer.setSuccess(successOf(outcome));
   else answer.setError(errorOf(outcome, expected));
   settle(host, call.getPeer(), () => call.write(answer));
@@ -63,6 +66,16 @@ function successOf(outcome: Extract<AppendOutcome, { kind: 'ok' }>): Streams.Bat
   place.setPreparePosition(String(outcome.position));
   const success = new streams.BatchAppendResp.Success();
   return success.setCurrentRevision(String(outcome.revision)).setPosition(place);
+}
+
+/** A missing right fails one append, not the call. */
+function accessDenied(): StatusMessages.Status {
+  const details = new any.Any();
+  details.pack(new shared.AccessDenied().serializeBinary(), 'event_store.client.AccessDenied');
+  return new statusMessages.Status()
+    .setCode(code.Code.PERMISSION_DENIED)
+    .setMessage('AccessDenied')
+    .setDetails(details);
 }
 
 function errorOf(outcome: Exclude<AppendOutcome, { kind: 'ok' }>, expected: Expected): StatusMessages.Status {

@@ -13,6 +13,8 @@ export interface Faults {
   leaderless: boolean;
   /** Whoever calls may read and write streams, but not $all. */
   deniesAll: boolean;
+  /** Whoever calls may not write to streams whose names begin with this. */
+  deniesWrites: string | null;
   /** Calls are taken and never answered; appends are not committed. */
   hang: boolean;
   /** Appends are committed and never answered. */
@@ -23,12 +25,15 @@ export interface Faults {
   dropSubscriptionAfter: number;
   /** Subscriptions stay open but deliver nothing. */
   muteSubscriptions: boolean;
+  /** Subscriptions pause for this long after each event, ms. */
+  trickle: number;
 }
 
 export const noFaults = (): Faults => ({
   notReady: false,
   leaderless: false,
   deniesAll: false,
+  deniesWrites: null,
   loseReplies: 0,
   loseRepliesOften: 0,
   dropBeforeCommit: 0,
@@ -37,4 +42,5 @@ export const noFaults = (): Faults => ({
   delay: 0,
   dropSubscriptionAfter: Number.MAX_SAFE_INTEGER,
   muteSubscriptions: false,
+  trickle: 0,
 });

@@ -1,4 +1,5 @@
 // Reads and subscriptions of the test server: positions, directions, filters, and what each version does with slow consumers.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { status } from '@grpc/grpc-js';
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import type * as Streams from '@eventstore/db-client/generated/streams_pb.js';
@@ -186,6 +187,7 @@ export class Subscription {
     this.sending = true;
     while (!this.over && !this.faults.muteSubscriptions && this.cursor < this.store.records.length) {
       if (!this.write(this.store.records[this.cursor++]!)) await drained(this.call);
+      if (this.faults.trickle > 0) await sleep(this.faults.trickle);
       if (this.delivered >= this.faults.dropSubscriptionAfter) {
         this.faults.dropSubscriptionAfter = Number.MAX_SAFE_INTEGER;
         this.drop(wire.consumerTooSlow());

@@ -7,7 +7,7 @@ import { noFaults, type Faults } from './faults.ts';
 import type { ServerVersion, Subscription } from './reads.ts';
 import { servicesOf, type Counts, type Host } from './services.ts';
 import { Store } from './store.ts';
-import { callError, consumerTooSlow, noLeader, notReady, type CallError } from './wire.ts';
+import { consumerTooSlow, noLeader, notReady, unauthenticated, type CallError } from './wire.ts';
 
 export interface TestServerOptions {
   /** Which server's quirks; default 23.10. */
@@ -26,7 +26,6 @@ export interface TestServerOptions {
 
 /** RESOURCE_EXHAUSTED beyond this, as the real server. */
 const LARGEST_MESSAGE = 16 * 1024 * 1024;
-const UNAUTHENTICATED = 16;
 
 export class TestServer implements Host {
   readonly store: Store;
@@ -35,6 +34,8 @@ export class TestServer implements Host {
   readonly subscriptions = new Set<Subscription>();
   readonly counts: Counts = { append: 0, batchAppend: 0, read: 0, subscribe: 0 };
   port: number;
+  /** Calls that are already open go on when these change. */
+  credentials: TestServerOptions['credentials'];
   private readonly options: TestServerOptions;
   private readonly sockets = new Set<Socket>();
   private listening: NetServer | undefined;
@@ -46,6 +47,7 @@ export class TestServer implements Host {
     this.version = options.version ?? '23.10';
     this.faults = { ...noFaults(), ...options.faults };
     this.port = options.port ?? 0;
+    this.credentials = options.credentials;
   }
 
   static async start(options: TestServerOptions = {}): Promise<TestServer> {
@@ -119,12 +121,12 @@ export class TestServer implements Host {
     for (const socket of this.sockets) if (socket.remotePort === port) socket.destroy();
   }
 
-  refuse(call: { readonly metadata: { get(key: string): unknown[] } }): CallError | undefined {
+  refuse(call?: { readonly metadata: { get(key: string): unknown[] } }): CallError | undefined {
     if (this.faults.notReady) return notReady();
     if (this.faults.leaderless) return noLeader();
-    const { credentials } = this.options;
-    if (!credentials) return undefined;
+    const { credentials } = this;
+    if (!credentials || !call) return undefined;
     const wanted = `Basic ${Buffer.from(`${credentials.username}:${credentials.password}`).toString('base64')}`;
-    return call.metadata.get('authorization')[0] === wanted ? undefined : callError(UNAUTHENTICATED, 'Unauthenticated');
+    return call.metadata.get('authorization')[0] === wanted ? undefined : unauthenticated();
   }
 }

@@ -33,8 +33,8 @@ export interface Host {
   readonly counts: Counts;
   /** Cuts the connection a call came on. */
   dropPeer(peer: string): void;
-  /** undefined when the call may go on. */
-  refuse(call: { readonly metadata: { get(key: string): unknown[] } }): wire.CallError | undefined;
+  /** undefined when the call may go on. Credentials are checked only if the call is given. */
+  refuse(call?: { readonly metadata: { get(key: string): unknown[] } }): wire.CallError | undefined;
   readonly port: number;
 }
 
@@ -61,6 +61,7 @@ function append(host: Host, call: AppendCall, answer: sendUnaryData<Streams.Appe
     if (host.faults.hang) return;
     if (refused || !options) return answer(refused ?? wire.callError(status.INVALID_ARGUMENT, 'no options'));
     const stream = wire.streamNameOf(options.getStreamIdentifier());
+    if (!mayWrite(host, stream)) return answer(wire.accessDenied());
     if (takeOne(host.faults, 'dropBeforeCommit')) return host.dropPeer(call.getPeer());
     const expected = wire.expectedOf(options, options.getRevision());
     const outcome = host.store.append(stream, expected, proposed);
@@ -72,6 +73,9 @@ function append(host: Host, call: AppendCall, answer: sendUnaryData<Streams.Appe
     });
   });
 }
+
+export const mayWrite = ({ faults: { deniesWrites } }: Host, stream: string): boolean =>
+  deniesWrites === null || !stream.startsWith(deniesWrites);
 
 /** Lets the faults have their way with the reply to a committed append. */
 export function settle(host: Host, peer: string, reply: () => void): void {
@@ -95,9 +99,7 @@ function readOrSubscribe(host: Host, call: ReadCall): void {
   host.counts[subscribes ? 'subscribe' : 'read']++;
   if (host.faults.hang) return;
   const isDenied = host.faults.deniesAll && call.request.getOptions()!.hasAll();
-  const refused =
-    host.refuse(call) ??
-    (isDenied ? wire.callError(status.PERMISSION_DENIED, 'Access Denied', { exception: 'access-denied' }) : undefined);
+  const refused = host.refuse(call) ?? (isDenied ? wire.accessDenied() : undefined);
   // Nodes that elect a leader take their time, each call its own.
   if (refused && host.faults.leaderless) return void setTimeout(() => fail(call, refused), Math.random() * ELECTION);
   if (refused) return fail(call, refused);
@@ -164,11 +166,12 @@ function clusterInfo(host: Host): Gossip.ClusterInfo {
 
 type Unary<A> = (call: ServerUnaryCall<unknown, A>, answer: sendUnaryData<A>) => void;
 
+/** Features and gossip are open to anybody. */
 const unary =
   <A>(host: Host, answerOf: () => A): Unary<A> =>
-  (call, answer) => {
+  (_, answer) => {
     if (host.faults.hang) return;
-    const refused = host.refuse(call);
+    const refused = host.refuse();
     if (refused) answer(refused);
     else answer(null, answerOf());
   };

@@ -157,13 +157,14 @@ export class Store {
     return position > 0 && position < this.next && this.records[this.indexOf(position)]?.position !== position;
   }
 
-  /** Removes for good what deletions, truncations and retention have hidden. */
+  /** Removes for good what deletions, truncations and retention have hidden, except a stream's last event. */
   scavenge(): void {
     const gone = (record: StoreRecord): boolean => {
       const state = this.streams.get(record.stream)!;
       if (record.revision === TOMBSTONE || record.stream.startsWith('$')) return false;
       const { $tb = 0, $maxCount = Number.MAX_SAFE_INTEGER } = state.metadata;
-      return state.tombstoned || record.revision < Math.max($tb, state.events.length - $maxCount);
+      const { length } = state.events;
+      return state.tombstoned || record.revision < Math.min(Math.max($tb, length - $maxCount), length - 1);
     };
     const removed = this.records.filter(gone);
     for (const record of removed) this.streams.get(record.stream)!.events[record.revision] = undefined;

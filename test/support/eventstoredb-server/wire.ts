@@ -24,6 +24,10 @@ export function callError(code: number, details: string, exception?: Record<stri
 
 export const notReady = (): CallError => callError(status.UNKNOWN, 'Could not recognize Server Is Not Ready');
 export const noLeader = (): CallError => callError(status.UNAVAILABLE, 'Leader info not available');
+export const accessDenied = (): CallError =>
+  callError(status.PERMISSION_DENIED, 'Access Denied', { exception: 'access-denied' });
+/** What gRPC makes of the server's bare HTTP 401. */
+export const unauthenticated = (): CallError => callError(status.UNAUTHENTICATED, 'Received HTTP status code 401');
 export const consumerTooSlow = (): CallError => callError(status.ABORTED, 'Operation aborted: Consumer too slow');
 export const streamDeleted = (stream: string): CallError =>
   callError(status.FAILED_PRECONDITION, `Event stream '${stream}' is deleted.`, {

@@ -6,7 +6,7 @@ import { CommandAlreadyAppended, LogUnavailable, RevisionConflict } from '../err
 import type { Appended, AppendRequest, StoredEvent } from '../event-log.ts';
 import { findBrokenGuard } from '../guards.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
-import type { Appender, SendResult } from './appender.ts';
+import { skipOver, type Appender, type SendResult } from './appender.ts';
 import type { Progress } from './progress.ts';
 
 type Refusal = Exclude<SendResult, { kind: 'written' }>;
@@ -49,11 +49,20 @@ export class Acknowledger {
    * @throws the same errors as EventLog.append
    */
   async append(request: AppendRequest, encoded: EncodedAppend, until: number): Promise<Appended> {
-    const before = this.isPartlyCopied(encoded) ? undefined : this.findEarlierResult(request, encoded);
+    const before = this.findEarlierResult(request, encoded);
     if (before) return before;
     const at = this.clock.monotonic();
-    const outcome = await this.sendAndAwaitOutcome(encoded, until);
-    if (outcome !== 'numbered') return this.handleRefusal(request, encoded, outcome, until);
+    const expected = skipOver(request.expected, this.copy.countSkipped(request.stream));
+    const outcome = await this.sendAndAwaitOutcome({ ...encoded, expected }, until);
+    if (outcome !== 'numbered') {
+      await this.catchUpWithStream(request.stream, expected, outcome, until);
+      const earlier = this.findEarlierResult(request, encoded);
+      if (earlier) return earlier;
+      const actual = this.lastRevisionOf(request.stream);
+      const isOvertakenByForeign = skipOver(actual, this.copy.countSkipped(request.stream)) !== expected;
+      if (actual === request.expected && isOvertakenByForeign) return this.append(request, encoded, until);
+      throw new RevisionConflict(request.stream, request.expected, actual, 'stream');
+    }
     const appended = this.findEarlierResult(request, encoded);
     if (!appended) throw this.conflictForVoidAppend(request);
     this.onAcknowledged(at);
@@ -63,18 +72,6 @@ export class Acknowledger {
   /** Fails all pending appends with an unknown outcome. Called when the local copy stops following the cluster. */
   abandon(reason: string): void {
     for (const reject of this.abandoning) reject(new LogUnavailable(reason, 'unknown'));
-  }
-
-  /**
-   * Whether only the first few events of this append have reached the local copy so far. A resend can find that,
-   * because the cluster delivers events one by one.
-   */
-  private isPartlyCopied({ commandId, attempt, stream, expected, types }: EncodedAppend): boolean {
-    const copied = this.copy.reader.findCommand(commandId)?.events.filter((event) => event.attempt === attempt) ?? [];
-    const [first] = copied;
-    return (
-      first?.stream === stream && first.revision === toRevisionNumber(expected) + 1 && copied.length < types.length
-    );
   }
 
   /**
@@ -138,16 +135,15 @@ export class Acknowledger {
     );
   }
 
-  /** After the cluster refuses an append, waits for the local copy to catch up before reporting the conflict. */
-  private async handleRefusal(
-    request: AppendRequest,
-    encoded: EncodedAppend,
+  /** After the cluster has refused an append, waits until the local copy has the events that got in its way. */
+  private async catchUpWithStream(
+    stream: string,
+    expected: number | 'none',
     refusal: Refusal,
     until: number,
-  ): Promise<Appended> {
-    const { stream, expected } = request;
+  ): Promise<void> {
     const actual = refusal.kind === 'conflict' ? toRevisionNumber(refusal.actual) : -1;
-    const localRevision = (): number => toRevisionNumber(this.lastRevisionOf(stream));
+    const localRevision = (): number => toRevisionNumber(this.lastRevisionOf(stream)) + this.copy.countSkipped(stream);
     if (refusal.kind === 'deleted' || (actual < toRevisionNumber(expected) && actual < localRevision())) {
       this.onShorter();
       throw new LogUnavailable(`stream ${stream} is deleted or shorter in the cluster than in the local copy`, 'none');
@@ -155,9 +151,6 @@ export class Acknowledger {
     if (!(await this.progress.waitUntil(() => localRevision() >= actual, until))) {
       throw new LogUnavailable('the stream has moved on, but the local copy has not got there in time', 'none');
     }
-    const before = this.findEarlierResult(request, encoded);
-    if (before) return before;
-    throw new RevisionConflict(stream, expected, this.lastRevisionOf(stream), 'stream');
   }
 
   private lastRevisionOf(stream: string): number | 'none' {

@@ -10,6 +10,7 @@ import type { WrongExpectedVersion } from '@eventstore/db-client/generated/share
 import timestamp from 'google-protobuf/google/protobuf/timestamp_pb.js';
 import { randomUUID } from 'node:crypto';
 import { LogError } from '../errors.ts';
+import { PERMISSION_DENIED } from './client-errors.ts';
 import { openBatchAppend, withTimeout, type BatchAppendCall } from './connection.ts';
 import type { WireEvent } from './wire.ts';
 
@@ -124,6 +125,8 @@ function resolvePendingAppend(pending: Map<string, Pending>, answer: BatchAppend
       return waiting.resolve({ kind: 'deleted' });
     case 'event_store.client.MaximumAppendSizeExceeded':
       return waiting.resolve({ kind: 'too-large' });
+    case 'event_store.client.AccessDenied':
+      return waiting.reject(Object.assign(new LogError('access denied'), { code: PERMISSION_DENIED }));
     default:
       return waiting.reject(
         new LogError(`the cluster answers ${details?.getTypeName() ?? 'an error'}: ${error.getMessage()}`),

@@ -1,7 +1,6 @@
 // Retries an append until its outcome is known. After any error except a clear refusal, the events may have been
 // written.
 import {
-  AccessDeniedError,
   MaxAppendSizeExceededError,
   NO_STREAM,
   StreamDeletedError,
@@ -14,6 +13,7 @@ import { AppendTooLarge, LogUnavailable } from '../errors.ts';
 import { APPEND_LIMIT } from '../event-log.ts';
 import type { EncodedAppend } from '../append-encoding.ts';
 import type { AppendStream, Answer, StreamedAppend } from './append-stream.ts';
+import { describeClientError, describeRefusal, WriteRefused } from './client-errors.ts';
 import { toClientEvent, toWireEvents, type StreamNaming, type WireEvent } from './wire.ts';
 
 /**
@@ -33,6 +33,10 @@ export type SendResult =
   /** The cluster has tombstoned the stream. */
   | { readonly kind: 'deleted' };
 
+/** Converts one of our revisions to the cluster's, which also counts the stream's foreign events. */
+export const skipOver = (revision: number | 'none', skipped: number): number | 'none' =>
+  skipped === 0 ? revision : (revision === 'none' ? -1 : revision) + skipped;
+
 export class Appender {
   private readonly client: EventStoreDBClient;
   private readonly stream: AppendStream;
@@ -51,7 +55,7 @@ export class Appender {
    * gets its own call, which no other append can block.
    * @param until the deadline, in monotonic time
    * @param cancelled aborts once the outcome is known by other means
-   * @throws LogUnavailable 'unknown' on a timeout, or 'none' if the credentials are refused; AppendTooLarge
+   * @throws LogUnavailable 'unknown' on a timeout; WriteRefused; AppendTooLarge
    */
   send(request: EncodedAppend, until: number, cancelled: AbortSignal): Promise<SendResult> {
     const events = toWireEvents(request, this.clock);
@@ -69,7 +73,6 @@ export class Appender {
     cancelled?: AbortSignal,
   ): Promise<SendResult> {
     let wait = FIRST_PAUSE;
-    let ambiguous = false;
     for (let first = true; ; first = false) {
       const left = Math.max(until - this.clock.monotonic(), 1);
       try {
@@ -80,10 +83,8 @@ export class Appender {
         return sent;
       } catch (cause) {
         if (cause instanceof AppendTooLarge) throw cause;
-        if (!first && cause instanceof AccessDeniedError) {
-          throw new LogUnavailable('the cluster refuses the credentials', ambiguous ? 'unknown' : 'none', { cause });
-        }
-        ambiguous ||= !isAccessDenied(cause);
+        const refusal = describeRefusal(cause, `write to ${stream}`);
+        if (refusal !== undefined) throw new WriteRefused(refusal, first ? 'none' : 'unknown', { cause });
         if (cancelled?.aborted || this.clock.monotonic() + wait >= until) {
           throw new LogUnavailable(
             `the cluster did not say what became of the append: ${describeClientError(cause)}`,
@@ -127,18 +128,5 @@ export class Appender {
 const countBytes = (events: readonly WireEvent[]): number =>
   events.reduce((sum, { type, data, metadata }) => sum + Buffer.byteLength(type + data + metadata), 0);
 
-/** gRPC's PERMISSION_DENIED and UNAUTHENTICATED. The shared call was rejected outright, so nothing was written. */
-const REFUSALS: readonly unknown[] = [7, 16];
-
-const isAccessDenied = (error: unknown): boolean =>
-  error instanceof Error && 'code' in error && REFUSALS.includes(error.code);
-
 const actualRevisionOf = ({ actualVersion }: WrongExpectedVersionError): number | 'none' =>
   typeof actualVersion === 'bigint' ? Number(actualVersion) : 'none';
-
-/** Describes a client error. They are all named 'Error', and some have no message. */
-export function describeClientError(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  const type = 'type' in error && typeof error.type === 'string' ? error.type : '';
-  return [type, error.message].filter((part) => part !== '').join(': ') || error.name;
-}

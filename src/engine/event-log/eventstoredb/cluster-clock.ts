@@ -3,6 +3,7 @@
 import { ANY, jsonEvent } from '@eventstore/db-client';
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import type { Clock } from '#kernel';
+import { describeRefusal } from './client-errors.ts';
 import { collectEvents, withTimeout } from './connection.ts';
 
 /** How far the two clocks may differ, in ms. The same tolerance applies to jumps of the wall clock. */
@@ -16,6 +17,8 @@ const LOOK_LIMIT = 3_000;
 const KEPT = 100;
 
 export class ClusterClock {
+  /** Why the cluster refused the last check, if it did. This is how an idle service learns that it may not write. */
+  refusal: string | undefined;
   private readonly client: EventStoreDBClient;
   /** The stream for probe events. It is outside the log's prefix, so no replica follows it. */
   private readonly stream: string;
@@ -26,7 +29,7 @@ export class ClusterClock {
   private looking: Promise<void> = Promise.resolve();
   private stopped = false;
 
-  /** @param onSeen called after each successful check */
+  /** @param onSeen called after each check */
   constructor(client: EventStoreDBClient, namespace: string, clock: Clock, onSeen: () => void) {
     this.client = client;
     this.stream = `${namespace}-clock`;
@@ -60,11 +63,13 @@ export class ClusterClock {
     let wait = AGAIN;
     try {
       this.ahead = await this.measureSkew();
+      this.refusal = undefined;
       wait = INTERVAL;
-      this.onSeen();
-    } catch {
-      // The cluster is unreachable, so nothing can be appended anyway. Keep the previous result.
+    } catch (error) {
+      // Nothing can be appended anyway, so keep the previous skew.
+      this.refusal = describeRefusal(error, `write to and read ${this.stream}`);
     }
+    this.onSeen();
     if (this.stopped) return;
     // While the clocks differ, check again soon, because somebody is probably fixing it.
     this.timer = setTimeout(() => this.start(), this.parted === undefined ? wait : AGAIN).unref();

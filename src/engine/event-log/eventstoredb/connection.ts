@@ -1,16 +1,27 @@
 // Sets up and closes the EventStoreDB client, and adds timeouts to its reads.
 import { EventStoreDBClient } from '@eventstore/db-client';
 import type { AllStreamResolvedEvent, ResolvedEvent, StreamingRead } from '@eventstore/db-client';
+import {
+  parseConnectionString,
+  type ConnectionOptions,
+} from '@eventstore/db-client/dist/Client/parseConnectionString.js';
 import grpc from '@eventstore/db-client/generated/streams_grpc_pb.js';
 import { LogError } from '../errors.ts';
+import { assertTlsFiles, findCertificateFault } from './tls.ts';
 
 /**
  * Creates a client from a connection string, which also sets credentials and TLS. Errors never quote the string,
  * because it may hold a password.
  */
 export function connect(connectionString: string): EventStoreDBClient {
+  const options = parseOptions(connectionString);
+  assertTlsFiles(options);
+  return PatchedClient.patch(EventStoreDBClient.connectionString(connectionString), options);
+}
+
+function parseOptions(connectionString: string): ConnectionOptions {
   try {
-    return PatchedClient.disableBatching(EventStoreDBClient.connectionString(connectionString));
+    return parseConnectionString(connectionString);
   } catch {
     throw new LogError(
       'the connection string is not of the form esdb://[user:password@]host:port[,host:port][?key=value]',
@@ -32,14 +43,20 @@ const CLOSING = 1_000;
 
 /** A subclass whose only purpose is to reach the client's protected members. */
 class PatchedClient extends EventStoreDBClient {
-  /** Makes the client send each append in its own call, avoiding its module-level batch state (see `AppendStream`). */
-  static disableBatching(client: EventStoreDBClient): EventStoreDBClient {
+  static patch(client: EventStoreDBClient, options: ConnectionOptions): EventStoreDBClient {
     const own = client as PatchedClient;
+    // Send each append in its own call, avoiding the client's module-level batch state (see `AppendStream`).
     own.supports = () => Promise.resolve(false);
     // The client does not await its own error handler. If that finds no node, as during a leader election, the
     // unhandled rejection would crash the process. Ignoring it is safe, because the next call looks for a node again.
     const { handleError } = own;
     own.handleError = (...failed) => handleError(...failed).catch(() => {});
+    // When the client finds none of several nodes, it does not say why.
+    const { getChannel } = own;
+    own.getChannel = () =>
+      getChannel().catch(async (error: unknown) => {
+        throw (await findCertificateFault(options)) ?? error;
+      });
     return client;
   }
 

@@ -66,7 +66,7 @@ export class Follower {
 
   /** Every event up to this position in $all is either in the local copy or belongs to another application. */
   get progress(): bigint {
-    const copied = BigInt(this.copy.sourcePosition() ?? -1);
+    const copied = this.copy.reachedPosition();
     return copied > this.passed ? copied : this.passed;
   }
 

@@ -1,20 +1,21 @@
 // A bounded buffer for events that a subscription has delivered but the local copy has not stored yet.
+// The cluster delivers an append's events one by one, but the copy gets them together, so no reader sees half of one.
 import type { AllStreamResolvedEvent, EventStoreDBClient } from '@eventstore/db-client';
 import { LOG_OPENED_STREAM } from '../log-opened.ts';
-import type { FollowedEvent, LocalCopy } from '../sqlite/local-copy.ts';
-import { assertNoRetention, assertNotTombstone, assertRestoreFinished } from './history.ts';
-import { toFollowedEvent, type StreamNaming } from './wire.ts';
+import type { ClusterEvent, LocalCopy } from '../sqlite/local-copy.ts';
+import { assertNoRetention, assertRestoreFinished } from './history.ts';
+import { isContinued, toClusterEvent, type StreamNaming } from './wire.ts';
 
 /** With this many events buffered, the subscription must stop until the local copy has stored them. */
 const BUFFER_LIMIT = 20_000;
-/** The batch size for writes to the local copy. */
+/** A write to the local copy ends with the append that brings it to this many events. */
 const BATCH = 1_024;
 const OVERLAP = 3;
 
 /** A check against the cluster. Later events stay in the buffer until it has passed. */
 type Check = () => Promise<void>;
 
-const isCheck = (item: FollowedEvent | Check): item is Check => typeof item === 'function';
+const isCheck = (item: ClusterEvent | Check): item is Check => typeof item === 'function';
 
 export class Handover {
   /** Rejects if the local copy refuses an event or a check fails. Never resolves. */
@@ -24,7 +25,9 @@ export class Handover {
   private readonly copy: LocalCopy;
   private readonly onNumbered: () => void;
   private readonly fail: (error: Error) => void;
-  private waiting: (FollowedEvent | Check)[] = [];
+  private waiting: (ClusterEvent | Check)[] = [];
+  /** The events of an append whose last one is still to come. */
+  private unfinished: ClusterEvent[] = [];
   private readonly running = new Set<Promise<void>>();
   private checking = false;
   private scheduled = false;
@@ -66,11 +69,12 @@ export class Handover {
     if (!event || this.over) return true;
     const changed = this.naming.streamDescribedBy(event.streamId);
     const stream = this.naming.fromClusterName(event.streamId);
-    if (changed !== undefined) this.enqueue(() => assertNoRetention(this.client, changed));
+    if (changed !== undefined) this.enqueue(() => assertNoRetention(this.client, this.naming, this.copy, changed));
     else if (stream !== undefined) {
-      assertNotTombstone(event);
-      const followed = toFollowedEvent(event, stream, event.position!);
-      if (stream === LOG_OPENED_STREAM && followed.wasVoid !== undefined)
+      const followed = toClusterEvent(event, stream, event.position!);
+      // A subscription resumes after the last event of our own, so it repeats the foreign ones since.
+      if ('foreign' in followed && event.position!.commit <= this.copy.reachedPosition()) return true;
+      if (stream === LOG_OPENED_STREAM && 'wasVoid' in followed)
         this.enqueue(() => assertRestoreFinished(this.client, this.naming));
       this.enqueue(followed);
     }
@@ -94,9 +98,13 @@ export class Handover {
     await Promise.all(this.running);
   }
 
-  private enqueue(item: FollowedEvent | Check): void {
+  private enqueue(item: ClusterEvent | Check): void {
     this.taken++;
-    this.waiting.push(item);
+    if (!isCheck(item) && isContinued(item)) {
+      this.unfinished.push(item);
+      return;
+    }
+    this.waiting.push(...this.unfinished.splice(0), item);
     if (this.scheduled) return;
     this.scheduled = true;
     // Events that arrive in the same tick are written as one batch.
@@ -115,11 +123,20 @@ export class Handover {
         this.checking = true;
         this.track(1, first());
       } else {
-        const end = this.waiting.slice(0, BATCH).findIndex(isCheck);
-        const batch = this.waiting.splice(0, end < 0 ? BATCH : end) as FollowedEvent[];
+        const batch = this.takeBatch();
         this.track(batch.length, this.copy.follow(batch));
       }
     }
+  }
+
+  private takeBatch(): ClusterEvent[] {
+    const batch: ClusterEvent[] = [];
+    for (const item of this.waiting) {
+      if (isCheck(item)) break;
+      if (batch.push(item) >= BATCH && !isContinued(item)) break;
+    }
+    this.waiting.splice(0, batch.length);
+    return batch;
   }
 
   private track(items: number, work: Promise<unknown>): void {

@@ -1,20 +1,20 @@
 // Checks that the cluster and the local copy have the same history. The quick checks look at the last copied event and
 // at retention settings. The full check compares every event.
-import { FORWARDS, StreamDeletedError, StreamNotFoundError } from '@eventstore/db-client';
+import { StreamDeletedError, StreamNotFoundError } from '@eventstore/db-client';
 import type { AllStreamResolvedEvent, EventStoreDBClient, RecordedEvent } from '@eventstore/db-client';
 import { eventIdOf } from '#kernel';
 import { LogDiverged, RestoreUnfinished } from '../errors.ts';
 import type { LogReader, StoredEvent } from '../event-log.ts';
+import { TOMBSTONE } from '../sqlite/following.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
 import { collectEvents } from './connection.ts';
-import { toFollowedEvent, toClusterPosition, START, type StreamNaming } from './wire.ts';
+import { isForeign, toFollowedEvent, toClusterPosition, START, type StreamNaming } from './wire.ts';
 
 /** The timeout for reading one page, in ms. */
 const READ_LIMIT = 10_000;
 /** Events per page of the comparison. */
 const PAGE = 1_000;
 
-const STREAM_DELETED = '$streamDeleted';
 const RETENTION = ['$maxCount', '$maxAge', '$tb'] as const;
 
 interface Difference {
@@ -48,7 +48,7 @@ export async function verifyLastCopied(
     new LogDiverged(
       `the cluster holds another history than the local copy: event ${last.revision} of stream ${stream} ${what}`,
     );
-  const found = await readEventAtRevision(client, stream, last.revision, divergedError);
+  const found = await readOwnEvent(client, stream, last.revision, copy.countSkipped(last.stream), divergedError);
   if (!found) throw divergedError('is missing');
   if (!hasExpectedId(found, last)) throw divergedError('is another one');
   const source = copy.sourcePosition();
@@ -60,33 +60,37 @@ export async function verifyLastCopied(
 const hasExpectedId = ({ id }: RecordedEvent, copied: StoredEvent): boolean =>
   copied.void || id === eventIdOf(copied.commandId, copied.attempt, copied.index);
 
-async function readEventAtRevision(
+/** Reads our last event in a stream. Each of the stream's foreign events may have come before it or after it. */
+async function readOwnEvent(
   client: EventStoreDBClient,
   stream: string,
   revision: number,
+  skipped: number,
   gone: (what: string) => LogDiverged,
 ): Promise<RecordedEvent | undefined> {
   try {
-    const read = client.readStream(stream, { fromRevision: BigInt(revision), maxCount: 1, direction: FORWARDS });
-    const [found] = await collectEvents(read, READ_LIMIT);
-    return found?.event && Number(found.event.revision) === revision ? found.event : undefined;
+    const options = { fromRevision: BigInt(revision), maxCount: skipped + 1 };
+    const found = await collectEvents(client.readStream(stream, options), READ_LIMIT);
+    return found.findLast(({ event }) => event && !isForeign(event) && event.revision <= revision + skipped)?.event;
   } catch (error) {
     if (error instanceof StreamNotFoundError || error instanceof StreamDeletedError) throw gone('is deleted');
     throw error;
   }
 }
 
-/** @throws LogDiverged if the event is the tombstone of one of our streams */
-export function assertNotTombstone(event: RecordedEvent): void {
-  if (event.type === STREAM_DELETED) throw new LogDiverged(`stream ${event.streamId} was tombstoned in the cluster`);
-}
-
 /**
  * Checks that the cluster is set to keep all of a stream's events. Only the latest settings count, because an earlier
- * one may have been undone.
+ * one may have been undone. A stream without events of ours is not our concern.
  * @throws LogDiverged if the cluster hides or will remove some of the events, or the client's errors
  */
-export async function assertNoRetention(client: EventStoreDBClient, stream: string): Promise<void> {
+export async function assertNoRetention(
+  client: EventStoreDBClient,
+  naming: StreamNaming,
+  copy: LocalCopy,
+  name: string,
+): Promise<void> {
+  if (!copy.reader.streamHead(name)) return;
+  const stream = naming.toClusterName(name);
   const read = client.readStream(`$$${stream}`, { fromRevision: 'end', direction: 'backwards', maxCount: 1 });
   const [last] = await collectEvents(read, READ_LIMIT);
   const metadata = (last?.event?.data ?? {}) as Readonly<Record<string, unknown>>;
@@ -118,16 +122,22 @@ export async function assertRestoreFinished(client: EventStoreDBClient, naming: 
 export async function compareHistories(
   client: EventStoreDBClient,
   naming: StreamNaming,
-  copy: Pick<LogReader, 'head' | 'readAll'>,
+  copy: Pick<LogReader, 'head' | 'readAll' | 'streamHead'>,
   onProgress: (compared: number, total: number) => void,
 ): Promise<Comparison> {
   const total = copy.head().position;
   const mine = readCopiedEvents(copy, total);
   let expected = mine.next().value;
   let compared = 0;
+  const skipped = new Map<string, number>();
   for await (const [event, stream] of readNamespaceEvents(client, naming)) {
     if (!expected) break;
-    const what = describeDifference(expected, event, stream);
+    const foreign = skipped.get(stream) ?? 0;
+    if (isForeign(event) && (event.type !== TOMBSTONE || (foreign > 0 && !copy.streamHead(stream)))) {
+      skipped.set(stream, foreign + 1);
+      continue;
+    }
+    const what = describeDifference(expected, event, stream, foreign);
     if (what !== undefined)
       return { compared, difference: { position: expected.position, stream: expected.stream, what } };
     compared++;
@@ -184,11 +194,16 @@ export async function* readAllInPages(
   }
 }
 
-function describeDifference(copied: StoredEvent, event: RecordedEvent, stream: string): string | undefined {
-  if (event.type === STREAM_DELETED) return `stream ${stream} is tombstoned in the cluster`;
+function describeDifference(
+  copied: StoredEvent,
+  event: RecordedEvent,
+  stream: string,
+  skipped: number,
+): string | undefined {
+  if (event.type === TOMBSTONE) return `stream ${stream} is tombstoned in the cluster`;
   const describeMismatch = (name: string, theirs: unknown): string => `${name} is ${String(theirs)} in the cluster`;
   if (stream !== copied.stream) return describeMismatch('stream', stream);
-  if (Number(event.revision) !== copied.revision) return describeMismatch('revision', event.revision);
+  if (Number(event.revision) !== copied.revision + skipped) return describeMismatch('revision', event.revision);
   if (!hasExpectedId(event, copied)) return describeMismatch('event id', event.id);
   const followed = toFollowedEvent(event, stream, toClusterPosition('0'));
   if (followed.type !== copied.type) return describeMismatch('type', followed.type);

@@ -3,17 +3,17 @@ import { systemClock, type Clock } from '#kernel';
 import { LogFileRejected, LogUnavailable } from '../errors.ts';
 import type { LogReader } from '../event-log.ts';
 import { createOpeningAppend, type LogOpened } from '../log-opened.ts';
-import { openLocalCopy } from '../sqlite/local-copy.ts';
+import { openLocalCopy, type LocalCopyOptions } from '../sqlite/local-copy.ts';
 import { connect, disconnect } from './connection.ts';
 import { compareHistories, type Comparison } from './history.ts';
-import { describeClientError } from './appender.ts';
+import { describeClientError } from './client-errors.ts';
 import { EventStoreDbLog } from './log.ts';
 import { StreamNaming } from './wire.ts';
 
 export { EventStoreDbLog } from './log.ts';
 export { restoreToCluster } from './restore.ts';
 
-export interface EventStoreDbOptions {
+export interface EventStoreDbOptions extends Pick<LocalCopyOptions, 'onCommit' | 'onSkipped'> {
   /** `esdb://[user:password@]host:port[,host:port]?tls=true…`, which also sets credentials and TLS. */
   readonly connectionString: string;
   /**
@@ -26,8 +26,6 @@ export interface EventStoreDbOptions {
   readonly clock: Clock;
   /** Appends are refused while the local copy may lag by more than this, in ms. Defaults to 10,000. */
   readonly maxLag?: number;
-  /** Called after each commit of the local copy, with the number of batches in it. */
-  readonly onCommit?: (size: number) => void;
   /** The timeout after which an append's outcome counts as unknown, in ms. Defaults to 10,000. */
   readonly patience?: number;
 }
@@ -52,15 +50,13 @@ const withRealTimeouts = (clock: Clock): Clock =>
  * @throws LogDiverged
  */
 export async function openEventStoreDbLog(options: EventStoreDbOptions): Promise<EventStoreDbLog> {
-  const { connectionString, directory, namespace, clock, maxLag = LIMIT, patience = LIMIT, onCommit } = options;
+  const { connectionString, namespace, clock, maxLag = LIMIT, patience = LIMIT } = options;
   const naming = new StreamNaming(namespace);
   const client = connect(connectionString);
-  const copy = await openLocalCopy({ directory, namespace, ...(onCommit ? { onCommit } : {}) }).catch(
-    async (error: unknown) => {
-      await disconnect(client);
-      throw error;
-    },
-  );
+  const copy = await openLocalCopy(options).catch(async (error: unknown) => {
+    await disconnect(client);
+    throw error;
+  });
   const log = new EventStoreDbLog(client, naming, copy, withRealTimeouts(clock), { maxLag, patience });
   try {
     // If the log was already opened, by any replica, the cluster treats this append as a resend.
@@ -80,7 +76,7 @@ export async function openEventStoreDbLog(options: EventStoreDbOptions): Promise
  */
 export async function compareWithCluster(
   connectionString: string,
-  copy: Pick<LogReader, 'head' | 'readAll'> & { readonly namespace: string },
+  copy: Pick<LogReader, 'head' | 'readAll' | 'streamHead'> & { readonly namespace: string },
   onProgress: (compared: number, total: number) => void = () => {},
 ): Promise<Comparison> {
   const client = connect(connectionString);

@@ -3,6 +3,7 @@ import type { AllStreamResolvedEvent, EventStoreDBClient } from '@eventstore/db-
 import type { Clock } from '#kernel';
 import { LogUnavailable } from '../errors.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
+import { describeRefusal } from './client-errors.ts';
 import { collectEvents } from './connection.ts';
 import type { Follower } from './follower.ts';
 import { BACKWARDS, END, type StreamNaming } from './wire.ts';
@@ -29,6 +30,8 @@ export interface HeadSample {
 }
 
 export class Lag {
+  /** Why the cluster refused the last poll, if it did. Calls that are already open outlive a changed password. */
+  refusal: string | undefined;
   private readonly client: EventStoreDBClient;
   private readonly naming: StreamNaming;
   private readonly copy: LocalCopy;
@@ -123,10 +126,12 @@ export class Lag {
   private async poll(): Promise<void> {
     try {
       this.awaited ??= await this.sampleHead();
+      this.refusal = undefined;
       this.checkCaughtUp();
       this.restartSubscriptionIfStalled();
-    } catch {
+    } catch (error) {
       // If the cluster does not reply, the lag keeps growing, as it should.
+      this.refusal = describeRefusal(error);
     }
     if (!this.stopped && !this.follower.diverged) {
       this.timer = setTimeout(() => {
@@ -155,7 +160,7 @@ export class Lag {
   }
 
   private copyHasReached(position: bigint): () => boolean {
-    return () => BigInt(this.copy.sourcePosition() ?? -1) >= position;
+    return () => this.copy.reachedPosition() >= position;
   }
 
   private readLatest(maxCount: number): Promise<AllStreamResolvedEvent[]> {

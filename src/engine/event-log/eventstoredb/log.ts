@@ -1,6 +1,6 @@
 // The event log on EventStoreDB. The cluster orders and stores events; this replica's local copy numbers them and
 // serves reads.
-import { AccessDeniedError, type EventStoreDBClient } from '@eventstore/db-client';
+import type { EventStoreDBClient } from '@eventstore/db-client';
 import type { Clock } from '#kernel';
 import { encodeAppend } from '../append-encoding.ts';
 import { LogError, LogUnavailable } from '../errors.ts';
@@ -21,13 +21,15 @@ import { Outcomes } from '../outcomes.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
 import { Acknowledger } from './acknowledger.ts';
 import { AppendStream } from './append-stream.ts';
-import { Appender, describeClientError } from './appender.ts';
+import { Appender } from './appender.ts';
+import { describeClientError, describeRefusal, WriteRefused } from './client-errors.ts';
 import { ClusterClock } from './cluster-clock.ts';
 import { disconnect } from './connection.ts';
 import { Follower } from './follower.ts';
 import { Lag } from './lag.ts';
 import { Progress } from './progress.ts';
-import type { StreamNaming } from './wire.ts';
+import { addTrace, type StreamNaming } from './wire.ts';
+import { WriteAccess } from './write-access.ts';
 
 export interface EventStoreDbLimits {
   /** Appends are refused while the local copy may lag by more than this, in ms. */
@@ -39,19 +41,20 @@ export interface EventStoreDbLimits {
 /** How long the cluster may be unreachable before the status says so, in ms. */
 const BLIP = 1_000;
 
-const MAY_NOT_READ =
-  'the user of the connection string may not read $all, which is for members of $admins unless the cluster’s access rules say otherwise';
+const KEEP_THE_COPY = 'keep the local copy, and see "If the cluster loses events" in the operations manual';
 
 export class EventStoreDbLog implements EventLog {
   readonly namespace: string;
   readonly location: LogLocation;
   private readonly client: EventStoreDBClient;
+  private readonly naming: StreamNaming;
   private readonly copy: LocalCopy;
   private readonly clock: Clock;
   private readonly limits: EventStoreDbLimits;
   private readonly follower: Follower;
   private readonly lag: Lag;
   private readonly clusterClock: ClusterClock;
+  private readonly writeAccess: WriteAccess;
   private readonly progress: Progress;
   private readonly acknowledger: Acknowledger;
   private readonly appends = new Set<Promise<Appended>>();
@@ -66,6 +69,7 @@ export class EventStoreDbLog implements EventLog {
     limits: EventStoreDbLimits,
   ) {
     this.client = client;
+    this.naming = naming;
     this.copy = copy;
     this.clock = clock;
     this.limits = limits;
@@ -81,6 +85,7 @@ export class EventStoreDbLog implements EventLog {
       this.lag.confirmUpToDateAt(at),
     );
     this.clusterClock = new ClusterClock(client, naming.namespace, clock, () => this.progress.notifyAdvanced());
+    this.writeAccess = new WriteAccess(client);
     this.follower.start();
     this.lag.start();
     this.clusterClock.start();
@@ -101,10 +106,12 @@ export class EventStoreDbLog implements EventLog {
    */
   async writeOpeningEvent(opening: AppendRequest): Promise<void> {
     const until = this.clock.monotonic() + this.limits.patience;
-    await this.acknowledger.append(opening, encodeAppend(opening), until).catch((error: unknown) => {
-      // Another replica may have written the first event, so keep waiting, unless the cluster refused us outright.
-      if (!(error instanceof LogError) || (error instanceof LogUnavailable && error.outcome === 'none')) throw error;
-    });
+    await this.acknowledger
+      .append(opening, addTrace(encodeAppend(opening), undefined), until)
+      .catch((error: unknown) => {
+        // Another replica may have written the first event, so keep waiting, unless the cluster refused us outright.
+        if (!(error instanceof LogError) || (error instanceof LogUnavailable && error.outcome === 'none')) throw error;
+      });
     if (await this.progress.waitUntil(() => this.head().position > 0, until)) return;
     if (this.follower.diverged) throw this.follower.diverged;
     throw new LogUnavailable(`the log cannot be opened: ${this.status().reason ?? 'no answer'}`, 'none');
@@ -129,10 +136,11 @@ export class EventStoreDbLog implements EventLog {
   status(): LogStatus {
     const lag = Math.round(this.lag.age);
     const { diverged, interruption } = this.follower;
-    if (diverged) return { state: 'diverged', reason: diverged.message, lag };
+    if (diverged) return { state: 'diverged', reason: `${diverged.message}; ${KEEP_THE_COPY}`, lag };
     const copied = this.copy.status();
     if (copied.state !== 'ok') return { ...copied, lag };
-    if (interruption?.reason instanceof AccessDeniedError) return { state: 'unavailable', reason: MAY_NOT_READ, lag };
+    const refusal = this.refusal ?? this.writeAccess.refusal;
+    if (refusal !== undefined) return { state: 'unavailable', reason: refusal, lag };
     if (interruption && this.clock.monotonic() - interruption.since > BLIP) {
       return {
         state: 'unavailable',
@@ -144,9 +152,16 @@ export class EventStoreDbLog implements EventLog {
     if (parted !== undefined) return { state: 'unavailable', reason: parted, lag };
     if (!this.lag.caughtUp)
       return { state: 'catching-up', reason: 'the local copy has not reached the head seen at start', lag };
+    if (!this.clusterClock.hasCompared)
+      return { state: 'catching-up', reason: 'the cluster has not accepted a write yet', lag };
     if (lag > this.limits.maxLag)
       return { state: 'catching-up', reason: `the local copy may be ${lag} ms behind`, lag };
     return { state: 'ok', lag };
+  }
+
+  /** Why the cluster refuses this replica as a whole. A refused append may concern only its own stream. */
+  private get refusal(): string | undefined {
+    return describeRefusal(this.follower.interruption?.reason) ?? this.lag.refusal ?? this.clusterClock.refusal;
   }
 
   head(): Head {
@@ -200,6 +215,7 @@ export class EventStoreDbLog implements EventLog {
 
   private async finishAppendsAndClose(): Promise<void> {
     await Promise.allSettled(this.appends);
+    this.writeAccess.stop();
     await Promise.all([this.lag.stop(), this.clusterClock.stop(), this.follower.stop()]);
     this.stopFollowing('the log is closed');
     await this.copy.shutdown();
@@ -211,16 +227,23 @@ export class EventStoreDbLog implements EventLog {
     if (this.closing) throw new LogUnavailable('the log is closed', 'none');
     const until = this.clock.monotonic() + this.limits.patience;
     const isReady = (): boolean => this.lag.caughtUp && this.clusterClock.hasCompared;
-    if (!isReady()) await this.progress.waitUntil(isReady, until);
+    if (!isReady()) await this.progress.waitUntil(() => isReady() || this.refusal !== undefined, until);
     this.assertCanAppend();
-    return this.acknowledger.append(request, encoded, until);
+    const [cause] = request.causedAt === undefined ? [] : this.readAll(request.causedAt - 1, 1);
+    try {
+      return await this.acknowledger.append(request, addTrace(encoded, cause), until);
+    } catch (error) {
+      if (error instanceof WriteRefused)
+        this.writeAccess.noteRefusal(this.naming.toClusterName(request.stream), error.message);
+      throw error;
+    }
   }
 
   /** @throws LogUnavailable 'none' */
   private assertCanAppend(): void {
     const { state, reason = '', lag } = this.status();
     const behind = !this.lag.caughtUp || lag > this.limits.maxLag;
-    if (behind || reason === MAY_NOT_READ || state === 'diverged' || this.copy.status().state !== 'ok')
+    if (behind || this.refusal !== undefined || state === 'diverged' || this.copy.status().state !== 'ok')
       throw new LogUnavailable(reason, 'none');
     if (!this.clusterClock.hasCompared) throw new LogUnavailable('the cluster’s clock has not been seen yet', 'none');
     this.assertClocksAgree();

@@ -8,14 +8,15 @@ import { LogDiverged, LogUnavailable, NamespaceTaken } from '../errors.ts';
 import { restoreThroughDraft, type RestoreOptions } from '../sqlite/backup.ts';
 import type { ChainedRow } from '../sqlite/chain.ts';
 import { openCheckedReader } from '../sqlite/file-check.ts';
-import { openLocalCopy, type FollowedEvent, type LocalCopy } from '../sqlite/local-copy.ts';
+import { openLocalCopy, type ClusterEvent, type LocalCopy } from '../sqlite/local-copy.ts';
 import type { SqliteLogReader } from '../sqlite/reader.ts';
 import { verifyLog, type Verification, type VerificationProgress } from '../sqlite/verify.ts';
 import { AppendStream, type StreamedAppend } from './append-stream.ts';
-import { Appender, describeClientError, type SendResult } from './appender.ts';
+import { Appender, skipOver, type SendResult } from './appender.ts';
+import { describeClientError } from './client-errors.ts';
 import { connect, disconnect } from './connection.ts';
-import { isRestoreFinished, readAllInPages, assertNoRetention, assertNotTombstone } from './history.ts';
-import { toFollowedEvent, StreamNaming, toRestoredEvent } from './wire.ts';
+import { isRestoreFinished, readAllInPages, assertNoRetention } from './history.ts';
+import { toClusterEvent, StreamNaming, toRestoredEvent } from './wire.ts';
 
 /** How long to retry one append, in ms. A cluster replaces a hung leader in less time. */
 const APPEND_TIMEOUT_MS = 30_000;
@@ -112,7 +113,7 @@ class Restore {
     const onProgress = held < this.total ? this.onStep?.('writing', held) : undefined;
     for (const rows of groupIntoAppends(this.backup, held)) {
       const { stream, revision, position } = rows[0]!;
-      const expected = revision === 0 ? 'none' : revision - 1;
+      const expected = skipOver(revision === 0 ? 'none' : revision - 1, this.copy.countSkipped(stream));
       const sent = await this.send({
         stream: this.naming.toClusterName(stream),
         expected,
@@ -149,8 +150,10 @@ class Restore {
   private async copyAndCompare(differs: () => Error): Promise<number> {
     let { position } = this.copy.reader.head();
     const onProgress = this.onStep?.('comparing', position);
-    for await (const events of this.readNewEvents()) {
+    for await (const { events, changed } of this.readNewEvents()) {
       if (events.length > 0) position = (await this.copy.follow(events)).lastPosition;
+      for (const stream of changed)
+        await assertNoRetention(this.client, this.naming, this.copy, stream).catch(throwUnreadable);
       const common = Math.min(position, this.total);
       if (this.copy.reader.chainAt(common) !== this.backup.chainAt(common)) throw differs();
       onProgress?.({ position: common, of: this.total });
@@ -158,23 +161,22 @@ class Restore {
     return position;
   }
 
-  /** Reads the namespace's new events, with the same checks that a replica makes. */
-  private async *readNewEvents(): AsyncGenerator<FollowedEvent[]> {
+  /** Reads the namespace's new events, and the names of its streams whose settings have changed. */
+  private async *readNewEvents(): AsyncGenerator<{ events: ClusterEvent[]; changed: string[] }> {
     try {
       for await (const page of readAllInPages(this.client, this.seen)) {
-        const events: FollowedEvent[] = [];
+        const events: ClusterEvent[] = [];
+        const changed: string[] = [];
         for (const { event } of page) {
           if (!event?.position) continue;
           this.seen = event.position.commit.toString();
-          const changed = this.naming.streamDescribedBy(event.streamId);
-          if (changed !== undefined) await assertNoRetention(this.client, changed);
+          const described = this.naming.streamDescribedBy(event.streamId);
+          if (described !== undefined) changed.push(described);
           const stream = this.naming.fromClusterName(event.streamId);
-          if (stream === undefined) continue;
-          assertNotTombstone(event);
-          events.push(toFollowedEvent(event, stream, event.position));
+          if (stream !== undefined) events.push(toClusterEvent(event, stream, event.position));
         }
-        this.isRestored ||= events[0]?.wasVoid !== undefined;
-        yield events;
+        this.isRestored ||= events.some((event) => 'wasVoid' in event);
+        yield { events, changed };
       }
     } catch (error) {
       throwUnreadable(error);

@@ -4,14 +4,27 @@ import type { EventData, JSONType, Position, RecordedEvent } from '@eventstore/d
 import { eventIdOf, isUuid, type Clock } from '#kernel';
 import { LogDiverged, LogError } from '../errors.ts';
 import type { EncodedAppend } from '../append-encoding.ts';
-import type { EventMetadata, Guard } from '../event-log.ts';
+import type { EventMetadata, Guard, StoredEvent } from '../event-log.ts';
 import type { ChainedRow } from '../sqlite/chain.ts';
-import type { FollowedEvent } from '../sqlite/local-copy.ts';
+import type { ClusterEvent, FollowedEvent } from '../sqlite/local-copy.ts';
 
 export { BACKWARDS, END, START };
 
+/**
+ * What a new event's metadata gains on a cluster. Every version of Biolithic hashes these properties into the chain, so
+ * a restore must neither add nor drop them.
+ */
+interface TracedMetadata extends EventMetadata {
+  /** The id of the command that began the chain of causes. */
+  readonly $correlationId?: string;
+  /** The id of the event that a process reacted to, or else of the command. */
+  readonly $causationId?: string;
+  /** How many events the append has. */
+  readonly count?: number;
+}
+
 /** An event's metadata in the cluster. The first event of an append also carries the guards. */
-interface WireMetadata extends EventMetadata {
+interface WireMetadata extends TracedMetadata {
   readonly command: string;
   readonly attempt: number;
   readonly index: number;
@@ -65,9 +78,9 @@ export class StreamNaming {
     return wire.startsWith(this.prefix) ? wire.slice(this.prefix.length) : undefined;
   }
 
-  /** If this is the metadata stream of one of our streams, returns that stream's name in the cluster. */
+  /** If this is the metadata stream of one of our streams, returns that stream's name without the prefix. */
   streamDescribedBy(wire: string): string | undefined {
-    return wire.startsWith(this.metadataPrefix) ? wire.slice('$$'.length) : undefined;
+    return wire.startsWith(this.metadataPrefix) ? wire.slice(this.metadataPrefix.length) : undefined;
   }
 }
 
@@ -81,6 +94,24 @@ export interface WireEvent {
 
 /** Strips the closing brace from a JSON object, so that more properties can be appended. */
 const reopenJsonObject = (metadata: string): string => (metadata === '{}' ? '{' : `${metadata.slice(0, -1)},`);
+
+/** Adds `TracedMetadata` to each event. @param cause the event that the command follows from */
+export function addTrace(append: EncodedAppend, cause: StoredEvent | undefined): EncodedAppend {
+  const inherited: TracedMetadata | undefined = cause?.metadata;
+  const trace = JSON.stringify({
+    $correlationId: inherited?.$correlationId ?? (cause ?? append).commandId,
+    $causationId: cause ? eventIdOf(cause.commandId, cause.attempt, cause.index) : append.commandId,
+    count: append.types.length,
+  });
+  return { ...append, metadatas: append.metadatas.map((metadata) => reopenJsonObject(metadata) + trace.slice(1)) };
+}
+
+/** Whether more events of the same append follow. Events that older versions wrote do not say. */
+export function isContinued(event: ClusterEvent): boolean {
+  if ('foreign' in event) return false;
+  const { count = 0 }: TracedMetadata = event.metadata;
+  return event.index + 1 < count;
+}
 
 /** Converts an append to the cluster's format. A resend gets the same event ids. */
 export function toWireEvents(
@@ -117,10 +148,22 @@ export const toClientEvent = ({ id, type, data, metadata }: WireEvent): EventDat
     metadata: JSON.parse(metadata) as Record<string, unknown>,
   });
 
+const OUR_PROPERTIES = ['actor', 'attempt', 'index'];
+
+/** Whether somebody else wrote the event. Its stream's name says nothing, since a later version may use any name. */
+export const isForeign = ({ metadata }: RecordedEvent): boolean =>
+  typeof metadata !== 'object' || metadata === null || !OUR_PROPERTIES.some((name) => name in metadata);
+
 /**
- * Converts a cluster event to the form that the local copy stores.
- * @throws LogDiverged if the event is in our namespace but Biolithic did not write it
+ * Converts an event of our namespace to the form that the local copy takes.
+ * @throws LogDiverged if it has only some of our metadata
  */
+export const toClusterEvent = (event: RecordedEvent, stream: string, position: Position): ClusterEvent =>
+  isForeign(event)
+    ? { foreign: true, stream, type: event.type, sourcePosition: position.commit.toString() }
+    : toFollowedEvent(event, stream, position);
+
+/** @throws LogDiverged if the event is not one that Biolithic could have written */
 export function toFollowedEvent(event: RecordedEvent, stream: string, position: Position): FollowedEvent {
   const { command, attempt, index, guards = [], simulatedAt, restored, ...metadata } = parseMetadata(event);
   return {
@@ -145,14 +188,14 @@ export function toFollowedEvent(event: RecordedEvent, stream: string, position: 
 function parseMetadata(event: RecordedEvent): WireMetadata {
   const metadata = event.metadata as (Partial<WireMetadata> & { readonly touching?: string }) | undefined;
   if (!event.isJson || metadata === undefined || metadata instanceof Uint8Array)
-    throw foreignEventError(event, 'it is not JSON');
+    throw malformedEventError(event, 'it is not JSON');
   const { touching, ...rest } = metadata;
   const { actor, restored, command = touching ?? restored?.command, attempt, index, guards } = rest;
   const counted = Number.isSafeInteger(attempt) && Number.isSafeInteger(index);
-  const whole =
-    typeof actor === 'string' && isUuid(command) && counted && (guards === undefined || guards.every(isGuard));
+  const guarded = guards === undefined || (Array.isArray(guards) && guards.every(isGuard));
+  const whole = typeof actor === 'string' && isUuid(command) && counted && guarded;
   if (!whole || (restored !== undefined && !isRestored(restored)))
-    throw foreignEventError(event, 'its metadata are not those of an append');
+    throw malformedEventError(event, 'it has only some of our metadata');
   return { ...rest, command } as WireMetadata;
 }
 
@@ -162,7 +205,7 @@ const isGuard = ({ stream, revision }: Guard): boolean =>
 const isRestored = (restored: Restored | null): boolean =>
   Number.isSafeInteger(restored?.recordedAt) && typeof restored?.void === 'boolean';
 
-const foreignEventError = (event: RecordedEvent, why: string): LogDiverged =>
+const malformedEventError = (event: RecordedEvent, why: string): LogDiverged =>
   new LogDiverged(`event ${event.revision} of stream ${event.streamId} was not written by this log: ${why}`);
 
 export const toClusterPosition = (digits: string): Position => ({ commit: BigInt(digits), prepare: BigInt(digits) });

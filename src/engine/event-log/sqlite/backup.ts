@@ -106,7 +106,7 @@ export function restoreLog(from: string, directory: string, options: RestoreOpti
 function convertCopyToLog(file: string): void {
   const db = new DatabaseSync(file);
   try {
-    db.exec(`UPDATE log SET value = 'log' WHERE key = 'kind'; DELETE FROM log WHERE key = 'source-position'`);
+    db.exec(`UPDATE log SET value = 'log' WHERE key = 'kind'; DELETE FROM log WHERE key NOT IN ('kind', 'namespace')`);
   } finally {
     db.close();
   }

@@ -11,13 +11,14 @@ import type {
 } from '../event-log.ts';
 import type { EventHandler } from '../tail.ts';
 import { LogFile } from './log-file.ts';
-import { isLater } from './following.ts';
-import { writeFollow, type Reply } from './protocol.ts';
+import { countSkipped, isLater, reachedPositionOf } from './following.ts';
+import { writeFollow, type ForeignEvent, type Reply } from './protocol.ts';
 
 /** An event as received from the cluster. */
 export interface FollowedEvent {
   /** The stream's name, without the namespace prefix. */
   readonly stream: string;
+  /** The revision in the cluster, which counts foreign events too. */
   readonly revision: number;
   /** The event type's versioned name, as it is stored. */
   readonly type: string;
@@ -40,6 +41,8 @@ export interface FollowedEvent {
   readonly wasVoid?: boolean;
 }
 
+export type ClusterEvent = FollowedEvent | ForeignEvent;
+
 /** An append's positions in the local copy, and whether it is void. */
 interface Verdict {
   readonly stream: string;
@@ -59,6 +62,8 @@ export interface LocalCopyOptions {
   readonly namespace: string;
   /** Called after each commit, with the number of batches in it. */
   readonly onCommit?: (size: number) => void;
+  /** Called for each foreign event that the copy skips. */
+  readonly onSkipped?: (event: ForeignEvent) => void;
 }
 
 /**
@@ -71,6 +76,10 @@ export interface LocalCopy {
   readonly reader: LogReader;
   /** The cluster position of the last stored event, which survives restarts. undefined for a new copy. */
   sourcePosition(): string | undefined;
+  /** The cluster position of the last event that was stored or skipped, or -1. */
+  reachedPosition(): bigint;
+  /** How many foreign events the stream has in the cluster. */
+  countSkipped(stream: string): number;
   /**
    * Stores events in order, and resolves once they are durable and readable. Events at or before `sourcePosition()` are
    * skipped, so repeats are harmless. Calls may overlap and run in order; if one fails, the later ones fail too. How
@@ -78,7 +87,7 @@ export interface LocalCopy {
    * @throws LogDiverged if a revision is missing or repeated, or the first event does not open this namespace's log
    * @throws LogUnavailable if the copy cannot be written now; resend everything after `sourcePosition()`
    */
-  follow(events: readonly FollowedEvent[]): Promise<{ readonly lastPosition: number }>;
+  follow(events: readonly ClusterEvent[]): Promise<{ readonly lastPosition: number }>;
   /**
    * Waits until all `count` events of an append are stored. They may be stored already. If the append was stored twice,
    * the first one is reported.
@@ -101,7 +110,7 @@ export interface LocalCopy {
 
 /** @throws LogLocked, LogFileRejected */
 export async function openLocalCopy(options: LocalCopyOptions): Promise<LocalCopy> {
-  return new SqliteLocalCopy(LogFile.open('copy', options), options.namespace);
+  return new SqliteLocalCopy(LogFile.open('copy', options), options);
 }
 
 interface Waiting {
@@ -118,56 +127,69 @@ class SqliteLocalCopy implements LocalCopy {
   readonly reader: LogReader;
   private readonly log: LogFile;
   private readonly waiting = new Map<string, Set<Waiting>>();
-  private source: string | undefined;
+  private readonly onSkipped: LocalCopyOptions['onSkipped'];
+  private reached: string;
   /** The cluster position of the last event sent to the writer, or '' if there is none. */
   private handed: string;
   private diverged: string | undefined;
   private closed = false;
 
-  constructor(log: LogFile, namespace: string) {
+  constructor(log: LogFile, { namespace, onSkipped }: LocalCopyOptions) {
     this.log = log;
     this.namespace = namespace;
     this.location = { file: log.file };
     this.reader = log.reader;
-    this.source = log.reader.readSetting('source-position');
-    this.handed = this.source ?? '';
+    this.onSkipped = onSkipped;
+    this.reached = reachedPositionOf(log.reader);
+    this.handed = this.reached;
   }
 
   sourcePosition(): string | undefined {
-    return this.source;
+    return this.log.reader.readSetting('source-position');
   }
 
-  async follow(events: readonly FollowedEvent[]): Promise<{ readonly lastPosition: number }> {
+  reachedPosition(): bigint {
+    return BigInt(this.reached || -1);
+  }
+
+  countSkipped(stream: string): number {
+    return countSkipped(this.log.reader, stream);
+  }
+
+  async follow(events: readonly ClusterEvent[]): Promise<{ readonly lastPosition: number }> {
     if (this.diverged !== undefined) throw new LogDiverged(this.diverged);
-    const rows = events.map((event) => ({
-      ...event,
-      data: JSON.stringify(event.data),
-      metadata: JSON.stringify(event.metadata),
-    }));
+    const rows = events.map((event) =>
+      'foreign' in event
+        ? event
+        : { ...event, data: JSON.stringify(event.data), metadata: JSON.stringify(event.metadata) },
+    );
     const reply = await this.sendToWriter(
       rows,
-      events.flatMap(({ stream, metadata }) => [stream, ...(metadata.touches ?? [])]),
+      events.flatMap((event) => ('foreign' in event ? [] : [event.stream, ...(event.metadata.touches ?? [])])),
     );
     if (reply.kind === 'diverged') {
       this.diverged = reply.reason;
       throw new LogDiverged(reply.reason);
     }
     if (reply.kind !== 'followed') throw new Error(`the writer answered followed events with '${reply.kind}'`);
-    if (reply.source !== '') this.source = reply.source;
-    if (this.waiting.size > 0)
-      for (const event of events) this.resolveWaiters(attemptKeyOf(event.commandId, event.attempt), event.index + 1);
+    this.reached = reply.source;
+    for (const event of events) {
+      if ('foreign' in event) this.onSkipped?.(event);
+      else if (this.waiting.size > 0)
+        this.resolveWaiters(attemptKeyOf(event.commandId, event.attempt), event.index + 1);
+    }
     return { lastPosition: reply.last };
   }
 
   private async sendToWriter(rows: Parameters<typeof writeFollow>[2], streams: readonly string[]): Promise<Reply> {
     const [first, last] = [rows[0]?.sourcePosition ?? this.handed, rows.at(-1)?.sourcePosition ?? this.handed];
     // A batch that repeats earlier events cannot leave a gap, so it need not depend on writes that are still in flight.
-    const after = isLater(this.handed, first) ? (this.source ?? '') : this.handed;
+    const after = isLater(this.handed, first) ? this.reached : this.handed;
     if (isLater(last, this.handed)) this.handed = last;
     try {
       return await this.log.write((to) => writeFollow(to, after, rows), streams);
     } catch (error) {
-      this.handed = this.source ?? '';
+      this.handed = this.reached;
       throw error;
     }
   }

@@ -42,6 +42,14 @@ export interface FollowedRow {
   readonly guards: readonly FlatGuard[];
 }
 
+/** An event in the log's namespace that somebody else wrote. It takes no position. */
+export interface ForeignEvent {
+  readonly foreign: true;
+  readonly stream: string;
+  readonly type: string;
+  readonly sourcePosition: string;
+}
+
 export interface FollowOperation {
   readonly kind: 'follow';
   /**
@@ -49,7 +57,7 @@ export interface FollowOperation {
    * previous one was.
    */
   readonly after: string;
-  readonly rows: readonly FollowedRow[];
+  readonly rows: readonly (FollowedRow | ForeignEvent)[];
 }
 
 export type Operation = AppendOperation | FollowOperation;
@@ -105,12 +113,14 @@ export function writeAppend(to: unknown[], append: EncodedAppend, recordedAt: nu
 export function writeFollow(
   to: unknown[],
   after: string,
-  rows: readonly (Omit<FollowedRow, 'guards'> & { readonly guards: Guards })[],
+  rows: readonly ((Omit<FollowedRow, 'guards'> & { readonly guards: Guards }) | ForeignEvent)[],
 ): void {
   to.push('follow', after, rows.length);
   for (const row of rows) {
-    to.push(row.stream, row.revision, row.type, row.commandId, row.attempt, row.index, row.eventId, row.recordedAt);
-    to.push(row.data, row.metadata, row.sourcePosition, row.wasVoid);
+    to.push('foreign' in row, row.stream, row.type, row.sourcePosition);
+    if ('foreign' in row) continue;
+    to.push(row.revision, row.commandId, row.attempt, row.index, row.eventId, row.recordedAt);
+    to.push(row.data, row.metadata, row.wasVoid);
     writeGuards(to, row.guards);
   }
 }
@@ -180,10 +190,13 @@ function readAppend(fields: Fields, guard: () => FlatGuard): AppendOperation {
 
 function readFollow(fields: Fields, guard: () => FlatGuard): FollowOperation {
   const after = fields.readText();
-  const rows = fields.readList((): FollowedRow => {
+  const rows = fields.readList((): FollowedRow | ForeignEvent => {
+    const foreign = fields.readFlag();
     const stream = fields.readText();
-    const revision = fields.readNumber();
     const type = fields.readText();
+    const sourcePosition = fields.readText();
+    if (foreign) return { foreign, stream, type, sourcePosition };
+    const revision = fields.readNumber();
     const commandId = fields.readText();
     const attempt = fields.readNumber();
     const index = fields.readNumber();
@@ -191,7 +204,6 @@ function readFollow(fields: Fields, guard: () => FlatGuard): FollowOperation {
     const recordedAt = fields.readNumber();
     const data = fields.readText();
     const metadata = fields.readText();
-    const sourcePosition = fields.readText();
     return {
       stream,
       revision,

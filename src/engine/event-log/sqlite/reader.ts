@@ -3,7 +3,7 @@ import { DatabaseSync, type StatementSync } from 'node:sqlite';
 import { LogFileRejected } from '../errors.ts';
 import { assertChained, genesisHashOf, type StoredRow } from './chain.ts';
 import { toDamageError } from './failure.ts';
-import { hashOfCommand, hashOfName, openForReading, type LogFileKind } from './schema.ts';
+import { hashOfCommand, hashOfName, openForReading, type CopySetting, type LogFileKind } from './schema.ts';
 import { Touches, touchesOf } from './touches.ts';
 import type { CommandTrace, Head, LogReader, ReadStreamOptions, StoredEvent, StoredFact } from '../event-log.ts';
 
@@ -179,7 +179,7 @@ export class SqliteLogReader implements LogReader {
     return row && toHex(row[0]);
   }
 
-  readSetting(key: 'namespace' | 'kind' | 'source-position'): string | undefined {
+  readSetting(key: 'namespace' | 'kind' | CopySetting): string | undefined {
     return asArrays(this.statements.setting.all(key))[0]?.[0] as string | undefined;
   }
 

@@ -1,7 +1,7 @@
 // Writes rows with their positions and chain hashes, and tracks each stream's head. The caller must hold a transaction.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { computeChainHash, genesisHashOf } from './chain.ts';
-import { hashOfCommand, hashOfName } from './schema.ts';
+import { hashOfCommand, hashOfName, type CopySetting } from './schema.ts';
 import { Touches, touchesOf } from './touches.ts';
 
 /**
@@ -137,11 +137,11 @@ export class LogRows {
     return time;
   }
 
-  readSetting(key: 'source-position'): string | undefined {
+  readSetting(key: CopySetting): string | undefined {
     return asArrays(this.statements.setting.all(key))[0]?.[0] as string | undefined;
   }
 
-  writeSetting(key: 'source-position' | 'written-again', value: string): void {
+  writeSetting(key: CopySetting | 'written-again', value: string): void {
     this.statements.set.run(key, value);
   }
 

@@ -37,6 +37,12 @@ const TABLES = `
 /** 'log' if this file is the log itself, and 'copy' if it follows a cluster. */
 export type LogFileKind = 'log' | 'copy';
 
+/**
+ * What a copy notes about its cluster: the positions there of its last event and of the last foreign one, and how many
+ * foreign events each stream has.
+ */
+export type CopySetting = 'source-position' | 'skipped-position' | `skipped-in:${string}`;
+
 /** Makes the tables in a new, empty file, which is left closed and complete. */
 export function createTables(file: string, namespace: string, kind: LogFileKind): void {
   const db = new DatabaseSync(file);

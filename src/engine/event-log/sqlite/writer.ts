@@ -2,7 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { findReplyToResend, append } from './appending.ts';
 import { describeSqliteError, isDamage, isDiskFull, sqliteCode } from './failure.ts';
-import { storeFollowedRows, isLater } from './following.ts';
+import { storeFollowedRows, isLater, reachedPositionOf } from './following.ts';
 import type { Operation, Reply } from './protocol.ts';
 import { LogRows } from './rows.ts';
 import { openForWriting } from './schema.ts';
@@ -114,7 +114,7 @@ const NOT_THERE: Reply = { kind: 'unavailable', outcome: 'none', reason: 'the co
 /** After a commit of unknown outcome, checks whether the operation was written. */
 function checkIfWritten(rows: LogRows, operation: Operation): Reply {
   if (operation.kind === 'append') return findReplyToResend(rows, operation) ?? NOT_THERE;
-  const source = rows.readSetting('source-position') ?? '';
+  const source = reachedPositionOf(rows);
   const wanted = operation.rows.at(-1)?.sourcePosition ?? '';
   return isLater(wanted, source) ? NOT_THERE : { kind: 'followed', last: rows.end.position, source };
 }

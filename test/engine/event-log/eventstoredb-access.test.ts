@@ -1,0 +1,86 @@
+// Certificates, passwords and rights: the log names the one that is wrong, and is not ready while it cannot write.
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { writeFileSync } from 'node:fs';
+import type { EventStoreDbLog } from '#engine/event-log/eventstoredb';
+import { testCertificate } from '../../support/eventstoredb-server/tls.ts';
+import { until } from '../../support/until.ts';
+import { Place, request, settled } from './eventstoredb-place.ts';
+
+const ADA = { username: 'ada', password: 'p@ss:word' };
+
+let place: Place;
+let authority: string;
+
+beforeEach(async () => {
+  place = await Place.make({ tls: testCertificate, credentials: ADA });
+  authority = place.copyOf('authority.pem');
+  writeFileSync(authority, testCertificate.certificate);
+});
+afterEach(() => place.dispose());
+
+const trusting = (file = authority) => ({
+  connectionString: `${place.server.connectionString}&tlsCAFile=${encodeURIComponent(file)}`,
+});
+
+async function expectRefused(log: EventStoreDbLog, reason: RegExp): Promise<void> {
+  const refusal = expect.stringMatching(reason);
+  expect(await settled(log.append(request()))).toMatchObject({ outcome: 'none', message: refusal });
+  expect(log.status()).toMatchObject({ state: 'unavailable', reason: refusal });
+}
+
+async function expectRecovery(log: EventStoreDbLog): Promise<void> {
+  await until(() => log.status().state === 'ok', 'the log to recover');
+  expect(await log.append(request())).toMatchObject({ firstPosition: 2 });
+}
+
+test.each([1, 2])('an untrusted certificate is named, with %d node(s) in the connection string', async (nodes) => {
+  const hosts = Array.from({ length: nodes }, () => `127.0.0.1:${place.server.port}`);
+  const untrusting = { connectionString: `esdb://${hosts.join()}?tls=true` };
+  const reason = /certificate is not trusted \(self-signed certificate\).*tlsCAFile/;
+  await expect(place.open('ada', untrusting)).rejects.toThrow(reason);
+  await (await place.open('ada', trusting())).shutdown();
+  const log = await place.open('ada', untrusting);
+  await until(() => reason.test(log.status().reason ?? ''), 'the cause to be named');
+});
+
+test('a CA file that is missing or holds no certificate is named', async () => {
+  await expect(place.open('ada', trusting(place.copyOf('gone.pem')))).rejects.toThrow(
+    /tlsCAFile.*gone\.pem, which does not exist/,
+  );
+  writeFileSync(authority, 'Not found');
+  await expect(place.open('ada', trusting())).rejects.toThrow('is not a PEM file');
+});
+
+test('a changed password is named, at the start and while the subscription is still open', async () => {
+  const log = await place.open('ada', trusting());
+  place.server.credentials = { ...ADA, password: 'another' };
+  await until(() => log.status().state === 'unavailable', 'the log to notice');
+  await expectRefused(log, /does not accept the user name or password/);
+  await expect(place.open('ben', trusting())).rejects.toThrow('does not accept the user name or password');
+  place.server.credentials = ADA;
+  await expectRecovery(log);
+});
+
+test('a log that starts without the right to write is not ready, until it is granted', async () => {
+  await (await place.open('ada', trusting())).shutdown();
+  place.server.fault({ deniesWrites: '' });
+  await expect(place.open('ben', trusting())).rejects.toThrow('may not write to grove');
+  const log = await place.open('ada', trusting());
+  await expectRefused(log, /may not write to and read grove-clock/);
+  place.server.fault({ deniesWrites: null });
+  await expectRecovery(log);
+});
+
+test('a revoked right to write is named, and the log finds out without writing when it is back', async () => {
+  const log = await place.open('ada', trusting());
+  place.server.fault({ deniesWrites: 'grove.' });
+  await expectRefused(log, /may not write to grove\.note-/);
+  const tries = place.server.counts.append;
+  await until(() => place.server.counts.append > tries + 1, 'two more tries');
+  expect(log.status().state).toBe('unavailable');
+  const { end } = place.server.store;
+  place.server.fault({ deniesWrites: null });
+  await until(() => log.status().state === 'ok', 'the log to recover');
+  expect(place.server.store.end).toBe(end);
+  await expectRecovery(log);
+});
