@@ -5,6 +5,7 @@
 # docker compose --profile cluster up balancer
 #   two replicas behind one port (http://127.0.0.1:2148) on a cluster of three nodes
 #
+# Every BIOLITHIC_ setting in .env reaches the service, except the three under x-container.
 # The last two are for trying things out on one machine: the nodes talk without TLS. docs/operations.md says what to change for production.
 
 x-biolithic: &biolithic
@@ -12,14 +13,24 @@ x-biolithic: &biolithic
   image: biolithic:local
   restart: unless-stopped
   stop_grace_period: 30s
+  env_file:
+    - path: .env
+      required: false
+
+# The ports and volumes below depend on these.
+x-container: &container
+  BIOLITHIC_HOST: 0.0.0.0
+  BIOLITHIC_PORT: 2147
+  BIOLITHIC_DATA: /data
 
 x-biolithic-environment: &biolithic-environment
+  <<: *container
   # Reached without HTTPS, but through a port that is published on loopback only.
-  BIOLITHIC_ALLOW_LOCAL_ISSUER: 'true'
+  BIOLITHIC_ALLOW_LOCAL_ISSUER: ${BIOLITHIC_ALLOW_LOCAL_ISSUER:-true}
   # Keys and evidence are on volumes that all replicas of one log mount.
-  BIOLITHIC_SHARED: 'true'
-  BIOLITHIC_SECRETS: /shared/secrets
-  BIOLITHIC_EVIDENCE: /shared/evidence
+  BIOLITHIC_SHARED: ${BIOLITHIC_SHARED:-true}
+  BIOLITHIC_SECRETS: ${BIOLITHIC_SECRETS:-/shared/secrets}
+  BIOLITHIC_EVIDENCE: ${BIOLITHIC_EVIDENCE:-/shared/evidence}
 
 x-eventstoredb: &eventstoredb
   image: eventstore/eventstore:23.10.8-bookworm-slim
@@ -34,6 +45,7 @@ x-eventstoredb: &eventstoredb
 
 x-node-environment: &node-environment
   EVENTSTORE_CLUSTER_SIZE: 3
+  EVENTSTORE_TELEMETRY_OPTOUT: 'true'
   EVENTSTORE_INSECURE: 'true'
   EVENTSTORE_DISCOVER_VIA_DNS: 'false'
   EVENTSTORE_DB: /var/lib/eventstore
@@ -46,7 +58,7 @@ services:
         condition: service_healthy
     environment:
       <<: *biolithic-environment
-      BIOLITHIC_EVENT_LOG: esdb://eventstoredb:2113?tls=false
+      BIOLITHIC_EVENT_LOG: ${BIOLITHIC_EVENT_LOG:-esdb://eventstoredb:2113?tls=false}
     ports:
       - '127.0.0.1:2147:2147'
     volumes:
@@ -58,12 +70,13 @@ services:
     <<: *biolithic
     profiles: [online]
     environment:
-      BIOLITHIC_PUBLIC_URL: https://${DOMAIN:-localhost}
+      <<: *container
+      BIOLITHIC_PUBLIC_URL: ${BIOLITHIC_PUBLIC_URL:-https://${DOMAIN:-localhost}}
       # Nobody but Caddy reaches it: no port is published.
-      BIOLITHIC_TRUST_PROXY: 172.30.22.0/24
+      BIOLITHIC_TRUST_PROXY: ${BIOLITHIC_TRUST_PROXY:-172.30.22.0/24}
       # MAIL is the name in older .env files. Some shells set it too, and then override the file.
       BIOLITHIC_MAIL: ${BIOLITHIC_MAIL:-${MAIL:-file:///data/mail}}
-      # As in .env, and absent where they are not there.
+      # These may also come from the shell.
       BIOLITHIC_ISSUER:
       BIOLITHIC_ISSUER_NAME:
       BIOLITHIC_CLIENT_ID:
@@ -95,6 +108,7 @@ services:
     <<: *eventstoredb
     environment:
       EVENTSTORE_CLUSTER_SIZE: 1
+      EVENTSTORE_TELEMETRY_OPTOUT: 'true'
       EVENTSTORE_INSECURE: 'true'
       EVENTSTORE_DB: /var/lib/eventstore
     volumes:
@@ -155,8 +169,8 @@ services:
         condition: service_healthy
     environment:
       <<: *biolithic-environment
-      BIOLITHIC_TRUST_PROXY: 172.30.21.0/24
-      BIOLITHIC_EVENT_LOG: esdb://172.30.21.11:2113,172.30.21.12:2113,172.30.21.13:2113?tls=false&nodePreference=leader
+      BIOLITHIC_TRUST_PROXY: ${BIOLITHIC_TRUST_PROXY:-172.30.21.0/24}
+      BIOLITHIC_EVENT_LOG: ${BIOLITHIC_EVENT_LOG:-esdb://172.30.21.11:2113,172.30.21.12:2113,172.30.21.13:2113?tls=false&nodePreference=leader}
     networks: [cluster]
     volumes:
       - replica1:/data

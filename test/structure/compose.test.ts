@@ -1,0 +1,34 @@
+// What docker-compose.yml passes on to its containers.
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@jest/globals';
+import { parse } from 'yaml';
+import { OPTIONS } from '#app/options.ts';
+
+interface ComposeService {
+  readonly image: string;
+  readonly env_file?: readonly { readonly path: string }[];
+  readonly environment?: Readonly<Record<string, string | number | null>>;
+}
+
+const text = readFileSync(new URL('../../docker-compose.yml', import.meta.url), 'utf8');
+const { services }: { services: Record<string, ComposeService> } = parse(text, { merge: true });
+const servicesOf = (image: string) => Object.entries(services).filter(([, one]) => one.image.startsWith(image));
+
+/** `environment` overrides `env_file`, unless its value is left open or is taken from the same variable. */
+function takesFromEnvFile({ env_file: files = [], environment = {} }: ComposeService, name: string): boolean {
+  const value = environment[name];
+  if (value === undefined) return files.some(({ path }) => path === '.env');
+  return value === null || String(value).startsWith(`\${${name}:-`);
+}
+
+test.each(servicesOf('biolithic:'))(
+  'every setting in .env reaches %s, but for its address and volume',
+  (_, service) => {
+    const dropped = Object.values(OPTIONS).filter(({ env }) => !takesFromEnvFile(service, env));
+    expect(dropped).toEqual([OPTIONS.host, OPTIONS.port, OPTIONS.data]);
+  },
+);
+
+test.each(servicesOf('eventstore/'))('%s sends no telemetry', (_, { environment }) => {
+  expect(environment).toMatchObject({ EVENTSTORE_TELEMETRY_OPTOUT: 'true' });
+});
