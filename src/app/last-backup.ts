@@ -1,5 +1,5 @@
 // The time of the last full backup. The command line records it, and the service shows it to stewards.
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { INSTANT, type Instant } from '#kernel';
 
@@ -7,8 +7,12 @@ const lastBackupFileIn = (data: string): string => join(data, 'last-backup');
 
 export async function recordBackup(data: string, at: Instant): Promise<void> {
   const draft = `${lastBackupFileIn(data)}.${process.pid}`;
-  await writeFile(draft, `${at}\n`);
-  await rename(draft, lastBackupFileIn(data));
+  try {
+    await writeFile(draft, `${at}\n`);
+    await rename(draft, lastBackupFileIn(data));
+  } finally {
+    await rm(draft, { force: true });
+  }
 }
 
 /** An unreadable file is treated as "no backup yet", so that stewards see a warning. */

@@ -5,6 +5,7 @@ import { isAlertProcess, createAlertRunner } from './alert-runner.ts';
 import { AppModule, FEATURE_MODULES } from './app.module.ts';
 import type { Config } from './config.ts';
 import { charter, CHARTER_STREAM, createFoundingLink, signInPath } from '#community';
+import { toDiskError } from '#event-log';
 import { rejectionOf, bindingsOf, type ExampleCast, type PublicUrl } from '#http';
 import {
   ApiDocument,
@@ -98,7 +99,9 @@ export async function startService(
         logger.warn({ stream: `${config.namespace}.${stream}`, type }, 'a foreign event was skipped'),
     },
     clock,
-  );
+  ).catch((error: unknown) => {
+    throw toDiskError(config.data, error);
+  });
   try {
     const service = await assembleService(config, logger, metrics, stores, example);
     // If the OpenID provider does not work, keep serving but log a warning.

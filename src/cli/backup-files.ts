@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
 import { mkdir, open, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { toDiskError } from '#event-log';
 import { INSTANT, type Instant } from '#kernel';
 import { Failure, EXIT } from './failure.ts';
 
@@ -14,6 +15,14 @@ export interface Manifest {
   readonly at: Instant;
   /** SHA-256 by path within the backup. */
   readonly hashes: ReadonlyMap<string, string>;
+}
+
+export const backupNameOf = (at: Instant): string => `biolithic-${at.replaceAll(':', '-')}`;
+
+/** Whether a directory is a finished backup that still has the name it was given. */
+export async function hasOriginalName(backup: string): Promise<boolean> {
+  const [format, at = ''] = (await readFile(join(backup, MANIFEST), 'utf8').catch(() => '')).split('\n', 2);
+  return format === FORMAT && basename(backup) === backupNameOf(at);
 }
 
 export async function hashFile(file: string): Promise<string> {
@@ -38,6 +47,8 @@ export async function copyDurably(from: string, to: string): Promise<void> {
   try {
     await writeFile(draft, source.createReadStream(), { mode: 0o600, flush: true });
     await rename(draft, to);
+  } catch (error) {
+    throw toDiskError(dirname(to), error);
   } finally {
     await source.close();
     await rm(draft, { force: true });

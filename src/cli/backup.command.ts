@@ -1,13 +1,15 @@
 // The `backup` and `restore` commands, for all data or for the log alone.
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Command } from 'commander';
+import { InvalidArgumentError, type Command } from 'commander';
 import type { Config } from '#app/config.ts';
+import { recordBackup } from '#app/last-backup.ts';
 import { backupLog, logFileIn, type VerificationProgress } from '#event-log';
 import { readErasureList, reapplyErasures } from './erasures.ts';
 import { Failure } from './failure.ts';
 import { backUpAll, restoreAll } from './full-backup.ts';
 import { openConfiguredLog } from './log.ts';
+import { deleteOldBackups } from './old-backups.ts';
 import { readCommandConfig, LOG_OPTIONS, addConfigOptions } from './options.ts';
 import { restoreConfiguredLog } from './restore-log.ts';
 import { printNote, Progress, printLine } from './terminal.ts';
@@ -16,15 +18,27 @@ const MAX_PEOPLE_LISTED = 20;
 const BACKUP_OPTIONS = [...LOG_OPTIONS, 'secrets', 'evidence'] as const;
 const RESTORE_OPTIONS = [...BACKUP_OPTIONS, 'eventLog'] as const;
 
+interface BackupOptions {
+  readonly all?: true;
+  readonly keep?: number;
+}
+
 export function addBackupCommands(program: Command): void {
   addConfigOptions(program.command('backup'), BACKUP_OPTIONS)
     .description('Back up the log, or everything with --all, and check the copy. Safe while the service runs')
     .argument('<target>', 'directory for the backup; without --all, this may also be a new file')
     .option('--all', 'back up log, keys and evidence into a new, dated directory')
-    .action(async (target: string, { all }: { readonly all?: true }, command: Command) => {
+    .option(
+      '--keep <n>',
+      'with --all: after a complete backup, delete all but the newest n of this community',
+      parseKeep,
+    )
+    .action(async (target: string, { all, keep }: BackupOptions, command: Command) => {
+      if (keep !== undefined && !all) throw new InvalidArgumentError('--keep is for full backups: add --all');
       const config = readCommandConfig(command, BACKUP_OPTIONS);
       openConfiguredLog(config).close();
-      await (all ? runFullBackup : runLogBackup)(config, target, new Progress('Checking the copy', 'events'));
+      const progress = new Progress('Checking the copy', 'events');
+      await (all ? runFullBackup(config, target, progress, keep) : runLogBackup(config, target, progress));
     });
 
   addConfigOptions(program.command('restore'), RESTORE_OPTIONS)
@@ -41,14 +55,26 @@ export function addBackupCommands(program: Command): void {
     );
 }
 
+function parseKeep(text: string): number {
+  if (!/^[1-9][0-9]{0,5}$/.test(text)) throw new InvalidArgumentError('It must be a whole number, at least 1.');
+  return Number(text);
+}
+
 const reportProgressTo =
   (progress: Progress) =>
   ({ position, of }: VerificationProgress) =>
     progress.update(position, of);
 
-async function runFullBackup(config: Config, target: string, progress: Progress): Promise<void> {
-  const { directory, position, chain, damaged, keyless } = await backUpAll(config, target, reportProgressTo(progress));
+async function runFullBackup(config: Config, target: string, progress: Progress, keep?: number): Promise<void> {
+  const { directory, at, position, chain, damaged, keyless } = await backUpAll(
+    config,
+    target,
+    reportProgressTo(progress),
+  );
   printLine(`${directory}: keys, evidence and ${progress.end(position)}, checked. Chain ${chain}`);
+  await recordBackup(config.data, at).catch(({ message }: Error) =>
+    printNote(`The backup is good, but stewards will not see its date: ${config.data} cannot be written (${message})`),
+  );
   if (keyless.length > 0) {
     const named =
       keyless.slice(0, MAX_PEOPLE_LISTED).join(', ') +
@@ -64,6 +90,8 @@ async function runFullBackup(config: Config, target: string, progress: Progress)
     );
   }
   if (keyless.length > 0) throw new Failure('KeyMissing', 'the backup was made, but some names in it cannot be read');
+  // Only now, because older backups are the remedy for the faults above.
+  if (keep !== undefined) await deleteOldBackups(directory, keep);
 }
 
 async function runLogBackup(config: Config, target: string, progress: Progress): Promise<void> {
@@ -80,4 +108,5 @@ async function runRestore(config: Config, backup: string, erased: readonly strin
     : await restoreConfiguredLog(config, backup, async () => reapplyErasures(config, erased));
   printLine(`${config.data}: ${isFull ? 'keys, evidence and ' : ''}${summary}, checked. Chain ${chain}`);
   printNote('The views are built from it when the service starts.');
+  printNote('If this is a move, delete the old data directory once all is well: its keys keep erased names readable.');
 }

@@ -4,12 +4,26 @@ import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, join, relative, resolve, sep } from 'node:path';
 import type { Config } from '#app/config.ts';
 import { evidenceEvents, type EvidenceEvent } from '#community';
-import { backupLog, logFileIn, TargetExists, type Verification, type VerificationProgress } from '#event-log';
-import { instantOf, systemClock } from '#kernel';
+import {
+  backupLog,
+  logFileIn,
+  TargetExists,
+  toDiskError,
+  type Verification,
+  type VerificationProgress,
+} from '#event-log';
+import { instantOf, systemClock, type Instant } from '#kernel';
 import { recordBackup } from '#app/last-backup.ts';
 import { mediaEvents } from '#chronicle/media';
 import { KeyFileDamaged, KeyMissing, openSecretsDirectory, PUBLISHED, removalMarkerPathOf, SealBroken } from '#runtime';
-import { readAndVerifyManifest, copyDurably, hashFile, syncDirectory, writeManifest } from './backup-files.ts';
+import {
+  backupNameOf,
+  readAndVerifyManifest,
+  copyDurably,
+  hashFile,
+  syncDirectory,
+  writeManifest,
+} from './backup-files.ts';
 import { differsByErasure, reapplyErasures } from './erasures.ts';
 import { EXIT, Failure } from './failure.ts';
 import { openConfiguredLog } from './log.ts';
@@ -24,6 +38,7 @@ type OnProgress = (progress: VerificationProgress) => void;
 
 export interface FullBackup extends Verification {
   readonly directory: string;
+  readonly at: Instant;
   /** Evidence and published files that are missing or do not match their hash. The rest is backed up anyway. */
   readonly damaged: readonly string[];
   /** People whose key is missing although they were not erased, so that their names and texts cannot be read. */
@@ -37,10 +52,10 @@ export interface FullBackup extends Verification {
 export async function backUpAll(config: Config, target: string, onProgress: OnProgress): Promise<FullBackup> {
   assertCanBackUp(config, target);
   const at = instantOf(systemClock.now());
-  const directory = join(target, `biolithic-${at.replaceAll(':', '-')}`);
+  const directory = join(target, backupNameOf(at));
   const draft = `${directory}.part`;
-  await mkdir(draft, { recursive: true, mode: 0o700 });
   try {
+    await mkdir(draft, { recursive: true, mode: 0o700 });
     // Copy the log first. Keys and evidence are stored before the events that need them, so copying them afterwards
     // misses nothing.
     const { file: log, ...verified } = await backupLog(logFileIn(config.data), logFileIn(draft), onProgress);
@@ -62,10 +77,11 @@ export async function backUpAll(config: Config, target: string, onProgress: OnPr
     await writeManifest(draft, { at, hashes });
     await rename(draft, directory);
     await syncDirectory(target);
-    await recordBackup(config.data, at);
-    return { ...verified, directory, damaged, keyless };
+    return { ...verified, directory, at, damaged, keyless };
+  } catch (error) {
+    throw toDiskError(target, error);
   } finally {
-    await rm(draft, { recursive: true, force: true });
+    if (existsSync(draft)) await rm(draft, { recursive: true });
   }
 }
 

@@ -1,16 +1,31 @@
 // One command backs up everything beside a running service, one restores it, and stewards see how long ago that was.
-import { cpSync, existsSync, globSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { spawnSync } from 'node:child_process';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  renameSync,
+  symlinkSync,
+  globSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { copyDurably } from '#cli/backup-files.ts';
-import { instantOf } from '#kernel';
+import { openSqliteLog } from '#event-log';
+import { instantOf, systemClock } from '#kernel';
 import { readLastBackupTime, recordBackup } from '#app/last-backup.ts';
 import { KEY_PURPOSES, PublishedFiles } from '#runtime';
 import { addPicture, EVERYTHING_PUBLIC } from '../chronicle/media/pictures.ts';
+import { CHILD_ENV } from '../support/child-env.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { TestTown } from '../support/town.ts';
-import { biolithic } from './biolithic.ts';
+import { BIN, biolithic } from './biolithic.ts';
 
 const KEY = 'secrets/service/issuer.key';
 
@@ -54,7 +69,10 @@ afterAll(async () => {
 });
 
 test('a restored town has its names, tokens, evidence and pictures', async () => {
-  expect(await biolithic('restore', backup, '--data', at('new'), '--secrets', at('keys'))).toMatchObject({ code: 0 });
+  expect(await biolithic('restore', backup, '--data', at('new'), '--secrets', at('keys'))).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('delete the old data directory'),
+  });
   expect(readFileSync(at('new', photo), 'utf8')).toBe('a cut fence');
   expect(readdirSync(at('new/evidence/published')).toSorted()).toEqual([kept, regretted].toSorted());
   const restored = await startTestService({ data: at('new'), argv: ['--secrets', at('keys')] });
@@ -115,6 +133,52 @@ test.each([
   expect(outcome).toMatchObject(failure(1, town.oren.id));
   expect(outcome.stderr).not.toContain(town.zara.id);
   expect(readdirSync(at(`saved-${how}`))).toEqual([expect.stringMatching(/Z$/)]);
+});
+
+test('--keep deletes the oldest backups of this history, and nothing else', async () => {
+  const target = at('rotated');
+  const backUpInto = async (...flags: string[]) =>
+    basename((await backUp(target, ...flags)).stdout.split(': ')[0] ?? '');
+  await (await openSqliteLog({ directory: at('neighbour'), namespace: 'biolithic', clock: systemClock })).shutdown();
+  const stores = ['--secrets', join(backup, 'secrets'), '--evidence', join(backup, 'evidence')];
+  const neighbours = await backUpInto('--data', at('neighbour'), ...stores);
+  const [renamed, unfinished] = ['biolithic-2020-before-the-upgrade', 'biolithic-2020-01-01T03-00-00.000Z.part'];
+  renameSync(copyOfBackup('to-rename'), join(target, renamed));
+  mkdirSync(join(target, unfinished));
+  symlinkSync(backup, join(target, basename(backup)));
+  const [oldest, older] = [await backUpInto(), await backUpInto()];
+  const others = [neighbours, renamed, unfinished, basename(backup)];
+
+  rmSync(join(copyOfBackup('incomplete'), photo));
+  const incomplete = await backUpInto('--keep', '1', '--evidence', at('incomplete/evidence'));
+  expect(readdirSync(target).toSorted()).toEqual([...others, oldest, older, incomplete].toSorted());
+  const newest = await backUpInto('--keep', '3');
+  expect(readdirSync(target).toSorted()).toEqual([...others, older, incomplete, newest].toSorted());
+});
+
+test('--keep needs --all, and keeps at least one', async () => {
+  expect(await backUp(at('never'), '--keep', '0')).toMatchObject(failure(2, 'at least 1'));
+  expect(await biolithic('backup', at('never'), '--keep', '2')).toMatchObject(failure(2, 'add --all'));
+});
+
+test('a backup whose target takes no more names that disk, and leaves nothing behind', () => {
+  const limited = ['--fsize=40000', BIN, 'backup', '--all', at('small'), '--data', service.data];
+  const { status, stderr } = spawnSync('prlimit', limited, { env: CHILD_ENV, encoding: 'utf8' });
+  expect({ code: status, stderr }).toMatchObject(failure(3, `the disk that holds ${at('small')}`));
+  expect(readdirSync(at('small'))).toEqual([]);
+});
+
+test('a start or a restore on a full disk says that it is full', async () => {
+  mkdirSync(at('full'));
+  symlinkSync('/dev/full', at('full/writer.pid'));
+  const message = `DiskFull: the disk that holds ${at('full')} is full`;
+  expect(await biolithic('start', '--port', '0', '--data', at('full'))).toMatchObject(failure(1, message));
+  expect(await biolithic('restore', backup, '--data', at('full'))).toMatchObject(failure(3, message));
+});
+
+test('a good backup succeeds even if its date cannot be recorded', async () => {
+  mkdirSync(join(copyOfBackup('unwritable'), 'last-backup'));
+  expect(await backUp(at('good'), '--data', at('unwritable'))).toMatchObject(failure(0, 'The backup is good, but'));
 });
 
 test('a failed copy leaves nothing that blocks the next restore', async () => {

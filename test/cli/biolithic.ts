@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { CHILD_ENV } from '../support/child-env.ts';
 
-const BIN = fileURLToPath(new URL('../../bin/biolithic', import.meta.url));
+export const BIN = fileURLToPath(new URL('../../bin/biolithic', import.meta.url));
 export const STORY = fileURLToPath(new URL('../../story/', import.meta.url));
 
 export interface Outcome {

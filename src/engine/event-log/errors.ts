@@ -80,6 +80,13 @@ export class LogFileRejected extends LogError {
   }
 }
 
+/** The disk that holds a directory has no room left, or its quota is used up. */
+export class DiskFull extends LogError {
+  constructor(directory: string, options?: ErrorOptions) {
+    super(`the disk that holds ${directory} is full; free some space there, and try again`, options);
+  }
+}
+
 /** Another process is writing to this log. */
 export class LogLocked extends LogError {}
 

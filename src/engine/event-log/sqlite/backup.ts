@@ -3,6 +3,7 @@ import { closeSync, existsSync, linkSync, mkdirSync, openSync, readdirSync, rmSy
 import { dirname, join } from 'node:path';
 import { backup, DatabaseSync } from 'node:sqlite';
 import { LogError } from '../errors.ts';
+import { toDiskError } from './failure.ts';
 import { openCheckedReader } from './file-check.ts';
 import { lockDirectory } from './lock.ts';
 import { logFileIn, renameDurably, restoreDraftIn, syncToDisk } from './log-file.ts';
@@ -25,7 +26,7 @@ const ALL_PAGES = 2 ** 31 - 1;
 /**
  * Copies a consistent snapshot of a log to a new file (0600), and verifies the copy. Safe while a service is writing.
  * @param target a file name, or a directory in which to create `log-<position>.sqlite`
- * @throws TargetExists, LogFileRejected
+ * @throws TargetExists, LogFileRejected, DiskFull
  */
 export async function backupLog(
   file: string,
@@ -37,15 +38,17 @@ export async function backupLog(
   const making = isDirectory ? join(target, `.backup-${process.pid}`) : `${target}.part`;
   openCheckedReader(file).close();
   rmSync(making, { force: true });
-  closeSync(openSync(making, 'wx', 0o600));
   try {
+    closeSync(openSync(making, 'wx', 0o600));
     await copyPages(file, making);
     const verified = await verifyLog(making, onProgress);
     const made = isDirectory ? join(target, `log-${verified.position}.sqlite`) : target;
     linkWithoutOverwriting(making, made);
     return { ...verified, file: made };
+  } catch (error) {
+    throw toDiskError(dirname(making), error);
   } finally {
-    rmSync(making, { force: true });
+    for (const ending of ['', '-journal', '-wal', '-shm']) rmSync(making + ending, { force: true });
   }
 }
 
@@ -139,6 +142,8 @@ export async function restoreThroughDraft<T>(
     renameDurably(logFileIn(draft), file);
     isUnfinished = false;
     return made;
+  } catch (error) {
+    throw toDiskError(directory, error);
   } finally {
     if (!isUnfinished) rmSync(draft, { recursive: true, force: true });
     lock.release();

@@ -1,9 +1,10 @@
 // Quick, read-only checks of a log file: its header before it is opened, and its first and last rows afterwards.
 import { closeSync, existsSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
 import { LogFileRejected } from '../errors.ts';
 import { assertChained, genesisHashOf } from './chain.ts';
-import { describeSqliteError, isDamage, isUnopenable, sqliteCode } from './failure.ts';
+import { describeSqliteError, isDamage, isOutOfSpace, isUnopenable, sqliteCode, toDiskError } from './failure.ts';
 import { SqliteLogReader } from './reader.ts';
 import { APPLICATION_ID, FILE_FORMAT, openForReading, type LogFileKind } from './schema.ts';
 
@@ -146,10 +147,11 @@ function assertEndsAreChained(reader: SqliteLogReader): void {
   assertChained(reader.file, Buffer.from(start, 'hex'), before, reader.readRows(before));
 }
 
-/** Converts SQLite's errors about the file to LogFileRejected, and returns other errors unchanged. */
+/** Converts SQLite's errors about the file or its disk to a LogError, and returns other errors unchanged. */
 export function toLogFileError(file: string, error: unknown): unknown {
   if (isDamage(error)) return new LogFileRejected(file, 'damaged', describeSqliteError(error));
-  if (isUnopenable(error)) return new LogFileRejected(file, 'unreadable', describeSqliteError(error));
+  if (isUnopenable(error) && !isOutOfSpace(error, dirname(file)))
+    return new LogFileRejected(file, 'unreadable', describeSqliteError(error));
   if (sqliteCode(error) === 1) return new LogFileRejected(file, 'damaged', describeSqliteError(error));
-  return error;
+  return toDiskError(dirname(file), error);
 }

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { LogLocked } from '../errors.ts';
-import { sqliteCode } from './failure.ts';
+import { sqliteCode, toDiskError } from './failure.ts';
 
 const BUSY = 5;
 
@@ -19,14 +19,14 @@ export function lockDirectory(directory: string): WriterLock {
   const db = new DatabaseSync(join(directory, 'writer.lock'));
   try {
     db.exec('PRAGMA busy_timeout = 0; PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE');
+    writeFileSync(pidFile, `${process.pid}\n`, { mode: 0o600 });
   } catch (error) {
     db.close();
-    if (sqliteCode(error) !== BUSY) throw error;
+    if (sqliteCode(error) !== BUSY) throw toDiskError(directory, error);
     throw new LogLocked(`${directory}: another process writes this log${describeLockHolder(pidFile)}`, {
       cause: error,
     });
   }
-  writeFileSync(pidFile, `${process.pid}\n`, { mode: 0o600 });
   return { release: () => db.close() };
 }
 

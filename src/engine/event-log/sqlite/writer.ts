@@ -1,7 +1,8 @@
 // Writes a batch of operations to the log file in one commit, and recovers after a failed commit.
+import { dirname } from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
 import { findReplyToResend, append } from './appending.ts';
-import { describeSqliteError, isDamage, isDiskFull, sqliteCode } from './failure.ts';
+import { describeSqliteError, isDamage, isDiskFull, isOutOfSpace, sqliteCode } from './failure.ts';
 import { storeFollowedRows, isLater, reachedPositionOf } from './following.ts';
 import type { Operation, Reply } from './protocol.ts';
 import { LogRows } from './rows.ts';
@@ -100,7 +101,8 @@ export class LogFileWriter {
 
   private recordFailure(error: unknown): void {
     if (sqliteCode(error) === undefined) throw error;
-    this.troubled = { reason: describeSqliteError(error), lasting: isDamage(error) };
+    const reason = isOutOfSpace(error, dirname(this.file)) ? 'the disk is full' : describeSqliteError(error);
+    this.troubled = { reason, lasting: isDamage(error) };
     this.closeDatabase();
   }
 
