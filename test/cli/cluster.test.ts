@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { SYSTEM_ACTOR } from '#kernel';
 import { Store, TestServer } from '../support/eventstoredb-server/index.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { TestTown } from '../support/town.ts';
@@ -39,6 +40,14 @@ test('a copy that matches the cluster is reported as matching, even while the se
   const { code, stdout } = await verify();
   expect(stdout).toMatch(/The log is whole: .*\n.*The copy is what the cluster holds/s);
   expect(code).toBe(0);
+});
+
+test('what a process does is traced to the command that caused it', () => {
+  const traces = server.store.records
+    .filter(({ stream }) => stream.startsWith('biolithic.'))
+    .map(({ metadata }) => JSON.parse(Buffer.from(metadata).toString()));
+  const caused = traces.filter(({ command, $correlationId }) => command !== $correlationId);
+  expect(new Set(caused.map(({ actor }) => actor))).toEqual(new Set([SYSTEM_ACTOR]));
 });
 
 test('a copy that differs is reported with the first differing event and what to do', async () => {
