@@ -62,7 +62,10 @@ export class Contract {
   private readonly validators = new Map<string, ValidateFunction>();
   private readonly ajv = newAjv();
 
-  constructor(document: ApiDescription) {
+  private readonly onSuccess: ((route: string, exchange: Exchange) => void) | undefined;
+
+  constructor(document: ApiDescription, onSuccess?: Contract['onSuccess']) {
+    this.onSuccess = onSuccess;
     this.schemas = document.components.schemas;
     this.ajv.addSchema({ $id: 'api', components: closed(document.components) });
     this.routes = routesOf(document);
@@ -114,6 +117,7 @@ export class Contract {
     for (const fault of this.answer(id, route.operation, exchange)) this.faults.add(`${id} ${status}: ${fault}`);
     if (status >= 300) return;
     this.successes.set(id, exchange);
+    this.onSuccess?.(id, exchange);
     const inPath = pattern.exec(url.pathname)?.groups ?? {};
     for (const fault of this.request(id, route.operation, exchange, inPath))
       this.faults.add(`${id}, which was accepted: ${fault}`);

@@ -2,6 +2,7 @@
 // To walk one tour: npm test -- tours -t 'tour of delegation'
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { listApiRoutes } from '#engine/http/openapi/api-routes.ts';
 import type { Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
@@ -15,11 +16,13 @@ import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts
 import type { TestTown } from '../support/town.ts';
 import { visibilityFaults } from './audience.ts';
 import { CAST_TOURS, SIGHT, YARD_TOURS } from './index.ts';
+import { PublicTexts } from './public-texts.ts';
 import { audienceIn, idsIn, KINDS, sees } from './sight.ts';
 import type { CastTour, Tour } from './tour.ts';
 import { openWatchedTown, sendPersonalTextsBadly, type Watched, type Watcher } from './watching.ts';
 
 let contract: Contract;
+let publicTexts: PublicTexts;
 /** Routes that have been sent bad requests, and how many in all. */
 const probed = new Set<string>();
 let badRequests = 0;
@@ -28,7 +31,9 @@ const concerned = new Map<string, boolean>();
 
 beforeAll(async () => {
   const service = await startTestService({ argv: ['--clock', 'simulated'] });
-  contract = new Contract((await (await fetch(`${service.url}/openapi.json`)).json()) as ApiDescription);
+  const document = (await (await fetch(`${service.url}/openapi.json`)).json()) as ApiDescription;
+  publicTexts = new PublicTexts(listApiRoutes(service.service.edge.app));
+  contract = new Contract(document, (route, exchange) => publicTexts.saw(route, exchange));
   await service.close();
 });
 
@@ -53,6 +58,7 @@ async function takeTour<Town extends TestTown>(tour: Tour<Town>, town: Town, sin
   const met = new Set([...events.map(({ type }) => type), ...(tour.notCaused ?? [])]);
   expect({ notCaused: Object.keys(tour.sight).filter((type) => !met.has(type)) }).toEqual({ notCaused: [] });
   expect(events.filter(({ type }) => type in SIGHT).flatMap(visibilityFaults)).toEqual([]);
+  expect({ lacksPublicText: await publicTexts.undeclaredIn(town) }).toEqual({ lacksPublicText: [] });
 }
 
 /** Repeats the latest success of each new route in every wrong way, and as other callers. */

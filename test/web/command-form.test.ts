@@ -10,7 +10,8 @@ import { commandForm } from '#web/command-form/command-form.ts';
 import { deriveFormFields, readFields } from '#web/command-form/fields.tsx';
 import { FormPage } from '#web/command-form/form.page.tsx';
 import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
-import { IsInstant, IsText, Nested, Optional } from '#validation';
+import { IsInstant, IsText, Nested, Optional, PublicText } from '#validation';
+import { publicNoteFor } from '#web/kit/public-note.tsx';
 import { reader } from './reader.ts';
 
 class BookCart {
@@ -152,3 +153,45 @@ export function incompleteTexts() {
   // @ts-expect-error an option is missing
   commandForm(VetoProposal, { ...form, text: () => ({ ...veto, fields: { ...veto.fields, ground } }) });
 }
+
+class PostNotice {
+  @PublicText() @IsText(100) readonly title!: string;
+  @PublicText() @IsText(100) readonly text!: string;
+  @IsText(100) readonly contact!: string;
+  @IsInt() readonly days!: number;
+}
+
+test.each([
+  [['contact', 'days'], []],
+  [['title', 'days'], ['title-hint">This will be public.']],
+  [['title', 'text', 'days'], ['hint">What you write here will be public.']],
+  [
+    ['title', 'text', 'contact'],
+    ['title-hint">This will be public.', 'text-hint">This will be public.'],
+  ],
+])('a form with the fields %j says which are public', (names, notes) => {
+  const texts = Object.fromEntries(names.map((name) => [name, { label: name }]));
+  const page = FormPage({
+    visit: reader(),
+    subject: { title: 'Notices', href: '/notices' },
+    text: { title: 'Post a notice', fields: texts, consequence: '', submit: 'Post it' },
+    fields: deriveFormFields(PostNotice, names, []),
+    initial: {},
+    hidden: {},
+    picked: {},
+    obstacle: undefined,
+  });
+  expect(renderToString(page).match(/[a-z-]*hint">[^<]*/g) ?? []).toEqual(notes);
+});
+
+test('a text is called public only if the charter makes it so', () => {
+  const notesUnder = (rules: object) =>
+    (['decision', 'enacted', 'picture'] as const).map((when) => publicNoteFor(reader({ rules }), when, 'field'));
+  const publicity = { totals: false, names: false, pictures: true };
+  expect(notesUnder({ publicity })).toEqual(Array.from({ length: 3 }, () => 'This will be public.'));
+  expect(notesUnder({ privateDecisions: true })).toEqual([
+    undefined,
+    'This will be public once it is in force.',
+    undefined,
+  ]);
+});

@@ -11,7 +11,7 @@ import { VISITOR } from '../support/visitor.ts';
 
 export const COMMUNITY = randomUUID();
 
-const founded = (timeZone: string): CharterEvent => ({
+const founded = (timeZone: string, rules: Partial<typeof FOUNDING_RULES>): CharterEvent => ({
   type: 'CommunityFounded',
   data: {
     community: COMMUNITY,
@@ -21,13 +21,14 @@ const founded = (timeZone: string): CharterEvent => ({
     charterText: 'What we reclaim is ours.',
     firstFounder: 'zara',
     firstFounderName: 'Zara',
-    rules: FOUNDING_RULES,
+    rules: { ...FOUNDING_RULES, ...rules },
     founderInvitations: [{ invitation: 'second', codeHash: 'h', expiresAt: after(NOON, { days: 14 }) }],
   },
 });
 
 export interface Reading {
   readonly timeZone?: string;
+  readonly rules?: Partial<typeof FOUNDING_RULES>;
   readonly refused?: RefusedForm;
   readonly language?: 'en' | 'de';
   readonly viewer?: Viewer;
@@ -45,9 +46,10 @@ export function reader({
   asOf,
   events = [],
   timeZone = 'UTC',
+  rules = {},
   refused,
 }: Reading = {}): Visit {
-  const past = recorded([founded(timeZone), ...events]);
+  const past = recorded([founded(timeZone, rules), ...events]);
   return new Visit({
     request: { url: '/', headers: {}, query: {}, params: {} } as unknown as FastifyRequest,
     viewer,

@@ -1,5 +1,5 @@
 import { ArrayMaxSize, ArrayUnique, IsArray, isISO8601, IsUUID, Matches, ValidateBy } from 'class-validator';
-import { Doc, IsText, Optional } from '#validation';
+import { Doc, IsText, Optional, PublicText } from '#validation';
 import { MOST_CHAPTERS } from './rejections.ts';
 
 const DAY = /^[12]\d{3}-\d{2}-\d{2}$/;
@@ -12,11 +12,13 @@ const IsInCalendar = (): PropertyDecorator =>
 export class PublishDocumentary {
   @Doc('The documentary’s title.')
   @IsText(200)
+  @PublicText()
   readonly title!: string;
 
   @Doc('Plain text for the first page.')
   @Optional()
   @IsText(5_000)
+  @PublicText()
   readonly introduction?: string;
 
   @Doc('Ids of published stories, in the order of the chapters.')

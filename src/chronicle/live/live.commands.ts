@@ -1,5 +1,5 @@
 import { IsIn, IsInt, IsUUID, Matches, Max, Min } from 'class-validator';
-import { Doc, IsText, Optional } from '#validation';
+import { Doc, IsText, Optional, PublicText } from '#validation';
 import { LIVE_OCCASIONS, type LiveOccasion } from './live.events.ts';
 
 class OnLivePage {
@@ -11,6 +11,7 @@ class OnLivePage {
 export class ChangeLivePage extends OnLivePage {
   @Doc('How things stand, in one sentence.')
   @IsText(200)
+  @PublicText()
   readonly sentence!: string;
 
   @Doc('How many minutes later the public sees everything on the page. 0 for no delay.')
@@ -32,6 +33,7 @@ export class PostLiveLine extends OnLivePage {
   @Doc('What is happening. A line needs a text, a medium or both.')
   @Optional()
   @IsText(1_000)
+  @PublicText()
   readonly text?: string;
 
   @Doc('The hash of a picture that was added at `/media` and described.')

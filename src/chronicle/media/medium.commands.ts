@@ -1,5 +1,5 @@
 import { IsIn, Matches } from 'class-validator';
-import { Doc, IsText } from '#validation';
+import { Doc, IsText, PublicText } from '#validation';
 import { CONSENTS, type Consent, type MediumFile } from './media.events.ts';
 
 /** Sent by the service once an upload is stored. */
@@ -17,6 +17,7 @@ class OnMedium {
 export class DescribeMedium extends OnMedium {
   @Doc('What is seen or heard, for people who cannot see or hear it.')
   @IsText(2_000)
+  @PublicText('picture')
   readonly description!: string;
 
   @Doc(

@@ -1,6 +1,6 @@
 import { IsUUID } from 'class-validator';
 import type { Verdict } from '#history/proofs';
-import { Doc, IsText } from '#validation';
+import { Doc, IsText, PublicText } from '#validation';
 import type { Bulletin } from './bulletin.ts';
 import type { Checkpoint, Trouble } from './neighbour.events.ts';
 
@@ -11,6 +11,7 @@ import type { Checkpoint, Trouble } from './neighbour.events.ts';
 export class NeighbourAddress {
   @Doc('The address of any of the community’s pages. Without a scheme, HTTPS is assumed.')
   @IsText(2_000)
+  @PublicText()
   readonly address!: string;
 }
 

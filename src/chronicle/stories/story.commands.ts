@@ -2,7 +2,7 @@
 import { Type } from 'class-transformer';
 import { IsIn, IsInt, IsUUID, Matches, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsText, Nested, Optional } from '#validation';
+import { Doc, IsText, Nested, Optional, PublicText } from '#validation';
 import { QUOTE_KINDS, type Claim, type QuoteKind, type Reference } from './story.events.ts';
 import { TOTALS } from './totals.ts';
 
@@ -49,16 +49,19 @@ export class QuoteReference implements Reference {
 class StoryWording {
   @Doc('The story’s title.')
   @IsText(160)
+  @PublicText()
   readonly title!: string;
 
   @Doc('The story, in Markdown without HTML, images or tables. `[1]` stands for the quote or medium with that number.')
   @Optional()
   @IsText(20_000)
+  @PublicText()
   readonly text?: string;
 
   @Doc('An outside claim to set beside the story’s quotes.')
   @Optional()
   @Nested(() => OutsideClaim)
+  @PublicText()
   readonly claim?: OutsideClaim;
 }
 
@@ -116,11 +119,13 @@ export class PublishStory extends OnDraftAsRead {
   @Optional()
   @Personal()
   @IsText(120)
+  @PublicText()
   readonly byline?: string;
 }
 
 export class CorrectStory extends OnDraftAsRead {
   @Doc('What was wrong, and what has changed. It is shown with the story.')
   @IsText(1_000)
+  @PublicText()
   readonly note!: string;
 }

@@ -126,7 +126,7 @@ export const stories = {
   },
   publishing: {
     title: 'Publish the story',
-    fields: { byline: { label: 'Author’s name', hint: 'Everybody can read it. Leave it empty to name nobody.' } },
+    fields: { byline: { label: 'Author’s name', hint: 'Leave it empty to name nobody.' } },
     consequence:
       'Everybody can read the story at once, also without an account. You can correct it later, but you cannot take the text back.',
     submit: 'Publish now',

@@ -1,11 +1,12 @@
 import { IsBoolean, IsInt, IsLocale, IsTimeZone, IsUUID, Matches, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
 import { StatedRules } from './rules.commands.ts';
-import { Doc, IsText, Nested, Optional } from '#validation';
+import { Doc, IsText, Nested, Optional, PublicText } from '#validation';
 
 export class FoundCommunity {
   @Doc('The community’s name.')
   @IsText(200)
+  @PublicText()
   readonly name!: string;
 
   @Doc('IANA time zone in which deadlines are shown.')
@@ -22,6 +23,7 @@ export class FoundCommunity {
 
   @Doc('The text of the charter.')
   @IsText(50_000)
+  @PublicText()
   readonly charterText!: string;
 
   @Doc('Your name, as the first founder.')

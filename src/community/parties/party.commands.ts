@@ -1,6 +1,6 @@
 import { IsIn, IsUUID } from 'class-validator';
 import { PARTY_KINDS, type PartyKind } from './party.ts';
-import { Doc, IsText } from '#validation';
+import { Doc, IsText, PublicText } from '#validation';
 
 export class RegisterParty {
   @Doc('What kind of organisation or place the party is.')
@@ -9,6 +9,7 @@ export class RegisterParty {
 
   @Doc('Name of the organisation or place.')
   @IsText(200)
+  @PublicText()
   readonly name!: string;
 }
 
@@ -18,6 +19,7 @@ export class RenameParty {
 
   @Doc('The party’s correct name.')
   @IsText(200)
+  @PublicText()
   readonly name!: string;
 }
 

@@ -19,7 +19,7 @@ export const parties = {
   act: message<{ names: string; count: number }>('{names} {count, plural, =1 {acts} other {act}} for it'),
 
   add: 'Add one',
-  addWhy: 'Its name will be public. A buyer needs no account: a keeper can record a sale to it.',
+  addWhy: 'A buyer needs no account: a keeper can record a sale to it.',
   name: 'Its name',
   kind: 'What is it?',
   kinds: {
@@ -31,7 +31,7 @@ export const parties = {
   addFacility: {
     title: 'Add a facility',
     fields: { name: { label: 'What is it called?', hint: 'For example: Glass kiln' } },
-    consequence: 'It becomes one of the community’s own facilities. Its name is public.',
+    consequence: 'It becomes one of the community’s own facilities.',
     submit: 'Add the facility',
   },
 

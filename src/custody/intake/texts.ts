@@ -37,6 +37,7 @@ export const intake = {
     source: 'Where from?',
     elsewhere: 'Somewhere else…',
     itsName: 'What is it called?',
+    publicName: 'This will be public.',
     noMaterial: 'The catalogue has no material yet. Ask a keeper or a steward to add one.',
     otherMaterial: 'A new material…',
     notCovered: message<{ names: string }>(

@@ -1,5 +1,5 @@
 import { Matches, ValidateBy } from 'class-validator';
-import { Doc, IsText, Optional, WithoutSpaces } from '#validation';
+import { Doc, IsText, Optional, WithoutSpaces, PublicText } from '#validation';
 import { HAZARDOUS_WASTE } from './hazardous-waste.ts';
 
 /** Only lower-case letters, digits and hyphens, so that one material cannot be registered under two spellings. */
@@ -30,6 +30,7 @@ export class RegisterMaterial {
 
   @Doc('The material’s name.')
   @IsText(200)
+  @PublicText()
   readonly name!: string;
 
   @Doc('Its code in the European List of Waste: six digits, with or without spaces, and `*` if it is hazardous.')
@@ -40,5 +41,6 @@ export class RegisterMaterial {
   @Doc('The product class, for a material that is not waste.')
   @Optional()
   @IsText(200)
+  @PublicText()
   readonly productClass?: string;
 }

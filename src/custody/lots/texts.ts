@@ -257,7 +257,7 @@ export const materials = {
     store: 'All of us',
     newFacility: 'A new facility…',
     newParty: 'A new outside party…',
-    newName: 'Its name (public)',
+    newName: 'Its name',
     carriers: 'Carriers',
     outside: 'From outside',
     members: 'Members',

@@ -1,6 +1,6 @@
 // Commands for correcting a material's name, a place's name or a load's source.
 import { IsUUID, Matches } from 'class-validator';
-import { Doc, IsText } from '#validation';
+import { Doc, IsText, PublicText } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 
 export class RenameMaterial {
@@ -9,6 +9,7 @@ export class RenameMaterial {
 
   @Doc('The right name. The material’s code stays the same.')
   @IsText(200)
+  @PublicText()
   readonly name!: string;
 }
 

@@ -1,7 +1,7 @@
 // Commands for calls for help. Helpers need no account, so their commands carry the secret code from the call's link.
 import { ArrayMinSize, IsIn, IsInt, IsString, IsUUID, Max, MaxLength, Min } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsInstant, IsText, ListOf, Optional } from '#validation';
+import { Doc, IsInstant, IsText, ListOf, Optional, PublicText } from '#validation';
 import { NEED_KINDS, OCCASIONS, type NeedKind, type Occasion } from './call.events.ts';
 
 const MOST_NEEDS = 20;
@@ -37,15 +37,18 @@ export class NeedAsked {
 export class WrittenAppeal {
   @Doc('The appeal in one line.')
   @IsText(120)
+  @PublicText('link')
   readonly title!: string;
 
   @Doc('What else helpers should know.')
   @Optional()
   @IsText(2_000)
+  @PublicText('link')
   readonly message?: string;
 
   @Doc('Where helpers should come.')
   @IsText(200)
+  @PublicText('link')
   readonly where!: string;
 
   @Doc('Until when help is of use. The call then ends by itself.')
@@ -55,6 +58,7 @@ export class WrittenAppeal {
   @Doc('The things and hands that are needed.')
   @ListOf(() => NeedAsked, MOST_NEEDS)
   @ArrayMinSize(1)
+  @PublicText('link')
   readonly needs!: readonly NeedAsked[];
 }
 

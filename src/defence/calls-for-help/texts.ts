@@ -87,7 +87,7 @@ export const callsForHelp = {
   },
   open: {
     title: 'Call for help',
-    consequence: 'All members will see this call. Anybody who gets its link can read what you write here.',
+    consequence: 'All members will see this call.',
     submit: 'Ask everybody',
   },
   change: {

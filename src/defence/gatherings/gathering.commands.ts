@@ -1,6 +1,6 @@
 // Commands for gatherings. All their contents become public.
 import { IsUUID } from 'class-validator';
-import { Doc, IsInstant, IsText, ListOf, Optional } from '#validation';
+import { Doc, IsInstant, IsText, ListOf, Optional, PublicText } from '#validation';
 
 const MOST_ITEMS = 100;
 
@@ -27,15 +27,18 @@ export class PlannedItem {
 export class PlanGathering {
   @Doc('The gathering’s name.')
   @IsText(120)
+  @PublicText()
   readonly title!: string;
 
   @Doc('What visitors should know.')
   @Optional()
   @IsText(4_000)
+  @PublicText()
   readonly description?: string;
 
   @Doc('Where visitors should go.')
   @IsText(200)
+  @PublicText()
   readonly where!: string;
 
   @Doc('Id of the facility or place whose material is reported afterwards. By default, the whole community’s is.')
@@ -54,6 +57,7 @@ export class PlanGathering {
   @Doc('What happens when, in any order.')
   @Optional()
   @ListOf(() => PlannedItem, MOST_ITEMS)
+  @PublicText()
   readonly programme?: readonly PlannedItem[];
 }
 
@@ -72,12 +76,14 @@ class OnGathering {
 export class CancelGathering extends OnGathering {
   @Doc('Why it is cancelled.')
   @IsText(1_000)
+  @PublicText()
   readonly reason!: string;
 }
 
 export class PostAnnouncement extends OnGathering {
   @Doc('What visitors need to know now, such as which entrance to use.')
   @IsText(500)
+  @PublicText()
   readonly text!: string;
 }
 

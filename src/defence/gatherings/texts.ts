@@ -73,7 +73,7 @@ export const gatherings = {
   },
   cancel: {
     title: 'Cancel the gathering',
-    fields: { reason: { label: 'Why is it cancelled?', hint: 'Everybody can read this.' } },
+    fields: { reason: { label: 'Why is it cancelled?' } },
     consequence: 'Its page will say that it is cancelled, and its calls for help will end. You cannot undo this.',
     submit: 'Cancel the gathering',
   },

@@ -2,7 +2,7 @@
 // the decider.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, Matches, ValidateBy } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsInstant, IsText, Optional } from '#validation';
+import { Doc, IsInstant, IsText, Optional, PublicText } from '#validation';
 import { ALARM_KINDS, type AlarmKind } from './incident.events.ts';
 import { readPhoneNumbers } from './phone-numbers.ts';
 
@@ -124,5 +124,6 @@ export class SetEmergencyNumber {
   @Doc('The public number for an ambulance, such as 112, 999 or 911.')
   @IsText(30)
   @IsPhoneNumber()
+  @PublicText()
   readonly number!: string;
 }

@@ -16,6 +16,7 @@ import {
 import { INSTANT, instantOf, msOf } from '#kernel';
 
 export * from './doc.ts';
+export * from './public-text.ts';
 
 const combineDecorators =
   (...decorators: readonly PropertyDecorator[]): PropertyDecorator =>

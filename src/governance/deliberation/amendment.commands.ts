@@ -1,7 +1,7 @@
 // Commands for amendments. The reason for a rejection is personal data, encrypted before the decider sees it.
 import { IsInt, IsUUID, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsText } from '#validation';
+import { Doc, IsText, PublicText } from '#validation';
 import { StatedText } from '../proposals/proposal.commands.ts';
 
 /** The command contains the proposal's whole text as it would read once amended. */
@@ -34,5 +34,6 @@ export class RejectAmendment extends OnAmendment {
   @Doc('Why you reject the amendment. Stored encrypted.')
   @Personal()
   @IsText(5_000)
+  @PublicText('decision')
   readonly reason!: string;
 }

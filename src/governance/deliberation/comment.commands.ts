@@ -2,7 +2,7 @@
 // are official and are not encrypted.
 import { IsBoolean, IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsText, Optional } from '#validation';
+import { Doc, IsText, Optional, PublicText } from '#validation';
 
 const MAX_COMMENT_LENGTH = 5_000;
 
@@ -13,6 +13,7 @@ export class MakeComment {
   @Doc('Your comment.')
   @Personal()
   @IsText(MAX_COMMENT_LENGTH)
+  @PublicText('decision')
   readonly text!: string;
 
   @Doc('Id of the comment this one replies to, if any.')
@@ -33,6 +34,7 @@ export class EditComment extends OnComment {
   @Doc('The comment’s new text.')
   @Personal()
   @IsText(MAX_COMMENT_LENGTH)
+  @PublicText('decision')
   readonly text!: string;
 }
 
@@ -41,6 +43,7 @@ export class WithdrawComment extends OnComment {}
 export class HideComment extends OnComment {
   @Doc('Why you are hiding the comment. This stays on record.')
   @IsText(2_000)
+  @PublicText('decision')
   readonly reason!: string;
 }
 
@@ -58,5 +61,6 @@ export class DecideAppeal extends OnComment {
 
   @Doc('The reason for your decision. This stays on record.')
   @IsText(2_000)
+  @PublicText('decision')
   readonly reason!: string;
 }

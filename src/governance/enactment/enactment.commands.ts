@@ -1,7 +1,7 @@
 // Commands for the time between a vote's certification and enactment. Processes send those that have no route.
 import { IsIn } from 'class-validator';
 import { VETO_GROUNDS, type VetoGround } from '#community';
-import { Doc, IsText } from '#validation';
+import { Doc, IsText, PublicText } from '#validation';
 import { OnProposal } from '../proposals/proposal.commands.ts';
 
 export class EndContest extends OnProposal {}
@@ -16,5 +16,6 @@ export class VetoProposal extends OnProposal {
 
   @Doc('The guardian’s reasons, which are public.')
   @IsText(10_000)
+  @PublicText('decision')
   readonly reasons!: string;
 }

@@ -18,7 +18,7 @@ export const guardians = {
           unlawful: 'It is against the law',
         },
       },
-      reasons: { label: 'Your reasons', hint: 'Anybody can read them.' },
+      reasons: { label: 'Your reasons' },
     },
     consequence:
       'You cannot take a veto back. Once enough guardians have vetoed the decision, it is stopped, and the members vote on whether to override the veto.',
@@ -56,7 +56,7 @@ export const guardians = {
     title: 'Order a barrier',
     fields: {
       title: { label: 'Title', hint: 'Such as “No copper leaves this week”.' },
-      reasons: { label: 'Your reasons', hint: 'Anybody can read them.' },
+      reasons: { label: 'Your reasons' },
       materials: {
         label: 'Only these materials',
         hint: 'The barrier covers them wherever they are stored. Tick none to cover all materials.',

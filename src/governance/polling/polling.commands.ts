@@ -12,7 +12,7 @@ import {
   MaxLength,
   Min,
 } from 'class-validator';
-import { Doc, IsText, ListOf, Optional } from '#validation';
+import { Doc, IsText, ListOf, Optional, PublicText } from '#validation';
 import { MAX_CHOICE_LENGTH } from '../voting/ballot.commands.ts';
 import { CODE } from '../proposals/clause.commands.ts';
 import { OnProposal } from '../proposals/proposal.commands.ts';
@@ -25,6 +25,7 @@ class AtStation extends OnProposal {
 export class OpenStation extends AtStation {
   @Doc('The polling station’s name.')
   @IsText(200)
+  @PublicText('decision')
   readonly name!: string;
 
   @Doc('Ids of the members who staff it. It takes two of them to mark a voter or enter a batch.')
@@ -105,6 +106,7 @@ export class EnterBatch extends AtStation {
 export class CorrectBatch extends EnterBatch {
   @Doc('What was wrong. This is shown with the new figures.')
   @IsText(2_000)
+  @PublicText('decision')
   readonly reason!: string;
 }
 

@@ -17,7 +17,7 @@ import { CHOICES, NONE, STATUS_QUO } from '../voting/choice.ts';
 import { CODE } from './clause.commands.ts';
 import { PROTOCOL, SINGLE_MEASURES, type StatedMeasure } from './measure.commands.ts';
 import { ELECTION_METHODS, ELECTION_TIES, type ElectionMethod, type ElectionTie } from './measure.ts';
-import { Doc, IsInstant, IsText, ListOf, OneOf, Optional } from '#validation';
+import { Doc, IsInstant, IsText, ListOf, OneOf, Optional, PublicText } from '#validation';
 
 /** Words with a special meaning on ballots, which cannot be option codes. */
 const RESERVED = [...CHOICES, NONE, STATUS_QUO];
@@ -26,10 +26,12 @@ const OPTION = new RegExp(`^(?!(?:${RESERVED.join('|')})$)[a-z0-9][a-z0-9-]{0,63
 class Words {
   @Doc('The title that voters see.')
   @IsText(200)
+  @PublicText('decision')
   readonly title!: string;
 
   @Doc('The text that people are asked to agree to.')
   @IsText(50_000)
+  @PublicText('decision')
   readonly prose!: string;
 }
 
@@ -86,6 +88,7 @@ export class StatedText extends Words {
 
   @Doc('What happens if the proposal passes.')
   @OneOf({ ...SINGLE_MEASURES, 'choose-one': ChooseOne })
+  @PublicText('decision')
   readonly measure!: StatedMeasure | ChooseOne;
 }
 
@@ -139,6 +142,7 @@ export class AdmitProposal extends OnText {}
 export class FindInadmissible extends OnText {
   @Doc('Why it cannot be put to a vote. This is an official statement and stays on record.')
   @IsText(5_000)
+  @PublicText('decision')
   readonly reason!: string;
 }
 

@@ -71,7 +71,6 @@ export const decisions = {
     acceptHint: 'If you accept it, it becomes your proposal’s text. Other suggestions are then out of date.',
     decline: 'Decline it',
     reason: 'Why not?',
-    reasonHint: 'Everybody can read this.',
     takeBack: 'Take it back',
     changes: 'What would change',
     does: 'What it does',

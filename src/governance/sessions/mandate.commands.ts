@@ -1,7 +1,7 @@
 // Validation classes for measures on barriers, rallies and emergency decisions, and commands for barriers.
 import { Equals, IsIn, IsUUID } from 'class-validator';
 import { TRANSITS, type BarrierScope, type Transit } from '#community';
-import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
+import { Doc, IsInstant, IsText, Nested, Optional, PublicText } from '#validation';
 import { IsAllOrListOf, IsParties, MATERIALS, PARTIES } from '../proposals/clause.commands.ts';
 
 export class StatedScope implements BarrierScope {
@@ -31,6 +31,7 @@ class StatedBarrier {
 
   @Doc('The reasons for the barrier, shown to anyone it blocks.')
   @IsText(2_000)
+  @PublicText()
   readonly reasons!: string;
 
   @Doc('When the barrier expires.')
@@ -48,6 +49,7 @@ export class RaiseBarrier extends StatedBarrier {
 export class OrderBarrier extends StatedBarrier {
   @Doc('The barrier’s title.')
   @IsText(200)
+  @PublicText()
   readonly title!: string;
 }
 

@@ -1,6 +1,6 @@
 // Commands for council sessions. Processes send those that have no route.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsInt, IsUUID, Max, Min } from 'class-validator';
-import { Doc, IsInstant, IsText, ListOf, Optional } from '#validation';
+import { Doc, IsInstant, IsText, ListOf, Optional, PublicText } from '#validation';
 import { SESSION_KINDS, type SessionKind } from './session.events.ts';
 
 class StatedItem {
@@ -21,6 +21,7 @@ class StatedAgenda {
   @Doc('Other items to discuss.')
   @Optional()
   @ListOf(() => StatedItem, 100)
+  @PublicText('decision')
   readonly items: readonly StatedItem[] = [];
 }
 
@@ -34,15 +35,18 @@ export class ConveneSession extends StatedAgenda {
 
   @Doc('The session’s title.')
   @IsText(200)
+  @PublicText('decision')
   readonly title!: string;
 
   @Doc('Where people meet: a venue or a web address.')
   @IsText(500)
+  @PublicText('decision')
   readonly place!: string;
 
   @Doc('Why the session is being held, if the agenda does not make that clear.')
   @Optional()
   @IsText(5_000)
+  @PublicText('decision')
   readonly reasons?: string;
 
   @Doc('When the session begins. Default: as soon as the rules allow.')
@@ -70,6 +74,7 @@ class OnSession {
 export class CallOffSession extends OnSession {
   @Doc('Why the session is cancelled.')
   @IsText(5_000)
+  @PublicText('decision')
   readonly reason!: string;
 }
 
@@ -84,6 +89,7 @@ export class NoteItem extends OnSession {
 
   @Doc('The outcome, for the minutes.')
   @IsText(5_000)
+  @PublicText('decision')
   readonly note!: string;
 }
 

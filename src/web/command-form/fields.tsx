@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { ApiSchemas, type JsonSchema } from '#http';
 import { instantOf, UNITS, type Quantity } from '#kernel';
+import { publicWhenOf, type PublicWhen } from '#validation';
 import { formatExactNumber, unitName } from '../kit/amount.tsx';
 import { Checkbox, Field, FieldGroup, Radios, Select } from '../kit/form.tsx';
 import { MOST_LISTED, type Named } from '../kit/members.ts';
@@ -20,7 +21,14 @@ export interface FieldText {
 export type TypedValues = ReadonlyMap<string, string>;
 
 export interface InputProps {
-  readonly field: { visit: Visit; name: string; label: string; hint: string | undefined; required: boolean };
+  readonly field: {
+    visit: Visit;
+    name: string;
+    label: string;
+    hint: string | undefined;
+    required: boolean;
+    publicWhen?: PublicWhen | undefined;
+  };
   readonly schema: JsonSchema;
   readonly initial: unknown;
   readonly options: readonly Named[];
@@ -39,6 +47,7 @@ export interface FormField extends FieldKind {
   readonly name: string;
   readonly schema: JsonSchema;
   readonly required: boolean;
+  readonly publicWhen: PublicWhen | undefined;
 }
 
 const LONGEST_LINE = 300;
@@ -220,8 +229,16 @@ export function deriveFormFields(
     const kind = own[name] ?? fieldKindForSchema(schema, picked.includes(name));
     if (!kind)
       throw new Error(`No form field fits ${command.name}.${name}: give it a picker, or write the form by hand`);
-    return { ...kind, name, schema, required: required.includes(name) };
+    return { ...kind, name, schema, required: required.includes(name), publicWhen: publicWhenOf(command, name) };
   });
+}
+
+/** If a form has several fields for text, and all are public alike, it says so only once. */
+export function publicWhenOfAll(fields: readonly FormField[]): PublicWhen | undefined {
+  const [first, ...others] = fields.filter(({ Input, publicWhen }) => Input === textKind.Input || publicWhen);
+  return others.length > 0 && others.every(({ publicWhen }) => publicWhen === first?.publicWhen)
+    ? first?.publicWhen
+    : undefined;
 }
 
 /** Parses the form's input into the command's properties, omitting optional fields that were left empty. */

@@ -5,8 +5,9 @@ import { refusalText } from '../frame/refused.tsx';
 import { ConcurrentEditGuard, SavedValue } from '../kit/editing.tsx';
 import { ErrorSummary, PostForm } from '../kit/form.tsx';
 import type { Named } from '../kit/members.ts';
+import { PublicNote } from '../kit/public-note.tsx';
 import type { Visit } from '../visit.ts';
-import { isPartialList, isSearching, type FieldText, type FormField } from './fields.tsx';
+import { isPartialList, isSearching, publicWhenOfAll, type FieldText, type FormField } from './fields.tsx';
 import { rowErrorLabels } from './rows.tsx';
 
 /** The thing that a form acts on, such as a proposal or a lot. */
@@ -44,22 +45,31 @@ interface Props {
 export const HIDDEN = 'hidden';
 
 function CommandFields({ visit, text, fields, initial, hidden, picked }: Props) {
+  const ofAll = publicWhenOfAll(fields);
   return (
     <>
+      <PublicNote visit={visit} when={ofAll} />
       {Object.entries(hidden).map(([property, value]) => {
         const name = `${HIDDEN}.${property}:${typeof value}`;
         // When a rejected form is shown again, keep the hidden values that it was submitted with, such as the text's
         // revision. Otherwise resubmitting could approve a newer text that the user has not read.
         return <input type="hidden" name={name} value={visit.refused?.typed.get(name) ?? String(value ?? '')} />;
       })}
-      {fields.map(({ Input, name, schema, required }) => {
+      {fields.map(({ Input, name, schema, required, publicWhen }) => {
         const { label, hint, options = {}, columns } = text.fields[name] as FieldText;
         // Skip an optional field with no options, such as materials while the catalogue is still empty.
         if (!required && picked[name]?.length === 0 && !isPartialList(visit, name, [])) return null;
         const isOptional = !required && schema.type !== 'boolean';
         return (
           <Input
-            field={{ visit, name, label: isOptional ? visit.words.form.optional({ label }) : label, hint, required }}
+            field={{
+              visit,
+              name,
+              label: isOptional ? visit.words.form.optional({ label }) : label,
+              hint,
+              required,
+              publicWhen: ofAll ? undefined : publicWhen,
+            }}
             schema={schema}
             initial={initial[name]}
             columns={columns}

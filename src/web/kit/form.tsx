@@ -2,8 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import type { ComponentChildren, FormHTMLAttributes, InputHTMLAttributes } from 'preact';
 import { CONSTRAINT, type PropertyProblem } from '#http';
+import type { PublicWhen } from '#validation';
 import { refusalText } from '../frame/refused.tsx';
 import type { Visit } from '../visit.ts';
+import { publicNoteFor } from './public-note.tsx';
 
 const validationProblemsOf = ({ refused }: Visit): readonly PropertyProblem[] =>
   (refused?.rejection.details['problems'] as readonly PropertyProblem[] | undefined) ?? [];
@@ -113,10 +115,13 @@ interface FieldProps {
   readonly label: string;
   readonly hint?: string | undefined;
   readonly value?: string | undefined;
+  /** Adds a note that the text will be public. It repeats the command's `@PublicText`. */
+  readonly publicWhen?: PublicWhen | undefined;
 }
 
 /** Renders a field's hint and error message, and builds the `aria-describedby` value that links the input to them. */
-function buildFieldNotes(visit: Visit, name: string, hint: string | undefined) {
+function buildFieldNotes(visit: Visit, name: string, ownHint: string | undefined, publicWhen?: PublicWhen) {
+  const hint = [ownHint, publicNoteFor(visit, publicWhen, 'field')].filter(Boolean).join(' ');
   const id = elementIdOf(propertyOfFieldName(name));
   const fault = fieldErrorOf(visit, propertyOfFieldName(name));
   const notes = (
@@ -144,10 +149,11 @@ export function Field({
   label,
   hint,
   value,
+  publicWhen,
   rows,
   ...rest
 }: FieldProps & { readonly rows?: number } & Omit<InputHTMLAttributes, 'name' | 'label' | 'value' | 'rows'>) {
-  const { id, fault, notes, described } = buildFieldNotes(visit, name, hint);
+  const { id, fault, notes, described } = buildFieldNotes(visit, name, hint, publicWhen);
   const typed = visit.refused?.typed.get(name) ?? value ?? '';
   const common = { id, name, class: 'f', 'aria-describedby': described, 'aria-invalid': fault ? true : undefined };
   return (
@@ -199,10 +205,11 @@ export function SelectOrNew({
   other,
   newName,
   newLabel,
+  publicWhen,
   ...list
 }: ChoiceProps & { readonly other: string; readonly newName: string; readonly newLabel: string }) {
   const { visit, name, label, hint, options } = list;
-  const text = { visit, name: newName, autocomplete: 'off' };
+  const text = { visit, name: newName, publicWhen, autocomplete: 'off' };
   if (options.every(([value]) => value === ''))
     return (
       <>
@@ -224,9 +231,10 @@ export function FieldGroup({
   name,
   label,
   hint,
+  publicWhen,
   children,
 }: FieldProps & { readonly children: ComponentChildren }) {
-  const { id, fault, notes, described } = buildFieldNotes(visit, name, hint);
+  const { id, fault, notes, described } = buildFieldNotes(visit, name, hint, publicWhen);
   return (
     <fieldset id={id} class={fault ? 'field bad' : 'field'} aria-describedby={described}>
       <legend>{label}</legend>

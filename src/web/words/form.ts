@@ -15,6 +15,18 @@ export const form = {
   negative: 'This cannot be negative. Enter a number without a minus sign.',
   longest: message<{ limit: string }>('This can be at most {limit} characters long.'),
   shorten: message<{ excess: string }>('Shorten it by {excess}.'),
+  public: {
+    field: {
+      anybody: 'This will be public.',
+      inForce: 'This will be public once it is in force.',
+      link: 'Anybody with the link can read this.',
+    },
+    form: {
+      anybody: 'What you write here will be public.',
+      inForce: 'What you write here will be public once it is in force.',
+      link: 'Anybody with the link can read what you write here.',
+    },
+  },
   meanwhile: {
     title: 'Saved in the meantime',
     next: 'Your version is below. Add what you want to keep from this one, because saving replaces it.',

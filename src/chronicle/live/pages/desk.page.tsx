@@ -25,7 +25,7 @@ function PostLineForm({ visit, page }: Props) {
   return (
     <section>
       <PostForm action={`${livePath(page.key)}/lines`}>
-        <Field visit={visit} name="text" label={words.text} hint={words.hint} rows={3} />
+        <Field visit={visit} name="text" label={words.text} hint={words.hint} publicWhen="always" rows={3} />
         <MediumFields visit={visit} camera />
         <p class="acts">
           <button class="btn wide">{words.post}</button>

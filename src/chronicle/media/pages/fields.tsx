@@ -47,7 +47,7 @@ export function MediumFields({ visit, camera = false, required = false }: Props)
         {...(camera && { camera: words.addPhoto })}
       />
       <div class="about">
-        <Field visit={visit} name="medium.description" {...description} rows={2} />
+        <Field visit={visit} name="medium.description" {...description} publicWhen="picture" rows={2} />
         <Radios
           visit={visit}
           name="medium.consent"

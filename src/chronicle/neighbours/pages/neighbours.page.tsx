@@ -117,7 +117,16 @@ function AddNeighbourForm({ visit }: Pick<Props, 'visit'>) {
   return (
     <Section title={title}>
       <PostForm action="/neighbours">
-        <Field visit={visit} name="address" label={label} hint={hint} inputMode="url" autocapitalize="none" required />
+        <Field
+          visit={visit}
+          name="address"
+          label={label}
+          publicWhen="always"
+          hint={hint}
+          inputMode="url"
+          autocapitalize="none"
+          required
+        />
         <p class="consequence">{consequence}</p>
         <p class="acts">
           <button class="btn">{submit}</button>

@@ -4,6 +4,7 @@ import type { StoryDraft } from '../index.ts';
 import type { Resolved } from '../story-resolver.service.ts';
 import { ConcurrentEditGuard, SavedValue } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, NEW_OPTION, PostForm, SelectOrNew } from '#web/kit/form.tsx';
+import { PublicNote } from '#web/kit/public-note.tsx';
 import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatCitationMarker } from './markdown.tsx';
@@ -110,6 +111,7 @@ export function EditorPage(props: EditorProps) {
             {claim && <SavedValue label={editing.claim} text={[claim.by, claim.text, claim.source].join('\n')} />}
           </ConcurrentEditGuard>
         )}
+        <PublicNote visit={visit} when="always" />
         <Field {...fieldProps('title')} value={draft?.title} required autocomplete="off" />
         <Field {...fieldProps('text')} hint={editing.markdown} value={draft?.text} rows={12} />
         <CitationMarkerList {...props} />
@@ -158,6 +160,7 @@ export function QuotingPage({ visit, action, card, stories, latestDraft }: Quoti
           other={other}
           newName="title"
           newLabel={newTitle}
+          publicWhen="always"
         />
         <p class="acts">
           <button class="btn">{submit}</button>

@@ -25,8 +25,15 @@ function ChangeForm({ visit, community, rule, form }: Props) {
       <Section title={change.instead}>
         <SettingFields visit={visit} form={form} />
       </Section>
-      <Field visit={visit} name="title" label={change.title} value={change.titled({ rule: rules[rule] })} required />
-      <Field visit={visit} name="prose" label={change.why} rows={3} required />
+      <Field
+        visit={visit}
+        name="title"
+        label={change.title}
+        publicWhen="decision"
+        value={change.titled({ rule: rules[rule] })}
+        required
+      />
+      <Field visit={visit} name="prose" label={change.why} publicWhen="decision" rows={3} required />
       <p class="consequence">{change.consequence}</p>
       <div class="acts">
         <button class="btn">{change.submit}</button>

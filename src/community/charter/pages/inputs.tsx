@@ -207,7 +207,7 @@ const MOST_TOPICS = 100;
 
 export const topicsInput: Input<string[]> = {
   show: ({ value = [], ...field }) => (
-    <Field {...field} hint={field.visit.words.charter.topicsHint} value={value.join(', ')} />
+    <Field {...field} hint={field.visit.words.charter.topicsHint} publicWhen="enacted" value={value.join(', ')} />
   ),
   read(typed, _language, present = []) {
     const names = (typed() ?? '').split(/[,;]/).flatMap((name) => name.trim() || []);

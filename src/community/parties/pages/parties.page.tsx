@@ -58,7 +58,7 @@ function RegisterPartyForm({ visit }: { readonly visit: Visit }) {
     <Section title={words.add}>
       <p>{words.addWhy}</p>
       <PostForm action="/parties">
-        <Field visit={visit} name="name" label={words.name} autocomplete="off" required />
+        <Field visit={visit} name="name" label={words.name} publicWhen="always" autocomplete="off" required />
         <Select
           visit={visit}
           name="kind"

@@ -90,7 +90,7 @@ function RecipientField({ visit, acts: { recipients } }: Pick<Props, 'visit' | '
           ))}
         </select>
       </div>
-      <Field visit={visit} name="newParty" label={words.newName} autocomplete="off" />
+      <Field visit={visit} name="newParty" label={words.newName} publicWhen="always" autocomplete="off" />
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { PublicNote } from '#web/kit/public-note.tsx';
 import { safeRedirectPath } from '#community/people/pages/account.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -20,6 +21,7 @@ export function NewMaterialPage({ visit, hint }: { readonly visit: Visit; readon
       <ErrorSummary visit={visit} labels={{ name: words.name, wasteCode: words.wasteCode }} />
       <PostForm action="/materials" class="proposing">
         <input type="hidden" name="to" value={to} />
+        <PublicNote visit={visit} when="always" />
         <Field visit={visit} name="name" label={words.name} hint={hint} required autocomplete="off" />
         <Field visit={visit} name="wasteCode" label={words.wasteCode} hint={words.wasteCodeHint} autocomplete="off" />
         <div class="acts">

@@ -100,6 +100,7 @@ export function SalePage(seen: SalePageProps) {
               other={words.other}
               newName="newParty"
               newLabel={words.name}
+              publicWhen="always"
             />
           ) : (
             <Select {...who} hint={words.holderOnly} options={listed} />

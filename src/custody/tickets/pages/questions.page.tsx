@@ -42,7 +42,7 @@ function UnknownMaterialFields({ step, written }: { readonly step: Step; readonl
     <div class="field unknown-material">
       <MaterialChoice {...step} written={written} />
       <div role="group" aria-label={written}>
-        <Field visit={visit} name={`${fields}.name`} label={words.name} value={name} />
+        <Field visit={visit} name={`${fields}.name`} label={words.name} publicWhen="always" value={name} />
         <Field
           visit={visit}
           name={`${fields}.wasteCode`}

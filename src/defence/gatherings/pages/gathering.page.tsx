@@ -93,7 +93,15 @@ function OrganiserTools({ visit, gathering: { key } }: Props) {
   return (
     <Section class="no-print" title={announcing.title}>
       <PostForm action={`/gatherings/${key}/announcements`}>
-        <Field visit={visit} name="text" label={announcing.label} hint={announcing.hint} rows={3} required />
+        <Field
+          visit={visit}
+          name="text"
+          label={announcing.label}
+          hint={announcing.hint}
+          publicWhen="always"
+          rows={3}
+          required
+        />
         <p class="acts">
           <button class="btn">{announcing.submit}</button>
         </p>

@@ -185,7 +185,7 @@ function AmendmentActions({ visit, row, amendment }: AmendmentPageProps) {
         <details open={visit.refused !== undefined}>
           <summary>{words.decline}</summary>
           <PostForm action={`${at}/rejection`}>
-            <Field visit={visit} name="reason" label={words.reason} hint={words.reasonHint} rows={3} required />
+            <Field visit={visit} name="reason" label={words.reason} publicWhen="decision" rows={3} required />
             <div class="acts">
               <button class="btn line">{words.decline}</button>
             </div>

@@ -1,6 +1,7 @@
 // The comments on a proposal, with replies nested under the comment they answer.
 import type { CommentShown } from '#governance';
 import { Field, PostForm } from '#web/kit/form.tsx';
+import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { CommentListItem } from './comment.page.tsx';
 import type { ProposalProps } from '../../proposals/pages/proposal.ts';
@@ -51,9 +52,12 @@ export function CommentsSection({ visit, seen: { row, comments, moreComments, po
                 <PostForm action={action}>
                   <input type="hidden" name="replyTo" value={one.key} />
                   {one.key === answered ? (
-                    <Field visit={visit} name="text" label={decisions.answer} rows={3} required />
+                    <Field visit={visit} name="text" label={decisions.answer} publicWhen="decision" rows={3} required />
                   ) : (
-                    <textarea class="f" name="text" rows={3} required aria-label={decisions.answer} />
+                    <>
+                      <PublicNote visit={visit} when="decision" scope="field" />
+                      <textarea class="f" name="text" rows={3} required aria-label={decisions.answer} />
+                    </>
                   )}
                   <button class="btn line">{decisions.answer}</button>
                 </PostForm>
@@ -71,7 +75,7 @@ export function CommentsSection({ visit, seen: { row, comments, moreComments, po
       )}
       {mayComment && answered === undefined && (
         <PostForm action={action}>
-          <Field visit={visit} name="text" label={decisions.comment} rows={3} required />
+          <Field visit={visit} name="text" label={decisions.comment} publicWhen="decision" rows={3} required />
           <div class="acts">
             <button class="btn line">{decisions.send}</button>
           </div>

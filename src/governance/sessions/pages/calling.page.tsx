@@ -7,6 +7,7 @@ import { formatDuration } from '#web/kit/clause.ts';
 import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { cityOfTimeZone } from '#web/kit/locales.ts';
+import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -148,6 +149,7 @@ function CallSessionForm({ visit, calling }: { readonly visit: Visit; readonly c
   return (
     <PostForm action="/sessions" class="proposing">
       <input type="hidden" name="kind" value={kind} />
+      <PublicNote visit={visit} when="decision" />
       <Field visit={visit} name="title" label={words.title} required autocomplete="off" />
       <StartTimeField visit={visit} calling={calling} />
       <Field visit={visit} name="endsAt" type="datetime-local" label={words.ends} hint={words.endsHint} />
@@ -275,6 +277,7 @@ export function ReviseAgendaPage({
               ))}
             </ol>
           </ConcurrentEditGuard>
+          <PublicNote visit={visit} when="decision" />
           <AgendaFields visit={visit} kind="ordinary" proposals={proposals} before={agenda} />
           <div class="acts">
             <button class="btn">{words.save}</button>

@@ -2,6 +2,7 @@ import { emergencyRuleOf, type AllowedSessionActions, type SessionKind, type Ses
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -114,6 +115,7 @@ function NoteForm({
         </ConcurrentEditGuard>
         <label for={id}>{words.label}</label>
         {proposal && <p class="hint">{words.decidesNothing}</p>}
+        <PublicNote visit={visit} when="decision" scope="field" />
         <textarea class="f" id={id} name="note" rows={3} required>
           {typed ?? note ?? ''}
         </textarea>
@@ -259,7 +261,15 @@ function SessionActions({ visit, seen: { row, possible } }: Props) {
           <details open={visit.refused?.typed.has('reason')}>
             <summary>{callOff.act}</summary>
             <PostForm action={`${at}/cancellation`}>
-              <Field visit={visit} name="reason" label={callOff.reason} hint={callOff.hint} rows={2} required />
+              <Field
+                visit={visit}
+                name="reason"
+                label={callOff.reason}
+                hint={callOff.hint}
+                publicWhen="decision"
+                rows={2}
+                required
+              />
               <div class="acts">
                 <button class="btn line">{callOff.act}</button>
               </div>

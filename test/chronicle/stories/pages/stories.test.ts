@@ -319,3 +319,15 @@ test('link previewers get the page, unless they ask for data; other programs get
     expect(await typeFor(agent)).toContain('json');
   expect(await typeFor('WhatsApp/2', '.json')).toContain('json');
 });
+
+test.each([
+  '/stories/new',
+  '/gatherings/new',
+  '/materials/new',
+  '/parties',
+  '/neighbours',
+  '/sessions/new',
+  '/proposals/new?kind=resolution',
+])('the form at %s says that its text will be public', async (path) => {
+  expect((await zara.open(path)).text).toContain('will be public.');
+});

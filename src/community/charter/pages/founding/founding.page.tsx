@@ -82,7 +82,7 @@ export function FoundingFormPage({ visit, timeZone }: FormProps) {
         labels={Object.assign({}, labels, ...PRESETS.map((form) => rulesFormLabels(visit, form)))}
       />
       <PostForm action="/founding">
-        <Field visit={visit} name="name" label={labels.name} required />
+        <Field visit={visit} name="name" label={labels.name} publicWhen="always" required />
         <Field
           visit={visit}
           name="founderName"
@@ -95,6 +95,7 @@ export function FoundingFormPage({ visit, timeZone }: FormProps) {
           visit={visit}
           name="charterText"
           label={labels.charterText}
+          publicWhen="always"
           rows={3}
           value={founding.charterText}
           required

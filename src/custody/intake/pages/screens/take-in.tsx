@@ -37,6 +37,7 @@ const FIRST_MATERIALS = 6;
 const NewMaterialFields = ({ yard, say, form, label }: SectionProps & { readonly label: string }) => (
   <div class="yard-new-material">
     <TextInput form={form} name="newMaterial" label={label} />
+    <p class="hint">{say.words.takeIn.publicName}</p>
     {yard.protectedHint && <p class="hint">{yard.protectedHint}</p>}
     <TextInput form={form} name="wasteCode" label={say.words.takeIn.wasteCode} />
   </div>

@@ -135,6 +135,7 @@ function ProductFields({ recipe, protectedHint, ...seen }: NewRun & { readonly r
             other={intake.takeIn.otherMaterial}
             newName={`${at}.name`}
             newLabel={intake.takeIn.itsName}
+            publicWhen="always"
           />
         ) : (
           <Select visit={visit} name={`${at}.material`} label={fields.material} options={materials} />

@@ -132,7 +132,15 @@ export function BatchCountPage(props: Props) {
           />
         </div>
         {isCorrection && (
-          <Field visit={visit} name="reason" label={count.reason} value={typed.get('reason')} rows={2} required />
+          <Field
+            visit={visit}
+            name="reason"
+            label={count.reason}
+            publicWhen="decision"
+            value={typed.get('reason')}
+            rows={2}
+            required
+          />
         )}
         <ScanField {...props} />
         <p class="consequence">{count.consequence}</p>

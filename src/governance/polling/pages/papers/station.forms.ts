@@ -3,7 +3,7 @@ import { ArrayMaxSize, ArrayMinSize, IsArray, IsUUID } from 'class-validator';
 import { CloseCanvass, OpenStation } from '../../polling.commands.ts';
 import { isAboutViewer, type ProposalRow } from '#governance';
 import { contentHash } from '#kernel';
-import { IsText } from '#validation';
+import { IsText, PublicText } from '#validation';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import { slugify } from '#web/kit/slugify.ts';
@@ -36,6 +36,7 @@ class NewStation {
   readonly proposal!: string;
 
   @IsText(200)
+  @PublicText('decision')
   readonly name!: string;
 
   @IsArray()

@@ -158,7 +158,7 @@ function clauseInput(sheet: Sheet): Input<Clause> {
         sheet,
         {
           ...which,
-          report: textInput(sheet, { label: words.report }, 1000, 2),
+          report: textInput(sheet, { label: words.report, publicWhen: 'enacted' }, 1000, 2),
           every: durationInput(sheet, { label: words.every }),
           closes: checkboxInput(sheet, words.overdue),
         },

@@ -41,7 +41,7 @@ function barrierInput(sheet: Sheet): Input<MeasureOfKind<'raise-barrier'>> {
     scope,
     transit: radioInput(sheet, { label: words.transit.label }, transits, 'return'),
     until: lastDayInput(sheet, { label: words.lastDay }),
-    reasons: textInput(sheet, words.reasons, 2_000, 2),
+    reasons: textInput(sheet, { ...words.reasons, publicWhen: 'enacted' }, 2_000, 2),
   });
 }
 
@@ -86,7 +86,7 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
     'expel-member': inputWithSubject('expel-member'),
     'register-party': () =>
       groupInput(sheet, {
-        name: textInput(sheet, { label: words.partyName }, 200),
+        name: textInput(sheet, { label: words.partyName, publicWhen: 'enacted' }, 200),
         partyKind: radioInput(sheet, { label: words.partyKind.label }, partyKinds, 'external'),
       }),
     'ally-party': inputWithSubject('ally-party'),
@@ -95,8 +95,8 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
     'lift-barrier': inputWithSubject('lift-barrier'),
     'mandate-rally': () =>
       groupInput(sheet, {
-        purpose: textInput(sheet, { label: words.purpose }, 2_000, 2),
-        place: textInput(sheet, { label: words.place }, 500),
+        purpose: textInput(sheet, { label: words.purpose, publicWhen: 'decision' }, 2_000, 2),
+        place: textInput(sheet, { label: words.place, publicWhen: 'decision' }, 500),
         until,
       }),
     'ratify-emergency': inputWithSubject('ratify-emergency'),

@@ -33,12 +33,18 @@ function wordingInput(sheet: Sheet, at: string): Input<Wording> {
   const { words } = sheet;
   const kind = sheet.get(fieldPath(at, 'kind'));
   const isOptional = !needsTitle(sheet, kind);
-  const hint = isOptional ? words.ownTitleHint : kind === 'choose-one' ? words.publicTitleHint : undefined;
-  const title = textInput(sheet, { label: words.title, hint, isOptional }, 200);
+  const hint = isOptional ? words.ownTitleHint : kind === 'choose-one' ? words.questionHint : undefined;
+  // A protocol keeps its proposal's title and prose. A barrier keeps only the title.
+  const publicWhen = kind === 'adopt-protocol' ? 'enacted' : 'decision';
+  const title = textInput(
+    sheet,
+    { label: words.title, hint, isOptional, publicWhen: kind === 'raise-barrier' ? 'enacted' : publicWhen },
+    200,
+  );
   const prose =
     at === ''
-      ? textInput(sheet, { label: isOptional ? words.whyAlone : words.why, hint: words.whyHint }, 50_000, 4)
-      : textInput(sheet, { label: words.options.details, isOptional: true }, 50_000, 2);
+      ? textInput(sheet, { label: isOptional ? words.whyAlone : words.why, hint: words.whyHint, publicWhen }, 50_000, 4)
+      : textInput(sheet, { label: words.options.details, isOptional: true, publicWhen }, 50_000, 2);
   const isHidden = isOptional && sheet.isBlank(fieldPath(at, 'title'));
   return groupInput(sheet, { title: isHidden ? { ...title, show: () => null } : title, prose });
 }

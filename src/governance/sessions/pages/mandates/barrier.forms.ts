@@ -5,7 +5,7 @@ import { materialCustodyView } from '#custody';
 import { OrderBarrier } from '../../mandate.commands.ts';
 import { proposalRejections } from '#governance';
 import { after } from '#kernel';
-import { IsInstant, IsText, Optional } from '#validation';
+import { IsInstant, IsText, Optional, PublicText } from '#validation';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { filterByName, listActiveParties } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
@@ -18,9 +18,11 @@ import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
  */
 class FilledOrder {
   @IsText(200)
+  @PublicText()
   readonly title!: string;
 
   @IsText(2_000)
+  @PublicText()
   readonly reasons!: string;
 
   @Optional()

@@ -96,7 +96,13 @@ export function AdditionFields({
   const { wasteCode, wasteCodeHint } = visit.words.materials.intake;
   const body = mayAdd(sheet, what) ? (
     <>
-      <Field {...field('name')} label={words.name} hint={words.hint} autofocus={sheet.isJustAdded(fields)} />
+      <Field
+        {...field('name')}
+        label={words.name}
+        hint={words.hint}
+        publicWhen="always"
+        autofocus={sheet.isJustAdded(fields)}
+      />
       {what === 'material' && <Field {...field('wasteCode')} label={wasteCode} hint={wasteCodeHint} class="f few" />}
       <div class="acts">
         <EditButton edit={[[fieldPath(fields, 'now'), '']]}>{sheet.words.adding.now}</EditButton>

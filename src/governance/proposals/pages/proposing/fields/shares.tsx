@@ -76,6 +76,7 @@ function ShareLines({ sheet, at }: { readonly sheet: Sheet; readonly at: string 
           <Field
             {...shareFieldProps(key, 'name')}
             label={words.purpose}
+            publicWhen="enacted"
             autocomplete="off"
             autofocus={n === typed.length && sheet.isJustAdded(at)}
           />

@@ -34,13 +34,26 @@ const fieldPropsOf = (sheet: Sheet, { label, hint, isOptional }: FieldSpec, name
   required: !isOptional,
 });
 
-export const textInput = (sheet: Sheet, asked: FieldSpec, longest: number, rows?: number): Input<string> => ({
+/** Every text in a proposal is public while decisions are. Some texts also become public once they are in force. */
+export const textInput = (
+  sheet: Sheet,
+  asked: FieldSpec & { readonly publicWhen: 'decision' | 'enacted' },
+  longest: number,
+  rows?: number,
+): Input<string> => ({
   fill: (value, at) => [[at, value]],
   read: (at) =>
     parseField(sheet, asked, at, (typed) =>
       typed.length > longest ? sheet.addError(at, asked.label, 'maxLength', longest) : typed,
     ),
-  show: (at) => <Field {...fieldPropsOf(sheet, asked, at)} {...(rows && { rows })} autocomplete="off" />,
+  show: (at) => (
+    <Field
+      {...fieldPropsOf(sheet, asked, at)}
+      {...(rows && { rows })}
+      publicWhen={asked.publicWhen}
+      autocomplete="off"
+    />
+  ),
 });
 
 /** A whole number from 1 to `most`. */
