@@ -18,7 +18,7 @@ import { INSTANT, instantOf, msOf } from '#kernel';
 export * from './doc.ts';
 export * from './public-text.ts';
 
-const combineDecorators =
+export const combineDecorators =
   (...decorators: readonly PropertyDecorator[]): PropertyDecorator =>
   (target, property) => {
     for (const decorator of decorators) decorator(target, property);

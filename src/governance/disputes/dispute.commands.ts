@@ -1,15 +1,14 @@
 // Commands for disputes. Processes send those that have no route.
-import { applyDecorators } from '@nestjs/common';
 import { ArrayMaxSize, IsArray, IsIn, IsInt, IsUUID, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsText, Optional } from '#validation';
+import { combineDecorators, Doc, IsText, Optional } from '#validation';
 import { FINDINGS, IRREGULARITIES, REMEDIES, type Finding, type Irregularity, type Remedy } from './dispute.events.ts';
 import { OnProposal } from '../proposals/proposal.commands.ts';
 import { MOST_NAMED } from './panel.ts';
 
 /** The `named` property of a complaint, about a vote or about material. */
 export const NamesMembers = (): PropertyDecorator =>
-  applyDecorators(
+  combineDecorators(
     Doc('Ids of up to two members whom the complaint is about. They are asked for their side, and are not drawn.'),
     Optional(),
     IsArray(),
