@@ -68,7 +68,9 @@ function SessionHeader({ visit, seen }: Props) {
         <b>{row.title}</b>
       </h1>
       <p class="big">
-        {say.full(row.beginsAt)}, {say.time(row.beginsAt)} – {say.endOfPeriod(row.beginsAt, row.endsAt)}
+        {say.full(row.beginsAt)}
+        <br />
+        {say.time(row.beginsAt)} – {say.endOfPeriod(row.beginsAt, row.endsAt)}
         <br />
         {row.place}
       </p>
