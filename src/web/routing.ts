@@ -15,7 +15,7 @@ import {
 import { ModuleRef, Reflector } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
 import { catchError, from, type Observable } from 'rxjs';
-import { FormRoute, PageRoute, Public, ReadsForm, rejectionOf, type Html } from '#http';
+import { AdmitsUpload, FormRoute, PageRoute, Public, ReadsForm, rejectionOf, type Html } from '#http';
 import type { Visit } from './visit.ts';
 import { Visits } from './visits.ts';
 
@@ -92,5 +92,5 @@ export const FileForm = (path: string, page: string): MethodDecorator =>
   applyDecorators(
     FormRoute(path, 'file'),
     SetMetadata(SHOWN_AGAIN, page),
-    UseInterceptors(RejectedFormInterceptor, ReadsForm),
+    UseInterceptors(RejectedFormInterceptor, AdmitsUpload, ReadsForm),
   ) as MethodDecorator;

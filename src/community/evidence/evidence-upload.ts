@@ -41,6 +41,7 @@ export async function receiveEvidence(
     passThrough.destroy(new Error('the upload ended early'));
   };
   content.once('error', abortIfTruncated).once('close', abortIfTruncated);
+  if (content.destroyed) abortIfTruncated();
   content.pipe(passThrough);
   try {
     return await blobs.put(passThrough, limit);

@@ -1,5 +1,4 @@
 // Stores uploads, records them as evidence, and serves them for download.
-import { buffer } from 'node:stream/consumers';
 import { Injectable, StreamableFile } from '@nestjs/common';
 import { Blobs, Commands, EvidenceLimit, LogReader, type Acting, type FileContent } from '#http';
 import { Rejection, type Viewer } from '#kernel';
@@ -21,6 +20,9 @@ type FileOnRecord = Pick<Filing, 'size' | 'mediaType'> & { readonly key: string 
 
 @Injectable()
 export class EvidenceFiles {
+  /** Photos are cleaned one at a time, because each is read into memory and a page may show many. */
+  private cleaning: Promise<unknown> = Promise.resolve();
+
   constructor(
     private readonly commands: Commands,
     private readonly log: LogReader,
@@ -44,6 +46,7 @@ export class EvidenceFiles {
    * @throws Rejection
    */
   async storeAndFile(emptyCommand: FileEvidence, file: FileContent, acting: Acting): Promise<Filing> {
+    file.leaveQueue();
     const { hash, size } = await receiveEvidence(this.blobs, file, this.limit.bytes);
     const command: FileEvidence = Object.assign(emptyCommand, { hash, size, mediaType: file.mediaType });
     try {
@@ -70,8 +73,13 @@ export class EvidenceFiles {
    * @throws Rejection PictureNotCleanable, EvidenceStoreUnavailable
    */
   async downloadWithoutMetadata(file: FileOnRecord): Promise<StreamableFile> {
-    const picture =
-      canStripMetadata(file) && stripPictureMetadata(await buffer((await this.loadBlob(file.key)).content));
+    if (!canStripMetadata(file)) throw evidenceRejections.PictureNotCleanable();
+    const cleaned = this.cleaning.then(async () => {
+      const { content } = await this.loadBlob(file.key);
+      return stripPictureMetadata(Buffer.concat(await content.toArray()));
+    });
+    this.cleaning = Promise.allSettled([cleaned]).then(() => undefined);
+    const picture = await cleaned;
     if (!picture) throw evidenceRejections.PictureNotCleanable();
     return new StreamableFile(picture.bytes, { type: picture.type });
   }

@@ -41,6 +41,7 @@ import {
 } from './ports.ts';
 import { RateLimit } from './auth/rate-limit.ts';
 import { Readiness } from './operations/readiness.ts';
+import { UploadQueue } from './requests/upload-queue.ts';
 import { CallerStanding } from './auth/standing.ts';
 import { StatusController } from './operations/status.controller.ts';
 import { TokenVerifier } from './auth/tokens.ts';
@@ -130,6 +131,7 @@ export class HttpModule {
         Commands,
 
         HourlyLimits,
+        UploadQueue,
 
         AccessGuard,
         { provide: APP_GUARD, useExisting: AccessGuard },
@@ -142,6 +144,7 @@ export class HttpModule {
 
         PendingSignIns,
         HourlyLimits,
+        UploadQueue,
 
         EventCatalogue,
         Views,

@@ -37,7 +37,8 @@
 // `@ForOperator()`, or it is closed to everybody. These control who may call a route; deciders control what a person
 // may do.
 // Files
-// - Use `@TakesFile()` with a `@FileContent()` parameter to stream a body of any media type.
+// - Use `@TakesFile()` with a `@FileContent()` parameter to stream a body of any media type. Large uploads
+// wait for room in memory, and a controller's uploads end one at a time, so read the file before doing the work.
 // Injection
 // - Inject Views, Obligations, Secrets, Blobs, EvidenceLimit, LogReader, ServiceClock, LocalIssuer, PublicUrl and Post
 // by class, and import them as values. Interfaces in decorated signatures, such as Viewer, need `import type`.
@@ -66,6 +67,8 @@ export { Answers, Describes, objectOf, Rejects, rowOf, withProperties } from './
 export * from './openapi/properties.ts';
 export { bindingsOf, featureModule, Feature, valuesProvidedBy } from './feature-module.ts';
 export { PendingSignIns, type PendingSignIn } from './auth/pending-sign-ins.ts';
+export { AdmitsUpload } from './requests/upload-admission.ts';
+export { withFileInMemory } from './requests/file-in-memory.ts';
 export { ReadsForm, SentFile } from './requests/form-file.ts';
 export { FileContent, IgnoresBody, TakesFile, TriesFile } from './requests/file-content.ts';
 export { createHourlyLimit, HourlyLimits } from './auth/hourly-limits.ts';

@@ -1,12 +1,17 @@
-// What is bounded at the edge: requests per second, and patience with readers that do not read.
+// What is bounded at the edge: requests per second, uploads in memory, and patience with readers that do not read.
 import { EventEmitter } from 'node:events';
 import type { ServerResponse } from 'node:http';
+import { PassThrough } from 'node:stream';
 import { mock } from 'node:test';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { Feed } from '#engine/http/feed/feed.ts';
 import { FeedReader } from '#engine/http/feed/feed-reader.ts';
 import { FeedReaders } from '#engine/http/feed/feed-readers.ts';
 import { RateLimit } from '#engine/http/auth/rate-limit.ts';
+import { parseJsonBody } from '#http';
+import { UploadGate } from '#engine/http/requests/upload-gate.ts';
+import { UploadQueue } from '#engine/http/requests/upload-queue.ts';
 import { MemoryLog } from '../../support/memory-log.ts';
 import { catalogue } from './toy-service.ts';
 
@@ -29,6 +34,92 @@ describe('a rate limit', () => {
     expect([limit.take('ada', 0), limit.take('kim', 0)]).toEqual([false, true]);
     const none = new RateLimit(0);
     expect(Array.from({ length: 1_000 }, () => none.take('ada', 0)).every(Boolean)).toBe(true);
+  });
+});
+
+test('an object with thousands of properties is refused before it is validated', () => {
+  const wide = Object.fromEntries(Array.from({ length: 2_001 }, (_, n) => [`n${n}`, 0]));
+  expect(() => parseJsonBody(Buffer.from(JSON.stringify(wide)))).toThrow(
+    expect.objectContaining({ name: 'ListTooLong' }),
+  );
+});
+
+describe('an upload', () => {
+  const MIB = 1024 * 1024;
+  let queue: UploadQueue;
+
+  beforeEach(() => {
+    mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
+    queue = new UploadQueue();
+  });
+  afterEach(() => mock.timers.reset());
+
+  /** Announces `mib` MiB and sends the first of them. A sender whose name starts with a digit is a visitor. */
+  async function begin(sender: string, mib: number, kind = 'photos') {
+    const payload = new PassThrough();
+    const gate = new UploadGate(queue, { sender, isVisitor: /^\d/.test(sender), length: mib * MIB, kind }, payload);
+    const upload = { gate, payload, read: 0 };
+    gate.on('data', (chunk: Buffer) => (upload.read += chunk.length / MIB));
+    payload.write(Buffer.alloc(Math.min(mib, 1) * MIB));
+    await nextTurn();
+    return upload;
+  }
+
+  test('is not read until there is room for it', async () => {
+    const [first, second, third] = [await begin('ada', 30), await begin('kim', 30), await begin('zoe', 30)];
+    expect([first.read, second.read, third.read]).toEqual([1, 1, 0]);
+    first.gate.discardRest();
+    await nextTurn();
+    expect(third.read).toBe(1);
+  });
+
+  test.each([
+    ['one person', 'ada', 'ada'],
+    ['visitors', '192.0.2.1', '192.0.2.2'],
+  ])('finds room however much %s may send', async (_, first, second) => {
+    const uploads = [await begin(first, 500), await begin(second, 30), await begin('kim', 30)];
+    expect(uploads.map(({ read }) => read)).toEqual([1, 0, 1]);
+  });
+
+  test('that is small, or goes straight to disk, needs no room', async () => {
+    await begin('ada', 32);
+    await begin('kim', 32);
+    const [small, evidence] = [await begin('zoe', 0.25), await begin('zoe', 30)];
+    evidence.gate.release();
+    await nextTurn();
+    expect([small.read, evidence.read]).toEqual([0.25, 1]);
+  });
+
+  test('ends only when the one before it of its kind has been processed', async () => {
+    const [first, second, other] = [await begin('ada', 1), await begin('kim', 1), await begin('zoe', 1, 'tickets')];
+    expect([first.read, second.read, other.read]).toEqual([1, 0, 1]);
+    first.gate.discardRest();
+    await nextTurn();
+    expect(second.read).toBe(1);
+  });
+
+  test('that has waited for half a minute is told to try again', async () => {
+    await begin('ada', 1);
+    const { gate } = await begin('kim', 1);
+    mock.timers.tick(30_000);
+    await nextTurn();
+    expect(gate.errored).toMatchObject({ name: 'TooManyUploads', status: 429 });
+  });
+
+  test('is refused at once if its sender has too many open', async () => {
+    for (let n = 0; n < 32; n += 1) await begin('ada', 0.25);
+    await expect(begin('ada', 0.25)).rejects.toMatchObject({ name: 'TooManyUploads' });
+  });
+
+  test('that stalls is ended only if another is waiting, and one that keeps going is not', async () => {
+    const [stalled, steady] = [await begin('ada', 30), await begin('kim', 30)];
+    mock.timers.tick(15_000);
+    expect(stalled.gate.errored).toBeNull();
+    await begin('zoe', 30);
+    steady.payload.write(Buffer.alloc(MIB / 4));
+    await nextTurn();
+    mock.timers.tick(15_000);
+    expect([stalled.gate.errored?.name, steady.gate.errored]).toEqual(['TooSlow', null]);
   });
 });
 

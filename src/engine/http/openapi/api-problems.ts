@@ -86,7 +86,7 @@ export function describeProblemResponses(sources: ProblemSources, schemas: ApiSc
     ...(sources.access ? BY_ACCESS[sources.access.to] : ['RefusedToAll']),
     ...(sources.command ? COMMAND : []),
     ...(sources.body ? BODY : []),
-    ...(sources.file ? ['TooLarge', 'UnsupportedMediaType'] : []),
+    ...(sources.file ? ['TooLarge', 'TooManyUploads', 'UnsupportedMediaType'] : []),
     ...(sources.reading ? READING : []),
     ...(sources.paging ? ['InvalidCursor'] : []),
     ...(sources.path && !sources.command ? ['NotFound'] : []),

@@ -106,6 +106,7 @@ export const edgeRejections = defineRejections({
   RebuildUnderWay: [409, 'the views are already being rebuilt', 'Wait for that to finish.'],
   ClockMovesForward: [422, 'the clock only moves forward', 'Choose a later time.'],
   TooManyRequests: [429, 'there have been too many requests from you or your network', 'Wait a while, then try again.'],
+  TooManyUploads: [429, 'the service is busy with other files', 'Yours was not read. Send it again in a minute.'],
   TooManyListeners: [
     503,
     'the service cannot take another connection for live updates',

@@ -11,7 +11,8 @@ const MAX_JSON_DEPTH = 32;
 export const isForbiddenName = (name: string): boolean => name === 'prototype' || name in Object.prototype;
 
 /**
- * The maximum length of any list. Needed because validation checks every entry before it checks the list's own limit.
+ * The most entries in a list, or properties in an object. Validation checks every entry before it checks the list's own
+ * limit, and its time grows with the square of an object's size.
  */
 const MAX_LIST_LENGTH = 2_000;
 
@@ -31,7 +32,9 @@ function assertSafeJson(value: unknown, depth: number): void {
       for (const item of value) assertSafeJson(item, depth + 1);
       return;
     }
-    for (const name of Object.keys(value)) {
+    const names = Object.keys(value);
+    if (names.length > MAX_LIST_LENGTH) throw edgeRejections.ListTooLong({ longest: MAX_LIST_LENGTH });
+    for (const name of names) {
       if (isForbiddenName(name) || isUnstorableText(name))
         throw edgeRejections.NotJson({ why: 'a forbidden property name' });
       assertSafeJson((value as Record<string, unknown>)[name], depth + 1);

@@ -11,22 +11,25 @@ import {
 } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { from, switchMap, type Observable } from 'rxjs';
-import type { FileContent } from './file-content.ts';
+import { callerOf } from '../auth/caller.ts';
+import { fileIn, type FileContent } from './file-content.ts';
 import { applyFormToRequest } from './form-body.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
 const SENT = Symbol('sent');
 type Sending = FastifyRequest & { [SENT]?: FileContent };
 
-/**
- * The limit on a field's size is high, because a form with several steps may pass an uploaded file on to the next step
- * in a hidden field.
- */
-const LIMITS = { fields: 2_000, fieldSize: 16 * 1024 * 1024, files: 1, parts: 2_001 };
+const LIMITS = { fields: 2_000, files: 1, parts: 2_001 };
 
-function createMultipartParser({ headers }: FastifyRequest): BusboyInstance {
+/**
+ * How long a form's fields may be in all. A form with several steps passes an uploaded file on to the next step in a
+ * hidden field, but none of those is open to visitors.
+ */
+const fieldsLimitOf = (request: FastifyRequest): number => (callerOf(request).identity ? 16 * 1024 * 1024 : 64 * 1024);
+
+function createMultipartParser({ headers }: FastifyRequest, fieldSize: number): BusboyInstance {
   try {
-    return new Busboy({ headers: headers as BusboyHeaders, limits: LIMITS });
+    return new Busboy({ headers: headers as BusboyHeaders, limits: { ...LIMITS, fieldSize } });
   } catch {
     throw edgeRejections.MalformedRequest({
       problems: [{ property: 'content-type', problem: 'multipart/form-data needs a valid boundary' }],
@@ -36,7 +39,9 @@ function createMultipartParser({ headers }: FastifyRequest): BusboyInstance {
 
 /** Resolves when the file begins, or at the end of a form that has no file. */
 function readUntilFile(request: FastifyRequest, payload: Readable): Promise<FileContent | undefined> {
-  const form = createMultipartParser(request);
+  const limit = fieldsLimitOf(request);
+  const form = createMultipartParser(request, limit);
+  let length = 0;
   const entries: (readonly [string, string])[] = [];
   return new Promise((resolve, reject) => {
     const settle = (file?: FileContent): void => {
@@ -48,13 +53,15 @@ function readUntilFile(request: FastifyRequest, payload: Readable): Promise<File
       }
     };
     form.on('field', (name, value, _isNameCut, isCut) => {
-      if (isCut) reject(edgeRejections.TooLarge({ limit: LIMITS.fieldSize }));
-      entries.push([name, value]);
+      length += name.length + value.length;
+      if (isCut || length > limit) reject(edgeRejections.TooLarge({ limit }));
+      else entries.push([name, value]);
     });
     form.on('file', (_field, content, _name, _encoding, mediaType) => {
-      // If the upload breaks off, fail the file's stream too.
+      // If the upload breaks off, fail the file's stream too. The route may not be reading it yet.
+      content.on('error', () => {});
       form.on('error', (error) => content.destroy(error as Error));
-      settle({ mediaType, content });
+      settle(fileIn(payload, mediaType, content));
     });
     form.on('finish', () => settle());
     form.on('error', () => reject(edgeRejections.UnsupportedMediaType()));

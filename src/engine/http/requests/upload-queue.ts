@@ -1,0 +1,97 @@
+// Decides when an upload may be read into memory, and when it may be processed.
+import { edgeRejections } from '../problems/rejections.ts';
+
+/** How many bytes all admitted uploads may hold together. */
+const BUDGET = 64 * 1024 * 1024;
+/** The most that one person may hold, or all visitors together, so that nobody can lock the others out. */
+const SHARE = BUDGET / 2;
+/** How many uploads one sender may have open, admitted or not. */
+const MOST_OPEN = 32;
+/** How long an upload waits for room, and then for its turn, in ms. */
+const PATIENCE_MS = 30_000;
+
+export interface Upload {
+  /** A person's id, or a visitor's IP address. */
+  readonly sender: string;
+  readonly isVisitor: boolean;
+  /** The Content-Length, if there is one. */
+  readonly length: number | undefined;
+  /** Uploads of the same kind are processed one at a time. */
+  readonly kind: unknown;
+}
+
+interface Waiter {
+  readonly group: ReadonlySet<Upload>;
+  /** Takes what the upload is waiting for, if it is free. */
+  readonly take: () => boolean;
+  readonly resume: () => void;
+}
+
+const weightOf = ({ length = SHARE }: Upload): number => Math.min(length, SHARE);
+
+const haveOneShare = (a: Upload, b: Upload): boolean => a.sender === b.sender || (a.isVisitor && b.isVisitor);
+
+const sumWeights = (uploads: readonly Upload[]): number => uploads.reduce((sum, one) => sum + weightOf(one), 0);
+
+const busy = () => edgeRejections.TooManyUploads({ retryAfter: 10 });
+
+export class UploadQueue {
+  private readonly opened = new Set<Upload>();
+  private readonly admitted = new Set<Upload>();
+  private readonly processing = new Set<Upload>();
+  private readonly waiting = new Map<Upload, Waiter>();
+
+  /** @throws Rejection TooManyUploads */
+  open(upload: Upload): void {
+    if ([...this.opened].filter(({ sender }) => sender === upload.sender).length >= MOST_OPEN) throw busy();
+    this.opened.add(upload);
+  }
+
+  /** Whether any upload is waiting to be admitted. */
+  get isCrowded(): boolean {
+    return [...this.waiting.values()].some(({ group }) => group === this.admitted);
+  }
+
+  /** Waits until the upload fits into the budget. A smaller one may overtake it. @throws Rejection TooManyUploads */
+  admit(upload: Upload): Promise<void> {
+    return this.join(this.admitted, upload, (others) => {
+      const all = [...others, upload];
+      return sumWeights(all) <= BUDGET && sumWeights(all.filter((one) => haveOneShare(one, upload))) <= SHARE;
+    });
+  }
+
+  /**
+   * Waits until no other upload of this kind is being processed, because that takes many times a file's size.
+   * @throws Rejection TooManyUploads
+   */
+  takeTurn(upload: Upload): Promise<void> {
+    return this.join(this.processing, upload, (others) => others.every(({ kind }) => kind !== upload.kind));
+  }
+
+  /** Frees whatever the upload holds. From now on it waits for nothing. */
+  close(upload: Upload): void {
+    for (const group of [this.opened, this.admitted, this.processing]) group.delete(upload);
+    this.waiting.get(upload)?.resume();
+    for (const { take, resume } of this.waiting.values()) if (take()) resume();
+  }
+
+  private async join(group: Set<Upload>, upload: Upload, fits: (others: readonly Upload[]) => boolean): Promise<void> {
+    const take = (): boolean => {
+      if (fits([...group])) group.add(upload);
+      return group.has(upload);
+    };
+    if (!this.opened.has(upload) || group.has(upload) || take()) return;
+    await new Promise<void>((resolve, reject) => {
+      const timer = setTimeout(() => {
+        this.waiting.delete(upload);
+        reject(busy());
+      }, PATIENCE_MS);
+      const resume = (): void => {
+        clearTimeout(timer);
+        this.waiting.delete(upload);
+        resolve();
+      };
+      this.waiting.set(upload, { group, take, resume });
+    });
+  }
+}
