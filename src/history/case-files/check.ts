@@ -10,9 +10,10 @@ import {
   type ProvenExcerpt,
 } from '../proofs/index.ts';
 import { toRecordedEvent, type Inquiry } from '#runtime';
+import { assertBoundedJson } from './bounded-json.ts';
 import { findContradiction, deriveFindings, type Findings } from './findings.ts';
 import { readSignedBlock, type Cover } from './format.ts';
-import { caseFileRejections as rejections, MOST_ENTRIES } from './rejections.ts';
+import { caseFileRejections as rejections, MOST_ENTRIES, MOST_VALUES_IN_ENTRIES } from './rejections.ts';
 
 /** The summary of a case file. The file's own page and the verifier both display it. */
 export interface Summary extends Cover {
@@ -58,6 +59,10 @@ export const verifyCaseFile = (file: Buffer, key: string, catalogue: EventCatalo
     const verifier = parsePublicKey(key);
     const { checkpoint, entries, hashes, ...cover } = readSignedBlock(file, verifier);
     if (entries.length > MOST_ENTRIES) throw rejections.CaseFileTooLarge();
+    assertBoundedJson(
+      entries.map(([, , text]) => text),
+      MOST_VALUES_IN_ENTRIES,
+    );
     const excerpt = verifyExcerpt({ checkpoint, entries, hashes }, verifier);
     if (cover.position > excerpt.size) throw rejections.CaseFileNotInHistory();
     const events = excerpt.events.map((event) => toRecorded(catalogue, event, cover.position));
@@ -73,11 +78,19 @@ export const verifyCaseFile = (file: Buffer, key: string, catalogue: EventCatalo
  */
 const LONGEST_CHECK_MS = 10_000;
 
-/** Checks an uploaded file in a worker thread, without reading this community's log. `file` is base64. */
-export const caseFileCheck: Inquiry<{ readonly file: string; readonly key: string }, Summary> = {
+/** The most characters in a summary, as JSON. The request thread turns it into a page. */
+const LONGEST_SUMMARY = 2_000_000;
+
+/** Checks an uploaded file in a worker thread, without reading this community's log. */
+export const caseFileCheck: Inquiry<{ readonly file: Uint8Array; readonly key: string }, Summary> = {
   name: 'case-file-check',
+  confined: { heapMb: 192, tooLarge: rejections.CaseFileTooLarge },
   answer({ catalogue }, { file, key }) {
-    const verifyUpload = (): Summary => verifyCaseFile(Buffer.from(file, 'base64'), key, catalogue).summary;
+    function verifyUpload(): Summary {
+      const { summary } = verifyCaseFile(Buffer.from(file.buffer, file.byteOffset, file.length), key, catalogue);
+      if (JSON.stringify(summary).length > LONGEST_SUMMARY) throw rejections.CaseFileTooLarge();
+      return summary;
+    }
     return rejectIfUnreadable(
       () => runInNewContext('check()', { check: verifyUpload }, { timeout: LONGEST_CHECK_MS }) as Summary,
     );

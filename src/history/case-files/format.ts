@@ -2,8 +2,9 @@
 import { hash } from 'node:crypto';
 import { isUuid, type Instant } from '#kernel';
 import { verifyNote, type Excerpt, type VerifierKey } from '../proofs/index.ts';
+import { assertBoundedJson } from './bounded-json.ts';
 import { FILE_KINDS, type StatedFacts, type Subject } from './subject.ts';
-import { caseFileRejections as rejections, LARGEST_FILE } from './rejections.ts';
+import { caseFileRejections as rejections, LARGEST_FILE, MOST_VALUES_IN_BLOCK } from './rejections.ts';
 
 /** A case file's metadata. The service asserts these values; the log does not prove them. */
 export interface Cover extends Subject {
@@ -69,7 +70,9 @@ export function readSignedBlock(file: Buffer, key: VerifierKey): Block {
   if (verifyNote(note, key) !== buildTextToSign(signed)) throw rejections.CaseFileChanged();
 
   const start = signed.lastIndexOf(BLOCK_START) + BLOCK_START.length;
-  const block = JSON.parse(signed.toString('utf8', start, end - BLOCK_END.length)) as Block;
+  const json = signed.toString('utf8', start, end - BLOCK_END.length);
+  assertBoundedJson([json], MOST_VALUES_IN_BLOCK);
+  const block = JSON.parse(json) as Block;
   if (!isCover(block)) throw rejections.NotACaseFile();
   return block;
 }

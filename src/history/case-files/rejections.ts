@@ -4,6 +4,10 @@ import { defineRejections } from '#kernel';
 export const MOST_ENTRIES = 20_000;
 /** In bytes. */
 export const LARGEST_FILE = 32 * 1024 * 1024;
+/** JSON values in the block: four for each entry, and the hashes between entries. A file has room for 700,000 hashes. */
+export const MOST_VALUES_IN_BLOCK = 800_000;
+/** JSON values in all entries together. A real value takes more than 20 bytes of the file, on average. */
+export const MOST_VALUES_IN_ENTRIES = 1_600_000;
 
 export const caseFileRejections = defineRejections({
   TooMuchForOneFile: [

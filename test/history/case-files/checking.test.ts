@@ -142,6 +142,19 @@ describe('a file that a dishonest service has signed', () => {
     expect(verdictOnForged(sample('lot'), { changes })).toBe('CaseFileContradicts');
   });
 
+  test.each([
+    ['NotACaseFile', JSON.parse(`${'['.repeat(100)}${']'.repeat(100)}`) as unknown],
+    ['CaseFileTooLarge', Array(1_600_000).fill(0)],
+  ])('is refused as %s if its block or an entry is too deep or too wide to be parsed safely', (verdict, extra) => {
+    const inEntry = () => ({ entries: [['', '', `[1,"a",0,"a","a",0,false,"a",null,[],${JSON.stringify(extra)}]`]] });
+    expect(verdictOnForged(sample('lot'), { changes: () => ({ extra }) })).toBe(verdict);
+    expect(verdictOnForged(sample('lot'), { changes: inEntry })).toBe(verdict);
+  });
+
+  test('passes with any number of brackets and quotes in its texts', () => {
+    expect(verdictOnForged(sample('lot'), { changes: () => ({ title: '"[\\'.repeat(200) }) })).toBe('genuine');
+  });
+
   test.each([{ kind: 'planet' }, { entries: 7 }, { stated: { view: 'member', loads: null } }, { position: 1 }])(
     'is refused without a crash if it says %j',
     (nonsense) => {

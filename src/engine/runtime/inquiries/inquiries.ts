@@ -45,7 +45,7 @@ export class Inquiries {
     if (own >= MAX_PER_PERSON) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
     this.asking.set(by, own + 1);
     try {
-      return (await this.runOrJoin(inquiry.name, asked, asOf)) as Awaited<R>;
+      return (await this.runOrJoin(inquiry, asked, asOf)) as Awaited<R>;
     } finally {
       const left = (this.asking.get(by) ?? 1) - 1;
       if (left === 0) this.asking.delete(by);
@@ -59,7 +59,7 @@ export class Inquiries {
    */
   async answerForService<A, R>(inquiry: Inquiry<A, R>, asked: A, asOf: number): Promise<Awaited<R>> {
     const question = JSON.stringify([inquiry.name, asked, asOf]);
-    const answer = this.ownAnswers.get(question) ?? this.runOrJoin(inquiry.name, asked, asOf, true);
+    const answer = this.ownAnswers.get(question) ?? this.runOrJoin(inquiry, asked, asOf, true);
     this.ownAnswers.set(question, answer);
     const [oldest] = this.ownAnswers.keys();
     if (this.ownAnswers.size > MAX_CACHED && oldest !== undefined) this.ownAnswers.delete(oldest);
@@ -78,8 +78,10 @@ export class Inquiries {
     await this.threads.close();
   }
 
-  private runOrJoin(inquiry: string, asked: unknown, asOf: number, first = false): Promise<unknown> {
-    const question = JSON.stringify([inquiry, asked, asOf]);
+  private runOrJoin(inquiry: Inquiry, asked: unknown, asOf: number, first = false): Promise<unknown> {
+    // A file is too large to serve as a key.
+    if (inquiry.confined) return this.runQueued(inquiry, asked, asOf, first);
+    const question = JSON.stringify([inquiry.name, asked, asOf]);
     const before = this.underWay.get(question);
     if (before) return before;
     const answer = this.runQueued(inquiry, asked, asOf, first).finally(() => this.underWay.delete(question));
@@ -87,7 +89,7 @@ export class Inquiries {
     return answer;
   }
 
-  private async runQueued(inquiry: string, asked: unknown, asOf: number, first: boolean): Promise<unknown> {
+  private async runQueued(inquiry: Inquiry, asked: unknown, asOf: number, first: boolean): Promise<unknown> {
     if (this.closed) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
     if (this.atWork < MAX_RUNNING) this.atWork += 1;
     else {
@@ -97,7 +99,7 @@ export class Inquiries {
       if (this.closed) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
     }
     try {
-      return await this.threads.ask({ inquiry, asked, asOf });
+      return await this.threads.ask({ inquiry: inquiry.name, asked, asOf }, inquiry.confined);
     } finally {
       const next = this.waiting.shift();
       if (next) next();

@@ -1,6 +1,6 @@
 // An inquiry is a query that reads the log directly, and may read any number of events.
 import { readStreamHistory, type LogReader } from '#event-log';
-import type { Event, EventCatalogue, Fold, Place, Recorded } from '#kernel';
+import type { Event, EventCatalogue, Fold, Place, Recorded, Rejection } from '#kernel';
 import { toRecordedEvent } from '../recorded.ts';
 
 export interface Inquiry<A = never, R = unknown> {
@@ -11,6 +11,14 @@ export interface Inquiry<A = never, R = unknown> {
    * @throws Rejection
    */
   readonly answer: (log: WholeLog, asked: A) => R;
+  /** Set if the question is an uploaded file. It then gets a thread of its own, which ends with the answer. */
+  readonly confined?: Confinement;
+}
+
+export interface Confinement {
+  readonly heapMb: number;
+  /** The refusal for a question that needs more memory. */
+  readonly tooLarge: () => Rejection;
 }
 
 /** Runs an inquiry as of a position that the log has already reached. @throws Rejection */

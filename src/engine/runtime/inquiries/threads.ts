@@ -3,6 +3,7 @@ import { Worker } from 'node:worker_threads';
 import { LogUnavailable } from '#event-log';
 import { Rejection } from '#kernel';
 import { runtimeRejections } from '../rejections.ts';
+import type { Confinement } from './inquiry.ts';
 import type { FromInquiry, InquiryWorkerData, Question } from './inquiry-worker.ts';
 
 /**
@@ -19,6 +20,7 @@ const IDLE_TIMEOUT_MS = 30_000;
 /** A worker, and the question that it is answering, if any. */
 interface Thread {
   readonly worker: Worker;
+  readonly confined: Confinement | undefined;
   answering?: {
     readonly question: Question;
     readonly resolve: (answer: unknown) => void;
@@ -49,14 +51,14 @@ export class InquiryThreads {
    * @throws Rejection from the inquiry, or ShuttingDown
    * @throws LogUnavailable
    */
-  ask(question: Question): Promise<unknown> {
-    const thread = [...this.threads].find(({ answering }) => !answering) ?? this.startThread();
-    clearTimeout(thread.ends);
-    thread.worker.ref();
-    return new Promise((resolve, reject) => {
-      thread.answering = { question, resolve, reject };
-      thread.worker.postMessage(question);
-    });
+  async ask(question: Question, confined?: Confinement): Promise<unknown> {
+    if (!confined) return this.askThread(this.findIdleThread() ?? this.startThread(), question);
+    const thread = this.startThread(confined);
+    try {
+      return await this.askThread(thread, question);
+    } finally {
+      await thread.worker.terminate();
+    }
   }
 
   /** Aborts running inquiries. */
@@ -65,17 +67,31 @@ export class InquiryThreads {
     await Promise.all([...this.threads].map(({ worker }) => worker.terminate()));
   }
 
-  private startThread(): Thread {
+  private findIdleThread(): Thread | undefined {
+    return [...this.threads].find(({ answering, confined }) => !answering && !confined);
+  }
+
+  private askThread(thread: Thread, question: Question): Promise<unknown> {
+    clearTimeout(thread.ends);
+    thread.worker.ref();
+    return new Promise((resolve, reject) => {
+      thread.answering = { question, resolve, reject };
+      thread.worker.postMessage(question);
+    });
+  }
+
+  private startThread(confined?: Confinement): Thread {
     const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
     const worker = new Worker(new URL(`./inquiry-worker.${extension}`, import.meta.url), {
       workerData: this.log,
-      resourceLimits: LIMITS,
+      resourceLimits: confined ? { maxOldGenerationSizeMb: confined.heapMb } : LIMITS,
     });
-    const thread: Thread = { worker };
+    const thread: Thread = { worker, confined };
     this.threads.add(thread);
     worker.on('message', (message: FromInquiry) => this.handleAnswer(thread, message));
     worker.on('error', (error: NodeJS.ErrnoException) => {
       const tooMuch = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
+      if (tooMuch && confined) return this.handleExit(thread, confined.tooLarge());
       this.handleExit(
         thread,
         tooMuch

@@ -2,8 +2,7 @@
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { caseFileCheck, caseFileRejections, LARGEST_FILE, rejectIfUnreadable } from '../index.ts';
-import { readUploadBytes, type UploadLimit } from '#community';
-import { HourlyLimits, Inquiries, Public, SentFile, type FileContent, type Html } from '#http';
+import { HourlyLimits, Inquiries, Public, SentFile, withFileInMemory, type FileContent, type Html } from '#http';
 import { formatPublicKey } from '../../proofs/index.ts';
 import { Proofs } from '../../proofs/proofs.service.ts';
 import { Pages } from '#web/pages.ts';
@@ -14,7 +13,7 @@ import { VerifiedPage, VerifyForm } from './verify.page.tsx';
 
 const CHECKS_AN_HOUR = 60;
 
-const UPLOAD: UploadLimit = {
+const UPLOAD = {
   bytes: LARGEST_FILE,
   tooLarge: caseFileRejections.CaseFileTooLarge,
   incomplete: caseFileRejections.CaseFileCut,
@@ -43,10 +42,12 @@ export class VerifyPages {
     @Req() request: FastifyRequest,
   ): Promise<Html> {
     this.limits.take('case-file-check', request, CHECKS_AN_HOUR);
-    const file = sent ? (await readUploadBytes(sent.content, UPLOAD)).toString('base64') : '';
+    if (!sent) throw caseFileRejections.NotACaseFile();
     const ownKey = this.communityPublicKey(visit);
     const key = visit.submittedField('key')?.replaceAll(/\s/g, '') || (ownKey ?? '');
-    const summary = await this.inquiries.answer(caseFileCheck, { file, key }, { by: 'verify', asOf: visit.position });
+    const summary = await withFileInMemory(sent.content, UPLOAD, (file) =>
+      this.inquiries.answer(caseFileCheck, { file, key }, { by: 'verify', asOf: visit.position }),
+    );
     const report = rejectIfUnreadable(() => buildCaseFileReport(summary, visit.say.language));
     const main = VerifiedPage({ visit, report, otherKey: key === ownKey ? undefined : key });
     return this.pages.show(visit, { title: visit.words.caseFiles.verify.title, main, refreshesItself: true });
