@@ -1,70 +1,66 @@
 // Makes the published copy of a picture: rotated upright, scaled down for phones, and re-encoded from its pixels alone.
-import { stripPictureMetadata } from '#community';
+import { execFile } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { orientationOf, type Picture } from '#community';
 import type { PreparedFile } from './media.events.ts';
-import { mediaRejections as rejections, MOST_MEGAPIXELS } from './rejections.ts';
+import { readPictureHeader, type PictureHeader } from './picture-header.ts';
+import { mediaRejections as rejections, throwStoreUnavailable } from './rejections.ts';
 
-/** In pixels. */
-const LONGEST_SIDE = 1600;
-const QUALITY = 80;
+/** The most memory that decoding may take, in bytes: enough for a photo from a 50-megapixel camera. */
+const MOST_DECODED = 330e6;
+/** In pixels. It is also the limit of the JPEG format. Decoders keep several whole rows. */
+const LONGEST_SIDE = 65_535;
+const LONGEST_CONVERSION_MS = 60_000;
 
-type Size = readonly [width: number, height: number];
-
-/** JPEG markers 0xc0 to 0xcf start a frame header, which holds the image size. These three are the exceptions. */
-const NOT_FRAMES = [0xc4, 0xc8, 0xcc];
-
-function sizeOfJpeg(jpeg: Buffer): Size {
-  for (let at = 2; ; at += 2 + jpeg.readUInt16BE(at + 2)) {
-    const marker = jpeg.readUInt8(at + 1);
-    if (marker >> 4 === 0xc && !NOT_FRAMES.includes(marker))
-      return [jpeg.readUInt16BE(at + 7), jpeg.readUInt16BE(at + 5)];
-  }
-}
-
-function sizeOfWebp(webp: Buffer): Size {
-  const chunk = webp.toString('latin1', 12, 16);
-  if (chunk === 'VP8X') return [webp.readUIntLE(24, 3) + 1, webp.readUIntLE(27, 3) + 1];
-  if (chunk === 'VP8 ') return [webp.readUInt16LE(26) & 0x3fff, webp.readUInt16LE(28) & 0x3fff];
-  const bits = webp.readUInt32LE(21);
-  return [(bits & 0x3fff) + 1, ((bits >> 14) & 0x3fff) + 1];
-}
-
-/**
- * Reads the dimensions from the header without decoding, because a small file can decode to gigabytes.
- * @throws RangeError if the header is truncated
- */
-function readDimensions(type: string, bytes: Buffer): Size {
-  if (type === 'image/png') return [bytes.readUInt32BE(16), bytes.readUInt32BE(20)];
-  return type === 'image/jpeg' ? sizeOfJpeg(bytes) : sizeOfWebp(bytes);
-}
-
-/** Turns a decoder's errors into a MediumNotSupported rejection. */
-async function rejectIfDamaged<T>(read: () => T | Promise<T>): Promise<T> {
+/** @throws Rejection MediumNotSupported */
+function readHeader(type: string, bytes: Buffer): PictureHeader {
   try {
-    return await read();
+    return readPictureHeader(type, bytes);
   } catch {
     throw rejections.MediumNotSupported();
   }
 }
 
+/** Frees a buffer now, instead of at some later garbage collection. Small ones share their memory, and are left alone. */
+function free({ buffer, length }: Buffer): void {
+  if (buffer instanceof ArrayBuffer && buffer.byteLength === length) buffer.transfer(0);
+}
+
+/** Converts in a process of its own. The image library keeps the memory that it has used, and a thread shares ours. */
+function convert(picture: Buffer, mediaType: string, orientation: number): Promise<Buffer> {
+  const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
+  const script = fileURLToPath(new URL(`./picture-worker.${extension}`, import.meta.url));
+  return new Promise((resolve, reject) => {
+    const { stdin } = execFile(
+      process.execPath,
+      ['--expose-gc', script, String(picture.length), mediaType, String(orientation)],
+      { encoding: 'buffer', maxBuffer: Infinity, timeout: LONGEST_CONVERSION_MS },
+      (error, converted) => (error ? reject(error) : resolve(converted)),
+    );
+    // If the process ends without reading, its exit says why.
+    stdin?.on('error', () => {}).end(picture, () => free(picture));
+  });
+}
+
+/** A process that ran out of time or memory ends by a signal. */
+function refuseFailedConversion(error: NodeJS.ErrnoException & { readonly signal?: string | null }): never {
+  if (error.signal) throw rejections.PictureTooLarge();
+  return throwStoreUnavailable(error);
+}
+
 /**
- * Makes the published copy of a picture. JPEGs stay JPEGs. Other formats become WebP, which keeps transparency. The
- * image library runs in Node's thread pool.
- * @returns undefined if the file is not a complete JPEG, PNG or WebP
- * @throws Rejection PictureTooLarge, MediumNotSupported
+ * Makes the published copy of a picture. JPEGs stay JPEGs. Other formats become WebP, which keeps transparency.
+ * @param clean a result of `stripPictureMetadata`, whose bytes are used up
+ * @throws Rejection PictureTooLarge, MediumNotSupported, MediaStoreUnavailable
  */
-export async function preparePicture(original: Buffer): Promise<PreparedFile | undefined> {
-  const clean = stripPictureMetadata(original);
-  if (!clean) return undefined;
-  const size = await rejectIfDamaged(() => readDimensions(clean.type, clean.bytes));
-  if (size[0] * size[1] > MOST_MEGAPIXELS * 1e6) throw rejections.PictureTooLarge();
-  const { Transformer, ResizeFilterType, ResizeFit } = await import('@napi-rs/image');
-  const picture = new Transformer(clean.bytes).rotate();
-  if (Math.max(...size) > LONGEST_SIDE)
-    picture.resize(LONGEST_SIDE, LONGEST_SIDE, ResizeFilterType.CatmullRom, ResizeFit.Inside);
+export async function preparePicture(clean: Picture): Promise<PreparedFile> {
+  const stored = readHeader(clean.type, clean.bytes);
+  const decoded = stored.width * stored.height * stored.bytesPerPixel;
+  if (decoded > MOST_DECODED || Math.max(stored.width, stored.height) > LONGEST_SIDE)
+    throw rejections.PictureTooLarge();
   const mediaType = clean.type === 'image/jpeg' ? clean.type : 'image/webp';
-  const bytes = await rejectIfDamaged(() =>
-    mediaType === 'image/jpeg' ? picture.jpeg(QUALITY) : picture.webp(QUALITY),
-  );
-  const [width, height] = readDimensions(mediaType, bytes);
+  const bytes = await convert(clean.bytes, mediaType, orientationOf(clean)).catch(refuseFailedConversion);
+  if (bytes.length === 0) throw rejections.MediumNotSupported();
+  const { width, height } = readHeader(mediaType, bytes);
   return { kind: 'picture', mediaType, width, height, bytes };
 }

@@ -1,9 +1,6 @@
 // Size limits for media, and the reasons for refusing a writer or a file.
 import { defineRejections } from '#kernel';
 
-/** Allows for 64-megapixel cameras, which produce slightly more than 64 million pixels. */
-export const MOST_MEGAPIXELS = 65;
-
 /**
  * The upload limit in bytes. Uploads are held in memory, so it is capped at 256 MiB even if the evidence limit is
  * higher.
@@ -31,7 +28,11 @@ export const mediaRejections = defineRejections({
     'HEIC pictures cannot be published',
     'Save it as a JPEG first. On an iPhone, choose it from the photo library instead of from Files.',
   ],
-  PictureTooLarge: [422, `this picture has more than ${MOST_MEGAPIXELS} megapixels`, 'Save a smaller copy first.'],
+  PictureTooLarge: [
+    422,
+    'this picture has too many pixels',
+    'Save a smaller copy first. Up to 20 megapixels always works.',
+  ],
   NoSuchMedium: [404, 'this picture or recording could not be found', 'Check the link, or add the file again.'],
   MediumNotDescribed: [409, 'this picture or recording has no description yet', 'Describe it, and say who agreed.'],
   MediumIsWithdrawn: [410, 'this picture or recording was withdrawn', 'It cannot be published again.'],

@@ -1,8 +1,9 @@
 // Receives an upload and stores a publishable copy. The original is never stored.
+import { createHash } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { Injectable } from '@nestjs/common';
-import { readCommunity, communityView, publicityOf } from '#community';
-import { Commands, edgeRejections, EvidenceLimit, Views, type Acting } from '#http';
+import { readCommunity, communityView, publicityOf, stripPictureMetadata } from '#community';
+import { Commands, edgeRejections, EvidenceLimit, Views, withFileInMemory, type Acting } from '#http';
 import type { Viewer } from '#kernel';
 import { PRESENT, PublishedFiles } from '#runtime';
 import type { MediumFile, PreparedFile } from './media.events.ts';
@@ -18,29 +19,8 @@ export interface AddedMedium extends MediumFile {
   readonly position: number;
 }
 
-/** @throws Rejection TooLarge, MediumNotSupported */
-async function readUpload(content: Readable, limit: number): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  try {
-    // Leave the request open when the loop ends early, or our response would be cut off.
-    for await (const chunk of content.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
-      if ((size += chunk.length) > limit) break;
-      chunks.push(chunk);
-    }
-  } catch {
-    // The upload broke off.
-    throw rejections.MediumNotSupported();
-  }
-  if (size > limit) throw edgeRejections.TooLarge({ limit });
-  return Buffer.concat(chunks);
-}
-
 @Injectable()
 export class MediaUploads {
-  /** A queue that decodes one picture at a time, because a large one takes hundreds of megabytes. */
-  private decoding: Promise<unknown> = Promise.resolve();
-
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
@@ -55,22 +35,26 @@ export class MediaUploads {
     const publicity = publicityOf(readCommunity(people));
     const obstacle = whyCannotAddMedia({ mayWrite: mayWrite({ people, viewer }), publicity });
     if (obstacle) throw obstacle;
-    const { bytes, ...prepared } = await this.prepareForPublishing(
-      await readUpload(content, mediumSizeLimit(this.limit.bytes)),
-    );
-    const hash = Buffer.from(await crypto.subtle.digest('SHA-256', bytes as Uint8Array<ArrayBuffer>)).toString('hex');
+    const bytes = mediumSizeLimit(this.limit.bytes);
+    const tooLarge = () => edgeRejections.TooLarge({ limit: bytes });
+    const limit = { bytes, tooLarge, incomplete: rejections.MediumNotSupported };
+    const received = await withFileInMemory(content, limit, async (original) => {
+      const picture = stripPictureMetadata(original);
+      if (picture) return { picture };
+      const recording = prepareRecording(original);
+      if (!recording) throw rejections.MediumNotSupported();
+      return this.store(recording, acting);
+    });
+    // A picture is decoded only once the original has left memory.
+    return 'picture' in received ? this.store(await preparePicture(received.picture), acting) : received;
+  }
+
+  private async store({ bytes, ...prepared }: PreparedFile, acting: Acting): Promise<AddedMedium> {
+    const hash = createHash('sha256').update(bytes).digest('hex');
     if (this.files.isRemoved(hash)) throw rejections.MediumIsWithdrawn();
     if (!acting.dryRun) await this.files.put(hash, bytes).catch(throwStoreUnavailable);
     const file = { ...prepared, size: bytes.length };
     const { position } = await this.commands.run(Object.assign(new AddMedium(), { medium: hash, file }), acting);
     return { hash, ...file, position };
-  }
-
-  private async prepareForPublishing(original: Buffer): Promise<PreparedFile> {
-    const picture = this.decoding.then(() => preparePicture(original));
-    this.decoding = Promise.allSettled([picture]);
-    const prepared = (await picture) ?? prepareRecording(original);
-    if (!prepared) throw rejections.MediumNotSupported();
-    return prepared;
   }
 }

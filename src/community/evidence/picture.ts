@@ -28,11 +28,17 @@ function readOrientation(exif: Buffer): number | undefined {
   return orientation >= 1 && orientation <= 8 ? orientation : undefined;
 }
 
-/** Exif data that holds the original's orientation and nothing else: a TIFF header and a directory with one entry. */
-function exifWithOrientationOnly(exif: Buffer): Buffer {
-  const tiff = Buffer.from('4d4d002a00000008 0001 011200030000000100010000 00000000'.replaceAll(' ', ''), 'hex');
-  tiff.writeUInt16BE(readOrientation(exif) ?? 1, 18);
-  return tiff;
+/** A TIFF header and the start of a directory with one entry, up to the byte that holds the orientation. */
+const BEFORE_ORIENTATION = Buffer.from('4d4d002a00000008 0001 011200030000000100'.replaceAll(' ', ''), 'hex');
+
+/** Exif data that holds the original's orientation and nothing else. */
+const exifWithOrientationOnly = (exif: Buffer): Buffer =>
+  Buffer.concat([BEFORE_ORIENTATION, Buffer.of(readOrientation(exif) ?? 1), Buffer.alloc(6)]);
+
+/** The Exif orientation, from 1 to 8, of a picture that `stripPictureMetadata` returned. */
+export function orientationOf({ bytes }: Picture): number {
+  const at = bytes.indexOf(BEFORE_ORIENTATION);
+  return (at < 0 ? undefined : readOrientation(bytes.subarray(at, at + BEFORE_ORIENTATION.length + 7))) ?? 1;
 }
 
 const MARKER = { fill: 0xff, scan: 0xda, end: 0xd9, app0: 0xe0, app1: 0xe1, app2: 0xe2, app14: 0xee, comment: 0xfe };
@@ -58,14 +64,15 @@ function cleanSegment(marker: number, content: Buffer): Buffer | undefined {
   return isMetadata && !affectsColours ? undefined : content;
 }
 
-/**
- * Finds the marker that ends the compressed data. Inside that data, 0xff is always followed by zero or a restart
- * marker.
- */
+/** Inside the compressed data, 0xff is always followed by zero or a restart marker. */
+const END_OF_SCAN = /\xff[^\0\xd0-\xd7]/;
+const WINDOW = 4096;
+
+/** Searches as text, which is fast even if the data has millions of 0xff bytes. */
 function findEndOfScan(jpeg: Buffer, from: number): number {
-  for (let at = jpeg.indexOf(0xff, from); at !== -1; at = jpeg.indexOf(0xff, at + 1)) {
-    const next = jpeg[at + 1] ?? 0;
-    if (next !== 0 && (next < 0xd0 || next > 0xd7)) return at;
+  for (let at = from; at < jpeg.length; at += WINDOW) {
+    const found = readTextAt(jpeg, at, WINDOW + 1).search(END_OF_SCAN);
+    if (found >= 0) return at + found;
   }
   return jpeg.length;
 }
@@ -129,7 +136,8 @@ function cleanWebp(file: Buffer): Buffer | undefined {
   const parts: Buffer[] = [Buffer.from('WEBP')];
   for (let n = 0, at = 12; at + 8 <= webp.length; n += 1) {
     const [name, size] = [readTextAt(webp, at, 4), webp.readUInt32LE(at + 4)];
-    const content = Buffer.from(webp.subarray(at + 8, at + 8 + size));
+    const stored = webp.subarray(at + 8, at + 8 + size);
+    const content = name === 'VP8X' ? Buffer.from(stored) : stored;
     if (content.length < size || n === MOST_PARTS) return undefined;
     if (name === 'VP8X') content[0] = (content[0] ?? 0) & ~HAS_XMP;
     if (WEBP_DRAWING.has(name)) parts.push(buildRiffChunk(name, content));
