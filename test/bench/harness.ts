@@ -19,6 +19,8 @@ export interface Figure {
 export interface BenchOptions {
   /** Fewer and smaller rounds: for a look, not for a claim. */
   readonly quick: boolean;
+  /** What follows the slash in `uploads/media,verify`: how the names of the scenarios to run begin. */
+  readonly part: string | undefined;
   /** Connection string of a real EventStoreDB, where one is given. */
   readonly eventStoreDb: string | undefined;
 }

@@ -19,7 +19,7 @@ import {
 } from '#custody';
 import { sabotageStream, type SabotageEvent } from '#defence/sabotage';
 import { ballotStream, proposalStream, type BallotEvent, type Choice, type ProposalEvent } from '#governance';
-import type { Event } from '#kernel';
+import type { Duration, Event } from '#kernel';
 
 /** One append: events on a stream that must not exist yet, or must have this many events. */
 export interface Chapter {
@@ -127,7 +127,7 @@ function* founding({ members, sealedName, rules }: HistorySize): Generator<Chapt
   }
 }
 
-function opened(proposal: string, members: number, closesAt: string): ProposalEvent[] {
+function opened(proposal: string, members: number, closesAt: string, canvass?: Duration): ProposalEvent[] {
   const proposer = memberOf(1);
   return [
     {
@@ -154,6 +154,7 @@ function opened(proposal: string, members: number, closesAt: string): ProposalEv
         membershipBeforeFreeze: {},
         opensAt: '2020-01-01T00:00:00.000Z',
         closesAt,
+        ...(canvass && { canvass }),
       },
     },
     {
@@ -357,7 +358,9 @@ export function* historyOf(size: HistorySize): Generator<Chapter> {
   };
   yield* counted(founding(size));
   for (let n = 0; n < open; n += 1)
-    yield* counted([chapter(proposalStream(openProposal(n)), memberOf(1), opened(openProposal(n), members, FAR))]);
+    yield* counted([
+      chapter(proposalStream(openProposal(n)), memberOf(1), opened(openProposal(n), members, FAR, size.rules?.canvass)),
+    ]);
   const stock = new Stock(members);
   for (let n = 0; written < events; n += 1) yield* counted(season(n, members, stock, sealedName));
 }

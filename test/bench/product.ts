@@ -183,6 +183,9 @@ export const servingSecondsOf = (pid: number): number =>
     .filter((stat) => !stat.includes('(WorkerThread)'))
     .reduce((sum, stat) => sum + secondsIn(stat), 0);
 
+/** 700 MB, in MiB. */
+export const PEAK_MEMORY = ['at most', 667] as const;
+
 /** Resident memory, MiB. */
 export function residentMiB(pid: number, when: 'now' | 'peak' = 'now'): number {
   const line = when === 'now' ? /VmRSS:\s+(\d+) kB/ : /VmHWM:\s+(\d+) kB/;

@@ -14,6 +14,7 @@ const benches: Record<string, () => Promise<{ bench: Bench }>> = {
   record: () => import('./record.bench.ts'),
   startup: () => import('./startup.bench.ts'),
   tally: () => import('./tally.bench.ts'),
+  uploads: () => import('./uploads.bench.ts'),
   visible: () => import('./visible.bench.ts'),
   votes: () => import('./votes.bench.ts'),
 };
@@ -25,17 +26,18 @@ const { values, positionals } = parseArgs({
   options: { quick: { type: 'boolean', default: false } },
   allowPositionals: true,
 });
-const unknown = positionals.filter((name) => !Object.hasOwn(benches, name));
+const unknown = positionals.filter((name) => !Object.hasOwn(benches, name.replace(/\/.*/, '')));
 if (unknown.length > 0) {
   console.error(`No benchmark is named ${unknown.join(', ')}. There are: ${Object.keys(benches).join(', ')}.`);
   process.exit(2);
 }
 
-for (const name of positionals.length > 0
+for (const asked of positionals.length > 0
   ? positionals
   : Object.keys(benches).filter((one) => !onlyWhenNamed.includes(one))) {
+  const [name = '', part] = asked.split('/');
   const { bench } = await benches[name]!();
-  await bench.run({ quick: values.quick, eventStoreDb: process.env['BIOLITHIC_TEST_EVENTSTOREDB'] }, (figure) =>
+  await bench.run({ quick: values.quick, part, eventStoreDb: process.env['BIOLITHIC_TEST_EVENTSTOREDB'] }, (figure) =>
     console.log(JSON.stringify(figure)),
   );
 }

@@ -6,6 +6,7 @@ import {
   load,
   newDirectory,
   operatorToken,
+  PEAK_MEMORY,
   rebuildBy,
   residentMiB,
   startProduct,
@@ -14,8 +15,6 @@ import {
 
 const MEMBERS = 1_000;
 const OPEN = 80;
-/** 700 MB */
-const PEAK = ['at most', 667] as const;
 
 export const bench: Bench = {
   name: 'startup',
@@ -31,7 +30,7 @@ export const bench: Bench = {
     // A first start each, not counted: the empty log is made, the large one's views are built, compiled code is cached.
     await start(empty)();
     const building = await startProduct(large);
-    emit(stated('startup/building-peak', 'MiB resident', residentMiB(building.pid, 'peak'), 1, PEAK));
+    emit(stated('startup/building-peak', 'MiB resident', residentMiB(building.pid, 'peak'), 1, PEAK_MEMORY));
     emit(stated('startup/building', 's', building.readyAfter / 1000, 1));
     await building.stop();
     const times = await interleaved(rounds, { ours: start(large), theirs: start(empty) });
@@ -44,7 +43,7 @@ export const bench: Bench = {
     for (let n = 0; n < loads; n += 1) await load(service.port, voters.next(quick ? 2_000 : 6_000), 200);
     emit(stated('startup/memory', 'MiB resident', residentMiB(service.pid), 1, ['at most', 300]));
     await rebuildBy(service.port, await operatorToken(large));
-    emit(stated('startup/rebuilding-peak', 'MiB resident', residentMiB(service.pid, 'peak'), 1, PEAK));
+    emit(stated('startup/rebuilding-peak', 'MiB resident', residentMiB(service.pid, 'peak'), 1, PEAK_MEMORY));
     await service.stop();
   },
 };

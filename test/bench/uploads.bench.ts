@@ -1,0 +1,231 @@
+// Every route that takes a file, at its limit, alone and ten at once, each time in a newly started service: the peak
+// memory of the service and its child processes, and the longest that another request waits meanwhile.
+import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { request } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { gzipSync } from 'node:zlib';
+import { MOST_PERSONS } from '#community/register/register-file.ts';
+import { MOST_LINES } from '#custody/tickets/rejections.ts';
+import { workbook } from '../support/workbook.ts';
+import { stated, type Bench } from './harness.ts';
+import { COMMUNITY, memberOf, openProposal } from './history.ts';
+import { copyOf, filledStore, PEAK_MEMORY, residentMiB, startProduct, Voters, type Running } from './product.ts';
+import * as files from './upload-files.ts';
+import { Line } from './wire.ts';
+
+const { csv, MIB, registerRows, ticketRows } = files;
+/** The default of `--evidence-limit`. */
+const EVIDENCE = 25 * MIB;
+const STATION = `/proposals/${openProposal(0)}/stations/hall`;
+const DRY_RUN = { 'biolithic-dry-run': 'true' };
+
+interface Sending {
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string>>;
+  /** Without a body, it is a GET. */
+  readonly body?: readonly Buffer[];
+  /** Who sends, by turns. By default the three founders, who are stewards and keepers. */
+  readonly from?: readonly number[] | 'visitors';
+}
+
+const asBody = (path: string, file: Buffer, headers = {}): Sending => ({
+  path,
+  headers: { 'content-type': 'application/octet-stream', ...headers },
+  body: [file],
+});
+
+function asForm(path: string, fields: Readonly<Record<string, string>>, file?: Buffer): Sending {
+  const boundary = randomUUID();
+  const start = (name: string) => `--${boundary}\r\ncontent-disposition: form-data; name="${name}"`;
+  const parts = [
+    ...Object.entries(fields).map(([name, value]) => `${start(name)}\r\n\r\n${value}\r\n`),
+    ...(file ? [`${start('file')}; filename="file"\r\ncontent-type: application/pdf\r\n\r\n`, file, '\r\n'] : []),
+    `--${boundary}--\r\n`,
+  ];
+  return {
+    path,
+    headers: { 'content-type': `multipart/form-data; boundary=${boundary}`, accept: 'text/html' },
+    body: parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : part)),
+  };
+}
+
+const toVerify = (file: Buffer, key = ''): Sending => ({ ...asForm('/verify', { key }, file), from: 'visitors' });
+const kept = (file: Buffer): string => gzipSync(file).toString('base64');
+
+/** What the scenarios need from the store. */
+interface Town {
+  readonly place: string;
+  readonly caseFile: Buffer;
+  /** The hash of a photo that is filed as evidence. */
+  readonly photo: string;
+}
+
+type Scenario = readonly [expected: number, make: (town: Town) => Sending | Promise<Sending>];
+
+const SCENARIOS: Readonly<Record<string, Scenario>> = {
+  'verify-genuine': [200, ({ caseFile }) => toVerify(caseFile)],
+  'verify-unsigned': [422, () => toVerify(Buffer.alloc(32 * MIB, '<!-- biolithic-case-file-1 '))],
+  'verify-nested': [422, () => toVerify(files.signedByStranger('['.repeat(31 * MIB)), files.STRANGERS_KEY)],
+  'verify-wide': [413, () => toVerify(files.signedByStranger(`[${'{},'.repeat(10 * MIB)}0]`), files.STRANGERS_KEY)],
+  'media-photo': [200, () => asBody('/media', files.phonePhoto())],
+  'media-png': [200, () => asBody('/media', files.plainPicture(6_399).pngSync())],
+  'media-webp': [200, () => asBody('/media', files.plainPicture(5_200).webpLosslessSync())],
+  'media-sound': [200, () => asBody('/media', files.sound(EVIDENCE))],
+  evidence: [200, () => asBody('/evidence', files.sound(EVIDENCE))],
+  'evidence-for-case': [200, () => asBody('/cases/evidence', files.sound(EVIDENCE))],
+  'evidence-shown': [200, ({ photo }) => ({ path: `/evidence/${photo}/picture`, headers: {} })],
+  'paper-count': [
+    200,
+    () => ({ ...asForm(`${STATION}/batches/a`, { 'more-piles': '1' }, files.sound(EVIDENCE)), from: [3, 4] }),
+  ],
+  protocol: [200, () => asForm('/adoption', {}, files.protocolFile())],
+  'tickets-csv': [200, ({ place }) => asBody(`/ticket-files?place=${place}`, csv(ticketRows(MOST_LINES - 1)))],
+  'tickets-workbook': [
+    200,
+    async ({ place }) =>
+      asBody(`/ticket-files?place=${place}`, await workbook({ Loads: ticketRows(MOST_LINES - 1) }), DRY_RUN),
+  ],
+  'tickets-long-workbook': [
+    413,
+    async ({ place }) =>
+      asBody(
+        `/ticket-files?place=${place}`,
+        await workbook({ Loads: ticketRows(160_000).map((row) => row.slice(0, 3)) }),
+      ),
+  ],
+  'tickets-page': [200, ({ place }) => asForm('/ticket-files/check', { place }, csv(ticketRows(MOST_LINES - 1)))],
+  'tickets-page-record': [
+    303,
+    ({ place }) => asForm('/ticket-files/record', { place, kept: kept(csv(ticketRows(MOST_LINES - 1))) }),
+  ],
+  'register-csv': [200, () => asBody('/register/imports', csv(registerRows(MOST_PERSONS)))],
+  'register-workbook': [
+    200,
+    async () => asBody('/register/imports', await workbook({ People: registerRows(MOST_PERSONS) }), DRY_RUN),
+  ],
+  'register-page': [200, () => asForm('/register/look', {}, csv(registerRows(MOST_PERSONS)))],
+  'register-page-import': [303, () => asForm('/register', { kept: kept(csv(registerRows(MOST_PERSONS))) })],
+};
+
+interface Answer {
+  readonly status: number;
+  readonly body: Buffer;
+}
+
+/** Sends as the `n`th sender. Each has a loopback address of its own. */
+function send(
+  port: number,
+  voters: Voters,
+  { path, headers, body, from = [0, 1, 2] }: Sending,
+  n = 0,
+): Promise<Answer> {
+  const all = {
+    ...headers,
+    'sec-fetch-site': 'same-origin',
+    'idempotency-key': randomUUID(),
+    ...(body && { 'content-length': body.reduce((sum, { length }) => sum + length, 0) }),
+    ...(from !== 'visitors' && { authorization: `Bearer ${voters.token(from[n % from.length] ?? 0)}` }),
+  };
+  const address = { host: '127.0.0.1', localAddress: `127.0.0.${n + 1}`, port, path };
+  return new Promise((resolve, reject) => {
+    const sent = request({ ...address, method: body ? 'POST' : 'GET', headers: all }, (response) =>
+      response
+        .toArray()
+        .then((parts) => resolve({ status: response.statusCode ?? 0, body: Buffer.concat(parts) }), reject),
+    ).on('error', reject);
+    for (const part of body ?? []) sent.write(part);
+    sent.end();
+  });
+}
+
+async function prepareTown(data: string, voters: Voters): Promise<Town> {
+  const service = await startProduct(data);
+  const line = await Line.to(service.port);
+  const as = (n: number) => ({ authorization: `Bearer ${voters.token(n)}`, 'idempotency-key': randomUUID() });
+  for (const steward of [0, 1])
+    await line.expect(200, ['PUT', STATION, as(steward), { name: 'Hall', officers: [memberOf(3), memberOf(4)] }]);
+  const yard = await line.expect(200, ['POST', '/places', as(0), { name: 'Yard', party: COMMUNITY }]);
+  line.close();
+  const path = `/case-files/lot/${files.LONG_LOT}`;
+  const caseFile = await send(service.port, voters, { path, headers: { accept: 'text/html' } });
+  const photo = asBody('/evidence', files.phonePhoto(), { 'content-type': 'image/jpeg' });
+  const { hash } = JSON.parse(String((await send(service.port, voters, photo)).body)) as { hash: string };
+  await service.stop();
+  return { place: (yard.body as { place: string }).place, caseFile: caseFile.body, photo: hash };
+}
+
+/**
+ * Each child's peak so far, without the program's own pages, which it shares with the service. A child that has not yet
+ * left `fork` still shows its parent's memory, and is left out.
+ */
+function childrenMiB(pid: number): number {
+  const read = (of: number | string, file: string) => readFileSync(`/proc/${of}/${file}`, 'utf8');
+  const children = read(pid, `task/${pid}/children`).split(' ').filter(Boolean);
+  return children.reduce((sum, child) => {
+    try {
+      if (read(child, 'cmdline') === read(pid, 'cmdline')) return sum;
+      const shared = Number(/RssFile:\s+(\d+)/.exec(read(child, 'status'))?.[1]) / 1024;
+      return sum + (residentMiB(Number(child), 'peak') - shared || 0);
+    } catch {
+      // It has just ended.
+      return sum;
+    }
+  }, 0);
+}
+
+/** Watches the service's memory, and reads from it again and again, until `work` is done. */
+async function watch({ port, pid }: Running, work: () => Promise<readonly Answer[]>) {
+  const line = await Line.to(port);
+  const read = () => line.expect(200, ['GET', '/community', {}]);
+  await read();
+  let [peak, wait, isDone] = [0, 0, false];
+  const sampling = setInterval(() => (peak = Math.max(peak, residentMiB(pid) + childrenMiB(pid))), 10);
+  const working = work().finally(() => (isDone = true));
+  for (let isLast = false; !isLast; await sleep(20)) {
+    isLast = isDone;
+    const began = performance.now();
+    wait = Math.max(wait, (await read()).at - began);
+  }
+  clearInterval(sampling);
+  line.close();
+  return { answers: await working, peak: Math.max(peak, residentMiB(pid, 'peak')), wait };
+}
+
+/** Others may be told that the service is busy, or that the first one has done the same already. */
+function assertAnswered(name: string, answers: readonly Answer[], expected: number): void {
+  const isServed = answers.some(({ status }) => status === expected);
+  const odd = answers.find(({ status }) => status !== expected && (!isServed || status >= 500));
+  const text = String(odd?.body)
+    .replace(/^.*<main/s, '<')
+    .replaceAll(/<[^>]*>/g, ' ');
+  if (odd) throw new Error(`${name} was answered ${odd.status}: ${text.slice(0, 1_000)}`);
+}
+
+export const bench: Bench = {
+  name: 'uploads',
+  async run({ quick, part = '' }, emit) {
+    const rules = { publicity: { totals: true, names: true, pictures: true }, canvass: { days: 1 } };
+    const data = await filledStore({ members: 10, open: 1, events: 0, rules }, files.longLotHistory());
+    const voters = await Voters.of(data, 10);
+    const town = await prepareTown(data, voters);
+    for (const [name, [expected, make]] of Object.entries(SCENARIOS).filter(([one]) =>
+      part.split(',').some((start) => one.startsWith(start)),
+    )) {
+      const sending = await make(town);
+      for (const count of quick ? [10] : [1, 10]) {
+        const service = await startProduct(copyOf(data));
+        const { answers, peak, wait } = await watch(service, () =>
+          Promise.all(Array.from({ length: count }, (_, n) => send(service.port, voters, sending, n))),
+        );
+        await service.stop();
+        assertAnswered(name, answers, expected);
+        const figure = `uploads/${name}/${count === 1 ? 'alone' : 'ten'}`;
+        emit(stated(`${figure}/peak`, 'MiB resident', peak, 1, PEAK_MEMORY));
+        emit(stated(`${figure}/longest-wait`, 'ms', wait, 1, ['at most', 500]));
+        const busy = answers.filter(({ status }) => status === 429).length;
+        if (busy > 0) emit(stated(`${figure}/told-to-retry`, 'uploads', busy, 1));
+      }
+    }
+  },
+};
