@@ -75,7 +75,7 @@ export class SabotageController {
   @ForLinkedPersons()
   @Describes(
     'Say that you saw nothing',
-    'The report leaves your tasks, and you can still corroborate it later. Only you see this event.',
+    'The report leaves your tasks, and you can still corroborate it later. Only you and auditors see this event.',
   )
   @Rejects(
     'MayNotReport',

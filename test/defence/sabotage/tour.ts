@@ -1,6 +1,6 @@
 // A tour of reporting sabotage and corroborating it.
 import { expect } from '@jest/globals';
-import { MEMBERS } from '../../tours/sight.ts';
+import { AUDITORS, MEMBERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
 export const sabotage: CastTour = {
@@ -9,7 +9,7 @@ export const sabotage: CastTour = {
     SabotageEvidenceAdded: { ...MEMBERS, parties: ['facility'] },
     SabotageCorroborated: { ...MEMBERS, parties: ['facility'] },
     SabotageConfirmed: { ...MEMBERS, parties: ['facility'] },
-    CorroborationDeclined: { kinds: [], persons: ['by'] },
+    CorroborationDeclined: { ...AUDITORS, persons: ['by'] },
   },
 
   async walk(town) {
