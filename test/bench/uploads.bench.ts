@@ -152,7 +152,7 @@ async function prepareTown(data: string, voters: Voters): Promise<Town> {
   const photo = asBody('/evidence', files.phonePhoto(), { 'content-type': 'image/jpeg' });
   const { hash } = JSON.parse(String((await send(service.port, voters, photo)).body)) as { hash: string };
   await service.stop();
-  return { place: (yard.body as { place: string }).place, caseFile: caseFile.body, photo: hash };
+  return { place: (yard.body as { id: string }).id, caseFile: caseFile.body, photo: hash };
 }
 
 /**

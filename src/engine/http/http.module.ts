@@ -129,10 +129,8 @@ export class HttpModule {
       providers: [
         ...ports,
         Commands,
-
         HourlyLimits,
         UploadQueue,
-
         AccessGuard,
         { provide: APP_GUARD, useExisting: AccessGuard },
       ],
@@ -141,11 +139,9 @@ export class HttpModule {
         BrowserSessions,
         CommandExecutor,
         Commands,
-
         PendingSignIns,
         HourlyLimits,
         UploadQueue,
-
         EventCatalogue,
         Views,
         Inquiries,
