@@ -58,23 +58,17 @@ export function addressNotice(owed: PendingNotice, tables: NoticeTables, now: In
       return addressProposalNotice(subject, tables, ({ proposer }) => [proposer]);
     case 'hearing':
       // Notify everybody involved, except the person who filed the dispute.
-      return addressProposalNotice(facts['proposal'], tables, (row) => peopleInvolvedIn(row, tables, now), {
-        path: `/disputes/${subject}`,
-        but: facts['by'],
-      });
-    case 'ruling': {
-      const about = addressProposalNotice(
+      return addressProposalNotice(
         facts['proposal'],
         tables,
-        (row) => [...peopleInvolvedIn(row, tables, now), ...claimantsOf(tables.disputes, subject)],
-        { path: `/disputes/${subject}` },
+        (row) => [...peopleInvolvedIn(row, tables, now), ...persons],
+        {
+          path: `/disputes/${subject}`,
+          but: facts['by'],
+        },
       );
-      if (!about) return undefined;
-      // Return a filter instead of a list of ids. Thousands may have joined the dispute, and a list would be stored in
-      // the log with the unsent rest of the notice.
-      const whom = new Set(about.persons);
-      return { facts: about.facts, concerns: (person) => whom.has(person) };
-    }
+    case 'ruling':
+      return addressRuling(owed, tables, now);
     case 'on-paper':
       return addressProposalNotice(facts['proposal'], tables, () => persons);
     case 'objection':
@@ -316,24 +310,45 @@ function addressCorrection(
  * opened it, and also the judges, who get a notice of their own.
  */
 function addressCaseNotice(
-  { kind, subject }: PendingNotice,
+  { kind, subject, persons: replacement }: PendingNotice,
   { cases, custody, community }: NoticeTables,
   now: Instant,
 ): AddressedNotice | undefined {
   const row = cases.case.get(subject);
   if (!row) return undefined;
   const judges = judgesOf(row);
-  const actors = (row.acted as readonly string[]).filter((person) => isMember({ community }, person));
+  const actors = ([row.acted, row.named].flat() as readonly string[]).filter((person) =>
+    isMember({ community }, person),
+  );
   const sides = [
     ...(row.parties as readonly string[]).flatMap((party) => listSpeakersForParty(party, community, now)),
     ...actors,
   ];
   const persons =
     kind === 'case-judge'
-      ? judges
+      ? (replacement ?? judges)
       : kind === 'case-opened'
         ? sides.filter((person) => person !== row.by && !judges.includes(person))
         : [row.by, ...sides, ...judges];
   const title = custody.material.get(row.material)?.name ?? row.material;
   return { persons: [...new Set(persons)], facts: { title, at: row.until, path: `/cases/${subject}` } };
+}
+
+function addressRuling(
+  { subject, facts = {} }: PendingNotice,
+  tables: NoticeTables,
+  now: Instant,
+): AddressedNotice | undefined {
+  const named = (tables.disputes.dispute.get(subject)?.named ?? []) as readonly string[];
+  const about = addressProposalNotice(
+    facts['proposal'],
+    tables,
+    (row) => [...peopleInvolvedIn(row, tables, now), ...claimantsOf(tables.disputes, subject), ...named],
+    { path: `/disputes/${subject}` },
+  );
+  if (!about) return undefined;
+  // Return a filter instead of a list of ids. Thousands may have joined the dispute, and a list would be stored in the
+  // log with the unsent rest of the notice.
+  const whom = new Set(about.persons);
+  return { facts: about.facts, concerns: (person) => whom.has(person) };
 }

@@ -11,7 +11,7 @@ export const letterWordsIn = translatable('letters', {
     ),
     hearing: pair<{ title: string }>(
       'A vote that concerns you is disputed: {title}',
-      'The vote on “{title}” is disputed. You proposed it, or it is about you: you can be heard before arbiters rule on it.',
+      'The vote on “{title}” is disputed. You proposed it, it is about you, or the complaint names you: you can be heard before arbiters rule on it.',
     ),
     arbiter: pair<{ title: string }>(
       'You were drawn as an arbiter: {title}',

@@ -187,6 +187,7 @@ export const noticesProcess = process<
     ProposalVetoed: (event) => scheduleNotice(event, 'veto', event.data.proposal),
     DisputeOpened: (event) =>
       scheduleNotice(event, 'hearing', event.data.dispute, {
+        ...(event.data.named && { persons: event.data.named }),
         facts: { proposal: event.data.proposal, by: event.data.by },
       }),
     ArbitersDrawn: (event) => {
@@ -210,6 +211,10 @@ export const noticesProcess = process<
       scheduleNotice(event, 'case-opened', event.data.case),
       scheduleNotice(event, 'case-judge', event.data.case),
     ],
+    CaseJudgeReplaced: (event) => ({
+      ...scheduleNotice(event, 'case-judge', event.data.case, { persons: [event.data.judge] }),
+      key: noticeKey('case-judge', `${event.data.case}.${event.data.judge}`),
+    }),
     CaseRuled: scheduleCaseClosedNotice,
     CaseWithdrawn: scheduleCaseClosedNotice,
     CaseLapsed: scheduleCaseClosedNotice,

@@ -280,6 +280,15 @@ describe('a notice', () => {
     expect(of('arbiter')).toMatchObject({ persons: [NOOR], facts: { title: text.title } });
   });
 
+  test('of a dispute reaches the people whom it names', () => {
+    const { owed } = given(noticesProcess, {
+      type: 'DisputeOpened',
+      data: { proposal: P, dispute: 'd', by: ZARA, named: [NOOR] },
+    } as Event).thenOwed('hearing.d');
+    const notice = addressNotice(owed.get('hearing.d')?.data as PendingNotice, tables(...invoting), NOON);
+    expect(notice?.persons).toContain(NOOR);
+  });
+
   test('reaches a replacement arbiter, and is not repeated to anybody else', () => {
     const { owed } = given(noticesProcess, {
       type: 'ArbiterReplaced',

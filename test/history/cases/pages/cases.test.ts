@@ -116,6 +116,14 @@ test('the other side, the judges and the complainant each get their letters', as
   const kindsTo = (name: string) =>
     lettersTo(name).flatMap(({ message }) => /^Message-ID: <case-([a-z]+)-/m.exec(message)?.[1] ?? []);
   expect(Object.keys(readers).map(kindsTo)).toEqual([['opened', 'closed'], ['judge', 'closed'], ['closed'], []]);
+
+  // With Zara named and Kim a party, Mara and Lee fill her seat and the one that Oren gives up.
+  const second = await opens(kim, { ...(await sale()), 'named[]:first': town.zara.id });
+  await town.passes({ seconds: 1 });
+  await oren.send(`${second}/recusal`);
+  await town.passes({ seconds: 1 });
+  expect([kindsTo('zara').at(-1), kindsTo('mara')]).toEqual(['opened', ['judge']]);
+  await kim.send(`${second}/withdrawal`);
 });
 
 test('a former keeper is asked about their sale, though they speak for no party', async () => {
