@@ -297,7 +297,7 @@ export const OPTIONS = {
     takes: 'URLS',
     default: undefined,
     secret: true,
-    help: 'Where to post alerts, separated by spaces: `https://HOST/PATH#secret=whsec_…`. Add `&only=alarm` to choose among `alarm`, `call-for-help` and `vote-closes`.',
+    help: 'Where to post alerts, separated by spaces: `https://HOST/PATH#secret=whsec_…`. Add `&only=alarm` to choose among `alarm`, `call-for-help` and `vote-closes`, and `&endings=yes` to hear when they are over. A chat takes `#format=chat` instead of a secret.',
     parse: parseWebhooks,
   }),
   privateNeighbours: defineOption({
