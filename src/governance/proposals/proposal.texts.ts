@@ -72,7 +72,7 @@ export const proposal = {
     },
     adopted: 'It was adopted.',
     talked: 'It can be discussed, and changed, until a steward brings it to a vote.',
-    admission: 'A steward looks at it. After that, everybody can read it.',
+    admission: 'A steward looks at it, and admits it for discussion.',
     opens: 'The vote opens.',
     hands: 'The session begins. A show of hands there decides it.',
     handsCounted: 'The hands were counted.',

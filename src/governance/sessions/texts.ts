@@ -26,7 +26,7 @@ export const sessions = {
   older: 'Older ones',
   /** `names` lists the stewards. It is empty unless the reader is a member. */
   callers: message<{ names: string }>(
-    '{hasNames, select, true {{names} can call one. Everybody can read the agenda here.} other {Stewards call sessions. Everybody can read the agenda here.}}',
+    '{hasNames, select, true {{names} can call one.} other {Stewards call sessions.}}',
   ),
   nextOne: message<{ title: string; when: string; isOpen: boolean }>(
     '{isOpen, select, true {Under way: {title}} other {Next session: {title}, {when}}}',
