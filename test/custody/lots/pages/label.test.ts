@@ -102,7 +102,7 @@ test('returns a refused form to the lot’s page with an explanation, and accept
   const refused = await send(`/lots/${lot}/offers`, { to: town.oren.id, passes: 'custody' }, keeper);
   expect(refused.status).toBe(409);
   const text = await refused.text();
-  expect(text).toContain('This lot is already on offer. Withdraw that offer before making another.');
+  expect(text).toContain('This lot is already on offer. Wait for the answer, or withdraw that offer first.');
   expect(text).toContain(`action="/lots/${lot}"`);
   const { transfer } = (await done(service.url, 'GET', `/lots/${lot}`, { token: keeper.token })).body as {
     transfer: string;
