@@ -1,7 +1,7 @@
 // The calendar's wording for deadlines.
 import { pickNoticeLanguage, type Outcome } from '#community';
 import type { Instant } from '#kernel';
-import { pair, translatable } from '#messages';
+import { pair, translatable, isolate } from '#messages';
 import { paperWordsIn } from '../sessions/record.words.ts';
 
 export interface Deadline {
@@ -79,7 +79,7 @@ export function toCalendarEntries(
       ...(until !== undefined && { until }),
       isEnd,
       isCalledOff,
-      summary: `${summary}: ${title}`,
+      summary: `${summary}: ${isolate(title)}`,
       description,
       url: site + path,
       since,

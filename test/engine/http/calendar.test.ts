@@ -26,6 +26,11 @@ const calendar = (entries: readonly CalendarEntry[], rest: object = {}) =>
 const linesOf = (text: string): string[] => text.replaceAll('\r\n ', '').split('\r\n');
 
 describe('a calendar', () => {
+  test('keeps the direction of typed text within it', () => {
+    const lines = linesOf(calendar([{ ...entry, summary: 'Moss\u202e stays', location: 'אולם 2' }]));
+    expect(lines).toEqual(expect.arrayContaining(['SUMMARY:Moss stays', 'LOCATION:\u2068אולם 2\u2069']));
+  });
+
   test('is published, and has its deadlines in UTC, with the local time in words', () => {
     const lines = linesOf(calendar([entry]));
     expect(lines).toEqual(

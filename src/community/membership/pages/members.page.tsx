@@ -1,5 +1,6 @@
 // The members page: applicants, members, role holders and invitations.
 import type { InvitationShown, MemberShown } from '#community';
+import { isolate } from '#messages';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -124,7 +125,7 @@ function OpenInvitationItem({
   return (
     <li>
       {isOwn ? <a href={`/invitations/${invitation}`}>{what}</a> : <b>{what}</b>}
-      <span>{isOwn ? until : `${visit.name(issuedBy)}, ${until}`}</span>
+      <span>{isOwn ? until : `${isolate(visit.name(issuedBy))}, ${until}`}</span>
     </li>
   );
 }

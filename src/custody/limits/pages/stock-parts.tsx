@@ -4,6 +4,7 @@ import { accountsView, outstandingReportsOf, listDueReports, isRepresented } fro
 import { protocolStatusView } from '#governance';
 import { notFound } from '#http';
 import { isUuid, maySee } from '#kernel';
+import { isolate } from '#messages';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { Section } from '#web/kit/section.tsx';
@@ -23,7 +24,7 @@ export const reportForm = commandForm(FileReport, {
     const [duty, governance] = [{ party, protocol, clause }, await visit.read(protocolStatusView)];
     const asks = clauseOfDuty(governance, duty);
     return {
-      title: `${visit.name(party)}: ${protocolTitleOfDuty(governance, duty)}`,
+      title: `${isolate(visit.name(party))}: ${protocolTitleOfDuty(governance, duty)}`,
       href: `/reports?party=${party}`,
       details: asks && <p class="quote">{clauseInWords(visit, asks)}</p>,
     };

@@ -1,4 +1,5 @@
 // Formats needs and pledges as text.
+import { isolate } from '#messages';
 import type { Board, Need, Pledge } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -8,7 +9,7 @@ export const formatNeedAmount = ({ say }: Visit, { unit }: Need, amount: number)
 
 /** For example `Ice: 200 kg`. */
 const describeNeed = (visit: Visit, need: Need, amount: number): string =>
-  `${need.what}: ${formatNeedAmount(visit, need, amount)}`;
+  `${isolate(need.what)}: ${formatNeedAmount(visit, need, amount)}`;
 
 /**
  * Describes a pledge, such as `Ice: 200 kg`. Returns an empty string if the organiser has since removed that need,
@@ -25,6 +26,6 @@ export function describeCallStatus(visit: Visit, { state, needs }: Board): strin
   if (state !== 'open') return words.states[state];
   const missing = needs.filter((need) => need.missing > 0);
   return words.stillMissing({
-    needs: missing.map((need) => `${need.what} (${formatNeedAmount(visit, need, need.missing)})`).join(', '),
+    needs: missing.map((need) => `${isolate(need.what)} (${formatNeedAmount(visit, need, need.missing)})`).join(', '),
   });
 }

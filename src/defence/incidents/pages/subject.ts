@@ -1,5 +1,6 @@
 // Loads an incident and builds its title, for pages and forms.
 import { notFound } from '#http';
+import { isolate } from '#messages';
 import { incidentById, incidentsView, withKindsOfParts, type IncidentKind, type IncidentRow } from '../index.ts';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -14,7 +15,9 @@ export const describeAlarmKinds = ({ words: { incidents } }: Visit, row: Inciden
     .join(' · ');
 
 export const incidentTitle = (visit: Visit, row: IncidentRow): string =>
-  row.location === null ? describeAlarmKinds(visit, row) : `${row.location}: ${describeAlarmKinds(visit, row)}`;
+  row.location === null
+    ? describeAlarmKinds(visit, row)
+    : `${isolate(row.location)}: ${describeAlarmKinds(visit, row)}`;
 
 /** Loads the incident named by the path's `:incident` parameter. */
 export async function requireIncident(visit: Visit): Promise<Subject & { readonly row: IncidentRow }> {

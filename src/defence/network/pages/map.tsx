@@ -1,5 +1,6 @@
 // Draws the map: the places inside a wall, with a thin line (a thread) for each load moved between two of them.
 // Clicking a place selects it.
+import { isolate } from '#messages';
 import { buildMapFrames, layOutPlaces, listMapLinks, type Frame, type Placed } from './layout.ts';
 import { barrierCoverage, isPlaceSelected, toggleSelectionUrl, type NetworkPageData } from './page-data.ts';
 import { drawRouteLines, drawRadiatingLines, drawWall, drawRoadsToGate } from './threads.ts';
@@ -32,7 +33,7 @@ function PlaceMarker({ seen, placed }: { readonly seen: NetworkPageData; readonl
   const [chosen, cover, lines] = [isPlaceSelected(seen, place.key), barrierCoverage(place), wrapName(place.name)];
   const top = placed.label.y - (outwards === undefined ? 0 : ((lines.length - 1) * LINE) / 2 - 5);
   const notes = [place.gate && list.gate, cover && list.covered[cover]].filter(Boolean).join(', ');
-  const name = notes ? `${place.name} (${notes})` : place.name;
+  const name = notes ? `${isolate(place.name)} (${notes})` : place.name;
   return (
     <a
       href={`${toggleSelectionUrl(seen, place.key)}#map`}

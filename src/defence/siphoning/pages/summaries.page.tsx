@@ -1,5 +1,6 @@
 // The summaries of outside parties on the defence page.
 import type { ComponentChildren } from 'preact';
+import { isolate } from '#messages';
 import { maySeeAllParties, type Group, type MaterialSummary, type Summary } from '../index.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -72,7 +73,7 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
   const asked = materials.filter((one) => one.asked > 0).toSorted((a, b) => b.asked - a.asked);
   const got = materials.flatMap(({ material, received }) => received.map((amount) => names.what(amount, material)));
   const withOccurrenceCount = (text: string, n: number): string =>
-    `${text} (${siphoning.times({ count: n, formatted: say.number(n) })})`;
+    `${isolate(text)} (${siphoning.times({ count: n, formatted: say.number(n) })})`;
   return (
     <li>
       <h3>

@@ -1,6 +1,7 @@
 // Exports deadlines and events as iCalendar (RFC 5545), for people's calendar apps.
 import ical, { ICalCalendarMethod, ICalEventStatus, ICalEventTransparency } from 'ical-generator';
 import { formatDeadlineInWords, instantOf, formatTimeInWords, type Instant } from '#kernel';
+import { isolate } from '#messages';
 
 /** An event or a deadline. */
 export interface CalendarEntry {
@@ -47,7 +48,7 @@ const escapeCalendarText = (text: string): string => text.replaceAll(/[\\;,]/g, 
  * Renders the calendar. The same input gives the same file, because SEQUENCE and LAST-MODIFIED come from log positions.
  */
 export function renderCalendar({ name, timeZone, language, entries, timeOf }: CalendarParts): string {
-  const sanitiseText = (text: string): string => text.toWellFormed().replace(CONTROL_CHARACTERS, ' ');
+  const sanitiseText = (text: string): string => isolate(text.toWellFormed().replace(CONTROL_CHARACTERS, ' '));
   const prodId = { company: 'Biolithic', product: 'Biolithic', language: 'EN' };
   const calendar = ical({ name: escapeCalendarText(sanitiseText(name)), method: ICalCalendarMethod.PUBLISH, prodId });
   for (const { uid, at, until, location, isEnd, isCalledOff, summary, description, url, since } of entries) {

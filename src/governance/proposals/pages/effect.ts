@@ -10,6 +10,7 @@ import {
   type ProposalRow,
 } from '#governance';
 import { describeRuleChanges, type RuleChange } from '#community/charter/pages/changes.ts';
+import { isolate } from '#messages';
 import { materialInWords, measureInWords } from '#web/kit/clause.ts';
 import { findRuleLink } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
@@ -43,7 +44,7 @@ export function describeMeasureEffects(visit: Visit, measure: Measure, tables?: 
   if (isElection(measure))
     return measure.options.map((option) => {
       const { title, prose, says } = describeOption(visit, option, tables);
-      return `${title}: ${[prose ?? [], says].flat().join(' ')}`;
+      return `${isolate(title)}: ${[prose ?? [], says].flat().join(' ')}`;
     });
   return [
     ...measureInWords(visit, measure, undefined, ruleTitleLookup(tables)),

@@ -3,6 +3,7 @@ import { originOfMeasure } from '#chronicle/adoption';
 import type { Measure } from '#governance';
 import { AdoptedFromNote } from '#chronicle/adoption/pages/origin.tsx';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
+import { isolate } from '#messages';
 import { VetoesSection } from '../../enactment/pages/vetoes.page.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { RollBarWithCounts } from '#web/kit/roll.tsx';
@@ -34,7 +35,7 @@ function ProposalHeader({ visit, seen: { row, headline, stage, state, explanatio
       : headline === undefined
         ? [state, <b>{row.title}</b>]
         : [
-            `${row.title} · ${state}`,
+            `${isolate(row.title)} · ${state}`,
             <>
               {decisions.ifPasses} <b>{headline}</b>
             </>,

@@ -16,6 +16,7 @@ import {
   type InterimTally,
   type VoteOutlook,
 } from '#governance';
+import { isolate } from '#messages';
 import type { RollTally } from '#web/kit/roll.tsx';
 import type { Step } from '#web/kit/steps.tsx';
 import { describeTurningPoint } from '#web/kit/turning.ts';
@@ -87,7 +88,7 @@ function describeElectionResult(
     ];
   const approvals = election.options
     .slice(0, election.approvals.length)
-    .map((code, i) => `${titleOf(code)}: ${say.number(election.approvals[i] as number)}`);
+    .map((code, i) => `${isolate(titleOf(code))}: ${say.number(election.approvals[i] as number)}`);
   return [chosen, approvals.join(' · '), decisions.marked({ count: say.number(ballots) })];
 }
 

@@ -1,4 +1,5 @@
 // The forms of a show of hands: calling it, naming its tellers, and entering their counts.
+import { isolate } from '#messages';
 import { CallShowOfHands, CountHands, NameTellers } from '../meeting.commands.ts';
 import { pollingView, upcomingSessions, sessionsView, tellersOf } from '#governance';
 import { commandForm } from '#web/command-form/command-form.ts';
@@ -21,7 +22,10 @@ const callForm = commandForm(CallShowOfHands, {
   text: (words) => words.sessions.hands.call,
   pickers: {
     session: (visit, _, { inTime }) =>
-      inTime.map(({ key, title, beginsAt }) => ({ id: key, name: `${title}, ${visit.formatDayAndTime(beginsAt)}` })),
+      inTime.map(({ key, title, beginsAt }) => ({
+        id: key,
+        name: `${isolate(title)}, ${visit.formatDayAndTime(beginsAt)}`,
+      })),
   },
   initial: ({ inTime }, { query }) => ({ session: query['session'] ?? inTime[0]?.key ?? '' }),
   sample: ({ inTime, listing }) => ({ session: (inTime[0] ?? listing[0])?.key ?? '' }),

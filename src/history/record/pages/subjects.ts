@@ -4,6 +4,7 @@ import { defenceLogView, findRefusedRequest, findSabotageReport } from '#defence
 import { listProposals, listProtocolVersions, textsView } from '#governance';
 import { incidentById, incidentsView } from '#defence/incidents';
 import { isUuid } from '#kernel';
+import { isolate } from '#messages';
 import { materialSubjectKey, protocolSubjectKey, parseSubjectCode } from '../index.ts';
 import { findPublishedStory, storiesView } from '#chronicle/stories';
 import { sabotageSiteName } from '#defence/sabotage/pages/report.ts';
@@ -104,6 +105,6 @@ export async function searchSubjects(visit: Visit, search: string): Promise<Name
     })),
   };
   return Object.entries(found).flatMap(([kind, some]) =>
-    some.map(({ id, name }) => ({ id, name: `${name} (${words.record.kinds[kind as keyof typeof found]})` })),
+    some.map(({ id, name }) => ({ id, name: `${isolate(name)} (${words.record.kinds[kind as keyof typeof found]})` })),
   );
 }

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { isolate } from '#messages';
 import {
   massExpectedByRecipe,
   sumLinesByMaterial,
@@ -94,7 +95,7 @@ function WaitingCorrection({ waiting, ...seen }: RunPageProps & { readonly waiti
   } = visit.words.custody.runs;
   const corrected = [...waiting.inputs, ...waiting.outputs];
   const formatLosses = (all: readonly Loss[]) =>
-    all.map(({ name, mass }) => `${name} ${formatExactQuantity(visit, mass)}`).join(', ') || '–';
+    all.map(({ name, mass }) => `${isolate(name)} ${formatExactQuantity(visit, mass)}`).join(', ') || '–';
   const changes = [
     ...[...run.inputs, ...run.outputs].map((line, n) => [
       materialName(seen, line.material),

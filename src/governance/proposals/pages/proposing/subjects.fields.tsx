@@ -2,6 +2,7 @@
 import type { Clause, Office } from '#community';
 import { recentHolds } from '#custody';
 import type { Measure, SuspendedClause } from '#governance';
+import { isolate } from '#messages';
 import { clauseInWords, humaniseCode } from '#web/kit/clause.ts';
 import { Field, Select } from '#web/kit/form.tsx';
 import { areManyMembers, listActiveParties } from '#web/kit/members.ts';
@@ -42,7 +43,7 @@ export function subjectChoicesFor(sheet: Sheet, kind: Measure['kind']): Subject 
         choices: [...visit.people.role.scan()]
           .filter(({ role }) => role !== 'member')
           .map((row) => [row.person, row.role]),
-        name: ([person = '', role]) => `${visit.name(person)}: ${sheet.words.roles[role as Office][0]}`,
+        name: ([person = '', role]) => `${isolate(visit.name(person))}: ${sheet.words.roles[role as Office][0]}`,
       };
     case 'ally-party': {
       const others = listOutsiderIds().filter((id) => visit.people.party.get(id)?.standing !== 'allied');
@@ -85,7 +86,9 @@ export function subjectChoicesFor(sheet: Sheet, kind: Measure['kind']): Subject 
         name([code = '', id]) {
           const clauses = (governance.protocol.get(code)?.clauses ?? []) as readonly Clause[];
           const clause = clauses.find((one) => one.id === id);
-          return clause ? `${protocolTitleOf([code])}: ${clauseInWords(visit, clause)}` : protocolTitleOf([code]);
+          return clause
+            ? `${isolate(protocolTitleOf([code]))}: ${clauseInWords(visit, clause)}`
+            : protocolTitleOf([code]);
         },
       };
     case 'repeat-hold':
