@@ -6,6 +6,7 @@ import { defenceLogView } from '#defence/defence-log';
 import { protocolStatusView, textsView, findVisibleProposal } from '#governance';
 import { notFound, PublicUrl, type Html } from '#http';
 import { describeVoteStanding } from '#governance/proposals/pages/proposal.ts';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -34,6 +35,7 @@ export class SharePages {
     return this.pages.show(visit, {
       title: file.title,
       section: 'decisions',
+      preview: { url: this.site.url + visit.path, description: shortenToExcerpt(file.prose) },
       main: SharePage({ visit, file, proposal, standing: vote && describeVoteStanding(visit, governance, vote) }),
     });
   }

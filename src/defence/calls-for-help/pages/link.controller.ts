@@ -14,7 +14,7 @@ import {
   createPledgeReceipt,
   type Link,
 } from '../index.ts';
-import { Acting, Command, cookieHeader, HourlyLimits, Public, Secrets, SeeOther, type Html } from '#http';
+import { Acting, Command, cookieHeader, HourlyLimits, Public, PublicUrl, Secrets, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -22,6 +22,7 @@ import type { Visit } from '#web/visit.ts';
 import { PublicCallPage } from './call.page.tsx';
 import { loadOccasionDetails } from './occasions.ts';
 import { isOwnPledge, readPledgeForm } from './pledge.form.tsx';
+import { describeCallStatus } from './wording.ts';
 
 const COOKIE = 'pledges';
 const MOST_REMEMBERED = 20;
@@ -39,6 +40,7 @@ export class CallLinkPages {
     private readonly hourly: HourlyLimits,
     private readonly pages: Pages,
     private readonly secrets: Secrets,
+    private readonly site: PublicUrl,
   ) {}
 
   @Page('')
@@ -62,8 +64,10 @@ export class CallLinkPages {
     // People with the link may not be members. They are told a gathering's start time, which is public, and nothing
     // else about the incident, gathering or rally.
     const from = seen.occasion === 'gathering' ? (await loadOccasionDetails(visit, seen))?.from : undefined;
-    const main = PublicCallPage({ visit, board: toPublicBoard(seen), link, own, from });
-    return this.pages.show(visit, { title: seen.title, scripts: ['share'], main });
+    const board = toPublicBoard(seen);
+    const main = PublicCallPage({ visit, board, link, own, from });
+    const preview = { url: this.site.url + link, description: describeCallStatus(visit, board) };
+    return this.pages.show(visit, { title: seen.title, scripts: ['share'], preview, main });
   }
 
   @Page('pledges/:receipt')

@@ -1,8 +1,10 @@
 // The page of a gathering: announcements first, then the programme.
 import type { ComponentChildren } from 'preact';
 import { isUpcomingOrRunning, type GatheringDetails, type TimedItem } from '../index.ts';
+import { isolate } from '#messages';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -17,6 +19,14 @@ interface Props {
   readonly organises: boolean;
   readonly help: ComponentChildren;
   readonly material: ComponentChildren;
+}
+
+/** For the preview of a link. Messengers keep it for long, so it leaves out announcements. */
+export function summariseGathering(visit: Visit, gathering: GatheringDetails): string {
+  const { state, where, description } = gathering;
+  const cancelled = state === 'cancelled' ? visit.words.gatherings.states.cancelled : '';
+  const parts = [cancelled, formatGatheringTimes(visit, gathering), where, shortenToExcerpt(description ?? '')];
+  return parts.filter(Boolean).map(isolate).join(' · ');
 }
 
 function AnnouncementBanners({ visit, gathering, organises }: Props) {

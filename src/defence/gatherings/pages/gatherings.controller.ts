@@ -4,7 +4,7 @@ import { materialCustodyView } from '#custody';
 import { PostAnnouncement, TakeDownAnnouncement } from '../gathering.commands.ts';
 import { listGatherings, listUpcomingGatherings, gatheringsView, isUpcomingOrRunning, isOrganiser } from '../index.ts';
 import { MaterialReports } from '../material.service.ts';
-import { Acting, Command, ForLinkedPersons, type Html, type SeeOther } from '#http';
+import { Acting, Command, ForLinkedPersons, PublicUrl, type Html, type SeeOther } from '#http';
 import { maySee } from '#kernel';
 import { renderCallsForHelpSection } from '../../calls-for-help/pages/section.tsx';
 import { Forms } from '#web/forms.ts';
@@ -14,7 +14,7 @@ import { Histories } from '#history/record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { requireGathering } from './gathering.forms.ts';
-import { GatheringPage } from './gathering.page.tsx';
+import { GatheringPage, summariseGathering } from './gathering.page.tsx';
 import { GatheringListPage } from './list.page.tsx';
 import { MaterialReportSection } from './material.tsx';
 
@@ -25,6 +25,7 @@ export class GatheringPages {
     private readonly histories: Histories,
     private readonly pages: Pages,
     private readonly reports: MaterialReports,
+    private readonly site: PublicUrl,
   ) {}
 
   @Page('')
@@ -60,6 +61,7 @@ export class GatheringPages {
       title,
       section: 'today',
       scripts: ['share'],
+      preview: { url: `${this.site.url}/gatherings/${key}`, description: summariseGathering(visit, gathering) },
       replay: await this.histories.loadReplayControls(visit, key),
       main: GatheringPage({ visit, gathering, organises, help: [live, help], material }),
     });

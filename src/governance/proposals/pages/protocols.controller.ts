@@ -2,8 +2,9 @@
 import { Controller } from '@nestjs/common';
 import { latestProtocolText, findProtocolOrigin } from '#chronicle/adoption';
 import { findVisibleProposal, listProtocolVersions, protocolStatusView, textsView } from '#governance';
-import { notFound, type Html } from '#http';
+import { notFound, PublicUrl, type Html } from '#http';
 import { protocolSubjectKey } from '#history/record';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -21,6 +22,7 @@ export class ProtocolPages {
   constructor(
     private readonly pages: Pages,
     private readonly histories: Histories,
+    private readonly site: PublicUrl,
   ) {}
 
   @Page('')
@@ -60,6 +62,10 @@ export class ProtocolPages {
     return this.pages.show(visit, {
       title: text.title,
       section: 'decisions',
+      preview: {
+        url: `${this.site.url}/protocols/${code}`,
+        description: seen.row ? shortenToExcerpt(text.prose) : visit.words.decisions.protocols.gone,
+      },
       marks: history.map(({ from, title, enactedAt }) => ({ at: from, title, time: enactedAt })),
       replay: await this.histories.loadReplayControls(visit, protocolSubjectKey(code), history[0]?.from),
       main: ProtocolPage({ visit, seen }),

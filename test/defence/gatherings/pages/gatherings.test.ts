@@ -253,6 +253,27 @@ describe('a gathering', () => {
 });
 
 // Last, because it uses up the address's allowance.
+test('links to a gathering, a call for help and a protocol have a preview of what a visitor may see', async () => {
+  const previewOf = async (path: string) => {
+    const html = await (await fetch(town.service.url + path, { headers: { 'user-agent': 'WhatsApp/2' } })).text();
+    return /property="og:description" content="([^"]*)"/.exec(html)?.[1];
+  };
+  const gathering = await plans({ description: 'Bring a kettle.' });
+  const { path, link } = await calls('gathering', gathering);
+  await town.shown();
+  expect(await previewOf(link)).toMatch(/Ice \(100 kg\), Welders \(1\)/);
+  await town.enacts('all-stays', [
+    { kind: 'two-person', id: 'two', materials: [await town.material('Tin')], second: 'member' },
+  ]);
+  const later = await plans();
+  await town.does(town.mara, `POST /gatherings/${later}/cancellation`, { reason: 'Rain.' });
+  await town.shown();
+  expect(await previewOf(`/gatherings/${gathering}`)).toMatch(/\d:\d\d · The hall · Bring a kettle\.$/);
+  expect(await previewOf(`/gatherings/${later}`)).toMatch(/^Cancelled · /);
+  expect(await previewOf('/protocols/all-stays')).toBe('As told.');
+  expect(await previewOf(path)).toBeUndefined();
+});
+
 test('a crowd can pledge from one address, but a flood is stopped', async () => {
   const { link } = await calls('gathering', await plans());
   const pledge = { need: 1, amount: 1, dueAt: at({ hours: 1 }), name: 'Bo' };
