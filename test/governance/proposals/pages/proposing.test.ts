@@ -404,7 +404,12 @@ describe('a draft', () => {
       ],
     };
     const rules = { kind: 'change-rules', rules: { voting: { days: 5 } } };
-    const options = [protocol, rules].map((measure, n) => ({ ...WORDS, option: `way-${n}`, measure }));
+    const options = [protocol, rules].map((measure, n) => ({
+      ...WORDS,
+      title: `Way ${n}`,
+      option: `way-${n}`,
+      measure,
+    }));
     const { charterRevision: writtenAgainst } = (await mara.reads('/community', await town.head())).body;
     for (const measure of [protocol, rules, { kind: 'choose-one', method: 'approval', tie: 'lot', options }]) {
       const text = { ...WORDS, measure, requires: [first], privacy: 'open' };
