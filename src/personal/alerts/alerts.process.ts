@@ -29,7 +29,7 @@ function scheduleFirstRound(notice: NewObligation, { position }: { readonly posi
 
 export const alertingProcess = process<AlertEvent | CallEvent | GatheringEvent | IncidentEvent | ProposalEvent>()({
   name: 'alerting',
-  version: 2,
+  version: 3,
   opens: {
     IncidentOpened: (event) => scheduleFirstRound(scheduleAlarmNotice(event), event),
     AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleFirstRound(scheduleAlarmNotice(event), event)),

@@ -4,11 +4,13 @@ import { callById, listCallsCutShort, type CallTables } from '#defence/calls-for
 import type { gatheringsView } from '#defence/gatherings';
 import {
   listIncidentAlarms,
+  listIncidentParts,
   peopleToAlert,
   type IncidentKind,
   type IncidentRow,
   type IncidentTables,
 } from '#defence/incidents';
+import { listResponders, type ResponseTables } from '#defence/response';
 import { after, type Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { AddressedNotice, Callout, Facts } from './addressed-notice.ts';
@@ -17,6 +19,7 @@ import type { PendingNotice } from './notice.ts';
 export interface CalloutTables {
   readonly community: CommunityTables;
   readonly incidents: IncidentTables;
+  readonly responses: ResponseTables;
   readonly calls: CallTables;
   readonly gatherings: ReaderOf<typeof gatheringsView.tables>;
 }
@@ -27,16 +30,27 @@ const ENDING_LIFETIME = { days: 1 };
 export const isMember = ({ community }: Pick<CalloutTables, 'community'>, person: string): boolean =>
   community.member.get(person)?.status === 'member';
 
+const findIncident = ({ incidents }: CalloutTables, id: string) =>
+  incidents.incident.get(id) as IncidentRow | undefined;
+
 export function addressAlarm(
   { subject, since, facts = {} }: PendingNotice,
   tables: CalloutTables,
 ): AddressedNotice | undefined {
-  if (tables.incidents.incident.get(subject)?.state !== 'open') return undefined;
+  const incident = findIncident(tables, subject);
+  if (incident?.state !== 'open') return undefined;
   const { title = '', alarm, by = '', contacts = '', at = since } = facts;
+  // A retry must not send anybody to a place that has been corrected since.
+  const wasLocated = listIncidentAlarms(tables.incidents, incident).some(({ passedOn }) => passedOn);
   return {
     persons: peopleToAlert({ by, contacts: contacts.split(',').filter(Boolean) }, tables.community),
     concerns: (person) => isMember(tables, person),
-    facts: { title, alarm: alarm as IncidentKind, at, path: `/incidents/${subject}` },
+    facts: {
+      title: wasLocated ? (incident.location ?? '') : title,
+      alarm: alarm as IncidentKind,
+      at,
+      path: `/incidents/${subject}`,
+    },
   };
 }
 
@@ -57,36 +71,56 @@ export function addressCallForHelp(
   return { concerns, facts: { title: call.title, at: call.until, path } };
 }
 
-interface Ended {
-  readonly facts: Facts;
-  /** Absent unless the ending is an incident's. */
-  readonly alarm?: Callout;
+/** Concerns everybody who was alerted to an incident, or said that they were on their way. */
+function calloutOfIncident(incident: IncidentRow, tables: CalloutTables): Callout {
+  const alarms = listIncidentAlarms(tables.incidents, incident).filter(({ repeats }) => !repeats);
+  const people = new Set([
+    ...alarms.flatMap((alarm) => peopleToAlert(alarm, tables.community)),
+    ...listResponders(tables.responses, incident).map(({ by }) => by),
+  ]);
+  return {
+    kind: 'alarm',
+    path: `/incidents/${incident.key}`,
+    concerns: (person) => people.has(person) && isMember(tables, person),
+  };
 }
 
-function describeClosedIncident(id: string, tables: CalloutTables): Ended | undefined {
-  const incident = tables.incidents.incident.get(id) as IncidentRow | undefined;
+const calloutsCutShort = (subject: string, at: Instant, tables: CalloutTables): Callout[] =>
+  listCallsCutShort(tables.calls, subject, at).map((call) => calloutOfCall(call, tables));
+
+interface Ended {
+  readonly facts: Facts;
+  readonly ends: readonly Callout[];
+  /** Set for an incident that is part of another. People get one message, about the whole. */
+  readonly isPart?: boolean;
+}
+
+function describeClosedIncident({ subject, since }: PendingNotice, tables: CalloutTables): Ended | undefined {
+  const incident = findIncident(tables, subject);
   if (!incident) return undefined;
-  const alarms = listIncidentAlarms(tables.incidents, incident).filter(({ repeats }) => !repeats);
-  const alerted = new Set(alarms.flatMap((alarm) => peopleToAlert(alarm, tables.community)));
-  const path = `/incidents/${id}`;
   return {
     facts: {
       title: incident.location ?? '',
       alarm: incident.kind,
-      path,
+      path: `/incidents/${subject}`,
       ...(incident.state === 'false-alarm' && { isFalseAlarm: true }),
     },
-    alarm: { kind: 'alarm', path, concerns: (person) => alerted.has(person) && isMember(tables, person) },
+    ends: [incident, ...listIncidentParts(tables.incidents, incident)].flatMap((one) => [
+      calloutOfIncident(one, tables),
+      ...calloutsCutShort(one.key, since, tables),
+    ]),
+    isPart: incident.partOf !== null,
   };
 }
 
-function describeEnded({ kind, subject }: PendingNotice, tables: CalloutTables): Ended | undefined {
-  if (kind === 'incident-closed') return describeClosedIncident(subject, tables);
+function describeEnded(owed: PendingNotice, tables: CalloutTables): Ended | undefined {
+  const { kind, subject, since } = owed;
+  if (kind === 'incident-closed') return describeClosedIncident(owed, tables);
   const [row, path] =
     kind === 'call-ended'
       ? [tables.calls.call.get(subject), `/calls-for-help/${subject}`]
       : [tables.gatherings.gathering.get(subject), `/gatherings/${subject}`];
-  return row && { facts: { title: row.title, path } };
+  return row && { facts: { title: row.title, path }, ends: calloutsCutShort(subject, since, tables) };
 }
 
 /**
@@ -94,14 +128,12 @@ function describeEnded({ kind, subject }: PendingNotice, tables: CalloutTables):
  * gathering ends its calls for help too, and one message says so.
  */
 export function addressEnding(owed: PendingNotice, tables: CalloutTables, now: Instant): AddressedNotice | undefined {
-  const { subject, since, facts } = owed;
-  const ended = now > after(since, ENDING_LIFETIME) ? undefined : describeEnded(owed, tables);
+  const ended = now > after(owed.since, ENDING_LIFETIME) ? undefined : describeEnded(owed, tables);
   if (!ended) return undefined;
-  const calls = listCallsCutShort(tables.calls, subject, since).map((call) => calloutOfCall(call, tables));
-  const ends = ended.alarm ? [ended.alarm, ...calls] : calls;
+  const { facts, ends, isPart } = ended;
   return {
-    facts: { ...ended.facts, at: since },
+    facts: { ...facts, at: owed.since },
     ends,
-    concerns: (person) => person !== facts?.['by'] && ends.some(({ concerns }) => concerns(person)),
+    concerns: (person) => !isPart && person !== owed.facts?.['by'] && ends.some(({ concerns }) => concerns(person)),
   };
 }

@@ -8,6 +8,7 @@ import { materialCustodyView } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { gatheringsView } from '#defence/gatherings';
 import { incidentsView } from '#defence/incidents';
+import { responseView } from '#defence/response';
 import { delegationsView, disputesView, protocolStatusView, withNamesInTitles } from '#governance';
 import { after, derivedId, instantOf, msOf, SYSTEM_ACTOR, type Clock, type Duration, type Instant } from '#kernel';
 import {
@@ -63,8 +64,8 @@ const LEASE_DURATION: Duration = { minutes: 3 };
 const LEASE_RENEWAL_MARGIN_MS = 90_000;
 
 /**
- * For these kinds of notice, no later event discharges the obligation. So the mailer must write a record even when the
- * notice has become obsolete, or the obligation would stay open for ever.
+ * For these kinds of notice, no later event is sure to discharge the obligation. So the mailer must write a record
+ * even when the notice has become obsolete, or the obligation would stay open for ever.
  */
 const NEVER_OTHERWISE_DISCHARGED: readonly NoticeKind[] = [
   'result',
@@ -74,6 +75,7 @@ const NEVER_OTHERWISE_DISCHARGED: readonly NoticeKind[] = [
   'delegate-gone',
   'session-off',
   'objection',
+  'alarm',
   ...ENDINGS,
 ];
 
@@ -166,19 +168,31 @@ export class NoticeMailer {
     const { views, log } = this.parts;
     const { position } = log.head();
     const at = { asOf: position, waitFor: position };
-    const [community, governance, custody, delegations, disputes, cases, incidents, calls, gatherings, notices] =
-      await Promise.all([
-        views.read(communityView, at),
-        views.read(protocolStatusView, at),
-        views.read(materialCustodyView, at),
-        views.read(delegationsView, at),
-        views.read(disputesView, at),
-        views.read(casesView, at),
-        views.read(incidentsView, at),
-        views.read(callsView, at),
-        views.read(gatheringsView, at),
-        views.read(noticesView, at),
-      ]);
+    const [
+      community,
+      governance,
+      custody,
+      delegations,
+      disputes,
+      cases,
+      incidents,
+      responses,
+      calls,
+      gatherings,
+      notices,
+    ] = await Promise.all([
+      views.read(communityView, at),
+      views.read(protocolStatusView, at),
+      views.read(materialCustodyView, at),
+      views.read(delegationsView, at),
+      views.read(disputesView, at),
+      views.read(casesView, at),
+      views.read(incidentsView, at),
+      views.read(responseView, at),
+      views.read(callsView, at),
+      views.read(gatheringsView, at),
+      views.read(noticesView, at),
+    ]);
     return {
       community: community.tables,
       // Put people's names into generated proposal titles. That is safe, because emails about proposals go to members.
@@ -191,6 +205,7 @@ export class NoticeMailer {
       disputes: disputes.tables,
       cases: cases.tables,
       incidents: incidents.tables,
+      responses: responses.tables,
       calls: calls.tables,
       gatherings: gatherings.tables,
       notices: notices.tables,

@@ -52,12 +52,16 @@ const scheduleVoteNotices = (event: OfVote): NewObligation[] => [
 
 /**
  * Schedules the notice for an alarm. Each kind of alarm in an incident gets its own notice. So if somebody reports an
- * injury during an open break-in, people are notified again.
+ * injury during an open break-in, people are notified again. An alarm that is passed on to a place's people gets its
+ * own too, or finishing the first notice would discharge it unsent.
  */
-export function scheduleAlarmNotice(event: Happened & { readonly data: Alarm }): NewObligation {
-  const { incident, kind, by, contacts, location = '', tappedAt = instantOf(event.time) } = event.data;
+export function scheduleAlarmNotice(
+  event: Happened & { readonly position: number; readonly data: Alarm & { readonly passedOn?: true } },
+): NewObligation {
+  const { incident, kind, by, contacts, location = '', tappedAt = instantOf(event.time), passedOn } = event.data;
   const facts = { title: location, alarm: kind, by, contacts: contacts.join(), at: tappedAt };
-  return { ...scheduleNotice(event, 'alarm', incident, { facts }), key: noticeKey('alarm', `${incident}.${kind}`) };
+  const key = noticeKey('alarm', passedOn ? `${incident}.${kind}.${event.position}` : `${incident}.${kind}`);
+  return { ...scheduleNotice(event, 'alarm', incident, { facts }), key };
 }
 export const alarmNoticeKeys = ({ data: { incident } }: { readonly data: { readonly incident: string } }): string[] =>
   INCIDENT_KINDS.map((kind) => noticeKey('alarm', `${incident}.${kind}`));
@@ -146,7 +150,7 @@ export const noticesProcess = process<
   | UndertakingsEvent
 >()({
   name: 'telling',
-  version: 8,
+  version: 9,
   opens: {
     ContactEntered: (event) =>
       scheduleNotice(event, 'confirmation', event.data.person, {

@@ -148,6 +148,39 @@ describe('an alarm', () => {
   });
 });
 
+describe('an alarm that gets its place afterwards', () => {
+  test('alerts the people in that place’s plan, and is retried with the place', async () => {
+    const site = await newPlace('Cistern');
+    await town.does(town.kim, `POST /incidents/plans/${site}`, { contacts: [town.mara.id] });
+    receivers.manners.set('kim', 503);
+    const incident = await town.makes(town.lee, 'POST /incidents', { kind: 'leak' });
+    await passes({});
+    receivers.forget();
+    await does(town.lee, `POST /incidents/${incident}/location`, { site });
+    await passes({ minutes: 1 });
+    await does(town.lee, `POST /incidents/${incident}/closure`, { cause: 'A loose hose' });
+    for (const phone of [maras, kims])
+      expect(titlesOn(phone)).toEqual(['Alarm: Leak – Cistern', 'All clear: Leak – Cistern']);
+  });
+
+  test('and joins another incident sends no all-clear until both are closed, and then only one', async () => {
+    const site = await newPlace('Forge');
+    await town.does(town.kim, `POST /incidents/plans/${site}`, { contacts: [town.kim.id] });
+    const [whole, part] = [await raise(site), await town.makes(town.mara, 'POST /incidents', { kind: 'heat' })];
+    await later();
+    await does(town.mara, `POST /incidents/${part}/location`, { site });
+    await does(town.mara, `POST /incidents/${whole}/responders`);
+    expect([kims, zaras, maras].flatMap(titlesOn)).toEqual([]);
+    await does(town.lee, `POST /incidents/${whole}/closure`, { cause: 'A stuck fan' });
+    // Zara was alerted only to the part. Mara was never alerted, but is on her way.
+    expect([kims, zaras, maras].map(titlesOn)).toEqual([
+      ['All clear: Too hot – Forge'],
+      ['Entwarnung: Zu heiß – Forge'],
+      ['All clear: Too hot – Forge'],
+    ]);
+  });
+});
+
 describe('a receiver', () => {
   test('that is slow does not delay the other receivers, the delivery count or the next alarm', async () => {
     const { promise: late, resolve: answer } = Promise.withResolvers<number>();

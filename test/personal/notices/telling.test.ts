@@ -129,6 +129,15 @@ describe('scheduled notices', () => {
     owed(frozen(), opened).thenOwed(`vote-closes.${P}`, `vote-opens.${P}`);
   });
 
+  test('for an alarm that is passed on outlast the letters about the first alarm', () => {
+    const data = { incident: 'i', kind: 'leak', by: ZARA, contacts: [] };
+    owed(
+      { type: 'IncidentOpened', data },
+      { type: 'AlarmJoined', data: { ...data, contacts: [NOOR], repeats: false, passedOn: true } },
+      { type: 'NoticesSent', data: { notice: 'alarm.i.leak', rest: [] } },
+    ).thenOwed('alarm.i.leak.2');
+  });
+
   test('for a certificate cover the result, until the vote is annulled', () => {
     owed(opened, pollsClosed, certified(3, 4, 'NotApproved')).thenOwed(`result.${P}`);
     owed(certified(3, 4, 'NotApproved'), {

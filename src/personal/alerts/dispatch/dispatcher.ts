@@ -5,6 +5,7 @@ import { readCommunity, communityView, pickNoticeLanguage } from '#community';
 import { callsView } from '#defence/calls-for-help';
 import { gatheringsView } from '#defence/gatherings';
 import { incidentsView } from '#defence/incidents';
+import { responseView } from '#defence/response';
 import { protocolStatusView } from '#governance';
 import { derivedId, instantOf, Rejection, SYSTEM_ACTOR, type Clock } from '#kernel';
 import {
@@ -13,7 +14,6 @@ import {
   addressCallForHelp,
   addressEnding,
   addressVote,
-  isEnding,
   type AddressedNotice,
 } from '../../notices/index.ts';
 import {
@@ -65,6 +65,7 @@ interface Round {
   /** What the list of undelivered alerts calls the alert. */
   readonly title: string;
   readonly errands: readonly PendingSend[];
+  readonly isObsolete?: true;
 }
 
 type ReadView = <T extends Tables>(view: View<T>) => Promise<ReaderOf<T>>;
@@ -97,8 +98,9 @@ export class Dispatcher {
   async execute({ command, commandId }: Submission): Promise<{ readonly position: number }> {
     const { owed } = command as TakeAlertRound;
     const round = await this.prepareRound(owed);
-    // No later event makes an ending obsolete, so a stale one is finished with an empty round.
-    if (owed.round === 1 && round.errands.length === 0 && !this.isStaleEnding(owed)) return { position: 0 };
+    // An empty round finishes an obsolete alert, which may have no event left to discharge it. A vote always has one.
+    const mustFinish = round.isObsolete && owed.kind !== 'vote-closes';
+    if (owed.round === 1 && round.errands.length === 0 && !mustFinish) return { position: 0 };
     // Derive a command id that is unique to this process. The obligation's id is the same on every replica, so each
     // would take another's claim for its own retry, and all would send.
     const id = derivedId(commandId, this.parts.run);
@@ -127,19 +129,16 @@ export class Dispatcher {
     const community = await read(communityView);
     if (owed.kind === 'vote-closes')
       return addressVote(owed, { community, governance: await read(protocolStatusView) }, now);
-    const [incidents, calls, gatherings] = await Promise.all([
+    const [incidents, responses, calls, gatherings] = await Promise.all([
       read(incidentsView),
+      read(responseView),
       read(callsView),
       read(gatheringsView),
     ]);
-    const tables = { community, incidents, calls, gatherings };
+    const tables = { community, incidents, responses, calls, gatherings };
     if (owed.kind === 'alarm') return addressAlarm(owed, tables);
     if (owed.kind === 'call-for-help') return addressCallForHelp(owed, tables, now);
-    return this.isStaleEnding(owed) ? undefined : addressEnding(owed, tables, now);
-  }
-
-  private isStaleEnding(owed: AlertOwed): boolean {
-    return isEnding(owed.kind) && this.parts.clock.now() >= alertExpiryOf(owed);
+    return this.parts.clock.now() < alertExpiryOf(owed) ? addressEnding(owed, tables, now) : undefined;
   }
 
   private async prepareRound(owed: AlertOwed): Promise<Round> {
@@ -153,7 +152,7 @@ export class Dispatcher {
       read(noticesView),
     ]);
     const here = readCommunity(community);
-    if (!about || !here) return { title: '', errands: [] };
+    if (!about || !here) return { title: '', errands: [], isObsolete: true };
 
     const place = { timeZone: here.timeZone, url: site.url };
     const sendToReceiver = async (to: Receiver): Promise<Outcome> => {
