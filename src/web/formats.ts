@@ -1,6 +1,6 @@
 // Formats numbers, dates and lists in the reader's language and the community's time zone.
-import { LOCALES, message, translatable, type Language, isolate } from '#messages';
 import { dayEndedBy, msOf, msOfLocalTime, offsetIfAmbiguous, type Instant } from '#kernel';
+import { LOCALES, message, translatable, type Language, isolate } from '#messages';
 
 const DAY = 86_400_000;
 const HOUR = 3_600_000;

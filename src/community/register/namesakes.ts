@@ -128,7 +128,15 @@ export class Namesakes {
     rows: readonly RegisterRow[],
     tables: CommunityTables,
   ): Generator<undefined, readonly RowFault[]> {
-    const numbered = new Set(rows.flatMap((row) => [row.person, findMemberForLine(tables, row) ?? row.person]));
+    /** The members that the file names by their number, and the ids of the lines that are new. */
+    const numbered = new Set<string>();
+    const isKnown: boolean[] = [];
+    for (const [at, row] of rows.entries()) {
+      if (at % STEP === STEP - 1) yield;
+      const known = findMemberForLine(tables, row);
+      numbered.add(row.person).add(known ?? row.person);
+      isKnown.push(known !== undefined);
+    }
     const faults: RowFault[] = [];
     const byOneName = new Map<string, RowFault[]>();
     for (const [at, row] of rows.entries()) {
@@ -140,7 +148,7 @@ export class Namesakes {
         continue;
       }
       // If the line's number already belongs to a member, there is nothing to ask.
-      if (findMemberForLine(tables, row) !== undefined) continue;
+      if (isKnown[at]) continue;
       const persons = this.findByHashes(this.lookupHashesFor(name), tables, {
         but: numbered,
         most: MAX_NAMESAKES_REPORTED,

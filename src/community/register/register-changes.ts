@@ -76,7 +76,7 @@ export function* findRegisterChanges(
     if (at % STEP === STEP - 1) yield;
     const change = changeForRow(row, tables, open);
     if (change) changes.push(change);
-    here.add(referencedMemberOf(row) ?? findMemberForLine(tables, row) ?? row.person);
+    if (isWhole) here.add(referencedMemberOf(row) ?? findMemberForLine(tables, row) ?? row.person);
   }
   if (isWhole) yield* findMissingMembers(here, tables, open, changes);
   return changes.toSorted((a, b) => RANK[a.kind] - RANK[b.kind]);

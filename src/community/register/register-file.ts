@@ -137,6 +137,7 @@ class RegisterReader {
    * have shifted their fields. They are accepted if every line has one, or if the name is the last column.
    */
   finishReading(): void {
+    this.lines.clear();
     const { width, step } = this.table;
     const isEach = this.wider.length > 1 && this.wider.length === this.rows.length + this.total + this.skipped;
     const isLast = Math.max(...NAMES.map((column) => step.meanings.indexOf(column))) === width - 1;

@@ -159,7 +159,7 @@ export const registerRejections = defineRejections({
   RegisterTooLarge: [
     413,
     'this file is too large',
-    'A register can hold up to half a million people and 64 MiB. Remove the columns or rows you do not need.',
+    'A register can hold up to half a million people and 64 MiB, or on the pages 12 MB when zipped. Remove the columns or rows you do not need.',
   ],
   RegisterIncomplete: [400, 'only part of the file arrived', 'Nothing was imported. Upload it again.'],
   NobodyNew: [

@@ -17,7 +17,14 @@ function uuidV5(name: string, namespace: string): string {
   bytes.write(name, 16, 'utf8');
   const hex = hash('sha1', bytes);
   const variant = VARIANT[Number.parseInt(hex[16] as string, 16) & 3];
-  return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-5${hex.slice(13, 16)}-${variant}${hex.slice(17, 20)}-${hex.slice(20, 32)}`;
+  // Joined, the id is one flat string. Built with `+`, it would keep its pieces and take several times the memory.
+  return [
+    hex.slice(0, 8),
+    hex.slice(8, 12),
+    `5${hex.slice(13, 16)}`,
+    variant + hex.slice(17, 20),
+    hex.slice(20, 32),
+  ].join('-');
 }
 
 const SEPARATOR = '\u001f';

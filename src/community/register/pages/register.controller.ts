@@ -1,6 +1,6 @@
 // Pages for uploading a register: choose a file, preview it, and propose it to the other stewards.
 import { Controller } from '@nestjs/common';
-import { findPendingImport, type RowFault } from '#community';
+import { findPendingImport, registerRejections, type RowFault } from '#community';
 import { assertSteward, RegisterImports, type RegisterUpload } from '../register-imports.service.ts';
 import { REGISTER_UPLOAD } from '../register-file.ts';
 import { unlessLagging, type ColumnReport, type HiddenRows } from '../../sheets/index.ts';
@@ -23,6 +23,10 @@ import {
   NamesakesPage,
   type UploadState,
 } from './start.page.tsx';
+
+/** The file is carried to the next step zipped and in base64, and must fit into that step's form. */
+const MOST_ZIPPED = 12_000_000;
+const LONGEST_CARRIED = (MOST_ZIPPED / 3) * 4;
 
 const toRegisterUpload = ({ whole, who }: SentRegister, table: RegisterUpload['table']): RegisterUpload => ({
   table,
@@ -65,6 +69,7 @@ export class RegisterPages {
     assertSteward(visit.viewer);
     const bytes = await readSubmittedFile(file, sent.kept, REGISTER_UPLOAD);
     let upload: UploadState = { visit, sent, kept: await encodeCarriedFile(bytes) };
+    if (upload.kept.length > LONGEST_CARRIED) throw registerRejections.RegisterTooLarge({ zipped: MOST_ZIPPED });
     try {
       const table = await this.imports.openFile(bytes, sent);
       const { report } = table.step;

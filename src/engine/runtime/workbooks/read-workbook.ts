@@ -29,10 +29,14 @@ export type ReadSheet =
 /** Enough for any workbook that may be unpacked. */
 const LIMITS = { maxOldGenerationSizeMb: 256, maxYoungGenerationSizeMb: 12 };
 
-export const readWorkbook = (request: SheetRequest): Promise<ReadSheet> =>
-  runWorkbookThread<ReadSheet>('read', { workerData: request, resourceLimits: LIMITS }).catch(
-    (error: NodeJS.ErrnoException) => {
-      if (error.code === 'ERR_WORKER_OUT_OF_MEMORY') return { fault: 'too-large' };
-      throw error;
-    },
-  );
+export async function readWorkbook(request: SheetRequest): Promise<ReadSheet> {
+  // Any other memory would be copied twice on its way to the thread.
+  const bytes = new Uint8Array(new SharedArrayBuffer(request.bytes.length));
+  bytes.set(request.bytes);
+  try {
+    return await runWorkbookThread<ReadSheet>('read', { workerData: { ...request, bytes }, resourceLimits: LIMITS });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ERR_WORKER_OUT_OF_MEMORY') return { fault: 'too-large' };
+    throw error;
+  }
+}
