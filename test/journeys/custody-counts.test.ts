@@ -418,6 +418,17 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
     expect((await use(other, 1, day(11))).body['details']).toMatchObject({ arrivedAt: day(12) });
   });
 
+  test('says on the page what it held that day', async () => {
+    const [lot, kim] = [await heapHeldBy(), await browserOf(town.service, town.kim.id)];
+    await use(lot, 70, day(5));
+    const sells = async (n: number) =>
+      (await kim.send(`/lots/${lot}/sale`, { to: dealer, amount: '600', when: day(n).slice(0, 16) })).text;
+    expect(await sells(-10)).toMatch(
+      /there was nothing in this lot yet\. In the books, it arrived on \w+ \d+ \w+ \d{4}/,
+    );
+    expect(await sells(2)).toMatch(/this lot held 100.kg\. By .*, later entries had left only 30.kg\./);
+  });
+
   test('can be brought to a facility on an earlier day, for a run that is entered late', async () => {
     const [lot, kim] = [await heapHeldBy(), await browserOf(town.service, town.kim.id)];
     await kim.send(`/facilities/${town.loom}/supplies`, { lot, when: day(9).slice(0, 16) });

@@ -189,6 +189,30 @@ test('a sale without a purpose is told to name one, if the rule shares the mater
   expect((await kim.send(path, { to, amount: '10', purpose: 'repairs' })).status).toBe(303);
 });
 
+test('an outsider with an open offer learns that the lot is on hold, and nothing about the hold', async () => {
+  const { kim, lee, rana } = town;
+  const site = await town.makes(kim, 'POST /places', { name: 'Cellar', party: town.community });
+  const { lot, transfer, path } = await offer(await town.lot(glass, 10, { location: 'Cellar' }));
+  const incident = await town.makes(kim, 'POST /incidents', { site, kind: 'break-in' });
+  const hold = await town.makes(lee, `POST /incidents/${incident}/holds`, { hours: 72 });
+  const { body } = await town.tries(rana, `POST ${path}/acceptance`);
+  expect([body['name'], body['details']]).toEqual(['LotOnHold', { lot }]);
+
+  const outsider = await browserOf(town.service, rana.id);
+  const notices = [
+    (await outsider.open(`/lots/${lot}`)).html,
+    (await outsider.send(`/transfers/${transfer}/arrival`, { arrived: '10' })).html,
+  ];
+  for (const html of notices) expect(html).toContain('Some lots cannot be handed over for now.');
+  const paths = [`/lots/${lot}`, `/transfers/${transfer}`, '/holds', `/holds/${hold}`, '/events'];
+  const headers = { authorization: `Bearer ${rana.token}` };
+  const data = await Promise.all(paths.map(async (one) => (await fetch(town.service.url + one, { headers })).text()));
+  expect(data.at(-1)).toContain(transfer);
+  for (const shown of [...notices, ...data])
+    expect(shown).not.toMatch(new RegExp(`put the lots|${incident}|${lee.id}`));
+  expect(await page(kim, `/lots/${lot}`)).toContain('Lee put the lots at Cellar on hold until');
+});
+
 test('Today asks for a second person when only a product’s input needs one', async () => {
   const { kim, lee, loom, mara } = town;
   const resin = await town.material('Resin');

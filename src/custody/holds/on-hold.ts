@@ -1,6 +1,14 @@
 // Finds the holds that cover a lot, and builds the rejection. Every movement, offer and handover runs this check.
-import { holdRejections, isHoldActive, type Charter, type Hold, type HoldSite } from '#community';
-import { defined, type Instant, type Rejection } from '#kernel';
+import {
+  holdRejections,
+  isHoldActive,
+  isMember,
+  type Charter,
+  type Hold,
+  type HoldSite,
+  type Membership,
+} from '#community';
+import { defined, SYSTEM_ACTOR, type Act, type Instant, type Rejection } from '#kernel';
 import type { HeldLot } from '../lots/lot.ts';
 
 interface Whereabouts {
@@ -28,10 +36,17 @@ export const activeHoldsOnLot = (lot: HeldLot, { charter, now }: Moment): readon
         (hold) => isHoldActive(hold, now) && (lot.movedUnder?.includes(hold.hold) || isAtHoldSite(lot, hold)),
       );
 
-/** The `LotOnHold` rejection for the hold that ends last, or undefined if the lot is not on hold. */
-export function rejectionIfOnHold(lot: HeldLot, moment: Moment): Rejection | undefined {
+/**
+ * The `LotOnHold` rejection for the hold that ends last, or undefined if the lot is not on hold. Outsiders are not told
+ * who ordered it, where, or until when.
+ */
+export function rejectionIfOnHold(
+  lot: HeldLot,
+  moment: Moment & Pick<Act, 'actor'> & { readonly membership: Membership },
+): Rejection | undefined {
   const [last] = activeHoldsOnLot(lot, moment).toSorted((a, b) => b.until.localeCompare(a.until));
   if (!last) return undefined;
+  if (moment.actor !== SYSTEM_ACTOR && !isMember(moment.membership)) return holdRejections.LotOnHold({ lot: lot.lot });
   const { hold, location, by, proposal, until } = last;
   return holdRejections.LotOnHold({ lot: lot.lot, hold, location, ...defined({ by, proposal }), until });
 }

@@ -1,6 +1,6 @@
 // A movement collects one command's steps on any number of lots, to be appended atomically. Each step sees the result
 // of the previous ones, and throws a rejection if it is impossible. No step changes a lot's owner or holder.
-import { findDwellDeadline, type Charter } from '#community';
+import { findDwellDeadline, type Charter, type Membership } from '#community';
 import {
   add,
   compare,
@@ -80,6 +80,7 @@ function amountTakenBy({ type, data }: AnyLotEvent): Quantity | undefined {
 
 interface MovementAct extends Act {
   readonly charter: Charter;
+  readonly membership: Membership;
   /** Needed for the lots that a backdated movement takes from. */
   readonly dailyStocks?: DailyStocks;
 }

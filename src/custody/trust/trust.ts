@@ -144,12 +144,12 @@ export const trustDecider = decider<LotEvent, Lot>()({
     GiveUpOwnership(
       _: GiveUpOwnership,
       lot: Lot,
-      { charter, actor, onBehalfOf, now }: TrustContext & Act,
+      { charter, standing, actor, onBehalfOf, now }: TrustContext & Act,
     ): Decision<LotEvent> {
       if (lot.status === 'absent' || !isInForce(charter)) return refuse(rejections.NoSuchLot());
       if (lot.owner !== actor || onBehalfOf !== undefined) return refuse(trustRejections.NotYourLot());
       if (isEmpty(lot)) return refuse(movementRejections.LotIsEmpty({ lot: lot.lot }));
-      const onHold = rejectionIfOnHold(lot, { charter, now });
+      const onHold = rejectionIfOnHold(lot, { charter, now, actor, membership: standing });
       if (onHold) return refuse(onHold);
       const { lot: id, material, custodian } = lot;
       return accept(...lapseOpenOffer(lot), {

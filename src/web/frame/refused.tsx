@@ -2,6 +2,7 @@
 import type { FastifyRequest } from 'fastify';
 import { submittedFieldsOf } from '#http';
 import type { Instant, Rejection } from '#kernel';
+import { describeShortfall } from '#custody/movements/pages/shortfall.ts';
 import { describeHoldRefusal } from '#defence/response/pages/hold-words.ts';
 import type { Visit } from '../visit.ts';
 
@@ -107,6 +108,7 @@ export function Refused({
 export function refusalText(visit: Visit, { name, details }: Rejection): string {
   const { words } = visit;
   if (name === 'LotOnHold') return describeHoldRefusal(visit, details);
+  if (name === 'NotInLotThen') return describeShortfall(visit, details);
   // With `until`, the end has simply passed, and no vote was being called.
   if (name === 'SunsetTooEarly' && 'earliest' in details && !('until' in details))
     return `${words.refusals(name)} ${words.refused.earliestLastDay({ day: visit.say.date(details['earliest'] as Instant) })}`;

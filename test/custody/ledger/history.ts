@@ -1,5 +1,5 @@
 // Histories of lots for the ledger's tests: real movements, without a service.
-import { charter } from '#community';
+import { charter, membership } from '#community';
 import type { Booking } from '#custody';
 import { Movement } from '#custody/movements/movement.ts';
 import { COMMAND, NOON } from '../../support/given.ts';
@@ -8,7 +8,17 @@ export const kg = (amount: number) => ({ amount: String(amount), unit: 'KGM' as 
 
 export class History extends Movement {
   constructor() {
-    super({ actor: 'kim', commandId: COMMAND, now: NOON, newId: () => COMMAND, charter: charter.initial }, []);
+    super(
+      {
+        actor: 'kim',
+        commandId: COMMAND,
+        now: NOON,
+        newId: () => COMMAND,
+        charter: charter.initial,
+        membership: membership.initial,
+      },
+      [],
+    );
   }
 
   /** Gives the position of the intake. The load's source has its name. */

@@ -12,7 +12,8 @@ interface HoldDetails {
 }
 
 export function describeHold(visit: Visit, { by, location, until }: HoldDetails): string {
-  const { orderedBy, voted } = visit.words.holds;
+  const { orderedBy, voted, withoutDetails } = visit.words.holds;
+  if (!visit.viewer.member) return withoutDetails;
   const end = visit.say.end.moment(until);
   return by
     ? orderedBy({ name: visit.capitalisedName(by), place: location, until: end })
