@@ -54,16 +54,18 @@ function shrink({ width, height, bytes }: Pixels, bytesPerSample: number, factor
 }
 
 /** Decodes a picture, and shrinks it by a whole factor to no less than its final size. */
-function decode(file: Buffer): Pixels {
+function decode(file: Buffer<ArrayBuffer>): Pixels {
   const picture = new Transformer(file);
   const { width, height, colorType } = picture.metadataSync();
+  // That has decoded the picture, so the file can make room for the copy of its pixels.
+  file.buffer.resize(0);
   const factor = Math.max(1, Math.floor(Math.max(width, height) / LONGEST_SIDE));
   return shrink({ width, height, bytes: picture.rawPixelsSync() }, DEEP_COLOURS.includes(colorType) ? 2 : 1, factor);
 }
 
-/** Reads into one buffer, since `readFileSync` would leave a second copy behind. */
-function readInput(length: number): Buffer {
-  const file = Buffer.alloc(length);
+/** Reads into one buffer that can be emptied again. */
+function readInput(length: number): Buffer<ArrayBuffer> {
+  const file = Buffer.from(new ArrayBuffer(length, { maxByteLength: length }));
   for (let at = 0, read = 1; at < length && read > 0; at += read)
     read = readSync(STANDARD_INPUT, file, at, length - at, null);
   return file;

@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { orientationOf, type Picture } from '#community';
+import { freeBuffer } from '#runtime';
 import type { PreparedFile } from './media.events.ts';
 import { readPictureHeader, type PictureHeader } from './picture-header.ts';
 import { mediaRejections as rejections, throwStoreUnavailable } from './rejections.ts';
@@ -21,11 +22,6 @@ function readHeader(type: string, bytes: Buffer): PictureHeader {
   }
 }
 
-/** Frees a buffer now, instead of at some later garbage collection. Small ones share their memory, and are left alone. */
-function free({ buffer, length }: Buffer): void {
-  if (buffer instanceof ArrayBuffer && buffer.byteLength === length) buffer.transfer(0);
-}
-
 /** Converts in a process of its own. The image library keeps the memory that it has used, and a thread shares ours. */
 function convert(picture: Buffer, mediaType: string, orientation: number): Promise<Buffer> {
   const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
@@ -38,7 +34,7 @@ function convert(picture: Buffer, mediaType: string, orientation: number): Promi
       (error, converted) => (error ? reject(error) : resolve(converted)),
     );
     // If the process ends without reading, its exit says why.
-    stdin?.on('error', () => {}).end(picture, () => free(picture));
+    stdin?.on('error', () => {}).end(picture, () => freeBuffer(picture));
   });
 }
 

@@ -30,3 +30,4 @@ export * from './views/index.ts';
 export { readWorkbook } from './workbooks/read-workbook.ts';
 export * from './workbooks/write-workbook.ts';
 export type { Registered } from './registered.ts';
+export { freeBuffer } from './free-buffer.ts';

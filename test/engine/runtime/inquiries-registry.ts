@@ -64,8 +64,8 @@ export const waiting: Inquiry<{ readonly ms: number; readonly n?: number }, stri
 export const hoarding: Inquiry<{ readonly numbers: number }, number> = {
   name: 'hoarding',
   answer(_, { numbers }) {
-    const hoard = Array.from({ length: numbers }, (_, n) => n + 0.5);
-    return hoard.length === numbers ? threadId : 0;
+    const hoard = Array.from({ length: Math.ceil(numbers / 1_000) }, () => Array(1_000).fill(0.5));
+    return hoard.length > 0 ? threadId : 0;
   },
 };
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { LogUnavailable, openSqliteLog, type SqliteEventLog } from '#event-log';
-import { derivedId, systemClock } from '#kernel';
+import { derivedId, Rejection, systemClock } from '#kernel';
 import { Inquiries } from '#runtime';
 import { InquiryThreads } from '#engine/runtime/inquiries/threads.ts';
 import { breaking, counting, hoarding, noted, refusing, waiting } from './inquiries-registry.ts';
@@ -146,6 +146,14 @@ test('a thread is reused for the next inquiry, unless it grew large or has been 
   expect(await hoard(1)).not.toBe(large);
   while (threads.size > 0) await new Promise((resolve) => setTimeout(resolve, 1));
   await threads.close();
+});
+
+test('an inquiry about an uploaded file has a thread of its own, and is refused if it outgrows it', async () => {
+  const tooLarge = () => new Rejection('FileTooLarge', 413, 'too large', 'Send less.');
+  const hoard = (numbers: number) =>
+    inquiries.answer({ ...hoarding, confined: { heapMb: 64, tooLarge } }, { numbers }, here());
+  expect(await hoard(1)).not.toBe(await hoard(1));
+  await expect(hoard(30_000_000)).rejects.toMatchObject({ name: 'FileTooLarge' });
 });
 
 test('inquiries still running when the service stops are aborted with a named error', async () => {

@@ -1,6 +1,7 @@
 // Holds an upload in memory for as long as it is needed, and no longer.
 import type { Readable } from 'node:stream';
 import type { Rejection } from '#kernel';
+import { freeBuffer } from '#runtime';
 
 interface FileLimit {
   readonly bytes: number;
@@ -27,6 +28,7 @@ export async function withFileInMemory<R>(
         if (size > limit.bytes) continue;
         memory.resize(size);
         new Uint8Array(memory).set(chunk, size - chunk.length);
+        freeBuffer(chunk);
       }
     } catch {
       throw limit.incomplete();
