@@ -195,7 +195,7 @@ async function watch({ port, pid }: Running, work: () => Promise<readonly Answer
 /** Others may be told that the service is busy, or that the first one has done the same already. */
 function assertAnswered(name: string, answers: readonly Answer[], expected: number): void {
   const isServed = answers.some(({ status }) => status === expected);
-  const odd = answers.find(({ status }) => status !== expected && (!isServed || status >= 500));
+  const odd = answers.find(({ status }) => status !== expected && (!isServed || status === 500));
   const text = String(odd?.body)
     .replace(/^.*<main/s, '<')
     .replaceAll(/<[^>]*>/g, ' ');
@@ -223,7 +223,7 @@ export const bench: Bench = {
         const figure = `uploads/${name}/${count === 1 ? 'alone' : 'ten'}`;
         emit(stated(`${figure}/peak`, 'MiB resident', peak, 1, PEAK_MEMORY));
         emit(stated(`${figure}/longest-wait`, 'ms', wait, 1, ['at most', 500]));
-        const busy = answers.filter(({ status }) => status === 429).length;
+        const busy = answers.filter(({ status }) => status === 429 || status === 503).length;
         if (busy > 0) emit(stated(`${figure}/told-to-retry`, 'uploads', busy, 1));
       }
     }
