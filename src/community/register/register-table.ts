@@ -56,12 +56,22 @@ interface ScanResult {
 const isHeaderRow = (record: readonly string[], headings: readonly string[]): boolean =>
   headings.every((heading, index) => heading.toLowerCase() === (record[index] ?? '').toLowerCase());
 
+/** Counts the lines before any is parsed, which takes far longer. @throws Rejection RegisterTooLarge */
+async function checkLength(csv: Buffer): Promise<void> {
+  let [feeds, returns] = [0, 0];
+  for (const piece of readSheetText(csv, columnForHeading).text) {
+    feeds += piece.split('\n').length - 1;
+    returns += piece.split('\r').length - 1;
+    if (Math.max(feeds, returns) > MOST_ROWS) throw REGISTER_SHEET.tooLong();
+    await turn();
+  }
+}
+
 /** Hands the text to the parser piece by piece, and watches over stretches that give no record, such as empty lines. */
 async function* feedInTurns(text: Iterable<string>, parser: Parser): AsyncGenerator<string> {
   let [ended, sinceRecord] = [0, 0];
   for (const piece of text) {
-    const { records, empty_lines: empty, lines } = parser.info;
-    if (lines > MOST_ROWS) throw REGISTER_SHEET.tooLong();
+    const { records, empty_lines: empty } = parser.info;
     sinceRecord = records + empty > ended ? 0 : sinceRecord + piece.length;
     ended = records + empty;
     if (sinceRecord > LONGEST_RECORD) throw new CsvError('CSV_MAX_RECORD_SIZE', 'a record has too many fields');
@@ -156,6 +166,7 @@ export async function openRegister(
   if ('sheets' in table) throw invalidRegisterRejection({ line: 1, fault: 'unclear-sheet' }, { sheets: table.sheets });
   if ('hiddenRows' in table)
     throw invalidRegisterRejection({ line: table.hiddenRows.lines[0] ?? 1, fault: 'hidden-rows' }, table);
+  await checkLength(table.csv);
   let columns: SurveyedColumn[] | undefined;
   const walked = await forEachRecord(table.csv, (record, _, headings) => {
     if (headings.length > MOST_COLUMNS) throw unreadableRegisterRejection('too-large');
