@@ -192,13 +192,15 @@ test('a vote to go public says that it publishes the past, and does; an open fee
   try {
     const proposal = await town.frozen('Go public', setting(false));
     const { text } = await (await browserOf(town.service, town.mira.id)).open(`/proposals/${proposal}`);
-    expect(text).toContain('This also publishes every earlier proposal');
+    expect(text).toMatch(/That includes the earlier ones.*Your vote/);
+    await town.does(town.oren, `POST /proposals/${proposal}/comments`, { text: 'Said in private.' });
     const whilePrivate = await readUpTo(feed, await addSentinel(town));
     expect(whilePrivate.filter(({ type }) => type.startsWith('governance.proposal'))).toEqual([]);
 
     await town.votes(proposal);
     await town.passes({ days: 2 });
     expect(await town.reads(town.anybody, `/proposals/${resolution}`)).toMatchObject({ title: marked('We pay Mira') });
+    expect(await textAt(town.anybody, `/proposals/${proposal}/comments`)).toContain('Said in private.');
     await town.admitted('In the open');
     const later = await readUpTo(feed, await addSentinel(town));
     expect(later.map(({ type }) => type)).toContain('governance.proposal-admitted.v1');

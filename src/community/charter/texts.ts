@@ -24,7 +24,7 @@ export const charter = {
     membersOnly: 'Only members can propose a change.',
   },
   publishesPast:
-    'This also publishes every earlier proposal, comment, result, resolution, agenda and set of minutes, with any names typed in them.',
+    'If this passes, anybody can read our proposals and minutes. That includes the earlier ones, with their comments, results and any names typed in them.',
   unit: 'Unit',
   units: { days: 'days', hours: 'hours', minutes: 'minutes', seconds: 'seconds' },
   zeroIsNone: 'Enter 0 for none.',
@@ -151,7 +151,7 @@ export const charter = {
     invitation: 'Time to accept an invitation',
     token: 'How long people stay signed in',
     holds: 'Putting lots on hold',
-    privateDecisions: 'Keeping decisions to members',
+    privateDecisions: 'Who can read decisions',
     publicity: 'What may be public',
     corroborations: 'Witnesses who confirm sabotage',
     canvass: 'Time to count paper votes',

@@ -19,6 +19,7 @@ import { writtenProseOf } from './effect.ts';
 import type { ProposalProps as Props } from './proposal.ts';
 import { ProposalActions } from './proposal-actions.page.tsx';
 import { VoterLinks } from '../../voting/pages/voters.page.tsx';
+import { wouldPublishDecisions } from '#community/charter/pages/changes.ts';
 
 function ProposalHeader({ visit, seen: { row, headline, stage, state, explanation } }: Props) {
   const { decisions } = visit.words;
@@ -103,6 +104,11 @@ export function ProposalPage({ visit, seen }: Props) {
   return (
     <>
       <ProposalHeader visit={visit} seen={seen} />
+      {['undecided', 'waiting'].includes(seen.stage) && wouldPublishDecisions(visit, seen.row.measure as Measure) && (
+        <p class="bad">
+          <b>{visit.words.charter.publishesPast}</b>
+        </p>
+      )}
       {seen.row.certificate !== null && <QuoteThisButton visit={visit} kind="vote" subject={seen.row.key} />}
       <ErrorSummary
         visit={visit}
