@@ -388,6 +388,16 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
     expect(await on(day(8, '09:00'))).toHaveProperty('events');
   });
 
+  test('says that a part is on offer, if it arrived before it was offered', async () => {
+    const heap = await heapHeldBy();
+    const offer = { to: town.mara.id, passes: 'custody', quantity: kg(40) };
+    const transfer = await town.makes(town.kim, `POST /lots/${heap}/offers`, offer);
+    const { lot } = await town.reads<{ lot: string }>(town.mara, `/transfers/${transfer}`);
+    const arrival = `POST /lots/${lot}/offers/${transfer}/acceptance`;
+    const { body } = await town.tries(town.mara, arrival, { occurredAt: day(2) });
+    expect(body).toMatchObject({ name: 'NotInLotThen', details: { isOffered: true } });
+  });
+
   test('keeps enough for what was taken on a later day', async () => {
     const heap = await heapHeldBy();
     await use(heap, 70, day(5));

@@ -51,6 +51,8 @@ export interface Shortfall {
   readonly quantity: Quantity;
   /** When the lot arrived, if that was on a later day. */
   readonly arrivedAt?: Instant;
+  /** Whether the lot is on offer. A part that was split off for an offer begins on the offer's day. */
+  readonly isOffered?: true;
   /** The least that the lot held afterwards, if that is less. */
   readonly later?: { readonly at: Instant; readonly quantity: Quantity };
 }
@@ -139,7 +141,11 @@ export function whyNotInLotThen(
     movementRejections.NotInLotThen({ lot: lot.lot, occurredAt, ...shortfall });
   const arrivedAt = stock.handedOverAt ?? stock.days[0]?.at;
   if (arrivedAt !== undefined && day.number < dayOf(arrivedAt, stock).number)
-    return refuse({ quantity: { ...lot.quantity, amount: '0' }, arrivedAt });
+    return refuse({
+      quantity: { ...lot.quantity, amount: '0' },
+      arrivedAt,
+      ...(lot.status === 'held' && lot.offer && { isOffered: true }),
+    });
   const held = amountsSince(day, stock, lot);
   if (compare(amount, held.later?.quantity ?? held.quantity) <= 0) return undefined;
   const { quantity, later } = amountsSince(day, shown, shown.book.lot);

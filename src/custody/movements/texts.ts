@@ -9,6 +9,9 @@ export const lateEntries = {
   notYetThere: message<{ day: string; arrived: string }>(
     'On {day}, there was nothing in this lot yet. In the books, it arrived on {arrived}. Check the date: it cannot be earlier than that.',
   ),
+  offeredLater: message<{ day: string; arrived: string }>(
+    'In the books, this lot begins on {arrived}, so it cannot have arrived on {day}. If your date is right, ask the giver to withdraw the offer and make it again with the day that the load left.',
+  ),
   held: message<{ day: string; amount: string }>('On {day}, this lot held {amount}.'),
   heldLater: message<{ day: string; amount: string }>('By {day}, later entries had left only {amount}.'),
   checkDate:

@@ -64,7 +64,7 @@ export const ballotRejections = defineRejections({
   VotesOnPaper: [
     403,
     'you cannot vote online this time',
-    'Your account was not yet confirmed when the proposal was frozen. Ask a steward about voting on paper.',
+    'Your account was not yet confirmed when the proposal was frozen. Ask a steward whether this vote takes paper ballots.',
   ],
   VotesInOwnName: [403, 'you cannot vote on behalf of a party', 'Cast your ballot in your own name.'],
   SameChoice: [

@@ -9,10 +9,11 @@ const formatAmount = ({ words, say }: Visit, { amount, unit }: Quantity): string
 
 /** Dates are written with their year, since a wrong year is a likely cause. */
 export function describeShortfall(visit: Visit, details: object): string {
-  const { occurredAt, quantity, arrivedAt, later } = details as Shortfall;
-  const { notYetThere, held, heldLater, checkDate } = visit.words.lateEntries;
+  const { occurredAt, quantity, arrivedAt, isOffered, later } = details as Shortfall;
+  const { notYetThere, offeredLater, held, heldLater, checkDate } = visit.words.lateEntries;
   const day = visit.say.full(occurredAt);
-  if (arrivedAt !== undefined) return notYetThere({ day, arrived: visit.say.full(arrivedAt) });
+  if (arrivedAt !== undefined)
+    return (isOffered ? offeredLater : notYetThere)({ day, arrived: visit.say.full(arrivedAt) });
   return [
     held({ day, amount: formatAmount(visit, quantity) }),
     later && heldLater({ day: visit.say.full(later.at), amount: formatAmount(visit, later.quantity) }),

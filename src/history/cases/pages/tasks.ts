@@ -9,10 +9,11 @@ import {
   type CaseTables,
 } from '../index.ts';
 import { listTransfers } from '#custody';
-import { after } from '#kernel';
+import { after, msOf } from '#kernel';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { readSubjectTables, describeSubject, type SubjectTables } from './subject.ts';
+import { answerDeadline } from '#governance';
 
 const MOST = 50;
 /** How long a closed case's outcome stays on the Today page. */
@@ -50,8 +51,10 @@ function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row
       ? [...cases.statement.scan({ case: row.key })].some(({ by }) => by === viewer.person)
       : row.heard.includes(side);
   if (isHeard) return undefined;
+  const answerBy = answerDeadline(msOf(row.openedAt), row.until);
   return {
     ...pressing,
+    ...(now < answerBy && { deadline: answerBy }),
     kind: 'cases-to-answer',
     title: (isNamed ? tasks.named : tasks.opened)({ party: visit.capitalisedName(row.party), subject: title }),
     action: tasks.answer,
