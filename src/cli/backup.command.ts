@@ -91,7 +91,7 @@ async function runFullBackup(config: Config, target: string, progress: Progress,
   }
   if (keyless.length > 0) throw new Failure('KeyMissing', 'the backup was made, but some names in it cannot be read');
   // Only now, because older backups are the remedy for the faults above.
-  if (keep !== undefined) await deleteOldBackups(directory, keep);
+  if (keep !== undefined) await deleteOldBackups(config, directory, keep);
 }
 
 async function runLogBackup(config: Config, target: string, progress: Progress): Promise<void> {

@@ -1,12 +1,14 @@
 // Deletes old full backups, but only those that a new one makes redundant.
+import { realpathSync } from 'node:fs';
 import { readdir, rename, rm } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
+import type { Config } from '#app/config.ts';
 import { LogError, logFileIn, openLogReader, type LogReader } from '#event-log';
 import { hasOriginalName } from './backup-files.ts';
 import { printNote } from './terminal.ts';
 
 /** Deletes this community's older backups beside `latest`, so that `keep` remain, `latest` included. */
-export async function deleteOldBackups(latest: string, keep: number): Promise<void> {
+export async function deleteOldBackups(config: Config, latest: string, keep: number): Promise<void> {
   const target = dirname(latest);
   const older = (await readdir(target, { withFileTypes: true }))
     .filter((entry) => entry.isDirectory() && entry.name.startsWith('biolithic-') && entry.name < basename(latest))
@@ -15,7 +17,8 @@ export async function deleteOldBackups(latest: string, keep: number): Promise<vo
   const log = openLogReader(logFileIn(latest));
   try {
     for (const backup of older.toSorted().toReversed()) {
-      if ((await hasOriginalName(backup)) && isContainedIn(log, backup)) redundant.push(backup);
+      if (isInUse(config, backup)) printNote(`Left alone, because the service uses it: ${backup}`);
+      else if ((await hasOriginalName(backup)) && isContainedIn(log, backup)) redundant.push(backup);
       else printNote(`Left alone, since it is not recognisably an earlier backup of this history: ${backup}`);
     }
   } finally {
@@ -28,6 +31,10 @@ export async function deleteOldBackups(latest: string, keep: number): Promise<vo
     printNote(`Deleted ${backup}`);
   }
 }
+
+/** A backup is laid out like a data directory, so after a loss somebody may have started the service in it. */
+const isInUse = ({ data, secrets, evidence }: Config, backup: string): boolean =>
+  [data, secrets, evidence].some((store) => (realpathSync(store) + sep).startsWith(realpathSync(backup) + sep));
 
 /** The chain tells another community's backup from ours, and also one with events that a restore has since undone. */
 function isContainedIn(log: LogReader, backup: string): boolean {

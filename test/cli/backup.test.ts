@@ -156,6 +156,13 @@ test('--keep deletes the oldest backups of this history, and nothing else', asyn
   expect(readdirSync(target).toSorted()).toEqual([...others, older, incomplete, newest].toSorted());
 });
 
+test('--keep spares a backup that has become the data directory', async () => {
+  const inUse = copyOfBackup(join('last-resort', basename(backup)));
+  const outcome = await backUp(at('last-resort'), '--keep', '1', '--data', inUse);
+  expect(outcome).toMatchObject(failure(0, `Left alone, because the service uses it: ${inUse}`));
+  expect(existsSync(join(inUse, KEY))).toBe(true);
+});
+
 test('--keep needs --all, and keeps at least one', async () => {
   expect(await backUp(at('never'), '--keep', '0')).toMatchObject(failure(2, 'at least 1'));
   expect(await biolithic('backup', at('never'), '--keep', '2')).toMatchObject(failure(2, 'add --all'));
