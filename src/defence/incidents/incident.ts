@@ -19,6 +19,8 @@ export interface KnownIncident extends Site {
   readonly alertedAt: Readonly<Partial<Record<IncidentKind, Instant>>>;
   /** Whether a sabotage report or another member's alarm has named its place, which can then no longer be changed. */
   readonly isPlaceConfirmed: boolean;
+  /** Who last said where it is, if anybody did after the alarm. */
+  readonly locatedBy?: string;
   /** The incident that was already open where this one was located. The two are shown and closed together. */
   readonly partOf?: string | undefined;
   /** The incidents that have become part of this one, including any that were moved away again. */
@@ -45,10 +47,10 @@ function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: numb
 
 function relocate(
   state: KnownIncident,
-  { place, facility, location, partOf }: DataOf<'IncidentLocated'>,
+  { place, facility, location, partOf, by }: DataOf<'IncidentLocated'>,
 ): KnownIncident {
   const { place: _place, facility: _facility, ...rest } = state;
-  return { ...rest, ...defined({ place, facility, location }), partOf };
+  return { ...rest, ...defined({ place, facility, location }), partOf, locatedBy: by };
 }
 
 function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>): Incident {

@@ -15,6 +15,13 @@ interface Context extends Act {
   readonly scene: ChosenScene;
 }
 
+/**
+ * Alarms of one kind without a place share an incident, although they may be two emergencies. So the second member to
+ * answer must not take the incident away from the place that the first has named.
+ */
+const mayBeAnotherEmergency = ({ raisers, locatedBy }: KnownIncident, actor: string): boolean =>
+  locatedBy !== undefined && locatedBy !== actor && raisers.length > 1 && raisers.includes(actor);
+
 export const locateIncidentDecider = decider<IncidentEvent | PlaceEvent, Incident>()({
   name: 'locating-incident',
   initial: incidentFold.initial,
@@ -31,7 +38,8 @@ export const locateIncidentDecider = decider<IncidentEvent | PlaceEvent, Inciden
       if (!site) return refuse(incidentRejections.NoSuchSite());
       const move = { formerScene: sceneOf(state, state.kind), scene: sceneOf(site, state.kind) };
       if (move.scene === move.formerScene) return refuse(incidentRejections.IncidentThereAlready());
-      if (state.isPlaceConfirmed || parts.length > 0) return refuse(incidentRejections.IncidentPlaceConfirmed());
+      if (state.isPlaceConfirmed || parts.length > 0 || mayBeAnotherEmergency(state, actor))
+        return refuse(incidentRejections.IncidentPlaceConfirmed());
 
       const located = { incident: state.incident, by: actor, ...site };
       const partOf = open.status === 'open' ? open.incident : undefined;

@@ -160,6 +160,14 @@ describe('an alarm without a place', () => {
     expect(await refused(locates({ site: works }))).toBe('IncidentPlaceConfirmed');
   });
 
+  test('is not moved by a second member who raised it too, since theirs may be another emergency', async () => {
+    await raisesAnywhere('nils');
+    await locates({ site: works });
+    expect(await refused(locates({ newPlace: 'Shed' }, 'nils'))).toBe('IncidentPlaceConfirmed');
+    await locates({ newPlace: 'Barn' });
+    expect(incidents()).toMatchObject([{ location: 'Barn' }]);
+  });
+
   test('becomes part of the incident that is open there, and closes with it', async () => {
     const { incident: open } = await raises('nils');
     await locates({ site: works });
