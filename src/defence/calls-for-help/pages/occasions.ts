@@ -8,7 +8,7 @@ import {
   isOrganiser,
 } from '../../gatherings/index.ts';
 import { mandatesView } from '#governance';
-import { incidentById, incidentsView, listIncidents } from '../../incidents/index.ts';
+import { incidentById, incidentsView, listWholeIncidents } from '../../incidents/index.ts';
 import { after, type Instant } from '#kernel';
 import { incidentTitle } from '../../incidents/pages/subject.ts';
 import type { Visit } from '#web/visit.ts';
@@ -52,7 +52,7 @@ export async function loadOccasionDetails(
 /** Every incident, gathering and rally for which the reader could open a call now. */
 export async function listAvailableOccasions(visit: Visit): Promise<CauseDetails[]> {
   const { viewer, now } = visit;
-  const incidents = listIncidents(await visit.read(incidentsView), viewer, { state: 'open' }).rows;
+  const incidents = listWholeIncidents(await visit.read(incidentsView), viewer, { state: 'open' }).rows;
   const gatherings = listUpcomingGatherings(await visit.read(gatheringsView), now);
   const rallies = (await visit.read(mandatesView)).rally.list({ order: 'newest' }).rows;
   const loadDetailsOfAll = (occasion: Occasion, rows: readonly { readonly key: string }[]) =>
