@@ -1,7 +1,5 @@
 // View of who has alerts switched on, and of each alert's delivery status per receiver.
-import type { CallEvent } from '#defence/calls-for-help';
 import type { PersonErased, PersonEvent, SignInEvent } from '#community';
-import type { IncidentEvent } from '#defence/incidents';
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { temporal, view, type ReaderOf, type RowsOf } from '#runtime';
 import { isEnding } from '../notices/index.ts';
@@ -35,8 +33,6 @@ const tables = {
    * alerts there were. Endings do not count.
    */
   reached: temporal({ subject: 'text', isPerson: 'boolean' }, [['subject', 'isPerson']]),
-  /** Incidents and calls that need no more alerts. */
-  ended: temporal({ at: 'instant' }),
 };
 
 export type AlertTables = ReaderOf<typeof tables>;
@@ -65,15 +61,9 @@ function addDeliveries({ data, time }: Recorded<Extract<AlertEvent, { type: 'Ale
   }
 }
 
-function markSubjectEnded({ ended }: Rows, subject: string, time: number): void {
-  if (!ended.current(subject)) ended.open(subject, { at: instantOf(time) });
-}
-
-export const alertsView = view<
-  AlertEvent | CallEvent | IncidentEvent | PersonErased | PersonEvent | SignInEvent | SubscriptionEvent
->()({
+export const alertsView = view<AlertEvent | PersonErased | PersonEvent | SignInEvent | SubscriptionEvent>()({
   name: 'alerts',
-  version: 1,
+  version: 2,
   tables,
   project: {
     PushSwitchedOn: ({ data: { person, ...device }, time }, rows) =>
@@ -86,7 +76,5 @@ export const alertsView = view<
     IdentityReplaced: ({ data: { person } }, rows) => changeDevices(rows, person, () => []),
     PersonErased: ({ data: { person } }, rows) => changeDevices(rows, person, () => []),
     AlertSent: addDeliveries,
-    IncidentClosed: ({ data, time }, rows) => markSubjectEnded(rows, data.incident, time),
-    CallForHelpEnded: ({ data, time }, rows) => markSubjectEnded(rows, data.call, time),
   },
 });

@@ -22,7 +22,6 @@ export const alerts = {
       '{count, plural, =1 {The alert was sent to 1 person’s phone.} other {The alert was sent to {count} people’s phones.}}',
     ),
     nobodyYet: 'The alert has not reached a phone yet. Call people yourself.',
-    nobody: 'The alert reached no phone.',
     webhooks: message<{ count: number }>(
       'It went to {count, plural, =1 {1 connected service} other {{count} connected services}}, such as a chat or a siren.',
     ),

@@ -179,6 +179,16 @@ describe('an alarm that gets its place afterwards', () => {
       ['All clear: Too hot – Forge'],
     ]);
   });
+
+  test('and joins another incident still shows whom it reached, and whom it missed', async () => {
+    const whole = await alarmAt('Kiln', [town.kim]);
+    const { place: site } = await town.reads<{ place: string }>(town.mara, `/incidents/${whole}`);
+    const part = await town.makes(town.mara, 'POST /incidents', { kind: 'hurt' });
+    await does(town.mara, `POST /incidents/${part}/location`, { site });
+    const { text, html } = await (await browserOf(town.service, town.mara.id)).open(`/incidents/${whole}`);
+    expect(text).toContain('The alert was sent to 2 people’s phones. It went to 2 connected services');
+    expect(html).toContain(`href="/alerts?subject=${part}"`);
+  });
 });
 
 describe('a receiver', () => {

@@ -89,7 +89,7 @@ export class IncidentPages {
       row.state === 'open' &&
       !visit.isPast &&
       !(await this.commands.previewRejection(Object.assign(command, { incident: row.key }, sample), person));
-    const reached = AlertReach({ visit, alerts: await visit.read(alertsView), subject: row.key });
+    const reached = AlertReach({ visit, alerts: await visit.read(alertsView), subjects: all.map(({ key }) => key) });
     const { coming, countdowns, tasks, hold } = await renderResponseSections(visit, row, parts, reached);
     const sites = await readSites(visit);
     const [site] = alarmPlanLookupIds(row);
