@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { routesOf, type ApiDescription } from '../support/openapi.ts';
 import type { Somebody } from '../support/person.ts';
 import { Browser, browserOf } from '../support/plain-browser.ts';
-import { call } from '../support/requests.ts';
+import { call, positionOf } from '../support/requests.ts';
 import { bearer, follow } from '../support/sse.ts';
 import { addSentinel, readUpTo } from '../support/published.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
@@ -184,6 +184,24 @@ describe('while decisions are kept to members', () => {
     expect(await town.reads(town.merle, '/proposals')).toMatchObject({ rows: [{ key: aboutMeridian }] });
     expect(await town.reads(town.merle, `/proposals/${aboutMeridian}`)).toMatchObject({ state: 'enacted' });
     await town.refuses('DecisionsArePrivate', town.aurel, `GET /proposals/${aboutMeridian}`);
+  });
+
+  test('a suspended member can check in to a session, which gives them a vote, until the suspension is final', async () => {
+    const { zara, oren, makes, does } = town;
+    const suspended = await town.member('Tibor Cress');
+    const path = `/members/${suspended.id}/suspension`;
+    const charge = { ground: 'threat-or-violence', reasons: 'Threw a lantern.' };
+    await does(oren, `POST ${path}/confirmation`, { motion: positionOf(await does(zara, `POST ${path}`, charge)) });
+    const session = await makes(zara, 'POST /sessions', {
+      title: 'Tonight',
+      place: 'Hall',
+      items: [{ words: 'Soup' }],
+    });
+    expect(await textAt(suspended, `/sessions/${session}/agenda`, 'text/html')).toContain('I am here');
+    await does(suspended, `PUT /sessions/${session}/presence`, {});
+
+    await town.passes({ days: 8 });
+    await town.refuses('DecisionsArePrivate', suspended, `GET /sessions/${session}`);
   });
 });
 

@@ -3,7 +3,7 @@
 import { Injectable, type CanActivate, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { callerOf } from '#http';
-import { maySee, seesAllDecisions } from '#kernel';
+import { maySee } from '#kernel';
 import { proposalRejections } from './rejections.ts';
 
 /**
@@ -23,8 +23,8 @@ export class PrivateDecisionsGuard implements CanActivate {
     const request = context.switchToHttp().getRequest<FastifyRequest<{ Params: { proposal?: string } }>>();
     if (!DECISION_ROUTES.test(request.routeOptions.url ?? '')) return true;
     const { viewer } = callerOf(request);
-    const { proposal } = request.params;
-    if (proposal === undefined ? seesAllDecisions(viewer) : maySee(viewer, [{ decision: proposal }])) return true;
+    // A route without a proposal is only for those who may read every decision.
+    if (maySee(viewer, [{ decision: request.params.proposal ?? '' }])) return true;
     throw proposalRejections.DecisionsArePrivate();
   }
 }
