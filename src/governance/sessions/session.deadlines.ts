@@ -1,9 +1,10 @@
 // Deadlines of sessions and mandates, as calendars show them.
+import { defined, seesAllDecisions, type Viewer } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { Deadline } from '../proposals/deadline.words.ts';
 import type { mandatesView } from './mandates.view.ts';
+import { announcedEndOf } from './session.ts';
 import type { SessionRow, SessionTables } from './sessions.queries.ts';
-import { seesAllDecisions, type Viewer } from '#kernel';
 
 /** How many of the newest sessions, barriers and rallies to include. */
 const MAX_ROWS = 100;
@@ -26,7 +27,7 @@ export const sessionStartDeadline = ({
   {
     id: `${key}.begins`,
     at: beginsAt,
-    until: endsAt,
+    ...defined({ until: announcedEndOf({ beginsAt, endsAt }) }),
     what: kind === 'emergency' ? 'emergency' : 'session',
     title,
     fact: place,

@@ -55,6 +55,11 @@ import type { FrozenTerms } from '../voting/certificate.ts';
  */
 const MAX_DURATION = { ordinary: { days: 7 }, emergency: { days: 1 } };
 const MAX_LEAD_TIME = { ordinary: { days: 365 }, emergency: { days: 14 } };
+const DEFAULT_DURATION = { hours: 12 };
+
+/** The end to announce. A session that was called without one closes by itself, but is not meant to last that long. */
+export const announcedEndOf = ({ beginsAt, endsAt }: Pick<Session, 'beginsAt' | 'endsAt'>): Instant | undefined =>
+  endsAt === after(beginsAt, DEFAULT_DURATION) ? undefined : endsAt;
 
 type Closed = Extract<SessionEvent, { type: 'SessionClosed' }>['data'];
 
@@ -100,7 +105,7 @@ function sessionTimesFor(
 ): { readonly beginsAt: Instant; readonly endsAt: Instant } | Rejection {
   const begins = beginsAt === undefined ? earliest : instantOf(msOf(beginsAt));
   if (begins < earliest) return sessionRejections.NoticeTooShort({ earliest });
-  const ends = endsAt === undefined ? after(begins, { hours: 12 }) : instantOf(msOf(endsAt));
+  const ends = endsAt === undefined ? after(begins, DEFAULT_DURATION) : instantOf(msOf(endsAt));
   if (ends <= begins || ends > after(begins, MAX_DURATION[kind]) || begins > after(now, MAX_LEAD_TIME[kind]))
     return sessionRejections.InvalidSessionTime({ beginsAt: begins, endsAt: ends });
   return { beginsAt: begins, endsAt: ends };

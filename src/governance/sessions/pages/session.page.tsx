@@ -1,4 +1,10 @@
-import { emergencyRuleOf, type AllowedSessionActions, type SessionKind, type SessionRow } from '#governance';
+import {
+  announcedEndOf,
+  emergencyRuleOf,
+  type AllowedSessionActions,
+  type SessionKind,
+  type SessionRow,
+} from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -58,6 +64,7 @@ function SessionHeader({ visit, seen }: Props) {
   const { row, possible } = seen;
   const at = `/sessions/${row.key}`;
   const status = describeStateAndAttendance(visit, seen);
+  const end = announcedEndOf(row);
   return (
     <>
       <a class="back" href={visit.to('/sessions')}>
@@ -70,7 +77,8 @@ function SessionHeader({ visit, seen }: Props) {
       <p class="big">
         {say.full(row.beginsAt)}
         <br />
-        {say.time(row.beginsAt)} – {say.endOfPeriod(row.beginsAt, row.endsAt)}
+        {say.time(row.beginsAt)}
+        {end !== undefined && ` – ${say.endOfPeriod(row.beginsAt, end)}`}
         <br />
         {row.place}
       </p>

@@ -191,6 +191,9 @@ describe('an emergency session', () => {
       [`proposals.${barrier}:boolean`]: 'true',
     });
     const at = called.location as string;
+    // Nobody stated an end, so none is shown.
+    expect((await (steward as Browser).open(at)).text).not.toMatch(/\d\d:\d\d – /);
+    expect((await (steward as Browser).open(`${at}/calendar`)).html).not.toContain('DTEND');
     expect((await (steward as Browser).open('/sessions/new?kind=emergency')).text).toContain(
       'Another emergency session is called or under way.',
     );
