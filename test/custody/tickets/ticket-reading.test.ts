@@ -112,6 +112,29 @@ test('in a sheet kept by hand, days without a load and the sums of weeks and mon
   });
 });
 
+test('an amount in words is a fault, and not a day without a load', async () => {
+  const lines = ['Date;Source;Net kg', '4.3.24;Kiln;70', '5.3.24;Quay;two bags'];
+  expect((await read(lines)).faults).toEqual(['3 amount']);
+});
+
+test('loads under a dated subheading such as "Outgoing" are not taken as incoming', async () => {
+  const lines = [
+    'Date;Source;Material;Net kg',
+    '04.03.2024;Incoming;;',
+    '04.03.2024;Kiln;Slate;100',
+    '04.03.2024;Outgoing;;',
+    '04.03.2024;Dealer;Slate;70',
+  ];
+  expect((await read(lines)).amounts).not.toContain('70 KGM');
+});
+
+test('a column of addresses, or a single bay number, is not taken for ticket numbers', async () => {
+  const head = 'Date;Source;Material;Net kg';
+  const addresses = [`${head};Pickup`, '4.3.24;Ott;Reed;70;12 Kiln Road', '5.3.24;Ott;Reed;5;3 Quay'];
+  expect(await read(addresses)).toMatchObject({ amounts: ['70 KGM', '5 KGM'], questions: [] });
+  expect(await read([`${head};Bay`, '4.3.24;Ott;Reed;70;1'])).toMatchObject({ amounts: ['70 KGM'], questions: [] });
+});
+
 test('a cancellation removes its ticket and keeps the replacement', async () => {
   const lines = [
     'Ticket;Date;Net kg;Status',

@@ -89,12 +89,13 @@ function mightHoldTickets({ seen, unit }: Candidate): boolean {
   if (unit !== '' || saysSum(seen.heading) || !seen.mostlyDiffers) return false;
   const isCode = (cell: string): boolean =>
     /^(?=.*\d)\S{1,40}( \S{1,20}){0,2}$/.test(cell) &&
-    !/^\d+[.,]\d\d?$|[%€£$]/.test(cell) &&
+    // Not a price, a share or an address such as `12 Kiln Road`.
+    !/^\d+[.,]\d\d?$|[%€£$]|\d \p{L}{4}/u.test(cell) &&
     !parseUnitWord(parseAmountCell(cell)?.unit ?? '') &&
     !isTimeOfDay(cell) &&
     (/^\d+$/.test(cell) || !parseDateCells(cell, ''));
   const steps = samples.slice(1).map((cell, at) => cell.localeCompare(samples[at] ?? '', 'en', { numeric: true }));
-  const isInOrder = new Set(steps).size <= 1;
+  const isInOrder = new Set(steps).size === 1;
   return seen.mostSamplesMatch((cell) => isCode(cell) && (isInOrder || cell.length > 2));
 }
 

@@ -130,7 +130,8 @@ function classifyLine(
   const namesLoad = cell('ticket') + cell('material') + cell('wasteCode') !== '';
   // Any figure besides the date could be an amount in the wrong cell.
   const hasFigures = filled.some((text) => /\d/.test(text) && text !== cell('date') && text !== cell('time'));
-  if (date && state === 'incoming' && !namesLoad && !hasFigures) return 'no-load';
+  const hasAmountInWords = cell('source') !== '' && MEASURES.some((measure) => /\p{L}/u.test(cell(measure)));
+  if (date && state === 'incoming' && !namesLoad && !hasFigures && !hasAmountInWords) return 'no-load';
   if (!date && cell('ticket') + cell('source') === '' && namesPeriod(cell('date'))) return 'sum';
   // A supplier may be called "Total", so search the source cell only if the line has no material or no date.
   const labels =

@@ -141,11 +141,16 @@ function* buildTable(
   let current = parseSubheading(title) ?? '';
   const firstLoad = written.find(({ written: cells }) => cells.filter(Boolean).length > 2);
   const dateColumn = firstLoad?.written.findIndex((cell) => parseDateCells(cell, '')) ?? -1;
+  const isDatedLabel = (cells: readonly string[]) =>
+    cells.filter(Boolean).length === 2 && parseDateCells(cells[dateColumn] ?? '', '');
+  // A note beside a date, such as "no collection", is about that day only. But if one of them says "Outgoing" or
+  // "Cancelled", they are subheadings for the lines below.
+  const hasNotes = !written.some(
+    ({ written: cells }) => isDatedLabel(cells) && cells.some((cell) => WARNING_WORDS.test(cell)),
+  );
   const groups: string[] = [];
   for (const { written: cells } of written) {
-    // A note beside a date, such as "no collection", is about that day and not about the lines below it.
-    const isNote = cells.filter(Boolean).length === 2 && parseDateCells(cells[dateColumn] ?? '', '');
-    const subheading = isNote ? undefined : parseSubheading(cells);
+    const subheading = hasNotes && isDatedLabel(cells) ? undefined : parseSubheading(cells);
     current = subheading ?? current;
     const isSum = cells.some(saysSum) || cells.filter(Boolean).every(parseAmountCell);
     groups.push(subheading !== undefined || isSum ? '' : current);

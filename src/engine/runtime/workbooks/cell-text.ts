@@ -28,7 +28,7 @@ const DECORATION = /"[^"]*"|[\\_*].|\[(?![hms]+\])[^[\]]*\]/gi;
 const DATE_TOKEN = /^(?:[dmyhsn]+|e+|a+|am|pm|p)$/i;
 
 export function isDateFormat(id: number, code = ''): boolean {
-  if (BUILT_IN_DATES.some(([first, last]) => id >= first && id <= last)) return true;
+  if (code === '') return BUILT_IN_DATES.some(([first, last]) => id >= first && id <= last);
   const [section = ''] = code.replace(DECORATION, ' ').split(';');
   const tokens = section.replace(/(s\]?)[.,]0+/gi, '$1').match(/[a-z0#?%]+/gi);
   // The T is that of an ISO timestamp, which some programs do not escape.
