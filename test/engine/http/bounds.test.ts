@@ -98,6 +98,20 @@ describe('an upload', () => {
     expect(second.read).toBe(1);
   });
 
+  test('waits for its turn also if it announces no length', async () => {
+    const first = await begin('ada', 1);
+    const payload = new PassThrough();
+    const gate = new UploadGate(queue, { sender: 'kim', isVisitor: false, length: undefined, kind: 'photos' }, payload);
+    let read = '';
+    gate.on('data', (chunk: Buffer) => (read += chunk.toString()));
+    payload.end('the whole form');
+    await nextTurn();
+    expect(read).toBe('');
+    first.gate.discardRest();
+    await nextTurn();
+    expect(read).toBe('the whole form');
+  });
+
   test('that has waited for half a minute is told to try again', async () => {
     await begin('ada', 1);
     const { gate } = await begin('kim', 1);

@@ -13,6 +13,7 @@ export class UploadGate extends Transform {
   private readonly upload: Upload;
   private readonly payload: Readable;
   private received = 0;
+  private heldBack: Buffer | undefined;
   private watch: NodeJS.Timeout | undefined;
   private isReleased = false;
 
@@ -45,11 +46,14 @@ export class UploadGate extends Transform {
   override _transform(chunk: Buffer, _encoding: BufferEncoding, done: TransformCallback): void {
     this.received += chunk.length;
     // Hold the last chunk back, since a form's file ends before the request does.
-    this.waitForQueue(this.received === this.upload.length).then(() => done(null, chunk), done);
+    // Without a length, any chunk may be the last, so each one waits for the next.
+    let passed: Buffer | undefined = chunk;
+    if (this.upload.length === undefined) [passed, this.heldBack] = [this.heldBack, chunk];
+    this.waitForQueue(this.received === this.upload.length).then(() => done(null, passed), done);
   }
 
   override _flush(done: TransformCallback): void {
-    this.waitForQueue(true).then(() => done(), done);
+    this.waitForQueue(true).then(() => done(null, this.heldBack), done);
   }
 
   private async waitForQueue(isComplete: boolean): Promise<void> {
