@@ -17,6 +17,8 @@ import { Line } from './wire.ts';
 const { csv, MIB, registerRows, ticketRows } = files;
 /** The default of `--evidence-limit`. */
 const EVIDENCE = 25 * MIB;
+/** About as many as fit into the 64 MiB that a workbook may unpack to. */
+const WORKBOOK_PERSONS = 380_000;
 const STATION = `/proposals/${openProposal(0)}/stations/hall`;
 const DRY_RUN = { 'biolithic-dry-run': 'true' };
 
@@ -102,7 +104,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'register-csv': [200, () => asBody('/register/imports', csv(registerRows(MOST_PERSONS)))],
   'register-workbook': [
     200,
-    async () => asBody('/register/imports', await workbook({ People: registerRows(MOST_PERSONS) }), DRY_RUN),
+    async () => asBody('/register/imports', await workbook({ People: registerRows(WORKBOOK_PERSONS) }), DRY_RUN),
   ],
   'register-page': [200, () => asForm('/register/look', {}, csv(registerRows(MOST_PERSONS)))],
   'register-page-import': [303, () => asForm('/register', { kept: kept(csv(registerRows(MOST_PERSONS))) })],
