@@ -24,12 +24,12 @@ import {
 } from '#http';
 import { LANGUAGES, type Language } from '#messages';
 import { Doc, Optional } from '#validation';
+import type { Viewer } from '#kernel';
 import { MatchProtocol, StatedProtocolFile } from './adoption.commands.ts';
 import { matchedAnswer, sharedProtocolAnswer } from './adoption.schemas.ts';
 import { applyMatches } from './matching.ts';
 import { listModelProtocols } from './models.ts';
 import { buildProtocolFile } from './protocol-file.ts';
-import type { Viewer } from '#kernel';
 
 class ModelListing {
   @Doc('The language of the titles and reasons. Default: `en`.')

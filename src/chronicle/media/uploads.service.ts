@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { Injectable } from '@nestjs/common';
 import { readCommunity, communityView, publicityOf, stripPictureMetadata } from '#community';
-import { Commands, edgeRejections, EvidenceLimit, Views, withFileInMemory, type Acting } from '#http';
+import { Commands, edgeRejections, EvidenceLimit, Views, type Acting } from '#http';
 import type { Viewer } from '#kernel';
-import { PRESENT, PublishedFiles } from '#runtime';
+import { PRESENT, PublishedFiles, withUploadBytes } from '#runtime';
 import type { MediumFile, PreparedFile } from './media.events.ts';
 import { AddMedium } from './medium.commands.ts';
 import { whyCannotAddMedia } from './medium.ts';
@@ -38,7 +38,7 @@ export class MediaUploads {
     const bytes = mediumSizeLimit(this.limit.bytes);
     const tooLarge = () => edgeRejections.TooLarge({ limit: bytes });
     const limit = { bytes, tooLarge, incomplete: rejections.MediumNotSupported };
-    const received = await withFileInMemory(content, limit, async (original) => {
+    const received = await withUploadBytes(content, limit, async (original) => {
       const picture = stripPictureMetadata(original);
       if (picture) return { picture };
       const recording = prepareRecording(original);

@@ -1,10 +1,10 @@
 // Reads the people in a register's table, and reports errors line by line.
 import { createHmac, type Hmac } from 'node:crypto';
 import { isUuid } from '#kernel';
+import type { UploadLimit } from '#runtime';
 import { NOT_A_NAMESAKE } from '../membership/membership.ts';
 import { cleanCellText, isMangledNumber, normaliseRegisterNumber } from './card-number.ts';
 import { readFullName, type Column } from './columns.ts';
-import type { UploadLimit } from '../sheets/index.ts';
 import { REGISTER_SHEET, TOTAL, forEachRecord, type RegisterTable } from './register-table.ts';
 import { personIdForNumber, registerRejections } from './register.ts';
 

@@ -23,6 +23,7 @@ import {
   Views,
 } from '#http';
 import { Doc, Optional } from '#validation';
+import { readUploadBytes } from '#runtime';
 import { readMember } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
 import { communityRejections } from '../directory/rejections.ts';
@@ -32,7 +33,6 @@ import { possibleStoredNumbers } from './card-number.ts';
 import { findPendingImport } from './import.queries.ts';
 import { findMemberByRegisterId } from './namesakes.ts';
 import { ConfirmImport, RejectImport } from './register.commands.ts';
-import { readUploadBytes } from '../sheets/index.ts';
 import { TableAnswers } from '../sheets/table.commands.ts';
 import { REGISTER_MEANINGS } from './columns.ts';
 import { MOST_PERSONS, REGISTER_UPLOAD } from './register-file.ts';

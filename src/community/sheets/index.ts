@@ -3,5 +3,4 @@ export * from './lagging.ts';
 export * from './past-or-future.ts';
 export * from './sheet-text.ts';
 export * from './survey.ts';
-export * from './upload.ts';
 export * from './workbook.ts';

@@ -1,5 +1,6 @@
-import type { SheetLimit, UploadLimit } from '#community';
+import type { SheetLimit } from '#community';
 import { defineRejections } from '#kernel';
+import type { UploadLimit } from '#runtime';
 
 export const ticketRejections = defineRejections({
   MayNotTakeInFile: [403, 'only keepers can take in a file', 'Give the file to a keeper.'],

@@ -1,5 +1,5 @@
 import { Controller, Get, Post } from '@nestjs/common';
-import { readUploadBytes, toPageOptions } from '#community';
+import { toPageOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -19,6 +19,7 @@ import {
   Viewing,
   Views,
 } from '#http';
+import { readUploadBytes } from '#runtime';
 import { groupByReason, MOST_LISTED } from './reading/findings.ts';
 import { TICKET_MEANINGS } from './reading/guesses.ts';
 import { TICKET_UPLOAD, ticketRejections } from './rejections.ts';

@@ -68,7 +68,6 @@ export * from './openapi/properties.ts';
 export { bindingsOf, featureModule, Feature, valuesProvidedBy } from './feature-module.ts';
 export { PendingSignIns, type PendingSignIn } from './auth/pending-sign-ins.ts';
 export { AdmitsUpload } from './requests/upload-admission.ts';
-export { withFileInMemory } from './requests/file-in-memory.ts';
 export { ReadsForm, SentFile } from './requests/form-file.ts';
 export { FileContent, IgnoresBody, TakesFile, TriesFile } from './requests/file-content.ts';
 export { createHourlyLimit, HourlyLimits } from './auth/hourly-limits.ts';

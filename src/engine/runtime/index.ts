@@ -31,3 +31,4 @@ export { readWorkbook } from './workbooks/read-workbook.ts';
 export * from './workbooks/write-workbook.ts';
 export type { Registered } from './registered.ts';
 export { freeBuffer } from './free-buffer.ts';
+export * from './upload-bytes.ts';

@@ -15,12 +15,12 @@ import {
   type Recorded,
 } from '#kernel';
 import { commandToRun, process, type Process } from '#runtime';
+import { proposalReaders } from '#community';
 import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
 import type { MissedPeriod } from './certificate.ts';
-import { proposalReaders } from '#community';
 
 export const AVAILABILITY_STREAM = 'availability-self';
 

@@ -7,7 +7,7 @@ import { describeHoldRefusal } from '#defence/response/pages/hold-words.ts';
 import type { Visit } from '../visit.ts';
 
 /** Fields that a reader did not type. */
-const isHidden = (name: string): boolean => name === 'idempotency-key' || name === 'on-behalf-of';
+const isHidden = (name: string): boolean => ['idempotency-key', 'on-behalf-of', 'kept'].includes(name);
 
 /** A form that met an ended sign-in or an outage: it can be sent again as it is, under its old key. */
 function Kept({

@@ -2,8 +2,8 @@
 // server stores nothing.
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
-import { readUploadBytes, type UploadLimit } from '#community';
 import type { FileContent } from '#http';
+import { readUploadBytes, type UploadLimit } from '#runtime';
 
 const [pack, unpack] = [promisify(gzip), promisify(gunzip)];
 

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Task } from '#personal/my-page';
+import { seesAllDecisions } from '#kernel';
 import { shortenToExcerpt } from '../kit/excerpt.ts';
 import { Phrase } from '../kit/phrase.tsx';
 import { RollBar } from '../kit/roll.tsx';
@@ -12,7 +13,6 @@ import { type Decided } from './news.ts';
 import type { OutsideShown } from './outside.ts';
 import { greeting, TaskList } from './tasks.page.tsx';
 import { certifiedBar, type PublicShown } from './visitors.ts';
-import { seesAllDecisions } from '#kernel';
 
 /** On a wall so many have room. */
 const MOST_ON_WALL = 3;

@@ -4,7 +4,7 @@ import { expect } from '@jest/globals';
 import type { Townsperson } from '../../support/person.ts';
 import { positionOf } from '../../support/requests.ts';
 import { FULL_NAMES } from '../../support/town-with-cast.ts';
-import { DECISION_READERS, EVERYBODY, MEMBERS, OFFICERS } from '../../tours/sight.ts';
+import { DECISION_READERS, MEMBERS, OFFICERS } from '../../tours/sight.ts';
 import type { CastTour, WatchedTown } from '../../tours/tour.ts';
 
 export const membership: CastTour = {
@@ -33,7 +33,7 @@ export const membership: CastTour = {
     RoleLaidDown: MEMBERS,
     OfficeEntered: MEMBERS,
     OfficeVacated: MEMBERS,
-    EnactmentFailed: EVERYBODY,
+    EnactmentFailed: DECISION_READERS,
   },
 
   async walk(town) {

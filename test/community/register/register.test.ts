@@ -17,12 +17,12 @@ import {
 import { Namesakes } from '#community/register/namesakes.ts';
 import { readRegister, REGISTER_UPLOAD } from '#community/register/register-file.ts';
 import { openRegister } from '#community/register/register-table.ts';
-import { readUploadBytes } from '#community/sheets';
 import { deliberationDecider } from '#governance';
 import { after, SYSTEM_ACTOR } from '#kernel';
 import { folded, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { RememberedView } from '../../support/memory-tables.ts';
 import { admitted, ILMARI, inDeliberation, inForce, living, NOOR, P, steward, ZARA } from '../../governance/village.ts';
+import { readUploadBytes } from '#runtime';
 
 const KEY = Buffer.alloc(32, 7);
 const I = '00000000-0000-5000-8000-0000000000ee';

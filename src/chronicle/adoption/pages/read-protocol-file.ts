@@ -1,7 +1,8 @@
 // Parses a protocol file that was uploaded, fetched or passed on by the previous page. All three sources are untrusted.
+import type { UploadLimit } from '#runtime';
 import { StatedProtocolFile } from '../adoption.commands.ts';
 import { adoptionRejections, sharePath, type ProtocolFile } from '../index.ts';
-import { detectEncoding, materialsNamedIn, partiesNamedIn, type UploadLimit } from '#community';
+import { detectEncoding, materialsNamedIn, partiesNamedIn } from '#community';
 import { parseJsonBody, rejectionOf, type FileContent } from '#http';
 import { outboundRejections, parseWebAddress, type Outbound } from '#outbound';
 import { encodeCarriedFile, readSubmittedFile } from '#web/kit/kept-file.ts';

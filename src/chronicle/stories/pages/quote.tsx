@@ -1,4 +1,5 @@
 // Renders a quote as a card: what the record showed at the time, what has changed since, and where to check it.
+import { seesAllDecisions } from '#kernel';
 import { isOutsideParty, type Quoted, type QuotedRefusal, type QuotedVote } from '../index.ts';
 import type { ResolvedQuote } from '../story-resolver.service.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
@@ -11,7 +12,6 @@ import {
   formatQuoteTitle,
   describeQuotedVoteState,
 } from './wording.ts';
-import { seesAllDecisions } from '#kernel';
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;
 

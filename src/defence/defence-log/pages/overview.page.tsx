@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Sentence } from '#messages';
 import type { Page } from '#runtime';
+import { seesAllDecisions } from '#kernel';
 import { maySeeAllParties, type ReportedAttempt } from '../../siphoning/index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
@@ -15,7 +16,6 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import type { ReportEnding } from '../../sabotage/pages/report.ts';
 import type { Visit } from '#web/visit.ts';
-import { seesAllDecisions } from '#kernel';
 
 export interface ReportRow {
   readonly sabotage: string;

@@ -9,6 +9,7 @@ import {
   type SessionRow,
 } from '#governance';
 import type { Page } from '#runtime';
+import { seesAllDecisions } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { SearchForm } from '#web/kit/find.tsx';
 import { Pager } from '#web/kit/pager.tsx';
@@ -16,7 +17,6 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Board, Group, BoardEntry } from './board.ts';
 import { describeDisputeStatus, describeVoteOpening, describeProposalState } from './state.ts';
-import { seesAllDecisions } from '#kernel';
 
 /**
  * Summarises a proposal's status in one line. With `tables`, the line also says whether what the proposal enacted is

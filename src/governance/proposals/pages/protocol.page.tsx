@@ -3,6 +3,7 @@ import { sharePath } from '#chronicle/adoption';
 import type { Clause, ProtocolOrigin } from '#community';
 import type { ProposalRow, ProtocolTextRow, SuspendedClause } from '#governance';
 import { AdoptedFromNote } from '#chronicle/adoption/pages/origin.tsx';
+import { seesAllDecisions } from '#kernel';
 import { SuspensionsSection } from '../../suspensions/pages/suspensions.page.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
@@ -15,7 +16,6 @@ import type { VoteStanding } from './proposal.ts';
 import { RecentRefusalsSection, describeProtocolStatus, type ProtocolRow } from './protocol-status.page.tsx';
 import type { RecentRefusals } from './recent-refusals.ts';
 import { VoterLinks } from '../../voting/pages/voters.page.tsx';
-import { seesAllDecisions } from '#kernel';
 
 interface ProtocolPageData {
   /** undefined if the protocol is no longer in force. */

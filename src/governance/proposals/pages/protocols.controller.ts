@@ -4,6 +4,7 @@ import { latestProtocolText, findProtocolOrigin } from '#chronicle/adoption';
 import { findVisibleProposal, listProtocolVersions, protocolStatusView, textsView } from '#governance';
 import { notFound, PublicUrl, type Html } from '#http';
 import { protocolSubjectKey } from '#history/record';
+import { seesAllDecisions } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
@@ -13,7 +14,6 @@ import { describeVoteStanding } from './proposal.ts';
 import { ProtocolPage } from './protocol.page.tsx';
 import { ProtocolsPage } from './protocols.page.tsx';
 import { loadRecentRefusals } from './recent-refusals.ts';
-import { seesAllDecisions } from '#kernel';
 
 const MAX_PROTOCOLS = 500;
 

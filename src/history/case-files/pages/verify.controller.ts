@@ -1,8 +1,9 @@
 // The page where anybody can verify a case file, even one from another community. The upload is not stored.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
+import { withUploadBytes } from '#runtime';
 import { caseFileCheck, caseFileRejections, LARGEST_FILE, rejectIfUnreadable } from '../index.ts';
-import { HourlyLimits, Inquiries, Public, SentFile, withFileInMemory, type FileContent, type Html } from '#http';
+import { HourlyLimits, Inquiries, Public, SentFile, type FileContent, type Html } from '#http';
 import { formatPublicKey } from '../../proofs/index.ts';
 import { Proofs } from '../../proofs/proofs.service.ts';
 import { Pages } from '#web/pages.ts';
@@ -45,7 +46,7 @@ export class VerifyPages {
     if (!sent) throw caseFileRejections.NotACaseFile();
     const ownKey = this.communityPublicKey(visit);
     const key = visit.submittedField('key')?.replaceAll(/\s/g, '') || (ownKey ?? '');
-    const summary = await withFileInMemory(sent.content, UPLOAD, (file) =>
+    const summary = await withUploadBytes(sent.content, UPLOAD, (file) =>
       this.inquiries.answer(caseFileCheck, { file, key }, { by: 'verify', asOf: visit.position }),
     );
     const report = rejectIfUnreadable(() => buildCaseFileReport(summary, visit.say.language));

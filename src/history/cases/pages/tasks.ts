@@ -1,4 +1,5 @@
 // Tasks on the Today page for cases: judging one, giving a statement, or reading the outcome.
+import { answerDeadline } from '#governance';
 import {
   casesView,
   listCases,
@@ -13,7 +14,6 @@ import { after, msOf } from '#kernel';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { readSubjectTables, describeSubject, type SubjectTables } from './subject.ts';
-import { answerDeadline } from '#governance';
 
 const MOST = 50;
 /** How long a closed case's outcome stays on the Today page. */

@@ -3,12 +3,12 @@ import type { BarrierScope, Transit } from '#community';
 import type { CustodyTables } from '#custody';
 import type { Page } from '#runtime';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
+import { seesAllDecisions } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { actsAsGuardian, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
 import { MandateList, RatificationStatus, type MandateRow, type Mandates } from './mandates.page.tsx';
-import { seesAllDecisions } from '#kernel';
 
 type Barrier = MandateRow<'barrier'>;
 

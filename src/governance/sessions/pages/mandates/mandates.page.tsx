@@ -3,12 +3,12 @@ import type { ComponentChildren } from 'preact';
 import type { EMERGENCY_DECISION_KINDS, mandatesView } from '#governance';
 import type { Page, ReaderOf } from '#runtime';
 import { RallyHelpButton } from '#defence/calls-for-help/pages/section.tsx';
+import { seesAllDecisions } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
-import { seesAllDecisions } from '#kernel';
 
 export type Mandates = ReaderOf<(typeof mandatesView)['tables']>;
 export type MandateRow<T extends keyof Mandates> = NonNullable<ReturnType<Mandates[T]['get']>>;
