@@ -115,7 +115,7 @@ inBrowser('handing over', (browser) => {
     await plain.locator('.deed a').click();
     await follow(plain, 'Check and accept');
     await plain.getByText('It arrived earlier').press('Enter');
-    await plain.getByLabel('When did it arrive?').fill('2020-01-02T08:15');
+    await plain.getByLabel('When did it arrive?').fill('2147-03-01T08:15');
     await plain.getByLabel('The scale shows').fill('1490');
     await plain.getByLabel('The scale shows').press('Enter');
     await plain.getByText('The difference is within 2%').waitFor();

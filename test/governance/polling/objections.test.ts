@@ -115,7 +115,7 @@ describe('a roll', () => {
     });
     if (!decision.accepted) throw decision.rejection;
     // Everybody reads what is frozen, and members who was struck off.
-    expect(decision.events.map((event) => catalogue.audienceOf(event))).toEqual([['community'], ['public']]);
+    expect(decision.events.map((event) => catalogue.audienceOf(event))).toEqual([['community'], [{ decision: P }]]);
     expect(folded(proposalFold, ...inDeliberation, ...decision.events)).toMatchObject({
       status: 'frozen',
       frozen: { corrections: { added: [NOOR], struck: [] } },

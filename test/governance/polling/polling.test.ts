@@ -433,7 +433,7 @@ describe('a batch of papers', () => {
     expect(decision).toMatchObject({ accepted: true, events: [{ type: 'BatchAgreed', data: { secret: true } }] });
     const [event] = decision.accepted ? decision.events : [];
     expect(catalogue.audienceOf(event as PollingEvent)).toEqual([{ person: ASTA }, { person: BELA }]);
-    expect(catalogue.audienceOf(agreed)).toEqual(['public']);
+    expect(catalogue.audienceOf(agreed)).toEqual([{ decision: P }]);
     given(pollingView, station(), entered(ASTA), event as PollingEvent).thenRow('batch', `${P}/hall/b1`, {
       counted: null,
       invalid: 1,

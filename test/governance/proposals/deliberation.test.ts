@@ -241,7 +241,7 @@ describe('a withdrawal', () => {
     const { visibility } = proposalEvents.ProposalWithdrawn;
     expect(
       [false, true].map((admitted) => (visibility as (data: object) => unknown)({ proposal: P, admitted })),
-    ).toEqual([['community'], ['public']]);
+    ).toEqual([['community'], [{ decision: P }]]);
   });
 
   test('ends the proposal', () => {

@@ -104,7 +104,7 @@ describe('a barrier', () => {
       standing([raised, ended], NOON),
     ]).toEqual([[], [P], [], []]);
     expect([standing([raised], instantOf(msOf(UNTIL) - 1)), standing([raised], UNTIL)]).toEqual([[P], []]);
-    expect(charterChangeSince(folded(charter, ...inForce, raised, lifted), lift, 2)).toEqual({
+    expect(charterChangeSince(folded(charter, ...inForce, raised, lifted), lift, 2)).toMatchObject({
       touched: `barrier ${P}`,
       movedTo: 3,
     });

@@ -3,7 +3,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { unzipSync } from 'fflate';
-import { PUBLIC } from '#community';
 import { checkBundle, filesInZip } from '#chronicle/documentaries/bundle';
 import { maySee } from '#kernel';
 import { parsePublicKey } from '#history/proofs';
@@ -12,6 +11,7 @@ import { biolithic } from '../../../cli/biolithic.ts';
 import { download, openTownWithStory, unpack, type TownWithStory } from '../town.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { temporaryDirectory } from '../../../support/temporary.ts';
+import { VISITOR } from '../../../support/visitor.ts';
 
 const YEAR = { from: '2147-01-01', to: '2147-12-31' };
 const scratch = temporaryDirectory();
@@ -119,7 +119,7 @@ test('it proves public entries only', async () => {
     'StoryPublished',
     'StoryPublished',
   ]);
-  expect(events.filter((event) => !maySee(PUBLIC, catalogue.audienceOf(event)))).toEqual([]);
+  expect(events.filter((event) => !maySee(VISITOR, catalogue.audienceOf(event)))).toEqual([]);
 });
 
 test('the command line accepts the zip, and names the page that was changed in the folder', async () => {
