@@ -3,6 +3,7 @@
 // `log-format-2.json.br` was left by the tours of custody when touches were new, and `late-entries.json.br` when entries began to
 // explain counts. `meetings-and-sales.json.br` has the first early close, show of hands, sales and corrected names, and
 // `cases-and-defence.json.br` the first cases, incidents and gatherings, and `chronicle-and-erasure.json.br` the first stories and erasures.
+// `private-and-recused.json.br` has the first private decisions, named people, recusals and alarms placed later.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -206,4 +207,24 @@ test('stories, media and live pages read as before, and erased people stay erase
   const links = told('community.person-linked.v1').filter(({ person }) => erased.includes(person));
   expect(links.map(({ name }) => secrets.open(name!))).toEqual([undefined, undefined]);
   expect((await read('/record/checkpoint'))['text']).toContain('\nSRdYHDrcnYNYZV+hHStAOBE3DZDlRX0fWXtNVkTYUdg=\n');
+});
+
+test('private decisions, judges who stepped aside and alarms placed later read as before', async () => {
+  const { url, service: running } = await opened(Number.MAX_SAFE_INTEGER, 'private-and-recused.json.br');
+  const { log, clock } = running.stores;
+  const founded = log.readAll(0).find(({ type }) => type === 'community.founded.v2');
+  const { firstFounder } = founded!.data as { firstFounder: string };
+  const token = (await running.issuer?.mint(firstFounder, randomUUID(), instantOf(clock.now() + 60_000)))?.token;
+  const rows = async (path: string, as: object = { token }) =>
+    (await done(url, 'GET', `${path}?waitFor=${log.head().position}`, as)).body['rows'] as { key: string }[];
+  const somebody = [expect.any(String)];
+
+  expect(await rows('/proposals', {})).toEqual([]);
+  const [soup] = await rows('/proposals');
+  expect(await rows(`/proposals/${soup!.key}/disputes`)).toMatchObject([
+    { named: somebody, answers: [{ statement: 'They were counted once.' }], lot: { steppedAside: somebody } },
+  ]);
+  expect(await rows('/cases')).toMatchObject([{ state: 'upheld', steppedAside: somebody }, { state: 'withdrawn' }]);
+  expect((await rows('/incidents')).at(-1)).toMatchObject({ state: 'false-alarm', location: 'Boiler room' });
+  expect(await rows('/sabotage')).toMatchObject([{ facility: null, location: 'East yard' }]);
 });
