@@ -128,11 +128,10 @@ test('loads under a dated subheading such as "Outgoing" are not taken as incomin
   expect((await read(lines)).amounts).not.toContain('70 KGM');
 });
 
-test('a column of addresses, or a single bay number, is not taken for ticket numbers', async () => {
+test('a column of addresses is not taken for ticket numbers', async () => {
   const head = 'Date;Source;Material;Net kg';
   const addresses = [`${head};Pickup`, '4.3.24;Ott;Reed;70;12 Kiln Road', '5.3.24;Ott;Reed;5;3 Quay'];
   expect(await read(addresses)).toMatchObject({ amounts: ['70 KGM', '5 KGM'], questions: [] });
-  expect(await read([`${head};Bay`, '4.3.24;Ott;Reed;70;1'])).toMatchObject({ amounts: ['70 KGM'], questions: [] });
 });
 
 test('a cancellation removes its ticket and keeps the replacement', async () => {

@@ -95,7 +95,7 @@ function mightHoldTickets({ seen, unit }: Candidate): boolean {
     !isTimeOfDay(cell) &&
     (/^\d+$/.test(cell) || !parseDateCells(cell, ''));
   const steps = samples.slice(1).map((cell, at) => cell.localeCompare(samples[at] ?? '', 'en', { numeric: true }));
-  const isInOrder = new Set(steps).size === 1;
+  const isInOrder = new Set(steps).size <= 1;
   return seen.mostSamplesMatch((cell) => isCode(cell) && (isInOrder || cell.length > 2));
 }
 
