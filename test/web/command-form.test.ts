@@ -145,7 +145,7 @@ test.each(['driver', 'crew', 'depot'])('%s cannot be a field without a picker', 
 
 /** Checked by the compiler. */
 export function incompleteTexts() {
-  const form = { path: ':proposal', section: 'decisions', subject: loadProposalSubject } as const;
+  const form = { path: ':proposal', subject: loadProposalSubject } as const;
   const { veto } = inBerlin.words.guardians;
   const ground = { label: 'Why?', options: { unlawful: 'Unlawful' } };
   // @ts-expect-error a label is missing

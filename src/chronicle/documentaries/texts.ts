@@ -1,5 +1,6 @@
 // Texts for documentaries and annual reports, both on the site and in downloads.
 import { message } from '#messages';
+import { documentariesEvents } from './event.texts.ts';
 
 export const documentaries = {
   title: 'Documentaries and reports',
@@ -81,9 +82,5 @@ export const documentaries = {
     consequence: 'Nobody can read or download it here any more. Its stories stay, and copies cannot be recalled.',
     submit: 'Withdraw it',
   },
-  recordSentences: {
-    DocumentaryPublished: '{actor} published the documentary [{title}](/documentaries/{documentary}).',
-    DocumentaryChanged: '{actor} changed the documentary [{title}](/documentaries/{documentary}).',
-    DocumentaryWithdrawn: '{actor} withdrew a documentary.',
-  },
+  ...documentariesEvents,
 };

@@ -1,5 +1,6 @@
 // Texts for live pages.
 import { message } from '#messages';
+import { liveEvents } from './event.texts.ts';
 
 export const live = {
   title: 'Live',
@@ -76,19 +77,5 @@ export const live = {
     consequence: 'The page stays public, and its figures stop counting. Lines that are waiting still appear.',
     submit: 'End the live page',
   },
-  acts: {
-    LivePageOpened: 'Opened a live page',
-    LivePageChanged: 'Changed a live page',
-    LivePageEnded: 'Ended a live page',
-    LiveLinePosted: 'Posted on a live page',
-    LiveLineTakenDown: 'Took down a line on a live page',
-  },
-  recordSentences: {
-    LivePageOpened: '{actor} opened a [live page](/live/{page}): “{sentence}”',
-    LivePageChanged: '{actor} changed a [live page](/live/{page}): “{sentence}”',
-    LivePageEnded: '{actor} ended a [live page](/live/{page}).',
-    'LiveLinePosted text': '{actor} posted on a [live page](/live/{page}): “{text}”',
-    LiveLinePosted: '{actor} posted a photo on a [live page](/live/{page}).',
-    LiveLineTakenDown: '{actor} took down a line on a [live page](/live/{page}).',
-  },
+  ...liveEvents,
 };

@@ -1,5 +1,6 @@
 // Texts for published pictures, sound and film.
 import { message } from '#messages';
+import { mediaEvents } from './event.texts.ts';
 
 export const media = {
   kinds: { picture: 'Picture', sound: 'Sound recording', film: 'Film' },
@@ -50,12 +51,5 @@ export const media = {
     done: 'It is withdrawn',
     deleted: message<{ community: string }>('The file is deleted. {community} no longer shows it, even on past pages.'),
   },
-  recordSentences: {
-    MediumAdded: '{actor} added a picture or recording for publishing.',
-    'MediumDescribed consent=agreed':
-      '{actor} recorded that the people in a picture or recording agreed to publishing it.',
-    MediumDescribed: '{actor} recorded that nobody can be recognised in a picture or recording.',
-    MediumWithdrawn: 'A picture or recording was withdrawn.',
-    MediaPlaced: '{actor} set which pictures and recordings a public page shows.',
-  },
+  ...mediaEvents,
 };

@@ -1,5 +1,6 @@
 // Texts for neighbouring communities.
 import { message } from '#messages';
+import { neighboursEvents } from './event.texts.ts';
 
 export const neighbours = {
   title: 'Neighbours',
@@ -66,16 +67,5 @@ export const neighbours = {
     consequence: 'We stop showing its news and checking its record. What we have witnessed stays on record.',
     submit: 'Remove the neighbour',
   },
-  acts: { NeighbourAdded: 'Added a neighbour', NeighbourRemoved: 'Removed a neighbour' },
-  recordSentences: {
-    NeighbourAdded: '{actor} added {name} ({address}) as a [neighbour](/neighbours/{neighbour}).',
-    NeighbourRemoved: '{actor} removed {name} as a [neighbour](/neighbours/{neighbour}).',
-    'NeighbourHistoryChanged breach=shortened':
-      'Our [neighbour](/neighbours/{neighbour}) {name} lost part of its history.',
-    NeighbourHistoryChanged: 'Our [neighbour](/neighbours/{neighbour}) {name} rewrote its history.',
-    'NeighbourMissed trouble=other-key':
-      'The address of our [neighbour](/neighbours/{neighbour}) {name} began to use a different key.',
-    NeighbourMissed: 'We could not read from our [neighbour](/neighbours/{neighbour}) {name}.',
-    NeighbourReachedAgain: 'Our [neighbour](/neighbours/{neighbour}) {name} answered again.',
-  },
+  ...neighboursEvents,
 };

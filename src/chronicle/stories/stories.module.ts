@@ -1,9 +1,11 @@
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { provideFinder } from '#web/search/finder.ts';
 import { storiesRegistry } from './index.ts';
 import { StoriesController } from './stories.controller.ts';
 import { StoryResolver } from './story-resolver.service.ts';
 import * as handlers from './story.handlers.ts';
+import { finder } from './pages/finder.ts';
 import { StoryPages } from './pages/stories.controller.ts';
 import { storyForms } from './pages/story.forms.ts';
 import { StoryWritingPages } from './pages/writing.controller.ts';
@@ -15,7 +17,7 @@ import { StoryWritingPages } from './pages/writing.controller.ts';
     handlers: [handlers],
     controllers: [StoriesController],
     pages: [StoryPages, StoryWritingPages, ...storyForms],
-    providers: [StoryResolver],
+    providers: [provideFinder(finder), StoryResolver],
   }),
 )
 export class StoriesModule {}

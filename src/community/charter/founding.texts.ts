@@ -1,5 +1,6 @@
 import { message, pair } from '#messages';
 import type { Steps } from '../people/texts.ts';
+import { foundingEvents } from './event.texts.ts';
 
 export const founding = {
   few: message<{ count: number }>('<spelled>{count}</spelled>'),
@@ -68,16 +69,5 @@ export const founding = {
   inviteAll: 'Invite everybody else',
   wait: message<{ founders: string }>('You have agreed. The community begins when all {founders} founders have.'),
   visitor: 'Its founders are agreeing on these words. Come back when it has begun.',
-  acts: {
-    CharterAccepted: 'Agreed to the charter',
-    CommunityFounded: 'Founded the community',
-    FounderInvitationReplaced: 'Replaced an invitation',
-  },
-  recordSentences: {
-    CommunityFounded: '{actor} founded {name}.',
-    CharterAccepted: '{person} agreed to the charter.',
-  },
-  recordLabels: {
-    CommunityInForce: 'The charter came into force',
-  },
+  ...foundingEvents,
 };

@@ -1,4 +1,5 @@
 import { message } from '#messages';
+import { charterEvents } from './event.texts.ts';
 
 export const charter = {
   title: 'The charter',
@@ -216,16 +217,5 @@ export const charter = {
     'roleMinimum.arbiter': 'Arbiters',
     'roleMinimum.auditor': 'Auditors',
   },
-  recordSentences: {
-    ProtocolEnacted: 'The protocol {protocol} came into force through {proposal}.',
-    ProtocolRepealed: 'The protocol {protocol} was repealed by {proposal}.',
-  },
-  recordLabels: {
-    EnactmentRefused: 'A decision no longer fitted the rules in force',
-    MeasureOrdered: 'A decision was passed on to be carried out',
-    ProtocolEnded: 'A protocol ran out',
-    ResolutionAdopted: 'A resolution was adopted',
-    RulesChanged: 'The charter’s rules changed',
-    SunsetAnnounced: 'The end of a protocol was announced',
-  },
+  ...charterEvents,
 };

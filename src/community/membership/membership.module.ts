@@ -1,10 +1,12 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { provideFinder } from '#web/search/finder.ts';
 import { membershipRegistry } from './index.ts';
 import { MemberController, PartyController } from './membership.controller.ts';
 import * as handlers from './membership.handlers.ts';
 import { RoleController } from './role.controller.ts';
 import { MembershipController, StrikingController, SuspensionOfMemberController } from './standing.controller.ts';
+import { finder } from './pages/finder.ts';
 import { MemberStandingPages } from './pages/member.controller.ts';
 import { MemberPages } from './pages/members.controller.ts';
 import { membershipForms } from './pages/membership.forms.ts';
@@ -23,6 +25,7 @@ import { SuspensionPages } from './pages/suspension.controller.ts';
       PartyController,
     ],
     pages: [MemberPages, MemberStandingPages, SuspensionPages, ...membershipForms],
+    providers: [provideFinder(finder)],
   }),
 )
 export class MembershipModule {}

@@ -2,6 +2,7 @@
 import { message, pair } from '#messages';
 import type { AppealFinding, DepartureReason, MembershipState, Misconduct } from '../index.ts';
 import type { ClaimState } from '#governance';
+import { standingEvents } from './event.texts.ts';
 
 export const standing = {
   member: {
@@ -223,33 +224,5 @@ export const standing = {
       undecided: 'Nobody decided in time, so the vote does not count.',
     } as Readonly<Record<ClaimState, string>>,
   },
-  acts: {
-    MemberLeft: 'Left the community',
-    RefusalAppealed: 'Appealed',
-    SuspensionAppealed: 'Appealed',
-    SuspensionMoved: 'Proposed a suspension',
-  },
-  recordSentences: {
-    RoleGranted: '{person} was given the role of {role}.',
-    OfficeEntered: '{person} took office as {role}.',
-  },
-  recordLabels: {
-    IdentityReplaced: 'An account was recovered',
-    JudgesDrawn: 'Judges were drawn for an appeal',
-    MemberExpelled: 'A member was expelled',
-    MemberReinstated: 'A member was reinstated',
-    MemberSuspended: 'A member was suspended',
-    OfficeVacated: 'An office fell vacant',
-    PersonClaimed: 'Somebody asked to recover an account',
-    RelinkingConfirmed: 'The recovery of an account was confirmed',
-    RelinkingMoved: 'The recovery of an account began',
-    RelinkingStopped: 'The recovery of an account was stopped',
-    RoleEnded: 'A term of office ended',
-    RoleRecalled: 'Somebody was recalled from a role',
-    StrikingConfirmed: 'A removal from the register was confirmed',
-    StrikingMoved: 'A removal from the register was proposed',
-    StrikingStopped: 'A removal from the register was stopped',
-    SuspensionConfirmed: 'A member’s suspension was confirmed',
-    SuspensionJudged: 'An appeal against a suspension was judged',
-  },
+  ...standingEvents,
 };

@@ -1,5 +1,6 @@
 // Texts for your own membership, name and calendar, and the records about you.
 import { message } from '#messages';
+import { membershipEvents } from './event.texts.ts';
 
 export const membership = {
   resign: {
@@ -80,17 +81,5 @@ export const membership = {
       disclosures: 'This record of who has read what',
     },
   },
-  acts: {
-    CalendarAddressGiven: 'Created a calendar link',
-    CalendarAddressRevoked: 'Revoked a calendar link',
-    MembershipApplied: 'Applied again',
-    NameCorrected: 'Corrected a name',
-    RoleLaidDown: 'Stepped down from a role',
-  },
-  recordSentences: {
-    MembershipApplied: '{person} applied to join.',
-  },
-  recordLabels: {
-    MatterDisclosed: 'An officer read confidential information',
-  },
+  ...membershipEvents,
 };

@@ -1,9 +1,11 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { provideFinder } from '#web/search/finder.ts';
 import { PartyCorrectionController } from './correcting.controller.ts';
 import * as correctingHandlers from './correcting.handlers.ts';
 import { partiesRegistry } from './index.ts';
 import * as partiesHandlers from './parties.handlers.ts';
+import { finder } from './pages/finder.ts';
 import { PartyPages } from './pages/parties.controller.ts';
 import { partyForms } from './pages/party.forms.ts';
 
@@ -13,6 +15,7 @@ import { partyForms } from './pages/party.forms.ts';
     handlers: [partiesHandlers, correctingHandlers],
     controllers: [PartyCorrectionController],
     pages: [PartyPages, ...partyForms],
+    providers: [provideFinder(finder)],
   }),
 )
 export class PartiesModule {}

@@ -1,6 +1,7 @@
 // Texts for parties: the community's facilities, and the outsiders that it deals with.
 import { message, pair } from '#messages';
 import type { PartyKind, PartyStanding, Scope } from '../index.ts';
+import { partiesEvents } from './event.texts.ts';
 
 export const parties = {
   title: 'Outside parties and facilities',
@@ -127,22 +128,5 @@ export const parties = {
     oneUse: message<{ day: string }>('It lets one person in, once, until {day}. They can act at once.'),
     back: message<{ party: string }>('Back to {party}'),
   },
-  acts: {
-    AffiliateDeclared: 'Added an affiliate',
-    AffiliateStruckOff: 'Removed an affiliate',
-    PartyNameKept: 'Kept a party’s name',
-    PartyNameProposed: 'Proposed a new name for a party',
-    PartyRegistered: 'Registered a party',
-    PartyRenamed: 'Corrected a party’s name',
-    PartyRetired: 'Retired a party',
-  },
-  recordSentences: {
-    PartyRegistered: '{actor} registered {name} as a party.',
-    RepresentativeAppointed: '{person} began to act for {party}.',
-  },
-  recordLabels: {
-    PartyAllied: 'A party became an ally',
-    PartyExpelled: 'A party was expelled',
-    RepresentativeRemoved: 'Somebody stopped acting for a party',
-  },
+  ...partiesEvents,
 };

@@ -2,6 +2,7 @@
 import { message, pair, sentence } from '#messages';
 import type { MembershipState, Misconduct, Office, OptionalNotice, Scope } from '../index.ts';
 import type { Role } from '#kernel';
+import { signInEvents, joiningEvents } from './event.texts.ts';
 
 export const signIn = {
   title: 'Sign in',
@@ -52,10 +53,7 @@ export const signIn = {
     outThere: message<{ issuer: string }>('Sign out of {issuer}'),
     inAgain: 'Sign in again',
   },
-  acts: {
-    SignedIn: 'Signed in',
-    SignedOut: 'Signed out',
-  },
+  ...signInEvents,
 };
 
 /** The steps of a procedure, each with a title and an explanation. */
@@ -346,26 +344,5 @@ export const joining = {
     other: 'Wrong address, or nothing came?',
     withdraw: 'Stop writing to me and delete my address',
   },
-  acts: {
-    AdmissionSupported: 'Agreed to an admission',
-    ApplicationRefused: 'Refused an application',
-    ContactConfirmed: 'Confirmed an address',
-    ContactEntered: 'Gave an address',
-    ContactWithdrawn: 'Withdrew the address',
-    InvitationAccepted: 'Accepted an invitation',
-    InvitationIssued: 'Invited somebody',
-    InvitationRevoked: 'Took back an invitation',
-    MemberAdmitted: 'Let somebody in',
-    NoticesChosen: 'Changed email settings',
-    TokenMinted: 'Made a token',
-  },
-  recordSentences: {
-    InvitationIssued: '{actor} created an invitation.',
-    InvitationAccepted: '{person} accepted an invitation.',
-    PersonLinked: '{person} got an account.',
-    MemberAdmitted: '{person} became a member.',
-  },
-  recordLabels: {
-    PostHeld: 'Outgoing mail was held back',
-  },
+  ...joiningEvents,
 };

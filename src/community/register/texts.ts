@@ -2,6 +2,7 @@
 import { message, pair } from '#messages';
 import type { RowFaultKind } from '../index.ts';
 import { columns } from '../sheets/texts.ts';
+import { registerEvents } from './event.texts.ts';
 
 /**
  * The faults that are shown to the steward as errors. For the others, the page asks a question instead.
@@ -224,12 +225,5 @@ export const register = {
       '<capital><spelled>{count}</spelled></capital> {count, plural, =1 {member has} other {members have}} lost every device',
     ),
   },
-  recordLabels: {
-    ImportBegun: 'The import of a register began',
-    ImportConfirmed: 'The import of a register was confirmed',
-    ImportProposed: 'The import of a register was proposed',
-    ImportRejected: 'The import of a register was rejected',
-    ImportSupported: 'The import of a register was supported',
-    MembersEntered: 'Members were entered from a register',
-  },
+  ...registerEvents,
 };

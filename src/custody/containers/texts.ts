@@ -1,14 +1,9 @@
 // Texts for packing lots into containers.
 import { message, sentence, type Link } from '#messages';
+import { containersEvents } from './event.texts.ts';
 
 export const containers = {
-  acts: {
-    ContainerRegistered: 'Added a container',
-    ContainerMoved: 'Moved a container',
-    ContainerOffered: 'Offered a container',
-    ContainerAccepted: 'Accepted a container',
-    LotPacked: 'Packed or unpacked a lot',
-  },
+  ...containersEvents,
   title: 'Containers',
   heading: sentence('Lots in a container <b>move as one.</b>'),
   none: 'There are no containers yet.',

@@ -1,12 +1,9 @@
 // Texts for correcting entries.
 import { message } from '#messages';
+import { correctionsEvents } from './event.texts.ts';
 
 export const corrections = {
-  acts: {
-    CorrectionProposed: 'Proposed a correction',
-    CorrectionMade: 'Corrected an entry',
-    CorrectionDropped: 'Declined or withdrew a correction',
-  },
+  ...correctionsEvents,
   title: 'Corrections',
   correct: 'Correct an entry',
   which: 'Which entry is wrong?',
@@ -71,13 +68,4 @@ export const corrections = {
   withdrawnBy: message<{ name: string }>('Withdrawn by {name}'),
   told: message<{ names: string }>('Notified: {names}'),
   asItWas: 'See the lot before this correction',
-  recordSentences: {
-    CorrectionProposed:
-      '{proposedBy} proposed a [correction](/corrections/{correction}) in lot {lot}, from {was} to {quantity}.',
-    CorrectionMade:
-      '{proposedBy} [corrected](/corrections/{correction}) an entry of lot {lot} from {was} to {quantity}.',
-  },
-  recordLabels: {
-    CorrectionAcknowledged: 'A correction was acknowledged',
-  },
 };

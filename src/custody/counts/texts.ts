@@ -1,8 +1,9 @@
 // Texts for counting stock.
 import { message, sentence } from '#messages';
+import { countsEvents } from './event.texts.ts';
 
 export const counts = {
-  acts: { PlaceCounted: 'Counted stock', CountedLotReviewed: 'Checked a stock count' },
+  ...countsEvents,
   title: 'Stock counts',
   heading: sentence('Count <b>what is really there.</b>'),
   all: 'All counts',
@@ -88,11 +89,4 @@ export const counts = {
   ),
   review: 'Check the count',
   inDoubt: message<{ amount: string }>('A count of {amount} is waiting to be confirmed.'),
-  recordSentences: {
-    LotCounted: 'Lot {lot} was [counted](/counts/{count}): {counted}, against {book} in the books.',
-  },
-  recordLabels: {
-    CountedLotReviewed: 'A difference in a count was reviewed',
-    PlaceCounted: 'The stock at a place was counted',
-  },
 };

@@ -1,12 +1,10 @@
 // Texts for handing over loads.
 import { message } from '#messages';
+import { handoversEvents } from './event.texts.ts';
 
 export const handovers = {
   back: 'Back to the lot',
-  acts: {
-    ArrivalPhotosAdded: 'Added a photo of a load',
-    DifferenceExplained: 'Answered for a difference',
-  },
+  ...handoversEvents,
   offer: {
     another: message<{ amount: string; receiver: string }>(
       'You have already offered {amount} to {receiver}. Is this another load? Then send the form again.',
@@ -88,11 +86,5 @@ export const handovers = {
     representativesOnly: 'Requests are made by representatives of registered parties. A steward can appoint you.',
     choose: 'Choose a lot. You can then offer all of it or a part.',
     noLot: 'You have no free lot of this material. The request can wait until some comes in.',
-  },
-  recordSentences: {
-    'DifferenceExplained agrees=true':
-      '{actor} accepted the [difference in weight](/transfers/{transfer}) of lot {lot}.',
-    'DifferenceExplained agrees=false':
-      '{actor} disputed the [difference in weight](/transfers/{transfer}) of lot {lot}.',
   },
 };

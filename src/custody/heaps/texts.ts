@@ -1,14 +1,9 @@
 // Texts for splitting, merging and writing off lots.
 import { message } from '#messages';
+import { heapsEvents } from './event.texts.ts';
 
 export const heaps = {
-  acts: {
-    LotSplit: 'Split a lot',
-    LotMerged: 'Merged lots',
-    LotMoved: 'Moved a lot',
-    QuantityBooked: 'Recorded a change in a lot’s amount',
-    PlaceRegistered: 'Added a place',
-  },
+  ...heapsEvents,
   rearrange: 'Split, merge or move',
   writeOff: 'Used, lost or found',
   forms: {
@@ -133,17 +128,5 @@ export const heaps = {
     D13: 'Mixing before disposal',
     D14: 'Repackaging before disposal',
     D15: 'Storage before disposal',
-  },
-  recordSentences: {
-    PlaceRegistered: '{actor} added the place {name}.',
-    LotSplit: '{what} from lot {lot} became lot {part}.',
-    LotMerged: 'Lot {lot} ({what}) was merged into lot {into}.',
-    LotMoved: 'Lot {lot} was moved to {location}.',
-    QuantityBooked: 'The amount in lot {lot} changed by {change}, to {left}.',
-    'QuantityBooked corrects': 'A correction changed lot {lot} by {change}, to {left}.',
-    'QuantityBooked cause=used': 'Used from lot {lot}: {what}, leaving {left}.',
-    'QuantityBooked cause=lost': 'Lost from lot {lot}: {what}, leaving {left}.',
-    'QuantityBooked cause=taken': 'Taken from lot {lot} without permission: {what}, leaving {left}.',
-    'QuantityBooked cause=disposed': 'Disposed of from lot {lot}: {what}, leaving {left}.',
   },
 };

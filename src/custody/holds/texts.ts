@@ -1,5 +1,6 @@
 // Texts for lots on hold.
 import { message } from '#messages';
+import { holdsEvents } from './event.texts.ts';
 
 export const holds = {
   onHold: 'On hold.',
@@ -47,13 +48,5 @@ export const holds = {
       'The lots can be handed over and used again. Another hold here within 30 days of this one needs a vote.',
     submit: 'Lift the hold',
   },
-  acts: {
-    HoldOrdered: 'Put lots on hold',
-    HoldLifted: 'Lifted a hold',
-  },
-  recordSentences: {
-    HoldOrdered: '{by} put the lots at {location} [on hold](/incidents/{incident}) until {until}.',
-    HoldRepeated: 'A vote put the lots at {location} [on hold](/incidents/{incident}) again until {until}.',
-    HoldLifted: '{by} lifted the [hold](/incidents/{incident}) on the lots at {location}.',
-  },
+  ...holdsEvents,
 };

@@ -1,14 +1,9 @@
 // Texts for the yard. The build packs them into the script for the keeper's phone, so use only strings and message().
 import { message } from '#messages';
+import { intakeEvents } from './event.texts.ts';
 
 export const intake = {
-  acts: {
-    LoadTakenIn: 'Entered a load',
-    TareRecorded: 'Recorded an empty weight',
-    TareRemoved: 'Removed an empty weight',
-    MatterOpened: 'Recorded an open matter',
-    MatterResolved: 'Resolved an open matter',
-  },
+  ...intakeEvents,
   title: 'Yard',
   back: 'Back to the yard',
   scale: 'The scale shows',

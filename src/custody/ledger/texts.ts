@@ -2,7 +2,6 @@
 import { message, sentence } from '#messages';
 
 export const ledger = {
-  acts: {},
   next: 'Next page',
   heldBy: message<{ name: string }>('Held by {name}'),
   ownedBy: message<{ name: string }>('Owned by {name}'),

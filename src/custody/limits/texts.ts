@@ -1,15 +1,9 @@
 // Texts for the reports that reporting clauses require.
 import { message } from '#messages';
+import { reportsEvents } from './event.texts.ts';
 
 export const reports = {
-  acts: {
-    ReportFiled: 'Filed a report',
-  },
-  recordLabels: {
-    ReportFellDue: 'A report fell due',
-    ReportMissed: 'A report was not filed in time',
-    ReportOwed: 'A protocol asked for a report',
-  },
+  ...reportsEvents,
   title: 'Reports',
   lead: 'Some rules ask whoever holds a material to report on it regularly.',
   dueTitle: 'Reports due',

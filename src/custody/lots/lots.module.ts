@@ -1,6 +1,7 @@
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/tasks.ts';
+import { provideFinder } from '#web/search/finder.ts';
 import { FlowController } from './flow.controller.ts';
 import { lotsRegistry } from './index.ts';
 import { BalanceController, LotController } from './lot.controller.ts';
@@ -9,6 +10,7 @@ import { MaterialController } from './material.controller.ts';
 import { RequestController } from './request.controller.ts';
 import * as retiringHandlers from './retiring.handlers.ts';
 import { TransferController } from './transfer.controller.ts';
+import { finder } from './pages/finder.ts';
 import { InlineRegistration } from './pages/inline-registration.ts';
 import { IntakePages } from './pages/intake.controller.ts';
 import { LotPages } from './pages/lot.controller.ts';
@@ -30,7 +32,7 @@ import { materialsTasks } from './pages/tasks.ts';
       FlowController,
     ],
     pages: [IntakePages, StockPages, LotPages, RequestPages],
-    providers: [InlineRegistration, provideTasks(materialsTasks)],
+    providers: [provideFinder(finder), InlineRegistration, provideTasks(materialsTasks)],
   }),
 )
 export class LotsModule {}

@@ -1,14 +1,9 @@
 // Texts for correcting names and sources.
 import { message } from '#messages';
+import { namesEvents } from './event.texts.ts';
 
 export const names = {
-  acts: {
-    MaterialRenamed: 'Renamed a material',
-    MaterialRenameProposed: 'Proposed a new name for a material',
-    MaterialRenameDropped: 'Kept a material’s name',
-    PlaceRenamed: 'Renamed a place',
-    SourceCorrected: 'Corrected a load’s source',
-  },
+  ...namesEvents,
   material: {
     title: 'Correct the name',
     fields: { name: { label: 'What is the material called?' } },

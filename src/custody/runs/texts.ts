@@ -1,21 +1,13 @@
 // Texts for facilities, runs and yields.
 import { message } from '#messages';
+import { runsEvents } from './event.texts.ts';
 
 export const runs = {
   older: 'Older entries',
   membersOnly: 'Sign in as a member to see this.',
   past: 'You are reading the past, so nothing can be changed here.',
   madeFrom: message<{ products: string; inputs: string }>('{products} from {inputs}'),
-  acts: {
-    FacilityDescribed: 'Described a facility',
-    RecipeAdded: 'Added a recipe',
-    RecipeRetired: 'Retired a recipe',
-    RunRecorded: 'Recorded a run',
-    RunReviewed: 'Reviewed a run',
-    RunCorrectionProposed: 'Asked to correct a run',
-    RunCorrectionDropped: 'Dropped a run’s correction',
-    RunCorrected: 'Corrected a run',
-  },
+  ...runsEvents,
   types: {
     bioloom: 'Bioloom',
     bioreactor: 'Bioreactor',
@@ -173,8 +165,5 @@ export const runs = {
     claim: 'Claim from this share',
     offer: 'Offer it',
     claimHint: 'It is delivered once they accept. If they decline, it goes back.',
-  },
-  recordSentences: {
-    RunRecorded: '{actor} recorded a [run](/runs/{run}) at {facility}.',
   },
 };

@@ -2,7 +2,6 @@
 import { message } from '#messages';
 
 export const sales = {
-  acts: {},
   privateBuyers: 'Private buyers',
   amount: 'Amount',
   earlier: 'It happened earlier',

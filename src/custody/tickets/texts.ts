@@ -4,6 +4,7 @@ import { FAULTS, type FaultKind } from './reading/findings.ts';
 import { SUBHEADINGS } from './reading/tables.ts';
 import type { TicketMeaning } from './reading/guesses.ts';
 import { columns } from '#community/sheets/texts.ts';
+import { ticketsEvents } from './event.texts.ts';
 
 export const tickets = {
   title: 'Take in a file',
@@ -146,9 +147,5 @@ export const tickets = {
     title: 'Title, heading or empty line',
   },
   faults: FAULTS as Readonly<Record<FaultKind, string>>,
-  acts: {
-    TicketsStaged: 'Uploaded tickets',
-    TicketFileAccepted: 'Took in a file of tickets',
-    TicketsRecorded: 'Recorded tickets',
-  },
+  ...ticketsEvents,
 };

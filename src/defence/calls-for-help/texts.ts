@@ -1,5 +1,6 @@
 // Texts for calls for help and pledges.
 import { message } from '#messages';
+import { callsForHelpEvents } from './event.texts.ts';
 
 export const callsForHelp = {
   title: 'Calls for help',
@@ -108,23 +109,5 @@ export const callsForHelp = {
     consequence: 'It will no longer count. The helper sees that on their page, but gets no message.',
     submit: 'Remove the pledge',
   },
-  acts: {
-    CallForHelpOpened: 'Called for help',
-    CallForHelpChanged: 'Changed a call for help',
-    CallForHelpEnded: 'Ended a call for help',
-    HelpPledged: 'Pledged help',
-    PledgeArrived: 'Marked a pledge as arrived',
-    PledgeWithdrawn: 'Withdrew a pledge',
-    PledgeRemoved: 'Removed a pledge',
-  },
-  recordSentences: {
-    CallForHelpOpened: '{by} [called for help](/calls-for-help/{call}): “{title}”.',
-    CallForHelpChanged: '{by} changed a [call for help](/calls-for-help/{call}).',
-    CallForHelpEnded: '{by} ended a [call for help](/calls-for-help/{call}).',
-    'HelpPledged by': '{by} entered a pledge for a [call for help](/calls-for-help/{call}).',
-    HelpPledged: 'Somebody without an account answered a [call for help](/calls-for-help/{call}).',
-    PledgeArrived: '{by} marked a pledge for a [call for help](/calls-for-help/{call}) as arrived.',
-    PledgeWithdrawn: 'A pledge for a [call for help](/calls-for-help/{call}) was withdrawn.',
-    PledgeRemoved: '{by} removed a pledge from a [call for help](/calls-for-help/{call}).',
-  },
+  ...callsForHelpEvents,
 };

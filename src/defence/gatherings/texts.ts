@@ -1,5 +1,6 @@
 // Texts for gatherings and their programmes.
 import { message } from '#messages';
+import { gatheringsEvents } from './event.texts.ts';
 
 export const gatherings = {
   title: 'Gatherings',
@@ -77,18 +78,5 @@ export const gatherings = {
     consequence: 'Its page will say that it is cancelled, and its calls for help will end. You cannot undo this.',
     submit: 'Cancel the gathering',
   },
-  acts: {
-    GatheringPlanned: 'Planned a gathering',
-    GatheringChanged: 'Changed a gathering',
-    GatheringCancelled: 'Cancelled a gathering',
-    AnnouncementPosted: 'Posted an announcement',
-    AnnouncementTakenDown: 'Took down an announcement',
-  },
-  recordSentences: {
-    GatheringPlanned: '{actor} planned a [gathering](/gatherings/{gathering}): “{title}”.',
-    GatheringChanged: '{actor} changed the plan of a [gathering](/gatherings/{gathering}): “{title}”.',
-    GatheringCancelled: '{actor} cancelled a [gathering](/gatherings/{gathering}).',
-    AnnouncementPosted: '{actor} announced at a [gathering](/gatherings/{gathering}): “{text}”',
-    AnnouncementTakenDown: '{actor} took down an announcement at a [gathering](/gatherings/{gathering}).',
-  },
+  ...gatheringsEvents,
 };

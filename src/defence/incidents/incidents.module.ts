@@ -1,9 +1,11 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/tasks.ts';
+import { provideFinder } from '#web/search/finder.ts';
 import * as handlers from './incident.handlers.ts';
 import { IncidentsController } from './incidents.controller.ts';
 import { incidentsRegistry } from './index.ts';
+import { finder } from './pages/finder.ts';
 import { AlarmPages } from './pages/alarm.controller.ts';
 import { closureForm, emergencyNumberForm, falseAlarmForm, planForm } from './pages/incident.forms.ts';
 import { IncidentPages } from './pages/incidents.controller.ts';
@@ -16,7 +18,7 @@ import { incidentsTasks } from './pages/tasks.ts';
     handlers: [handlers],
     controllers: [IncidentsController],
     pages: [AlarmPages, IncidentPages, LocationPages, closureForm, falseAlarmForm, planForm, emergencyNumberForm],
-    providers: [provideTasks(incidentsTasks)],
+    providers: [provideFinder(finder), provideTasks(incidentsTasks)],
   }),
 )
 export class IncidentsModule {}

@@ -1,5 +1,6 @@
 // Texts for the map of places and its gates.
 import { message } from '#messages';
+import { networkEvents } from './event.texts.ts';
 
 export const network = {
   title: 'The network',
@@ -87,8 +88,5 @@ export const network = {
     label: 'Lot number or container name',
     submit: 'Check',
   },
-  recordSentences: {
-    'GateMarked gate=true': '{actor} marked {name} as a [gate](/network).',
-    GateMarked: '{actor} noted that {name} is no longer a [gate](/network).',
-  },
+  ...networkEvents,
 };

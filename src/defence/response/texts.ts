@@ -1,5 +1,6 @@
 // Texts for who does what during an incident.
 import { message } from '#messages';
+import { responseEvents } from './event.texts.ts';
 
 export const response = {
   title: 'Who does what',
@@ -100,28 +101,5 @@ export const response = {
     openAgain: message<{ task: string; why: string }>('“{task}” is open again. {why}'),
     take: 'See the task',
   },
-  acts: {
-    ResponderSetOut: 'Set out for an incident',
-    ResponderTurnedBack: 'Could not come to an incident after all',
-    CountdownSet: 'Set a countdown',
-    CountdownStopped: 'Stopped a countdown',
-    IncidentTaskAdded: 'Added a task to an incident',
-    IncidentTaskTaken: 'Took a task',
-    IncidentTaskReported: 'Reported on a task',
-    IncidentTaskFinished: 'Marked a task as done',
-    IncidentTaskGivenBack: 'Gave a task back',
-  },
-  recordSentences: {
-    ResponderSetOut: '{by} set out for an [incident](/incidents/{incident}).',
-    ResponderTurnedBack: '{by} could not come to an [incident](/incidents/{incident}) after all.',
-    CountdownSet: '{by} set the countdown of an [incident](/incidents/{incident}) to {endsAt}: “{loss}”.',
-    CountdownStopped: '{by} stopped the countdown of an [incident](/incidents/{incident}).',
-    IncidentTaskAdded: '{by} added the task “{title}” to an [incident](/incidents/{incident}).',
-    IncidentTaskTaken: '{by} took the [task](/incidents/{incident}) “{title}”.',
-    IncidentTaskReported: '{by} reported on the [task](/incidents/{incident}) “{title}”.',
-    IncidentTaskFinished: '{by} marked the [task](/incidents/{incident}) “{title}” as done.',
-    IncidentTaskGivenBack: '{by} gave the [task](/incidents/{incident}) “{title}” back.',
-    IncidentTaskOverdue:
-      'The [task](/incidents/{incident}) “{title}” opened again because {by} did not report in time.',
-  },
+  ...responseEvents,
 };

@@ -1,5 +1,6 @@
 // Texts for siphoning patterns: which parties seek which materials. They state what the record shows, never a motive.
 import { message, sentence, type Part } from '#messages';
+import { siphoningEvents } from './event.texts.ts';
 
 export const siphoning = {
   title: 'Who is after what',
@@ -104,13 +105,5 @@ export const siphoning = {
     submit: 'Withdraw it',
   },
 
-  acts: {
-    AttemptReportWithdrawn: 'Withdrew a report of an attempt',
-    AttemptReported: 'Recorded an outsider’s attempt',
-  },
-  recordSentences: {
-    AttemptReported: '{reporter} reported an [attempt](/reported-attempts) by an unknown or unlisted party.',
-    'AttemptReported party': '{reporter} reported an [attempt](/reported-attempts) by {party}.',
-    AttemptReportWithdrawn: '{actor} withdrew their report of an attempt.',
-  },
+  ...siphoningEvents,
 };

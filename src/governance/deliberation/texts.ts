@@ -1,5 +1,6 @@
 // Texts for editing, hiding and restoring comments.
 import { message } from '#messages';
+import { moderationEvents } from './event.texts.ts';
 
 const ON_RECORD = 'Everybody who can see the comment can read this.';
 
@@ -51,18 +52,5 @@ export const moderation = {
     consequence: 'It stays hidden for good.',
     submit: 'Keep it hidden',
   },
-  acts: {
-    CommentEdited: 'Changed a comment',
-    CommentHidden: 'Hid a comment',
-    CommentMade: 'Wrote a comment',
-    CommentWithdrawn: 'Took back a comment',
-  },
-  recordSentences: {
-    CommentMade: '{author} commented on {proposal}.',
-  },
-  recordLabels: {
-    CommentRestored: 'A hidden comment was restored',
-    HidingAppealed: 'An author appealed against the hiding of a comment',
-    HidingUpheld: 'A comment stayed hidden after an appeal',
-  },
+  ...moderationEvents,
 };

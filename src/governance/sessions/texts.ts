@@ -1,19 +1,9 @@
 // Texts for sessions: the list, a session's agenda and minutes, and calling one.
 import { message, pair } from '#messages';
+import { sessionsEvents } from './event.texts.ts';
 
 export const sessions = {
-  acts: {
-    PollsClosed: 'Closed a vote early',
-    MarkedPresent: 'Marked somebody as present',
-    MarkedAbsent: 'Corrected who was present',
-    AgendaRevised: 'Changed an agenda',
-    CheckedIn: 'Came to a session',
-    CheckedOut: 'Left a session',
-    SessionCalledOff: 'Called off a session',
-    SessionClosed: 'Closed a session',
-    SessionConvened: 'Convened a session',
-    SessionOpened: 'Opened a session',
-  },
+  ...sessionsEvents,
   title: 'Sessions',
   back: 'All sessions',
   headline: {
@@ -262,11 +252,4 @@ export const sessions = {
     },
   },
   marks: { called: 'Called', opened: 'Opened', closed: 'Closed' },
-  recordSentences: {
-    CheckedIn: '{person} came to a [session](/sessions/{session}).',
-    SessionConvened: '{actor} called a [session](/sessions/{session}) for {beginsAt}.',
-  },
-  recordLabels: {
-    ItemNoted: 'A note was added to the minutes',
-  },
 };

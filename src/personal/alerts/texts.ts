@@ -1,5 +1,6 @@
 // Texts for push messages and webhooks.
 import { message } from '#messages';
+import { alertsEvents } from './event.texts.ts';
 
 export const alerts = {
   devices: {
@@ -51,11 +52,5 @@ export const alerts = {
     },
     yours: 'Check your own alerts',
   },
-  recordSentences: {
-    PushSwitchedOn: '{person} switched on alerts for a device.',
-    'PushSwitchedOff isGone': 'A device of {person} no longer takes alerts.',
-    PushSwitchedOff: '{person} switched off alerts for a device.',
-    AlertRoundTaken: 'The service began to send an alert.',
-    AlertSent: 'The service noted how far an [alert](/alerts?subject={subject}) got.',
-  },
+  ...alertsEvents,
 };

@@ -1,5 +1,6 @@
 // Texts for downloading your data, and for erasing a person's name and personal texts.
 import { message } from '#messages';
+import { erasureEvents } from './event.texts.ts';
 
 export const erasure = {
   title: 'Erase name and personal texts',
@@ -56,14 +57,5 @@ export const erasure = {
   wasErased: 'This person’s name and personal texts have been erased.',
   task: message<{ name: string }>('A request to erase {name} is waiting'),
   taskAction: 'Review the request',
-  acts: {
-    ErasureRequested: 'Asked for an erasure',
-    ErasureRequestDropped: 'Closed a request for erasure',
-    PersonErased: 'Erased a person’s name and personal texts',
-  },
-  recordSentences: {
-    ErasureRequested: '{actor} asked for the [erasure](/persons/{person}/erasure) of {person}.',
-    ErasureRequestDropped: '{actor} closed the request for the [erasure](/persons/{person}/erasure) of {person}.',
-    PersonErased: 'A person’s name and personal texts were erased.',
-  },
+  ...erasureEvents,
 };

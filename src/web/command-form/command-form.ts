@@ -13,7 +13,6 @@ import {
   type Html,
 } from '#http';
 import { Forms } from '../forms.ts';
-import type { Shown } from '../frame/frame.tsx';
 import type { Named } from '../kit/members.ts';
 import { Pages } from '../pages.ts';
 import { Form, Page, Visiting } from '../routing.ts';
@@ -51,7 +50,6 @@ type Picker<S> = (visit: Visit, search: string | undefined, subject: S) => reado
 interface FormSpec<C, P extends string, S, H> {
   /** The route. Its parameters become properties of the command. */
   readonly path: P;
-  readonly section: NonNullable<Shown['section']>;
   /** Loads the thing that the form acts on, such as a proposal. Throws a rejection if the reader may not see it. */
   readonly subject: (visit: Visit) => S | Promise<S>;
   /**
@@ -140,7 +138,6 @@ export function commandForm<
       const main = FormPage({ visit, subject, text, fields, initial, saved, hidden, picked, obstacle });
       return this.pages.show(visit, {
         title: text.title,
-        section: spec.section,
         main,
         ...(isSearching(visit) && { status: 200 }),
         ...(obstacle && { status: obstacle.status }),

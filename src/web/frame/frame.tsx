@@ -4,6 +4,7 @@ import { isolate } from '#messages';
 import type { Visit } from '../visit.ts';
 import { Drill, Patterns, Plug, type Mark } from './core.tsx';
 import { PastBar, presentPath, type Replay } from './past-bar.tsx';
+import type { Tab } from './sections.ts';
 import type { Strata } from './strata.ts';
 
 /** Parts of the navigation, with the address that each begins at. */
@@ -22,7 +23,8 @@ type Section = keyof typeof SECTIONS;
 export interface Shown {
   /** Of the window; the community's name follows it. */
   readonly title: string;
-  readonly section?: Section;
+  /** Only needed if the page's path does not tell which tab it belongs to. */
+  readonly tab?: Tab | undefined;
   readonly main: ComponentChildren;
   /** Moments of what the page is about, which the core leads to. */
   readonly marks?: readonly Mark[];
@@ -214,7 +216,7 @@ function Navigation({ visit, section }: { readonly visit: Visit; readonly sectio
       <nav aria-label={frame.pages}>
         {parts}
         {own}
-        <a class="more" href="#more">
+        <a class="to-menu" href="#more">
           {frame.more}
         </a>
       </nav>
@@ -246,7 +248,8 @@ export function Document({
     isPast,
     community,
   } = visit;
-  const { marks = [], wall = false, alone = false, section, replay, main } = shown;
+  const { marks = [], wall = false, alone = false, replay, main } = shown;
+  const section = (Object.keys(SECTIONS) as Section[]).findLast((one) => visit.path.startsWith(SECTIONS[one]));
   const reader = visit.viewer.person ?? ((shown.status ?? 200) < 400 ? 'nobody' : undefined);
   return (
     <html

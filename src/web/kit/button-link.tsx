@@ -1,10 +1,10 @@
 // The offline yard runs this in the browser, so it must not import server code.
 import type { AnchorHTMLAttributes } from 'preact';
 
-const CLASSES = { primary: 'btn', secondary: 'btn line', link: 'as-link' };
+const CLASSES = { primary: 'btn', secondary: 'btn line', danger: 'btn danger', link: 'as-link' };
 
 export interface ButtonStyle {
-  /** Filled (the default), outlined, or drawn like a link. */
+  /** Filled (the default), outlined, red for the alarm, or drawn like a link. */
   readonly variant?: keyof typeof CLASSES | undefined;
   /** Takes the full width. */
   readonly wide?: boolean | undefined;
@@ -15,7 +15,7 @@ export const buttonClass = ({ variant = 'primary', wide }: ButtonStyle): string 
 
 type Props = Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'class' | 'href' | 'role'> & {
   readonly href: string;
-  readonly variant?: 'primary' | 'secondary';
+  readonly variant?: 'primary' | 'secondary' | 'danger';
   readonly wide?: boolean;
   /** Added to the button's own classes. */
   readonly class?: string;

@@ -48,7 +48,7 @@ export class TodayPages {
 
   @Page('')
   async today(@Visiting() visit: Visit): Promise<Html> {
-    if (!visit.community) return this.pages.show(visit, { title: '', section: 'today', main: NoCommunity({ visit }) });
+    if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
     if (maySee(visit.viewer, ['community'])) return this.members(visit);
     const [governance, mandates] = await Promise.all([visit.read(protocolStatusView), visit.read(mandatesView)]);
     const shown = publicPage(visit, governance, mandates);
@@ -66,7 +66,6 @@ export class TodayPages {
       : Visitors({ visit, shown, isWall, gatherings });
     return this.pages.show(visit, {
       title: isOutside ? visit.words.today.title : '',
-      section: 'today',
       marks: marksOf(visit, governance),
       wall: isWall,
       main,
@@ -90,7 +89,6 @@ export class TodayPages {
     const main = Dashboard({ visit, shown, isWall, noLetters, unconfirmed, backup, gatherings });
     return this.pages.show(visit, {
       title: visit.words.today.title,
-      section: 'today',
       marks: marksOf(visit, tables.governance, tables.defence),
       wall: isWall,
       main,

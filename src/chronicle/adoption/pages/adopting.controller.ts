@@ -145,6 +145,6 @@ export class AdoptingPages {
   /** Most steps are responses to a POST, so the page cannot be refreshed by fetching its URL again. */
   private show(visit: Visit, main: Shown['main']): Html {
     const { title } = visit.words.adoption;
-    return this.pages.show(visit, { title, section: 'decisions', alone: true, refreshesItself: true, main });
+    return this.pages.show(visit, { title, alone: true, refreshesItself: true, main });
   }
 }

@@ -34,7 +34,6 @@ export class SharePages {
     const vote = findVisibleProposal(governance, visit.viewer, proposal);
     return this.pages.show(visit, {
       title: file.title,
-      section: 'decisions',
       preview: { url: this.site.url + visit.path, description: shortenToExcerpt(file.prose) },
       main: SharePage({ visit, file, proposal, standing: vote && describeVoteStanding(visit, governance, vote) }),
     });

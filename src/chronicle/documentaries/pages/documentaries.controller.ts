@@ -22,13 +22,13 @@ export class DocumentaryPages {
       visit,
       page: listDocumentaries(tables, present, { after: visit.query['cursor'] }),
     });
-    return this.pages.show(visit, { title: visit.words.documentaries.title, section: 'stories', main });
+    return this.pages.show(visit, { title: visit.words.documentaries.title, main });
   }
 
   @Page(':documentary')
   async one(@Visiting() visit: Visit): Promise<Html> {
     const shown = await this.documentaries.loadFromPath(visit);
-    return this.pages.show(visit, { title: shown.documentary.title, section: 'stories', main: DocumentaryPage(shown) });
+    return this.pages.show(visit, { title: shown.documentary.title, main: DocumentaryPage(shown) });
   }
 
   @Page(':documentary/report')
@@ -40,6 +40,6 @@ export class DocumentaryPages {
       documentary,
       report: await this.documentaries.buildReport(visit, documentary.period),
     });
-    return this.pages.show(visit, { title: visit.words.documentaries.report.title, section: 'stories', main });
+    return this.pages.show(visit, { title: visit.words.documentaries.report.title, main });
   }
 }

@@ -65,7 +65,6 @@ async function requireDocumentary(visit: Visit) {
 }
 
 const sharedFormOptions = {
-  section: 'stories',
   lists: { stories: orderedStoriesField, from: dayField, to: dayField },
   sample: () => ({ title: '?', from: '2000-01-01', to: '2000-01-01' }),
 } as const;
@@ -95,7 +94,6 @@ const changingForm = commandForm(ChangeDocumentary, {
 
 const withdrawingForm = commandForm(WithdrawDocumentary, {
   path: 'documentaries/:documentary/withdrawal',
-  section: 'stories',
   subject: requireDocumentary,
   text: (words) => words.documentaries.withdraw,
   next: () => '/documentaries',

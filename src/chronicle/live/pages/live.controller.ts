@@ -55,7 +55,7 @@ export class LivePages {
   @Shared(requestedLanguage)
   async all(@Visiting() visit: Visit): Promise<Html> {
     const main = LivePageListPage({ visit, pages: await this.reports.list(visit, readPageCursor(visit)) });
-    return this.pages.show(visit, { title: visit.words.live.title, section: 'stories', refreshesItself: true, main });
+    return this.pages.show(visit, { title: visit.words.live.title, refreshesItself: true, main });
   }
 
   @PageRoute(':page')
@@ -65,7 +65,6 @@ export class LivePages {
     const report = await this.reports.buildReport(visit.params['page'] ?? '', visit, readPageCursor(visit));
     return this.pages.show(visit, {
       title: report.sentence ?? visit.words.live.page,
-      section: 'stories',
       refreshesItself: true,
       scripts: ['live-page'],
       preview: { url: this.site.url + livePath(report.key), description: report.title ?? visit.words.live.page },
@@ -80,7 +79,6 @@ export class LivePages {
     const lines = await this.reports.listLines(page.key, visit.position, visit.viewer, readPageCursor(visit));
     return this.pages.show(visit, {
       title: visit.words.live.desk.title,
-      section: 'stories',
       scripts: ['share'],
       replay: await this.histories.loadReplayControls(visit, page.key),
       main: LiveWriterPage({ visit, page, lines }),

@@ -32,7 +32,6 @@ const sampleFormValues = () => ({ sentence: '?', delayMinutes: 0 });
 
 const openingForm = commandForm(OpenLivePage, {
   path: 'live/new/:occasion/:page',
-  section: 'stories',
   subject: requireOccasion,
   text: ({ live: { open, fields } }) => ({ ...open, fields }),
   initial: ({ occasion, earlier }) =>
@@ -45,7 +44,6 @@ const openingForm = commandForm(OpenLivePage, {
 
 const changingForm = commandForm(ChangeLivePage, {
   path: 'live/:page/change',
-  section: 'stories',
   subject: requireUndelayedPage,
   text: ({ live: { change, fields } }) => ({ ...change, fields }),
   saved: ({ sentence, delayMinutes }) => ({ sentence, delayMinutes }),
@@ -54,7 +52,6 @@ const changingForm = commandForm(ChangeLivePage, {
 
 const endingForm = commandForm(EndLivePage, {
   path: 'live/:page/end',
-  section: 'stories',
   subject: requireUndelayedPage,
   text: ({ live }) => ({ ...live.end, fields: {} }),
 });

@@ -29,7 +29,7 @@ export class MediaPages {
         : undefined;
     const title = visit.words.media.kinds[shown.kind];
     const main = MediumPage({ visit, shown, link });
-    return this.pages.show(visit, { title, section: 'stories', scripts: ['share'], main });
+    return this.pages.show(visit, { title, scripts: ['share'], main });
   }
 
   @Page('withdrawal/:code')

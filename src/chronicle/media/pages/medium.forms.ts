@@ -15,7 +15,6 @@ async function requireMedium(visit: Visit) {
 
 export const describeForm = commandForm(DescribeMedium, {
   path: 'media/:medium/description',
-  section: 'stories',
   subject: requireMedium,
   text: (words) => words.media.describe,
   saved: ({ saved }) => saved,

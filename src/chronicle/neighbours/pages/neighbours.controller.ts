@@ -31,7 +31,7 @@ export class NeighbourPages {
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
     const main = NeighboursPage({ visit, neighbours: allNeighbours(await visit.read(neighboursView)) });
-    return this.pages.show(visit, { title: visit.words.neighbours.title, section: 'stories', main });
+    return this.pages.show(visit, { title: visit.words.neighbours.title, main });
   }
 
   @Page(':neighbour')
@@ -39,7 +39,6 @@ export class NeighbourPages {
     const neighbour = await requireNeighbour(visit);
     return this.pages.show(visit, {
       title: neighbour.name,
-      section: 'stories',
       replay: await this.histories.loadReplayControls(visit, neighbour.key),
       main: NeighbourPage({ visit, neighbour }),
     });
@@ -60,7 +59,6 @@ export class NeighbourPages {
 
 export const removingForm = commandForm(RemoveNeighbour, {
   path: 'neighbours/:neighbour/removal',
-  section: 'stories',
   async subject(visit) {
     const { key, name } = await requireNeighbour(visit);
     return { title: name, href: `/neighbours/${key}` };

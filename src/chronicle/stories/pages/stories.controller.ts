@@ -46,7 +46,7 @@ export class StoryPages {
       seesTotals: maySee(viewer, ['community']) || (await this.teller.readPublicityRules()).totals,
       live: await renderRunningLivePages(visit),
     });
-    return this.pages.show(visit, { title: words.stories.title, section: 'stories', feed: FEED_PATH, main });
+    return this.pages.show(visit, { title: words.stories.title, feed: FEED_PATH, main });
   }
 
   @Page('stories/:story')
@@ -58,7 +58,6 @@ export class StoryPages {
     const [picture] = story.media.flatMap((one) => (one.state === 'available' && one.kind === 'picture' ? one : []));
     return this.pages.show(visit, {
       title: story.title,
-      section: 'stories',
       scripts: ['share'],
       feed: FEED_PATH,
       preview: {
@@ -88,7 +87,7 @@ export class StoryPages {
   async totals(@Visiting() visit: Visit): Promise<Html> {
     const totals = await this.teller.readTotals(visit.viewer, visit.position);
     const main = TotalsPage({ visit, totals, isPublic: (await this.teller.readPublicityRules()).totals });
-    return this.pages.show(visit, { title: visit.words.stories.totals.title, section: 'stories', main });
+    return this.pages.show(visit, { title: visit.words.stories.totals.title, main });
   }
 
   /** Adds a summary to each story, resolving only the quotes in its first paragraph. */

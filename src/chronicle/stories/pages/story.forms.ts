@@ -13,7 +13,6 @@ export async function requireDraft(visit: Visit): Promise<StoryDraft & { readonl
 }
 
 const sharedFormOptions = {
-  section: 'stories',
   subject: requireDraft,
   /**
    * A hidden field that says which version of the draft the writer previewed, so that a later edit is not published
@@ -40,7 +39,6 @@ const correctingForm = commandForm(CorrectStory, {
 
 const discardingForm = commandForm(DiscardStoryDraft, {
   path: 'stories/:story/discarding',
-  section: 'stories',
   subject: requireDraft,
   text: (words) => words.stories.discarding,
   next: () => '/stories',

@@ -113,7 +113,7 @@ export class StoryWritingPages {
       hasChanges: tables.draft.get(draft.key) !== undefined,
       allowsPictures: (await this.teller.readPublicityRules()).pictures,
     });
-    return this.pages.show(visit, { title: draft.title, section: 'stories', scripts: ['draft'], main });
+    return this.pages.show(visit, { title: draft.title, scripts: ['draft'], main });
   }
 
   @Form(':story/draft/media', 'draft')
@@ -146,7 +146,7 @@ export class StoryWritingPages {
         why: refusalText(visit, obstacle),
         isByRule: obstacle.name === 'TotalsNotPublic',
       });
-      return this.pages.show(visit, { title, section: 'stories', status: obstacle.status, main });
+      return this.pages.show(visit, { title, status: obstacle.status, main });
     }
     const tables = await visit.read(storiesView);
     const drafts = listStoryDrafts(tables, visit.viewer);
@@ -164,7 +164,7 @@ export class StoryWritingPages {
       stories: [...stories],
       latestDraft: drafts[0]?.key,
     });
-    return this.pages.show(visit, { title, section: 'stories', main });
+    return this.pages.show(visit, { title, main });
   }
 
   @Form('quote', 'quoting')
@@ -187,11 +187,11 @@ export class StoryWritingPages {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/stories'));
     if (mayWrite(visit) || visit.refused) return undefined;
-    return this.pages.show(visit, { title, section: 'stories', status: 403, main: NotAWriterPage({ visit, title }) });
+    return this.pages.show(visit, { title, status: 403, main: NotAWriterPage({ visit, title }) });
   }
 
   private showEditorPage(props: Parameters<typeof EditorPage>[0]): Html {
     const { visit, title } = props;
-    return this.pages.show(visit, { title, section: 'stories', scripts: ['draft'], main: EditorPage(props) });
+    return this.pages.show(visit, { title, scripts: ['draft'], main: EditorPage(props) });
   }
 }

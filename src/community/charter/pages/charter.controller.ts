@@ -44,7 +44,7 @@ export class CharterPages {
   @Page('')
   charter(@Visiting() visit: Visit): Html {
     const main = CharterPage({ visit, community: requireCommunity(visit) });
-    return this.pages.show(visit, { title: visit.words.charter.title, section: 'decisions', main });
+    return this.pages.show(visit, { title: visit.words.charter.title, main });
   }
 
   @Page('rules/:rule')
@@ -53,7 +53,7 @@ export class CharterPages {
     if (visit.isPast) return new SeeOther(visit.to('/charter'));
     const subject = loadRequestedRule(visit);
     const title = visit.words.charter.rules[subject.rule];
-    return this.pages.show(visit, { title, section: 'decisions', main: RuleChangePage({ visit, ...subject }) });
+    return this.pages.show(visit, { title, main: RuleChangePage({ visit, ...subject }) });
   }
 
   @Form('rules/:rule', 'change')

@@ -57,7 +57,7 @@ export class MemberStandingPages {
       parties: listAppointments(people, viewer, id, now),
       possible: availableMemberActions(people, viewer, id, striking),
     });
-    return this.pages.show(visit, { title: visit.name(id), section: 'people', main });
+    return this.pages.show(visit, { title: visit.name(id), main });
   }
 
   @Form('members/:person/striking', 'one')

@@ -59,7 +59,7 @@ export class MemberPages {
     if (visit.people.community.get(SELF)?.status !== 'in-force' && !visit.isPast) return new SeeOther('/founding');
     const { viewer, query } = visit;
     const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
-      this.pages.show(visit, { title: visit.words.frame.people, section: 'people', main });
+      this.pages.show(visit, { title: visit.words.frame.people, main });
     if (!viewer.member && !viewer.roles.includes('auditor')) return renderPage(MembersOnlyNotice({ visit }));
     if (searchQueryOf(visit) !== '')
       return renderPage(PeopleSearchPage({ visit, page: await loadPeopleSearchResults(visit) }));
@@ -138,7 +138,6 @@ export class MemberPages {
     const url = shareableOriginOf(visit.origin, this.site) + joinPath(this.secrets.key(INVITATION_KEY), invitation);
     return this.pages.show(visit, {
       title: visit.words.joining.join.title,
-      section: 'people',
       alone: true,
       scripts: ['share'],
       main: (shown.several

@@ -15,21 +15,18 @@ function loadPersonSubject({ people, viewer, open, params: { person = '' } }: Vi
 
 const resignationForm = commandForm(LeaveCommunity, {
   path: 'membership/resignation',
-  section: 'people',
   subject: myPageSubject,
   text: (words) => words.membership.resign,
 });
 
 const applicationForm = commandForm(ApplyAnew, {
   path: 'membership/application',
-  section: 'people',
   subject: myPageSubject,
   text: (words) => words.membership.apply,
 });
 
 const nameForm = commandForm(CorrectName, {
   path: 'persons/:person/name',
-  section: 'people',
   subject: loadPersonSubject,
   text: (words) => words.membership.rename,
   saved: ({ title }) => ({ name: title }),

@@ -29,7 +29,7 @@ export class SuspensionPages {
     const member = readMember(people, viewer, open, id) ?? notFound('member', id);
     const shown = readMemberSuspension(people, viewer, open, id);
     const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
-      this.pages.show(visit, { title: visit.words.standing.suspension.title, section: 'people', main });
+      this.pages.show(visit, { title: visit.words.standing.suspension.title, main });
     if (!shown)
       return renderPage(
         NotSuspendedPage({ visit, member, possible: availableMemberActions(people, viewer, id, undefined) }),

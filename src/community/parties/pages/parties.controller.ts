@@ -47,7 +47,6 @@ export class PartyPages {
     const rows = listed.flatMap(({ key }) => readParty(people, viewer, open, key) ?? []);
     return this.pages.show(visit, {
       title: words.parties.title,
-      section: 'people',
       main: PartiesPage({ visit, rows, next }),
     });
   }
@@ -64,7 +63,7 @@ export class PartyPages {
       dealings: await this.loadDealings(visit, party),
       mayRetire: await this.mayRetire(visit, party),
     });
-    return this.pages.show(visit, { title: party.name, section: 'people', main });
+    return this.pages.show(visit, { title: party.name, main });
   }
 
   @Form('', 'all')

@@ -14,7 +14,6 @@ function loadPartySubject({ people, viewer, open, params: { party: id = '' } }: 
 
 const facilityForm = commandForm(RegisterParty, {
   path: 'parties/new-facility',
-  section: 'materials',
   subject: ({ words }) => ({ title: words.parties.own, href: '/facilities' }),
   hidden: () => ({ kind: 'facility' }),
   text: (words) => words.parties.addFacility,
@@ -24,7 +23,6 @@ const facilityForm = commandForm(RegisterParty, {
 
 const nameForm = commandForm(RenameParty, {
   path: 'parties/:party/name',
-  section: 'people',
   subject: loadPartySubject,
   text: (words) => words.parties.rename,
   saved: ({ party }) => ({ name: party.name }),
@@ -33,14 +31,12 @@ const nameForm = commandForm(RenameParty, {
 
 const retirementForm = commandForm(RetireParty, {
   path: 'parties/:party/retirement',
-  section: 'people',
   subject: loadPartySubject,
   text: (words) => words.parties.retire,
 });
 
 const affiliateForm = commandForm(DeclareAffiliate, {
   path: 'parties/:party/affiliates',
-  section: 'people',
   subject: loadPartySubject,
   text: (words) => words.parties.declare,
   pickers: { affiliate: (visit, _, { party }) => possibleAffiliates(visit, party) },

@@ -88,11 +88,10 @@ export class RelinkingPages {
     const confirmed = findJustConfirmedMember(visit);
     if ((told.length > 0 || confirmed !== undefined) && visit.query['lost'] === undefined) {
       const main = ConfirmIdentitiesPage({ visit, seen: answers, lost: rows.length, confirmed });
-      return this.pages.show(visit, { title: words.register.recognise.title, section: 'people', main });
+      return this.pages.show(visit, { title: words.register.recognise.title, main });
     }
     return this.pages.show(visit, {
       title: words.standing.relinking.title,
-      section: 'people',
       main: RelinkingsPage({ visit, rows }),
     });
   }
@@ -109,7 +108,6 @@ export class RelinkingPages {
     const url = shareableOriginOf(visit.origin, this.site) + (path ?? notFound('relinking', person));
     return this.pages.show(visit, {
       title: words.standing.relinking.title,
-      section: 'people',
       alone: true,
       scripts: ['share'],
       main: RelinkingLinkPage({ visit, person, url }),

@@ -123,7 +123,6 @@ export class RegisterPages {
   private renderPage(visit: Visit, main: Parameters<Pages['show']>[1]['main'], status?: number): Html {
     return this.pages.show(visit, {
       title: visit.words.register.title,
-      section: 'people',
       main,
       ...(status === undefined ? {} : { status }),
     });

@@ -59,7 +59,7 @@ export class ContainerPages {
     const page = listVisibleContainers(tables, visit.viewer, { after: visit.query['cursor'] || undefined, limit: 25 });
     const rows = page.rows.map((row) => ({ ...row, lots: tables.packed.count({ container: row.key }) }));
     const main = ContainersPage({ visit, rows, next: page.next });
-    return this.pages.show(visit, { title: visit.words.custody.containers.title, section: 'materials', main });
+    return this.pages.show(visit, { title: visit.words.custody.containers.title, main });
   }
 
   @Page('new')
@@ -113,7 +113,7 @@ export class ContainerPages {
       refusal: explainRuleRefusal(visit, governance, await visit.read(mandatesView)),
       address: `${this.publicUrl.url}/containers/${row.key}`,
     });
-    return this.pages.show(visit, { title: row.name, section: 'materials', main });
+    return this.pages.show(visit, { title: row.name, main });
   }
 
   @Form('', 'fresh')
@@ -189,7 +189,6 @@ export class ContainerPages {
     const main = PackPage({ visit, container, tables: await visit.read(materialCustodyView) });
     return this.pages.show(visit, {
       title: visit.words.custody.containers.pack.title,
-      section: 'materials',
       alone: true,
       main,
     });

@@ -122,6 +122,6 @@ export class CorrectionPages {
   ): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const main = draw(await visit.read(correctionsView), await visit.read(materialCustodyView));
-    return this.pages.show(visit, { title: visit.words.custody.corrections.title, section: 'materials', main });
+    return this.pages.show(visit, { title: visit.words.custody.corrections.title, main });
   }
 }

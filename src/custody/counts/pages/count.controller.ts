@@ -75,7 +75,6 @@ export class StockCountPages {
     const places = placeOptions(visit, await visit.read(materialCustodyView), visit.community?.community);
     return this.pages.show(visit, {
       title: visit.words.custody.counts.title,
-      section: 'materials',
       main: CountsPage({ visit, places, rows, next }),
     });
   }
@@ -108,7 +107,6 @@ export class StockCountPages {
     });
     return this.pages.show(visit, {
       title: visit.words.custody.counts.start.title,
-      section: 'materials',
       alone: true,
       main,
     });
@@ -141,7 +139,6 @@ export class StockCountPages {
     });
     return this.pages.show(visit, {
       title: `${visit.words.custody.counts.title}: ${count.location}`,
-      section: 'materials',
       main,
     });
   }

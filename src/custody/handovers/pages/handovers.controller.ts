@@ -72,7 +72,6 @@ export class HandoverPages {
     const request = requestById(seen.tables, viewer, refused?.typed.get('request') ?? query['request'] ?? '');
     return this.pages.show(visit, {
       title: words.materials.offer.title,
-      section: 'materials',
       main: OfferPage({ ...seen, row, acts, request }),
     });
   }
@@ -100,7 +99,6 @@ export class HandoverPages {
     const { tables, governance, transfer } = seen;
     const page = {
       title: words.custody.handovers.arrival.title({ giver: giverNameOf(visit, transfer) }),
-      section: 'materials',
     } as const;
     if (
       !isPast &&
@@ -149,7 +147,6 @@ export class HandoverPages {
     const { title } = visit.words.custody.handovers.asking;
     return this.pages.show(visit, {
       title,
-      section: 'materials',
       main: RequestMaterialPage(await loadHandoverPageData(visit)),
     });
   }

@@ -36,7 +36,6 @@ export class HeapPages {
     const main = ChangePage({ visit, tables, lot, change, theft, refusal });
     return this.pages.show(visit, {
       title: visit.words.custody.heaps.forms[change].title,
-      section: 'materials',
       alone: true,
       main,
     });
@@ -64,6 +63,6 @@ export class HeapPages {
     if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
     const page = listThefts(await visit.read(heapsView), visit.viewer, { after: visit.query['cursor'] || undefined });
     const main = TheftsPage({ visit, tables: await visit.read(materialCustodyView), page });
-    return this.pages.show(visit, { title: visit.words.custody.heaps.thefts.title, section: 'defence', main });
+    return this.pages.show(visit, { title: visit.words.custody.heaps.thefts.title, main });
   }
 }

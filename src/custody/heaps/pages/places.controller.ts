@@ -25,7 +25,7 @@ export class PlacePages {
   async places(@Visiting() visit: Visit): Promise<Html> {
     if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
     const main = PlacesPage({ visit, tables: await visit.read(materialCustodyView) });
-    return this.pages.show(visit, { title: visit.words.custody.heaps.places.title, section: 'materials', main });
+    return this.pages.show(visit, { title: visit.words.custody.heaps.places.title, main });
   }
 
   @Form('places', 'places')
@@ -48,6 +48,6 @@ export class PlacePages {
       LOTS_PER_PAGE,
     );
     const main = PlacePage({ ...(await buildStockList(visit, tables, { material, place: id }, page, sums)), place });
-    return this.pages.show(visit, { title: place.name, section: 'materials', main });
+    return this.pages.show(visit, { title: place.name, main });
   }
 }

@@ -35,7 +35,7 @@ export class YardListPages {
     const main = visit.viewer.member
       ? TaresPage({ visit, yard: await visit.read(yardView) })
       : YardMembersOnlyNotice({ visit, title });
-    return this.pages.show(visit, { title, section: 'yard', main });
+    return this.pages.show(visit, { title, main });
   }
 
   @Form('tares', 'tares')
@@ -60,7 +60,7 @@ export class YardListPages {
     const { title } = visit.words.custody.intake.matters;
     const [yard, tables] = await Promise.all([visit.read(yardView), visit.read(materialCustodyView)]);
     const main = visit.viewer.member ? MattersPage({ visit, yard, tables }) : YardMembersOnlyNotice({ visit, title });
-    return this.pages.show(visit, { title, section: 'yard', main });
+    return this.pages.show(visit, { title, main });
   }
 
   @Page('open-matters/:matter')
@@ -74,7 +74,7 @@ export class YardListPages {
       matter: matter ?? notFound('matter', id),
       tables: await visit.read(materialCustodyView),
     });
-    return this.pages.show(visit, { title, section: 'yard', main });
+    return this.pages.show(visit, { title, main });
   }
 
   @Form('open-matters/:matter/resolution', 'matter')

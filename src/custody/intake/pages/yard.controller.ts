@@ -100,9 +100,9 @@ export class YardPages {
   private async showYardScreen(visit: Visit, screen: ScreenName): Promise<Html> {
     const yard = await loadYard(visit);
     const { title } = visit.words.custody.intake;
-    if (!yard) return this.pages.show(visit, { title, section: 'yard', main: YardMembersOnlyNotice({ visit, title }) });
+    if (!yard) return this.pages.show(visit, { title, main: YardMembersOnlyNotice({ visit, title }) });
     const script = visit.refused ? {} : { scripts: [`yard-${visit.say.language}`], refreshesItself: true };
     const main = YardPage({ visit, yard, screen, refusal: await loadRuleRefusal(visit, visit.refused?.rejection) });
-    return this.pages.show(visit, { title, section: 'yard', main, manifest: 'yard', ...script });
+    return this.pages.show(visit, { title, main, manifest: 'yard', ...script });
   }
 }

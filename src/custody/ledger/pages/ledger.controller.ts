@@ -88,6 +88,6 @@ export class LedgerPages {
   ): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const main = await draw({ visit, custody: await visit.read(materialCustodyView) });
-    return main instanceof SeeOther ? main : this.pages.show(visit, { title, section: 'materials', main });
+    return main instanceof SeeOther ? main : this.pages.show(visit, { title, main });
   }
 }

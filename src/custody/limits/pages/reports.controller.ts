@@ -25,7 +25,7 @@ export class ReportPages {
       duties: listDueReports(tables, viewer, MOST_DUTIES).filter((duty) => duty.party === (party ?? duty.party)),
       filed: listFiledReports(tables, viewer, { party, after: query['cursor'] || undefined, limit: 20 }),
     });
-    return this.pages.show(visit, { title: visit.words.custody.reports.title, section: 'materials', main });
+    return this.pages.show(visit, { title: visit.words.custody.reports.title, main });
   }
 
   @Page('due')

@@ -17,7 +17,6 @@ import { DueReports } from './reports.page.tsx';
 
 export const reportForm = commandForm(FileReport, {
   path: 'reports/due/:party/:protocol/:clause',
-  section: 'materials',
   async subject(visit) {
     const { party = '', protocol = '', clause = '' } = visit.params;
     if (!isUuid(party) || !maySee(visit.viewer, ['community', { party }])) return notFound('party', party);

@@ -22,7 +22,6 @@ export class IntakePages {
   async material(@Visiting() visit: Visit): Promise<Html> {
     return this.pages.show(visit, {
       title: visit.words.materials.intake.newMaterial,
-      section: 'materials',
       alone: true,
       main: NewMaterialPage({ visit, hint: await loadProtectedMaterialsHint(visit) }),
     });

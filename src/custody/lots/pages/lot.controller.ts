@@ -145,7 +145,6 @@ export class LotPages {
     const marks = custodyTimelineMarks(visit, seen.present?.chain ?? chain);
     return this.pages.show(visit, {
       title: materials.number({ number: formatLotNumber(row.number) }),
-      section: 'materials',
       marks,
       replay: await this.histories.loadReplayControls(visit, row.key),
       main: await withLaterEntries(visit, this.views, { lot: row.key }, LotPage({ seen })),
@@ -180,7 +179,6 @@ export class LotPages {
     if (intake)
       return this.pages.show(visit, {
         title: materials.title,
-        section: 'materials',
         main: await withLaterEntries(visit, this.views, { lot: id }, LotNotYetTakenInPage({ visit, intake })),
       });
     const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
@@ -191,6 +189,6 @@ export class LotPages {
       acts: await loadLotActions(visit, tables, governance, id),
       refusal: explainRuleRefusal(visit, governance, mandates),
     };
-    return this.pages.show(visit, { title: materials.title, section: 'materials', main: PublicLotPage(seen) });
+    return this.pages.show(visit, { title: materials.title, main: PublicLotPage(seen) });
   }
 }

@@ -95,7 +95,7 @@ export class RequestPages {
       barred: barred.rows,
       nextBarred: barred.next,
     };
-    return this.pages.show(visit, { title: words.title, section: 'materials', main: RequestsPage(seen) });
+    return this.pages.show(visit, { title: words.title, main: RequestsPage(seen) });
   }
 
   @Page('requests/:request')
@@ -124,7 +124,6 @@ export class RequestPages {
     const marks = [{ at: request.since, time: seen.since, title: words.materials.request.mark }];
     return this.pages.show(visit, {
       title: words.materials.requests.title,
-      section: 'materials',
       marks,
       main: RequestPage({ seen }),
     });

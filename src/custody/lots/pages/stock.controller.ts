@@ -88,7 +88,7 @@ export class StockPages {
     };
     const about = { material: asked.material, party: asked.custodian ?? asked.owner };
     const main = await withLaterEntries(visit, this.views, about, StockPage(seen));
-    return this.pages.show(visit, { title: visit.words.materials.title, section: 'materials', main });
+    return this.pages.show(visit, { title: visit.words.materials.title, main });
   }
 
   @Page('materials')
@@ -118,6 +118,6 @@ export class StockPages {
     const balances =
       visit.viewer.person === undefined ? undefined : await runInSteps(sumBalances(tables, visit.viewer));
     const main = CataloguePage({ visit, tables, governance: await visit.read(protocolStatusView), balances, ...shown });
-    return this.pages.show(visit, { title: visit.words.materials.catalogue.title, section: 'materials', main });
+    return this.pages.show(visit, { title: visit.words.materials.catalogue.title, main });
   }
 }

@@ -11,7 +11,6 @@ const SAMPLE = '?';
 
 export const materialNameForm = commandForm(RenameMaterial, {
   path: 'materials/:material/name',
-  section: 'materials',
   async subject(visit) {
     const code = visit.params['material'] ?? '';
     const { name } = (await visit.read(materialCustodyView)).material.get(code) ?? notFound('material', code);
@@ -24,7 +23,6 @@ export const materialNameForm = commandForm(RenameMaterial, {
 
 export const placeNameForm = commandForm(RenamePlace, {
   path: 'places/:place/name',
-  section: 'materials',
   async subject(visit) {
     const id = visit.params['place'] ?? '';
     const place = (await visit.read(materialCustodyView)).place.get(id);
@@ -39,7 +37,6 @@ export const placeNameForm = commandForm(RenamePlace, {
 
 export const sourceForm = commandForm(CorrectSource, {
   path: 'lots/:lot/source',
-  section: 'materials',
   async subject(visit) {
     const id = visit.params['lot'] ?? '';
     const { provenance } = lotById(await visit.read(materialCustodyView), visit.viewer, id) ?? notFound('lot', id);

@@ -63,7 +63,6 @@ export class SalePages {
     const { title } = visit.words.custody.sales.sale;
     return this.pages.show(visit, {
       title,
-      section: 'materials',
       alone: true,
       main: SalePage({ ...seen, buyers, purposes, onHold }),
     });
@@ -91,7 +90,7 @@ export class SalePages {
     const seen = await loadSalePageData(visit);
     if (!mayRecordReturn(visit, seen.row) && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
     const { title } = visit.words.custody.sales.back;
-    return this.pages.show(visit, { title, section: 'materials', alone: true, main: ReturnPage(seen) });
+    return this.pages.show(visit, { title, alone: true, main: ReturnPage(seen) });
   }
 
   @Form('return', 'returning')

@@ -147,6 +147,6 @@ export class TicketFilePages {
   }
 
   private showImportPage(visit: Visit, main: VNode, more: Partial<Shown> = {}): Html {
-    return this.pages.show(visit, { title: visit.words.custody.tickets.title, section: 'materials', main, ...more });
+    return this.pages.show(visit, { title: visit.words.custody.tickets.title, main, ...more });
   }
 }

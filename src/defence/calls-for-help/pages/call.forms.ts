@@ -31,7 +31,6 @@ const sampleAppeal = ({ now }: Visit, needs: readonly NeedAsked[]) => ({
 
 const openingForm = commandForm(OpenCallForHelp, {
   path: 'calls-for-help/new/:occasion/:subject',
-  section: 'defence',
   async subject(visit) {
     assertMembersOnly(visit.viewer);
     const { subject = '' } = visit.params;
@@ -57,7 +56,6 @@ const openingForm = commandForm(OpenCallForHelp, {
 
 const changingForm = commandForm(ChangeCallForHelp, {
   path: 'calls-for-help/:call/change',
-  section: 'defence',
   subject: requireCall,
   text: ({ callsForHelp: { change, fields } }) => ({ ...change, fields }),
   lists,
@@ -74,14 +72,12 @@ const changingForm = commandForm(ChangeCallForHelp, {
 
 const endingForm = commandForm(EndCallForHelp, {
   path: 'calls-for-help/:call/end',
-  section: 'defence',
   subject: requireCall,
   text: (words) => words.callsForHelp.end,
 });
 
 const removalForm = commandForm(RemovePledge, {
   path: 'calls-for-help/:call/pledges/:pledge/removal',
-  section: 'defence',
   async subject(visit) {
     const call = await requireCall(visit);
     const pledges = listPledges(await visit.read(callsView), call.key, visit.now);

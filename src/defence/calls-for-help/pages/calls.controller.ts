@@ -31,7 +31,7 @@ export class CallPages {
     const page = { after: visit.query['cursor'] || undefined, limit: 20 };
     const calls = listCalls(await visit.read(callsView), visit.now, page);
     const main = CallListPage({ visit, calls, causes: await listAvailableOccasions(visit) });
-    return this.pages.show(visit, { title: visit.words.callsForHelp.title, section: 'defence', main });
+    return this.pages.show(visit, { title: visit.words.callsForHelp.title, main });
   }
 
   @Page(':call')
@@ -45,7 +45,6 @@ export class CallPages {
       .map((pledge) => ({ pledge, path: `${link}/pledges/${createPledgeReceipt(this.secrets, pledge.key)}` }));
     return this.pages.show(visit, {
       title: board.title,
-      section: 'defence',
       scripts: ['share'],
       replay: await this.histories.loadReplayControls(visit, board.key),
       main: CallPage({ visit, board, link, cause, from: cause?.from, pledges, own }),

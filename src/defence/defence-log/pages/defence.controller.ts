@@ -103,7 +103,7 @@ export class DefencePages {
       (by) => names.rule(by).text,
     );
     const refused = { ...page, rows: page.rows.map(shown) };
-    const frame = { title: words.frame.defence, section: 'defence' } as const;
+    const frame = { title: words.frame.defence } as const;
     if (isList) return this.pages.show(visit, { ...frame, main: RefusedRequestsPage({ visit, refused, party }) });
 
     const groups = listActiveGroups(siphoning, visit.people, viewer);
@@ -176,7 +176,6 @@ export class DefencePages {
     const marks = [{ at: row.since, title: visit.words.defence.asked, time: row.at }];
     return this.pages.show(visit, {
       title: visit.words.defence.refusedTitle,
-      section: 'defence',
       marks,
       replay: await this.histories.loadReplayControls(visit, row.key),
       main: RefusalPage({ visit, seen }),
@@ -202,7 +201,6 @@ export class DefencePages {
     const seen = { report, evidence, incident, noWitness, sawNothing: hasSeenNothing(defence, viewer, report) };
     return this.pages.show(visit, {
       title: visit.words.defence.sabotageAt({ facility: sabotageSiteName(visit, report) }),
-      section: 'defence',
       marks,
       replay: await this.histories.loadReplayControls(visit, id),
       main: SabotageReportPage({ visit, seen }),

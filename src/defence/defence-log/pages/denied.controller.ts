@@ -35,7 +35,6 @@ export class DeniedOfferPages {
     });
     return this.pages.show(visit, {
       title: visit.words.defence.deniedOffers,
-      section: 'defence',
       main: DeniedOffersPage({ visit, page }),
     });
   }

@@ -26,7 +26,6 @@ async function listSiteOptions(visit: Visit, search: string | undefined): Promis
 }
 
 const sharedFormOptions = {
-  section: 'today',
   pickers: { site: listSiteOptions },
   lists: { programme: objectListKind(PlannedItem, ['title', 'startsAt', 'endsAt', 'where']) },
   sample: (_: unknown, { now }: Visit) => ({ title: '?', where: '?', startsAt: now, endsAt: after(now, { hours: 1 }) }),
@@ -57,7 +56,6 @@ const changingForm = commandForm(ChangeGathering, {
 
 const cancellingForm = commandForm(CancelGathering, {
   path: 'gatherings/:gathering/cancellation',
-  section: 'today',
   subject: requireGathering,
   text: (words) => words.gatherings.cancel,
   sample: () => ({ reason: '?' }),

@@ -34,7 +34,7 @@ export class GatheringPages {
     const tables = await visit.read(gatheringsView);
     const all = listGatherings(tables, now, { after: query['cursor'] || undefined });
     const main = GatheringListPage({ visit, ahead: listUpcomingGatherings(tables, now), all });
-    return this.pages.show(visit, { title: words.gatherings.title, section: 'today', main });
+    return this.pages.show(visit, { title: words.gatherings.title, main });
   }
 
   @Page(':gathering')
@@ -59,7 +59,6 @@ export class GatheringPages {
       });
     return this.pages.show(visit, {
       title,
-      section: 'today',
       scripts: ['share'],
       preview: { url: `${this.site.url}/gatherings/${key}`, description: summariseGathering(visit, gathering) },
       replay: await this.histories.loadReplayControls(visit, key),

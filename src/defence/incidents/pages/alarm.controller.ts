@@ -32,7 +32,6 @@ export class AlarmPages {
     const number = findEmergencyNumber(await visit.read(incidentsView));
     return this.pages.show(visit, {
       title: visit.words.incidents.raise,
-      section: 'defence',
       alone: true,
       scripts: ['alarm'],
       refreshesItself: true,

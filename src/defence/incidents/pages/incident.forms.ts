@@ -12,7 +12,6 @@ import { requireIncident } from './subject.ts';
 
 export const closureForm = commandForm(CloseIncident, {
   path: 'incidents/:incident/closure',
-  section: 'defence',
   subject: requireIncident,
   text: (words) => words.incidents.close,
   sample: () => ({ cause: '?' }),
@@ -20,7 +19,6 @@ export const closureForm = commandForm(CloseIncident, {
 
 export const falseAlarmForm = commandForm(CloseFalseAlarm, {
   path: 'incidents/:incident/false-alarm',
-  section: 'defence',
   subject: requireIncident,
   text: (words) => words.incidents.falseAlarm,
   sample: () => ({ reason: '?' }),
@@ -28,7 +26,6 @@ export const falseAlarmForm = commandForm(CloseFalseAlarm, {
 
 export const planForm = commandForm(SaveAlarmPlan, {
   path: 'incidents/plans/:site',
-  section: 'defence',
   async subject(visit) {
     const id = visit.params['site'] ?? '';
     const { key, name, plan } = (await readSites(visit)).one(id) ?? notFound('place', id);
@@ -48,7 +45,6 @@ export const planForm = commandForm(SaveAlarmPlan, {
 
 export const emergencyNumberForm = commandForm(SetEmergencyNumber, {
   path: 'incidents/emergency-number',
-  section: 'defence',
   async subject(visit) {
     assertMembersOnly(visit.viewer);
     const number = findEmergencyNumber(await visit.read(incidentsView)) ?? DEFAULT_EMERGENCY_NUMBER;

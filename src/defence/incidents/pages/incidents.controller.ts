@@ -59,7 +59,7 @@ export class IncidentPages {
       open: listWholeIncidents(tables, viewer, { state: 'open' }, { limit: MOST_OPEN }).rows,
       all: listWholeIncidents(tables, viewer, {}, defined({ after: query['cursor'] || undefined })),
     });
-    return this.pages.show(visit, { title: words.incidents.title, section: 'defence', scripts: ['alarm-copy'], main });
+    return this.pages.show(visit, { title: words.incidents.title, scripts: ['alarm-copy'], main });
   }
 
   @Page('plans')
@@ -73,7 +73,7 @@ export class IncidentPages {
       number: findEmergencyNumber(await visit.read(incidentsView)),
     });
     const { title } = visit.words.incidents.plans;
-    return this.pages.show(visit, { title, section: 'defence', scripts: ['print', 'alarm-copy'], main });
+    return this.pages.show(visit, { title, scripts: ['print', 'alarm-copy'], main });
   }
 
   @Page(':incident')
@@ -110,7 +110,7 @@ export class IncidentPages {
       narrow: [hold, await Promise.all(all.map((one) => renderOutreachSections(visit, one)))],
     });
     const replay = await this.histories.loadReplayControls(visit, row.key);
-    return this.pages.show(visit, { title, section: 'defence', scripts: ['countdown'], replay, main });
+    return this.pages.show(visit, { title, scripts: ['countdown'], replay, main });
   }
 
   @Form(':incident/notes', 'one')

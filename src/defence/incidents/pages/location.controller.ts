@@ -31,7 +31,7 @@ export class LocationPages {
     const { row, href } = await requireIncident(visit);
     if (visit.isPast || (row.state !== 'open' && !visit.refused)) return new SeeOther(visit.to(href));
     const main = LocationPage({ visit, row, sites: (await readSites(visit)).all() });
-    return this.pages.show(visit, { title: visit.words.incidents.location.title, section: 'defence', main });
+    return this.pages.show(visit, { title: visit.words.incidents.location.title, main });
   }
 
   @Form('', 'ask')

@@ -32,7 +32,7 @@ export class NetworkPages {
   async map(@Visiting() visit: Visit): Promise<Html> {
     assertMembersOnly(visit.viewer);
     const main = NetworkPage({ seen: await loadNetworkPage(visit) });
-    return this.pages.show(visit, { title: visit.words.network.title, section: 'defence', main });
+    return this.pages.show(visit, { title: visit.words.network.title, main });
   }
 
   @Form('gates', 'map')
@@ -48,7 +48,6 @@ export class NetworkPages {
     const result = label ? await this.checkLabel(visit, label).catch(catchClientError) : undefined;
     return this.pages.show(visit, {
       title: visit.words.network.check.title,
-      section: 'defence',
       main: GateCheckPage({ visit, result }),
       scripts: ['gate'],
       ...(result instanceof Rejection && { status: result.status }),

@@ -22,8 +22,6 @@ import { requireIncident } from '../../incidents/pages/subject.ts';
 import type { Visit } from '#web/visit.ts';
 import { DEFAULT_REPORT_MINUTES } from './task-list.tsx';
 
-const section = 'defence';
-
 async function requireCountdown(visit: Visit) {
   const incident = await requireIncident(visit);
   const row = (await visit.read(responseView)).countdown.get(incident.row.key);
@@ -44,7 +42,6 @@ async function requireHold(visit: Visit) {
 }
 
 const taskFormOptions = {
-  section,
   subject: requireTask,
   next: ({ incident, task }: GiveBackIncidentTask) => `/incidents/${incident}#task-${task}`,
 } as const;
@@ -52,21 +49,18 @@ const taskFormOptions = {
 export const responseForms = [
   commandForm(SetOutForIncident, {
     path: 'incidents/:incident/on-my-way',
-    section,
     subject: requireIncident,
     text: (words) => words.response.coming.setOut,
     next: ({ incident }) => `/incidents/${incident}#coming`,
   }),
   commandForm(TurnBackFromIncident, {
     path: 'incidents/:incident/turn-back',
-    section,
     subject: requireIncident,
     text: (words) => words.response.coming.turnBack,
     next: ({ incident }) => `/incidents/${incident}#coming`,
   }),
   commandForm(SetCountdown, {
     path: 'incidents/:incident/countdown/set',
-    section,
     subject: requireCountdown,
     text: (words) => words.response.countdown.set,
     initial: ({ running }, { now }) => running ?? { endsAt: after(now, { hours: 1 }) },
@@ -74,13 +68,11 @@ export const responseForms = [
   }),
   commandForm(StopCountdown, {
     path: 'incidents/:incident/countdown/end',
-    section,
     subject: requireIncident,
     text: (words) => words.response.countdown.stop,
   }),
   commandForm(AddIncidentTask, {
     path: 'incidents/:incident/tasks/new',
-    section,
     subject: requireIncident,
     text: (words) => words.response.add,
     sample: () => ({ title: '…' }),
@@ -113,12 +105,11 @@ export const responseForms = [
   }),
   commandForm(OrderHold, {
     path: 'incidents/:incident/hold',
-    section,
     subject: requireIncident,
     text: (words) => words.holds.order,
     initial: () => ({ hours: LONGEST_HOLD_HOURS }),
     sample: () => ({ hours: LONGEST_HOLD_HOURS }),
     next: ({ incident }) => `/incidents/${incident}#hold`,
   }),
-  commandForm(LiftHold, { path: 'holds/:hold/lift', section, subject: requireHold, text: (words) => words.holds.lift }),
+  commandForm(LiftHold, { path: 'holds/:hold/lift', subject: requireHold, text: (words) => words.holds.lift }),
 ];

@@ -38,7 +38,6 @@ export class ReportSabotagePages {
     const { words } = visit;
     return this.pages.show(visit, {
       title: words.defence.telling.title,
-      section: 'defence',
       alone: true,
       main: ReportSabotagePage({ visit, sites: (await readSites(visit)).all() }),
     });

@@ -16,7 +16,6 @@ const toOptions = (rows: Iterable<{ readonly key: string; readonly name: string 
 
 export const reportForm = commandForm(ReportAttempt, {
   path: 'reported-attempts/new',
-  section: 'defence',
   subject: ({ words }) => ({ title: words.frame.defence, href: '/defence' }),
   text: (words) => words.siphoning.form,
   pickers: {
@@ -35,7 +34,6 @@ export const reportForm = commandForm(ReportAttempt, {
 
 export const withdrawalForm = commandForm(WithdrawAttemptReport, {
   path: 'reported-attempts/:report/withdrawal',
-  section: 'defence',
   subject: ({ words }) => ({ title: words.siphoning.reports.title, href: '/reported-attempts' }),
   text: (words) => words.siphoning.withdrawal,
 });

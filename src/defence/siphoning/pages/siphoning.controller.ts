@@ -52,7 +52,6 @@ export class SiphoningPages {
       .toSorted((a, b) => b.since - a.since);
     return this.pages.show(visit, {
       title: visit.name(summary.party),
-      section: 'defence',
       replay: await this.histories.loadReplayControls(visit, summary.party),
       main: PartySummaryPage({
         visit,
@@ -73,7 +72,6 @@ export class SiphoningPages {
     const page = listReportedAttempts(await visit.read(siphoningView), viewer, visit, asked);
     return this.pages.show(visit, {
       title: visit.words.siphoning.reports.title,
-      section: 'defence',
       main: ReportedAttemptsPage({ visit, page, names: await loadSummaryNames(visit) }),
     });
   }

@@ -35,7 +35,6 @@ export class DelegationPages {
     };
     return this.pages.show(visit, {
       title: visit.words.decisions.delegating.title,
-      section: 'decisions',
       alone: true,
       main: DelegationPage(seen),
     });

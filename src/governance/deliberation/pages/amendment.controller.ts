@@ -45,7 +45,6 @@ export class AmendmentPages {
     if (!row || !amendment || !before) notFound('amendment', id);
     return this.pages.show(visit, {
       title: row.title,
-      section: 'decisions',
       alone: true,
       main: AmendmentPage({ visit, tables, row, amendment, before }),
     });

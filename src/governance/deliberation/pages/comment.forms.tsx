@@ -31,7 +31,6 @@ const COMMENT_PATH = 'proposals/:proposal/comments/:comment';
 const appealDecisionForm = (decision: 'restore' | 'uphold') =>
   commandForm(DecideAppeal, {
     path: `${COMMENT_PATH}/appeal-decision/${decision}`,
-    section: 'decisions',
     subject: loadComment,
     hidden: () => ({ restore: decision === 'restore' }),
     text: (words) => words.decisions.moderation[decision],
@@ -41,7 +40,6 @@ const appealDecisionForm = (decision: 'restore' | 'uphold') =>
 export const commentForms = [
   commandForm(EditComment, {
     path: `${COMMENT_PATH}/edit`,
-    section: 'decisions',
     subject: loadComment,
     text: (words) => words.decisions.moderation.edit,
     saved: ({ text }) => ({ text: text ?? '' }),
@@ -49,20 +47,17 @@ export const commentForms = [
   }),
   commandForm(WithdrawComment, {
     path: `${COMMENT_PATH}/withdrawal`,
-    section: 'decisions',
     subject: loadCommentWithQuote,
     text: (words) => words.decisions.moderation.withdraw,
   }),
   commandForm(HideComment, {
     path: `${COMMENT_PATH}/hiding`,
-    section: 'decisions',
     subject: loadCommentWithQuote,
     text: (words) => words.decisions.moderation.hide,
     sample: () => ({ reason: '-' }),
   }),
   commandForm(AppealHiding, {
     path: `${COMMENT_PATH}/appeal`,
-    section: 'decisions',
     subject: loadComment,
     text: (words) => words.decisions.moderation.appeal,
     sample: () => ({ statement: '-' }),

@@ -63,7 +63,6 @@ export class CommentPages {
     const one = await this.comments.loadWithHistory(visit, row.key, visit.params['comment'] ?? '');
     return this.pages.show(visit, {
       title: visit.words.decisions.moderation.title({ name: visit.name(one.author) }),
-      section: 'decisions',
       main: CommentPage({ visit, row, one }),
     });
   }

@@ -59,7 +59,6 @@ export class DisputePages {
     };
     return this.pages.show(visit, {
       title: visit.words.disputes.about({ title: vote.title }),
-      section: 'decisions',
       main: DisputePage(seen),
     });
   }

@@ -40,7 +40,6 @@ async function loadDisputedVote(visit: Visit) {
 
 export const disputeForm = commandForm(OpenDispute, {
   path: 'proposals/:proposal/dispute',
-  section: 'decisions',
   subject: loadDisputedVote,
   text: ({ disputes: { open, naming } }) => {
     const { irregularity, reasons, ...others } = open.fields;
@@ -80,7 +79,6 @@ async function loadDisputeClaim(visit: Visit) {
 
 export const correctionForm = commandForm(CorrectDispute, {
   path: 'proposals/:proposal/disputes/:dispute/correction',
-  section: 'decisions',
   subject: loadDisputeClaim,
   text: ({ disputes: { correct, open } }) => ({
     ...correct,
@@ -92,7 +90,6 @@ export const correctionForm = commandForm(CorrectDispute, {
 
 export const answerForm = commandForm(AnswerDispute, {
   path: 'proposals/:proposal/disputes/:dispute/answers',
-  section: 'decisions',
   async subject(visit) {
     const subject = await loadDisputeClaim(visit);
     return { ...subject, details: <ClaimEntry visit={visit} claim={decryptClaim(visit, subject.claim)} /> };
@@ -103,7 +100,6 @@ export const answerForm = commandForm(AnswerDispute, {
 
 export const stepAsideForm = commandForm(StepAsideFromDispute, {
   path: 'proposals/:proposal/disputes/:dispute/recusal',
-  section: 'decisions',
   subject: loadDisputeClaim,
   text: (words) => words.disputes.stepAside,
 });

@@ -11,7 +11,6 @@ const vetoGroundsOf = ({ aftermath }: ProposalRow) =>
 
 export const vetoForm = commandForm(VetoProposal, {
   path: 'proposals/:proposal/veto',
-  section: 'decisions',
   subject: loadProposalSubject,
   text: (words) => words.guardians.veto,
   pickers: {

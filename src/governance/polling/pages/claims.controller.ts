@@ -58,7 +58,6 @@ export class ClaimPages {
     }));
     return this.pages.show(visit, {
       title: words.standing.claims.title,
-      section: 'decisions',
       main: ClaimsPage({ visit, row, claims }),
     });
   }

@@ -26,7 +26,6 @@ export class TrusteePages {
     const hasKey = (await loadOfferedKeys(visit, of.row)).some(({ trustee }) => trustee === visit.viewer.person);
     return this.pages.show(visit, {
       title: visit.words.polling.trustees.make.title,
-      section: 'decisions',
       scripts: ['trustee'],
       main: MakeKeyPage({ visit, of, hasKey }),
     });
@@ -49,7 +48,6 @@ export class TrusteePages {
     if (!isAwaited && !visit.refused) return new SeeOther(visit.to(of.href));
     return this.pages.show(visit, {
       title: visit.words.polling.trustees.release.title,
-      section: 'decisions',
       scripts: ['trustee'],
       main: ReleaseKeyPage({ visit, of, publicKey: own.key }),
     });

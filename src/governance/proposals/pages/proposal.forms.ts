@@ -14,7 +14,6 @@ import { loadProposalSubject, loadProtocolSubject } from './subjects.ts';
 export const proposalForms = [
   commandForm(FindInadmissible, {
     path: 'proposals/:proposal/inadmissibility',
-    section: 'decisions',
     subject: loadProposalSubject,
     hidden: ({ row }: Awaited<ReturnType<typeof loadProposalSubject>>) => ({ textRevision: row.textRevision }),
     text: (words) => words.decisions.forms.decline,
@@ -22,31 +21,26 @@ export const proposalForms = [
   }),
   commandForm(WithdrawSponsorship, {
     path: 'proposals/:proposal/sponsorship/withdrawal',
-    section: 'decisions',
     subject: loadProposalSubject,
     text: (words) => words.decisions.forms.unsponsor,
   }),
   commandForm(WithdrawProposal, {
     path: 'proposals/:proposal/withdrawal',
-    section: 'decisions',
     subject: loadProposalSubject,
     text: (words) => words.decisions.forms.withdraw,
   }),
   commandForm(TakeOverProposal, {
     path: 'proposals/:proposal/takeover',
-    section: 'decisions',
     subject: loadProposalSubject,
     text: (words) => words.decisions.forms.takeOver,
   }),
   commandForm(WithdrawBallot, {
     path: 'proposals/:proposal/ballot/withdrawal',
-    section: 'decisions',
     subject: loadProposalSubject,
     text: (words) => words.decisions.forms.unvote,
   }),
   commandForm(RenewProtocol, {
     path: 'protocols/:protocol/renewal',
-    section: 'decisions',
     subject: loadProtocolSubject,
     text: (words) => words.decisions.forms.renew,
     // Suggest an extension as long as the protocol's current term.

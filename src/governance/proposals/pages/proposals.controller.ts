@@ -78,7 +78,6 @@ export class ProposalPages {
     const tables = await visit.read(protocolStatusView);
     return this.pages.show(visit, {
       title: visit.words.decisions.title,
-      section: 'decisions',
       marks: this.protocolTimelineMarks(tables),
       main: BoardPage({
         visit,
@@ -139,7 +138,6 @@ export class ProposalPages {
     };
     return this.pages.show(visit, {
       title: row.title,
-      section: 'decisions',
       alone: possible.vote,
       ...(row.privacy === 'sealed' ? { scripts: ['ballot'] } : {}),
       marks: this.proposalTimelineMarks(visit, row),
@@ -165,7 +163,6 @@ export class ProposalPages {
         : buildReceiptStatement(this.log, visit.community?.community ?? '', entry, person);
     return this.pages.show(visit, {
       title: visit.words.decisions.receipt.title,
-      section: 'decisions',
       alone: true,
       main: ReceiptPage({
         visit,

@@ -37,7 +37,6 @@ export class ProtocolPages {
       : [];
     return this.pages.show(visit, {
       title: visit.words.decisions.protocols.title,
-      section: 'decisions',
       marks: rows.map(({ since, title, enactedAt }) => ({ at: since, title, time: enactedAt })),
       main: ProtocolsPage({ visit, rows, refusals: await loadRecentRefusals(visit), former, resolutions }),
     });
@@ -61,7 +60,6 @@ export class ProtocolPages {
     };
     return this.pages.show(visit, {
       title: text.title,
-      section: 'decisions',
       preview: {
         url: `${this.site.url}/protocols/${code}`,
         description: seen.row ? shortenToExcerpt(text.prose) : visit.words.decisions.protocols.gone,

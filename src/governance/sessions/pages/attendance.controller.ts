@@ -85,7 +85,6 @@ export class AttendancePages {
     };
     return this.pages.show(visit, {
       title: visit.words.sessions.attendance.title,
-      section: 'decisions',
       alone: true,
       main: AttendancePage({ visit, seen }),
     });

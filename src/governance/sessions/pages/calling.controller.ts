@@ -78,7 +78,6 @@ export class CallingPages {
     };
     return this.pages.show(visit, {
       title: sessions.call,
-      section: 'decisions',
       alone: true,
       main: CallSessionPage({ visit, calling }),
     });
@@ -118,7 +117,6 @@ export class CallingPages {
     const isPossible = sessionActionsFor({ sessions, governance, rules }, viewer, row, [], visit.now).revise;
     return this.pages.show(visit, {
       title: visit.words.sessions.revise,
-      section: 'decisions',
       alone: true,
       main: ReviseAgendaPage({ visit, row, proposals, isPossible }),
     });

@@ -29,7 +29,6 @@ async function loadSessionToClose(visit: Visit) {
 
 export const closingForm = commandForm(CloseSession, {
   path: 'sessions/:session/close',
-  section: 'decisions',
   subject: loadSessionToClose,
   text: (words) => words.sessions.close.form,
   next: ({ session }) => `/sessions/${session}/minutes`,

@@ -9,7 +9,6 @@ import type { Visit } from '#web/visit.ts';
 
 export const earlyCloseForm = commandForm(CloseEarly, {
   path: 'proposals/:proposal/early-close',
-  section: 'decisions',
   subject: loadProposalSubject,
   text: (words) => words.sessions.earlyClose.form,
 });

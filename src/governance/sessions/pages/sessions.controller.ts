@@ -75,7 +75,6 @@ export class SessionPages {
     };
     return this.pages.show(visit, {
       title: visit.words.sessions.title,
-      section: 'decisions',
       main: SessionsPage({ visit, listed }),
     });
   }
@@ -96,7 +95,6 @@ export class SessionPages {
     };
     return this.pages.show(visit, {
       title: row.title,
-      section: 'decisions',
       scripts: ['print'],
       marks: this.timelineMarksOf(visit, row),
       main: SessionPage({ visit, seen }),
@@ -124,7 +122,6 @@ export class SessionPages {
     const seen = { row, minutes: found, ...dealt, seal, address: this.publicUrlOf(visit, `${row.key}/minutes`) };
     return this.pages.show(visit, {
       title: `${visit.words.sessions.minutes.title}: ${row.title}`,
-      section: 'decisions',
       scripts: ['print'],
       marks: this.timelineMarksOf(visit, row),
       main: MinutesPage({ visit, seen }),

@@ -16,7 +16,6 @@ async function loadProposalWithSessions(visit: Visit) {
 
 const callForm = commandForm(CallShowOfHands, {
   path: 'proposals/:proposal/show-of-hands',
-  section: 'decisions',
   subject: loadProposalWithSessions,
   hidden: ({ row }) => ({ textRevision: row.textRevision }),
   text: (words) => words.sessions.hands.call,
@@ -40,7 +39,6 @@ async function loadProposalWithTellers(visit: Visit) {
 
 const tellersForm = commandForm(NameTellers, {
   path: 'proposals/:proposal/tellers',
-  section: 'decisions',
   subject: loadProposalWithTellers,
   text: (words) => words.sessions.hands.name,
   pickers: {
@@ -67,7 +65,6 @@ async function loadProposalWithVoters(visit: Visit) {
 
 const countForm = commandForm(CountHands, {
   path: 'proposals/:proposal/hands',
-  section: 'decisions',
   subject: loadProposalWithVoters,
   text: (words) => words.sessions.hands.count,
   pickers: {

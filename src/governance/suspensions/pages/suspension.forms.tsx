@@ -16,7 +16,6 @@ async function loadClauseSubject(visit: Visit) {
 
 export const suspensionForm = commandForm(SuspendClause, {
   path: 'protocols/:protocol/clauses/:clause/suspension',
-  section: 'decisions',
   subject: loadClauseSubject,
   text: (words) => words.guardians.suspend,
   sample: () => ({ ground: 'endangers-people' }) as const,

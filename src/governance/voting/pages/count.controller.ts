@@ -44,7 +44,6 @@ export class CountPages {
     };
     return this.pages.show(visit, {
       title: visit.words.decisions.count.title,
-      section: 'decisions',
       main: CountPage(seen),
     });
   }

@@ -41,7 +41,6 @@ export class ReceiptPages {
   private render(visit: Visit, checked?: CheckedReceipt | 'unreadable', text = ''): Html {
     return this.pages.show(visit, {
       title: visit.words.decisions.receipt.check.title,
-      section: 'decisions',
       scripts: ['receipt'],
       main: ReceiptCheckPage({ visit, checked, text }),
     });

@@ -49,7 +49,6 @@ export class VoterPages {
   private showVoterList(visit: Visit, row: ProposalRow, list: VoterList, voters: Voters): Html {
     return this.pages.show(visit, {
       title: visit.words.decisions.voters[list],
-      section: 'decisions',
       main: VotersPage({ visit, row, list, voters }),
     });
   }

@@ -74,7 +74,6 @@ export class CasePages {
     const subject = describeSubject(visit, await readSubjectTables(visit), matter);
     return this.pages.show(visit, {
       title: words.cases.opening.title,
-      section: 'materials',
       main: OpenCasePage({ visit, named, subject, outlook, obstacle, people: await listPeopleToName(visit) }),
       ...(obstacle && { status: obstacle.status }),
     });
@@ -105,7 +104,7 @@ export class CasePages {
       mayJudge: await mayRunCommand(new GiveCaseOpinion(), opinion),
       maySpeak: await mayRunCommand(new AddCaseStatement(), { statement }),
     });
-    return this.pages.show(visit, { title: describeSubject(visit, tables, row).title, section: 'materials', main });
+    return this.pages.show(visit, { title: describeSubject(visit, tables, row).title, main });
   }
 
   @Form(':case/statements', 'one')
@@ -148,14 +147,12 @@ async function loadCaseSubject(visit: Visit) {
 
 export const stepAsideForm = commandForm(StepAsideFromCase, {
   path: 'cases/:case/recusal',
-  section: 'materials',
   subject: loadCaseSubject,
   text: (words) => words.disputes.stepAside,
 });
 
 export const withdrawalForm = commandForm(WithdrawCase, {
   path: 'cases/:case/withdrawal',
-  section: 'materials',
   subject: loadCaseSubject,
   text: (words) => words.cases.withdraw,
 });

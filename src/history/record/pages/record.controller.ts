@@ -52,7 +52,6 @@ export class RecordPages {
     const { record } = visit.words;
     return this.pages.show(visit, {
       title: subject ? `${record.history}: ${subject.name}` : record.title,
-      section: 'record',
       status: fault === undefined ? 200 : 400,
       main: RecordPage({ visit, seen: { filter, fault, subject, choices, told } }),
     });
@@ -83,7 +82,6 @@ export class RecordPages {
     const between = await this.histories.load(visit, { about, after: earlier.position, upTo: later.position });
     return this.pages.show(visit, {
       title: visit.words.record.compare.title,
-      section: 'record',
       main: ComparePage({ visit, seen: { about, subject, lines: latest.lines, earlier, later, between } }),
     });
   }

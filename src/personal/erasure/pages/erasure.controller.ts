@@ -33,7 +33,7 @@ export class ErasurePages {
     const obstacle = await this.commands.previewRejection(Object.assign(next, { person }), viewer.person);
     const { ownTitle, title } = visit.words.erasure;
     const main = ErasurePage({ visit, person, erasure, obstacle });
-    return this.pages.show(visit, { title: isOwn ? ownTitle : title, section: 'people', main });
+    return this.pages.show(visit, { title: isOwn ? ownTitle : title, main });
   }
 
   @Form('erasure-request', 'show')

@@ -37,7 +37,7 @@ export class RecordPages {
     const persons = rows.map(({ person }) => person);
     await this.disclosures.record(viewer, 'notice', persons);
     const main = UndeliveredNoticesPage({ visit, rows, next });
-    return this.pages.show(visit, { title: words.membership.unreached.title, section: 'people', main });
+    return this.pages.show(visit, { title: words.membership.unreached.title, main });
   }
 
   @Page('disclosures')

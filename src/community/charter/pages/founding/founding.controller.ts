@@ -62,7 +62,6 @@ export class FoundingPages {
     if (shown)
       return this.pages.show(visit, {
         title: '',
-        section: 'people',
         alone: true,
         scripts: ['share'],
         main: FoundingProgressPage({ visit, shown, seats: this.listOpenInvitationLinks(visit) }),
@@ -71,7 +70,6 @@ export class FoundingPages {
     if (visit.viewer.person !== undefined && founders.includes(visit.viewer.person))
       return this.pages.show(visit, {
         title: '',
-        section: 'people',
         main: FoundingCompletePage({ visit, founders: founders.length }),
       });
     if (visit.community) return new SeeOther('/');

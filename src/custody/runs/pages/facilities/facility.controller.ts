@@ -33,7 +33,7 @@ export class FacilityPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const facilities = sortByName(listVisibleFacilities(await visit.read(productionView), visit.people, visit.viewer));
     const main = FacilitiesPage({ visit, facilities, custody: await visit.read(materialCustodyView) });
-    return this.pages.show(visit, { title: visit.words.custody.runs.facilities.title, section: 'materials', main });
+    return this.pages.show(visit, { title: visit.words.custody.runs.facilities.title, main });
   }
 
   @Page(':facility')
@@ -46,7 +46,7 @@ export class FacilityPages {
       { facility },
       { after: visit.query['cursor'], limit: 20 },
     );
-    return this.pages.show(visit, { title: name, section: 'materials', main: FacilityPage({ ...seen, runs }) });
+    return this.pages.show(visit, { title: name, main: FacilityPage({ ...seen, runs }) });
   }
 
   @Page(':facility/description')
@@ -54,7 +54,6 @@ export class FacilityPages {
     const main = DescriptionPage(await loadFacilityPageData(visit));
     return this.pages.show(visit, {
       title: visit.words.custody.runs.facilities.edit,
-      section: 'materials',
       alone: true,
       main,
     });

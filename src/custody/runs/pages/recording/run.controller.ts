@@ -58,7 +58,6 @@ export class RunPages {
     });
     return this.pages.show(visit, {
       title: visit.words.custody.runs.form.title,
-      section: 'materials',
       alone: true,
       main,
     });
@@ -92,7 +91,6 @@ export class RunPages {
   async run(@Visiting() visit: Visit): Promise<Html> {
     return this.pages.show(visit, {
       title: visit.words.custody.runs.run.title,
-      section: 'materials',
       main: RunPage(await loadRunPageData(visit)),
     });
   }
@@ -128,7 +126,6 @@ export class RunPages {
     const main = RunCorrectionPage(await loadRunPageData(visit));
     return this.pages.show(visit, {
       title: visit.words.custody.runs.correction.title,
-      section: 'materials',
       alone: true,
       main,
     });

@@ -46,7 +46,7 @@ export class YieldPages {
       shares: await listYieldShares(this.yieldsQuery(visit)),
       custody: await visit.read(materialCustodyView),
     });
-    return this.pages.show(visit, { title: visit.words.custody.runs.yields.title, section: 'materials', main });
+    return this.pages.show(visit, { title: visit.words.custody.runs.yields.title, main });
   }
 
   @Page(':account')
@@ -66,7 +66,7 @@ export class YieldPages {
       custody: await visit.read(materialCustodyView),
       refusal: await renderRunRejection(visit),
     });
-    return this.pages.show(visit, { title: accountName(visit, account), section: 'materials', main });
+    return this.pages.show(visit, { title: accountName(visit, account), main });
   }
 
   @Form(':account/claims', 'account')

@@ -112,7 +112,6 @@ export class BatchPages {
     const piles = countPiles(typed) + (!sent || typed.has(MORE_PILES) ? PILES_AT_A_TIME : 0);
     return this.pages.show(visit, {
       title: visit.words.polling.count.title({ batch: batch.code }),
-      section: 'decisions',
       alone: true,
       main: BatchCountPage({ visit, typed, at, batch, isCorrection, piles }),
     });

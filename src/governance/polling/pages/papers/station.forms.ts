@@ -48,7 +48,6 @@ class NewStation {
 
 export const newStationForm = commandForm(NewStation, {
   path: 'proposals/:proposal/new-station',
-  section: 'decisions',
   subject: loadProposalSubject,
   text: (words) => words.polling.stations.add,
   pickers: { officers: findEligibleOfficers },
@@ -59,7 +58,6 @@ export const newStationForm = commandForm(NewStation, {
 
 export const officersForm = commandForm(OpenStation, {
   path: 'proposals/:proposal/stations/:station/officers',
-  section: 'decisions',
   subject: loadStationSubject,
   text: ({ polling: { stations } }) => ({ ...stations.add, title: stations.change }),
   pickers: { officers: findEligibleOfficers },
@@ -69,7 +67,6 @@ export const officersForm = commandForm(OpenStation, {
 
 export const closeCanvassForm = commandForm(CloseCanvass, {
   path: 'proposals/:proposal/canvass/closure',
-  section: 'decisions',
   subject: loadProposalSubject,
   text: (words) => words.polling.stations.close,
 });

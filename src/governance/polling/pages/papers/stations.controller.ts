@@ -36,7 +36,6 @@ export class StationPages {
     const [stations, proposed] = await Promise.all([loadStations(visit, row), loadProposedStations(visit, row)]);
     return this.pages.show(visit, {
       title: visit.words.polling.stations.title,
-      section: 'decisions',
       main: StationsPage({ visit, of, row, proposed, stations }),
     });
   }
@@ -55,7 +54,6 @@ export class StationPages {
     const [batches, stations] = await Promise.all([loadStationBatches(visit, at), loadStations(visit, at.row)]);
     return this.pages.show(visit, {
       title: at.title,
-      section: 'decisions',
       main: StationPage({ visit, at, desk, batches, stations }),
     });
   }

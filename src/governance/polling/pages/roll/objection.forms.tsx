@@ -36,7 +36,6 @@ async function loadObjection(visit: Visit) {
 
 export const openRollForm = commandForm(LayOpenRoll, {
   path: 'proposals/:proposal/provisional-roll/opening',
-  section: 'decisions',
   subject: loadProposalSubject,
   text: (words) => words.polling.roll.open,
   next: ({ proposal }) => objectionsPath(proposal),
@@ -44,7 +43,6 @@ export const openRollForm = commandForm(LayOpenRoll, {
 
 export const objectionForm = commandForm(ObjectToRoll, {
   path: 'proposals/:proposal/provisional-roll/:person/objection',
-  section: 'decisions',
   subject: loadRollEntry,
   hidden: ({ says }: Awaited<ReturnType<typeof loadRollEntry>>) => ({ says }),
   text: (words) => words.polling.roll.object,
@@ -53,7 +51,6 @@ export const objectionForm = commandForm(ObjectToRoll, {
 
 export const findingForm = commandForm(FindOnObjection, {
   path: 'proposals/:proposal/objections/:objection/findings',
-  section: 'decisions',
   subject: loadObjection,
   text: (words) => words.polling.roll.find,
   // The dry run must use a finding that this steward has not just given, because repeating a finding is refused.

@@ -52,7 +52,6 @@ export class RollPages {
     if (!requiresRollInspection(visit, of.row) && roll.objections.length === 0) return new SeeOther(visit.to(of.href));
     return this.pages.show(visit, {
       title: visit.words.polling.roll.title,
-      section: 'decisions',
       main: ObjectionsPage({ visit, of, roll, people }),
     });
   }
@@ -63,7 +62,6 @@ export class RollPages {
     const of = await loadProposalSubject(visit);
     return this.pages.show(visit, {
       title: visit.words.polling.provisional.title,
-      section: 'decisions',
       main: ProvisionalPage({ visit, of, ...(await loadOwnProvisionalClaim(visit, of.row)) }),
     });
   }

@@ -65,7 +65,6 @@ export class ChangingPages {
     const before = protocolAsProposedText(sheet);
     return this.pages.show(sheet.visit, {
       title: before.title,
-      section: 'decisions',
       alone: true,
       main: ChangeProtocolPage({ sheet, title: before.title, form: proposalTextForm('settled', before) }),
     });

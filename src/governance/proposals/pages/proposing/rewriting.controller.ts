@@ -140,7 +140,6 @@ export class RewritingPages {
     const moved = how === 'rebase' ? rebaseContextOf(visit, tables, row) : undefined;
     return this.pages.show(visit, {
       title: row.title,
-      section: 'decisions',
       alone: true,
       main: RewritingPage({ sheet, form, row, textRevision, how, may, isTyped, isSettled, moved }),
     });

@@ -68,7 +68,6 @@ export class WritingPages {
     const possible = proposalActionsFor(tables, viewer, row, [], now);
     return this.pages.show(visit, {
       title: row.title,
-      section: 'decisions',
       alone: true,
       main: ProposalPreviewPage({
         visit,
@@ -86,7 +85,6 @@ export class WritingPages {
     const isWriting = visit.viewer.member && !visit.isPast && (sheet.get('kind') !== '' || visit.refused);
     return this.pages.show(visit, {
       title: visit.words.decisions.propose,
-      section: 'decisions',
       alone: true,
       main: isWriting ? ProposePage({ sheet, form }) : ChooseProposalKindPage({ sheet }),
     });

@@ -63,7 +63,6 @@ async function searchMaterials(visit: Visit, search: string | undefined) {
 
 export const barrierForm = commandForm(FilledOrder, {
   path: 'barriers/new',
-  section: 'defence',
   subject({ viewer, words }) {
     if (!viewer.roles.includes('guardian')) throw proposalRejections.GuardianRequired();
     return { title: words.guardians.barriers.title, href: '/barriers' };

@@ -55,6 +55,6 @@ export class MandatePages {
   }
 
   private showDefencePage(visit: Visit, title: string, main: ComponentChildren): Html {
-    return this.pages.show(visit, { title, section: 'defence', main });
+    return this.pages.show(visit, { title, main });
   }
 }

@@ -1,0 +1,3 @@
+import type { Finder } from '#web/search/finder.ts';
+
+export const finder: Finder = () => [];

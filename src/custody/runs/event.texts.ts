@@ -1,0 +1,17 @@
+// What the record and My page say about this feature's events.
+
+export const runsEvents = {
+  acts: {
+    FacilityDescribed: 'Described a facility',
+    RecipeAdded: 'Added a recipe',
+    RecipeRetired: 'Retired a recipe',
+    RunRecorded: 'Recorded a run',
+    RunReviewed: 'Reviewed a run',
+    RunCorrectionProposed: 'Asked to correct a run',
+    RunCorrectionDropped: 'Dropped a run’s correction',
+    RunCorrected: 'Corrected a run',
+  },
+  recordSentences: {
+    RunRecorded: '{actor} recorded a [run](/runs/{run}) at {facility}.',
+  },
+};

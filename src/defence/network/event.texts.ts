@@ -1,0 +1,8 @@
+// What the record and My page say about this feature's events.
+
+export const networkEvents = {
+  recordSentences: {
+    'GateMarked gate=true': '{actor} marked {name} as a [gate](/network).',
+    GateMarked: '{actor} noted that {name} is no longer a [gate](/network).',
+  },
+};
