@@ -1,4 +1,4 @@
-// The Nest module for what all pages share, and for Today.
+// The Nest module for what all pages share, and for Today and the search.
 import { Module, type DynamicModule, type Type } from '@nestjs/common';
 import { BrowserPages } from '#http';
 import { TaskSource } from '#personal/my-page';
@@ -9,6 +9,8 @@ import { Forms } from './forms.ts';
 import { Core } from './frame/strata.ts';
 import { Pages } from './pages.ts';
 import { LocalTimeQueryHook } from './picked-moment.ts';
+import { Finders } from './search/finder.ts';
+import { SearchPages } from './search/search.controller.ts';
 import { combineTasks } from './tasks.ts';
 import { Lookups } from './today/lookups.ts';
 import { TodayPages } from './today/today.controller.ts';
@@ -21,7 +23,7 @@ export class PagesModule {
     return {
       module: PagesModule,
       global: true,
-      controllers: [ExamplePages, TodayPages],
+      controllers: [ExamplePages, SearchPages, TodayPages],
       providers: [
         Core,
         Forms,
@@ -30,6 +32,7 @@ export class PagesModule {
         LocalTimeQueryHook,
         Visits,
         { provide: FeatureTasks, inject: [Visits], useFactory: tasks },
+        { provide: Finders, useValue: new Finders(features) },
         { provide: TaskSource, useExisting: FeatureTasks },
         { provide: BrowserPages, useClass: PlainPages },
       ],

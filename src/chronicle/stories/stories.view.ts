@@ -15,14 +15,18 @@ const content = { title: 'text', text: 'text', claim: 'json?', quotes: 'json', m
 const tables = {
   /** Unpublished stories, and corrections that are being written. */
   draft: temporal({ ...content, savedAt: 'instant' }),
-  story: temporal({
-    ...content,
-    /** The author's name, encrypted. */
-    byline: 'text?',
-    publishedAt: 'instant',
-    /** The story's published corrections, oldest first. */
-    corrections: 'json',
-  }),
+  story: temporal(
+    {
+      ...content,
+      /** The author's name, encrypted. */
+      byline: 'text?',
+      publishedAt: 'instant',
+      /** The story's published corrections, oldest first. */
+      corrections: 'json',
+    },
+    [],
+    { text: ['title', 'text'] },
+  ),
 };
 
 type Rows = RowsOf<typeof tables>;
@@ -46,7 +50,7 @@ function changeDraft(
 
 export const storiesView = view<StoryEvent>()({
   name: 'stories',
-  version: 1,
+  version: 2,
   tables,
   project: {
     StoryDrafted: ({ data, time }, rows) =>

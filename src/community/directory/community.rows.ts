@@ -153,6 +153,7 @@ export const communityTables = {
       formerNames: 'json',
     },
     [['kind'], ['standing'], ['kind', 'standing']],
+    { text: ['name', 'formerNames'] },
   ),
   /** New names that are waiting for a second steward, keyed by party. */
   proposedName: temporal({ name: 'text', by: 'text' }),

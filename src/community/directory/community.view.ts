@@ -87,7 +87,7 @@ export const communityView = view<
   RegisterEvent | CharterEvent | InvitationEvent | MembershipEvent | PartyEvent | PersonEvent | PersonErased
 >()({
   name: 'community',
-  version: 15,
+  version: 16,
   tables: communityTables,
   project: {
     CommunityFounded({ data, time, actor }, rows) {

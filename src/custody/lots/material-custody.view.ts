@@ -35,11 +35,13 @@ import {
 } from './rows/transfer.rows.ts';
 
 const tables = {
-  material: temporal({ name: 'text', wasteCode: 'text?', productClass: 'text?', formerNames: 'json' }),
+  material: temporal({ name: 'text', wasteCode: 'text?', productClass: 'text?', formerNames: 'json' }, [], {
+    text: ['name', 'formerNames', 'wasteCode'],
+  }),
   /** Proposed names that are waiting for a second steward, keyed by material. */
   renaming: temporal({ name: 'text', by: 'text' }),
   ...lotTables,
-  place: temporal({ name: 'text', party: 'text' }, [['party']]),
+  place: temporal({ name: 'text', party: 'text' }, [['party']], { text: ['name'] }),
   ...linkTables,
   ...transferTables,
   ...requestTables,
@@ -88,7 +90,7 @@ type CustodyEvent =
 
 export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent>()({
   name: 'material-custody',
-  version: 12,
+  version: 13,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => rows.holder.open(data.community, {}),

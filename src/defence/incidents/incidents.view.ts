@@ -26,6 +26,7 @@ const tables = {
       partOf: 'text?',
     },
     [['state'], ['scene'], ['partOf']],
+    { text: ['kind', 'location', 'cause', 'lost', 'change'], code: 'kind' },
   ),
   /** One row for each alarm, keyed by its log position. */
   alarm: temporal(
@@ -65,7 +66,7 @@ function addAlarm({ type, data, position, time }: AlarmEvent, rows: RowsOf<typeo
 
 export const incidentsView = view<IncidentEvent | PlanEvent>()({
   name: 'incidents',
-  version: 2,
+  version: 3,
   tables,
   project: {
     IncidentOpened(event, rows) {

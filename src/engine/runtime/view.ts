@@ -31,7 +31,7 @@ export interface TemporalTable<C extends Columns = Columns> {
   readonly lists: readonly (readonly (keyof C & string)[])[];
   /** The 'instant' columns that `TableReader.first` can sort by. */
   readonly ordered: readonly (keyof C & string)[];
-  /** The 'text' columns that `find` searches. */
+  /** The columns that `find` searches: 'text', or 'json' that holds a list of texts. */
   readonly text?: readonly (keyof C & string)[];
   /**
    * The text column that holds a code, such as a material's. A search can then also match the code's display name (see
@@ -159,6 +159,12 @@ export interface FindOptions<C extends Columns> extends Omit<ListOptions<C>, 'wh
    * no rows match.
    */
   readonly text?: string;
+  /**
+   * Instead of `text`, for a search that ranks its own results and must not slow down as the table grows. Each word is
+   * a list of spellings. The result is one page: for each word the `limit` most recently written rows that contain it,
+   * and as many that contain all the words.
+   */
+  readonly anyOf?: readonly (readonly string[])[];
   /**
    * Maps values of the table's `code` column to names. The names are searched too, and can change without rewriting any
    * row.

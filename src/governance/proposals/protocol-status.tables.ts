@@ -127,6 +127,8 @@ export const tables = {
     [['state'], ['shown'], ['shown', 'state'], ['proposer']],
     { text: ['title', 'prose', 'protocol'] },
   ),
+  /** The people and parties that a proposal is about, or was about in an earlier revision. */
+  subject: facts({ subject: 'text', proposal: 'text' }, [['subject']]),
   /** Adopted resolutions, by proposal id. */
   resolution: temporal({ title: 'text', prose: 'text', adoptedAt: 'instant' }),
   /** Decisions in the order they took effect. `about` is a proposal id or a protocol code. */

@@ -7,7 +7,7 @@ import type { BallotEvent } from '../voting/ballot.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
 import { ballotKey, projectBallot, voteKey } from './ballots.rows.ts';
 import { recordCharterExpiry, recordCharterChange, recordRules, recordRulesChange } from './charter-changes.rows.ts';
-import { decisionClassOf, type Measure, type ProposedText } from './measure.ts';
+import { decisionClassOf, partiesConcernedBy, personsConcernedBy, type Measure, type ProposedText } from './measure.ts';
 import { tables, type Milestone, type SuspendedClause, type VetoShown } from './protocol-status.tables.ts';
 import { removeFromAdmissionQueue, addToAdmissionQueue } from './queue.ts';
 import { withoutNames } from '../deliberation/generated-titles.ts';
@@ -85,6 +85,14 @@ const addMilestone = (
   { time }: { readonly time: number },
 ): void => rows.milestone.add({ what, about, title, at: instantOf(time) });
 
+function addSubjects(
+  rows: Rows,
+  { proposal, measure }: { readonly proposal: string; readonly measure: Measure },
+): void {
+  for (const subject of [...personsConcernedBy(measure), ...partiesConcernedBy(measure)])
+    rows.subject.add({ subject, proposal });
+}
+
 const roundOf = (rows: Rows, proposal: string): number => rows.proposal.current(proposal)?.round ?? 0;
 
 /** Moves the start of the late-swing period along with a new closing time, keeping its length. */
@@ -128,7 +136,7 @@ export const protocolStatusView = view<
   CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 26,
+  version: 27,
   tables,
   project: {
     ProtocolEnacted(event, rows) {
@@ -199,16 +207,20 @@ export const protocolStatusView = view<
         round: 0,
       };
       rows.proposal.open(proposal, { ...row, ...UNFROZEN_COLUMNS });
+      addSubjects(rows, data);
     },
-    ProposalRevised: ({ data, time }, rows) =>
+    ProposalRevised({ data, time }, rows) {
       rows.proposal.change(data.proposal, {
         ...textColumnsOf(withoutNames(data)),
         textRevision: data.textRevision,
         writtenAgainst: data.writtenAgainst,
         standsSince: instantOf(time),
         sponsors: 0,
-      }),
+      });
+      addSubjects(rows, data);
+    },
     ProposalRebased({ data, time }, rows) {
+      addSubjects(rows, data);
       const textRevision = (rows.proposal.current(data.proposal)?.textRevision ?? 0) + 1;
       rows.proposal.change(data.proposal, {
         state: 'deliberation',

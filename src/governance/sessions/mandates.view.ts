@@ -25,6 +25,7 @@ const tables = {
       liftedUntil: 'instant?',
     },
     [['state']],
+    { text: ['title', 'reasons'] },
   ),
   /** Emergency decisions, keyed by the id of the session's proposal or the guardian's order. */
   decision: temporal(
@@ -69,7 +70,7 @@ function recordEmergencyDecision(
 
 export const mandatesView = view<CharterEvent>()({
   name: 'mandates',
-  version: 2,
+  version: 3,
   tables,
   project: {
     ProtocolEnacted: (event, rows) =>

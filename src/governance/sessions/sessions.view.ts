@@ -29,15 +29,30 @@ const tables = {
       idle: 'boolean',
     },
     [['state'], ['kind'], ['state', 'kind']],
-    { ordered: ['beginsAt'] },
+    { ordered: ['beginsAt'], text: ['title', 'place'] },
   ),
   /** Keyed by SessionId. A separate table, so that each check-in does not rewrite the large session row. */
   attendance: temporal({ present: 'integer' }),
   /** The latest note on each agenda item, keyed by `noteKey`. */
-  note: temporal({ session: 'text', note: 'text' }),
+  note: temporal({ session: 'text', note: 'text' }, [], { text: ['note'] }),
+  /** The agendas' items, for searching. Keyed by `noteKey`. */
+  item: temporal({ session: 'text', proposal: 'text?', words: 'text?' }, [['proposal']], { text: ['words'] }),
 };
 
 export const noteKey = (session: string, item: AgendaItem): string => `${session}/${contentHash(item)}`;
+
+/** Replaces a session's rows in `item`. Call it before changing the session's own row. */
+function replaceItems(rows: RowsOf<typeof tables>, session: string, agenda: readonly AgendaItem[]): void {
+  const before = (rows.session.cell(session, 'agenda') ?? []) as readonly AgendaItem[];
+  const items = new Map(agenda.map((item) => [noteKey(session, item), item]));
+  for (const key of new Set(before.map((item) => noteKey(session, item)))) if (!items.delete(key)) rows.item.close(key);
+  for (const [key, item] of items)
+    rows.item.open(key, {
+      session,
+      proposal: 'proposal' in item ? item.proposal : null,
+      words: 'words' in item ? item.words : null,
+    });
+}
 
 const adjustAttendance =
   (by: 1 | -1) =>
@@ -46,10 +61,11 @@ const adjustAttendance =
 
 export const sessionsView = view<SessionEvent | PresenceEvent>()({
   name: 'sessions',
-  version: 3,
+  version: 4,
   tables,
   project: {
     SessionConvened({ data: { session, by, reasons = null, ...convened }, time }, rows) {
+      replaceItems(rows, session, convened.agenda);
       rows.session.open(session, {
         ...convened,
         reasons,
@@ -63,7 +79,10 @@ export const sessionsView = view<SessionEvent | PresenceEvent>()({
       });
       rows.attendance.open(session, { present: 0 });
     },
-    AgendaRevised: ({ data: { session, agenda } }, rows) => rows.session.change(session, { agenda }),
+    AgendaRevised({ data: { session, agenda } }, rows) {
+      replaceItems(rows, session, agenda);
+      rows.session.change(session, { agenda });
+    },
     SessionCalledOff: ({ data: { session, reason } }, rows) =>
       rows.session.change(session, { state: 'called-off', calledOffBecause: reason }),
     SessionOpened: ({ data: { session }, time }, rows) =>

@@ -47,6 +47,7 @@ import { record } from '#history/record/texts.ts';
 import { translatable, type Language } from '#messages';
 import { alerts } from '#personal/alerts/texts.ts';
 import { erasure } from '#personal/erasure/texts.ts';
+import { search } from '../search/texts.ts';
 import { spreadsheets } from '../spreadsheets/texts.ts';
 import { today } from '../today/texts.ts';
 import { form } from './form.ts';
@@ -66,6 +67,7 @@ const textsIn = translatable('', {
   clauses,
   example,
   today,
+  search,
   decisions,
   sessions,
   materials,

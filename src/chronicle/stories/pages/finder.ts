@@ -1,3 +1,30 @@
+// Finds published stories, and drafts for those who may read them.
 import type { Finder } from '#web/search/finder.ts';
+import { listStoryDrafts, storiesView } from '../index.ts';
+import { parsePassages, passageToPlainText } from './markdown.tsx';
 
-export const finder: Finder = () => [];
+/** A story's paragraphs, without formatting and without the markers for quotes and pictures. */
+const toPlainTexts = (text: string): string[] =>
+  parsePassages(text).map((passage) => passageToPlainText(passage, () => ''));
+
+export const finder: Finder = {
+  async stories(visit, wanted) {
+    const { say, words } = visit;
+    const tables = await visit.read(storiesView);
+    const published = tables.story.find(wanted).rows.map(({ key, title, text, publishedAt }) => ({
+      href: `/stories/${key}`,
+      title,
+      texts: toPlainTexts(text),
+      at: publishedAt,
+      describe: () => [say.day(publishedAt)],
+    }));
+    const drafts = listStoryDrafts(tables, visit.viewer).map(({ key, title, text, savedAt }) => ({
+      href: `/stories/${key}/draft`,
+      title,
+      texts: toPlainTexts(text),
+      at: savedAt,
+      describe: () => [words.search.draft, say.day(savedAt)],
+    }));
+    return [...published, ...drafts];
+  },
+};

@@ -93,7 +93,7 @@ function buildTableLayout(where: string, name: string, table: TemporalTable | Fa
   }
   const text = table.kind === 'temporal' ? (table.text ?? []) : [];
   for (const column of text) {
-    if (baseTypeOf(table.columns[column] ?? '') !== 'text')
+    if (!['text', 'json'].includes(baseTypeOf(table.columns[column] ?? '')))
       throw new Error(`${where}: ${name}.${column} is no text and cannot be searched`);
   }
   const code = table.kind === 'temporal' ? table.code : undefined;

@@ -73,8 +73,8 @@ export function resolveFindRequest(
   position: number,
   options: FindOptions<Columns>,
 ): FindRequest {
-  const { text, names, where = {} } = options;
-  if (text !== undefined && !table.text) throw new Error(`${table.name} has no columns declared as text`);
+  const { text, anyOf, names, where = {} } = options;
+  if ((text ?? anyOf) !== undefined && !table.text) throw new Error(`${table.name} has no columns declared as text`);
   const sieve = Object.entries(where).map(
     ([name, value]) =>
       [columnIndexOf(table, name), encodeColumnValue(table, columnIndexOf(table, name), value)] as const,

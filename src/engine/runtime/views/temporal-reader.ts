@@ -7,6 +7,7 @@ import type { Columns, FindOptions, ListOptions, Page, Read } from '../view.ts';
 import type { ListSource } from './cursor.ts';
 import { decodeRow, hash53, type SqlValue } from './columns.ts';
 import { countMembersAt, LAST_ID, readMembersInRange, type HistorySource, type Member } from './history-query.ts';
+import { LatestMatches } from './latest-matches.ts';
 import { quoteIdentifier, toTreeSecond, type TableLayout } from './layout.ts';
 import {
   resolveFilter,
@@ -23,6 +24,8 @@ type ReadRow = Read<Columns>;
 type Cells = SqlValue[];
 
 const SCAN_PAGE = 500;
+/** A filtered search with `anyOf` gives up after checking this many rows for each one that it was asked for. */
+const CHECKED_PER_ROW = 20;
 
 /** One page of a scan. `next` is the id at which the next page starts, if there is one. */
 export interface Scanned {
@@ -42,6 +45,7 @@ export class TemporalReader {
   private readonly byId: StatementSync;
   private readonly trees: ReadonlyMap<string, HistorySource>;
   private readonly text: TextReader | undefined;
+  private readonly latest: LatestMatches | undefined;
 
   constructor(
     db: DatabaseSync,
@@ -71,6 +75,7 @@ export class TemporalReader {
     );
     this.byId = prepareVersionQuery('_id = ?', '?', `(SELECT _key FROM ${own} t WHERE t._id = p._id)`);
     this.text = layout.text && new TextReader(db, layout.text);
+    this.latest = layout.text && new LatestMatches(db, layout.text);
     this.trees = new Map([...layout.lists, ...layout.ordered].map(({ at }) => [at, openHistorySource(db, at)]));
   }
 
@@ -101,17 +106,33 @@ export class TemporalReader {
 
   find(position: number, options: FindOptions<Columns>): Page<ReadRow> {
     const request = resolveFindRequest(this.source, this.layout, position, options);
-    const { limit, sieve } = request;
-    const found: Cells[] = [];
-    withRowDamageDetection(() => {
-      for (const id of this.candidateIds(position, request)) {
-        const cells = this.cellsAt(position, id);
-        if (!sieve.every(([column, value]) => cells[4 + column] === value)) continue;
-        if (found.push(cells) > limit) return;
-      }
-    });
+    const { limit } = request;
+    if (options.anyOf) return { rows: this.findLatest(position, options.anyOf, request) };
+    const found = this.sift(position, this.candidateIds(position, request), request, limit + 1);
     const rows = withRowDamageDetection(() => found.slice(0, limit).map((cells) => this.decode(cells)));
     return found.length > limit ? { rows, next: request.cursorAt(found[limit - 1]?.[0] as number) } : { rows };
+  }
+
+  private findLatest(position: number, words: readonly (readonly string[])[], request: FindRequest): ReadRow[] {
+    const { names, sieve, limit } = request;
+    const wanted = sieve.length === 0 ? limit : limit * CHECKED_PER_ROW;
+    const found = (this.latest as LatestMatches)
+      .findIds(words, names, position, wanted)
+      .flatMap((ids) => this.sift(position, ids, request, limit));
+    const distinct = new Map(found.map((cells) => [cells[0], cells]));
+    return withRowDamageDetection(() => [...distinct.values()].map((cells) => this.decode(cells)));
+  }
+
+  /** Reads rows until `limit` of them have passed the request's filter. */
+  private sift(position: number, ids: Iterable<number>, { sieve }: FindRequest, limit: number): Cells[] {
+    const found: Cells[] = [];
+    withRowDamageDetection(() => {
+      for (const id of ids) {
+        const cells = this.cellsAt(position, id);
+        if (sieve.every(([column, value]) => cells[4 + column] === value) && found.push(cells) === limit) return;
+      }
+    });
+    return found;
   }
 
   /** The ids that a search must check, in order: those that match its text, or else all those in its list. */

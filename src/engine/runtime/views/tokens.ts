@@ -20,20 +20,35 @@ export function toIndexTokens(text: string, code: string | undefined): string {
   return [...tokens].join(' ');
 }
 
+/** The FTS5 phrases for the tokens that start with a prefix. */
+type ExpandPrefix = (prefix: string) => readonly string[];
+
+export const toPrefixPhrase = (prefix: string): string => `"${prefix}" *`;
+
 /**
- * Builds the FTS5 query, or returns undefined if no word was typed. Words are quoted, so that user input is never read
- * as syntax.
+ * Creates a function that lists the FTS5 phrases that a word can match. They are quoted, so that user input is never
+ * read as syntax.
  */
-export function buildMatchQuery(typed: string, names: ReadonlyMap<string, string> = new Map()): string | undefined {
+export function createPhraseLister(
+  names: ReadonlyMap<string, string> = new Map(),
+  expand: ExpandPrefix = (prefix) => [toPrefixPhrase(prefix)],
+): (word: string) => string[] {
   const codes = [...names].map(([code, name]) => ({ code, name: toSearchable(name) }));
-  const alternativesForWord = (word: string): string =>
-    [
-      `"${word}" *`,
-      ...(matchesInsideWords(word) ? [`"${ENDING}${word}" *`] : []),
-      ...codes.filter(({ name }) => hasWord(name, word)).map(({ code }) => `"${codeToken(code)}"`),
-    ].join(' OR ');
+  return (word) => [
+    ...expand(word),
+    ...(matchesInsideWords(word) ? expand(ENDING + word) : []),
+    ...codes.filter(({ name }) => hasWord(name, word)).map(({ code }) => `"${codeToken(code)}"`),
+  ];
+}
+
+/** Builds the FTS5 query, or returns undefined if no word was typed. */
+export function buildMatchQuery(typed: string, names?: ReadonlyMap<string, string>): string | undefined {
+  const phrasesOf = createPhraseLister(names);
   const readings = parseSearchQuery(typed).map((words) =>
-    words.map((word) => `(${alternativesForWord(word)})`).join(' AND '),
+    words.map((word) => `(${phrasesOf(word).join(' OR ')})`).join(' AND '),
   );
   return readings.length === 0 ? undefined : readings.join(' OR ');
 }
+
+/** Whether a prefix is a number or too short to say much, so that it can start any number of unrelated tokens. */
+export const isVaguePrefix = (prefix: string): boolean => !prefix.startsWith(ENDING) && !matchesInsideWords(prefix);

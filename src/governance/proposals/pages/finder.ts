@@ -1,3 +1,95 @@
-import type { Finder } from '#web/search/finder.ts';
+// Finds protocols in force and proposals.
+import { findPeopleMatching } from '#community/membership/pages/finder.ts';
+import type { Clause } from '#community';
+import {
+  findVisibleProposal,
+  isVotingOpen,
+  protocolStatusView,
+  type Certificate,
+  type GovernanceTables,
+  type ProposalRow,
+} from '#governance';
+import { maySee } from '#kernel';
+import { clauseInWords } from '#web/kit/clause.ts';
+import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
+import type { Visit } from '#web/visit.ts';
+import { describeProposalState } from './state.ts';
 
-export const finder: Finder = () => [];
+const MOST_PROTOCOLS = 500;
+/** How many of the people whose names match to look up proposals about. */
+const MOST_PEOPLE = 5;
+
+/** The ids of the latest proposals about these people or parties. */
+const listProposalsAbout = ({ subject }: GovernanceTables, subjects: readonly string[], limit: number): string[] =>
+  subjects.flatMap((one) =>
+    subject.list({ where: { subject: one }, order: 'newest', limit }).rows.map(({ proposal }) => proposal),
+  );
+
+/**
+ * While decisions are private, a non-member reads only the proposals about them, and those whose roll they were on.
+ * Searching the present index would let other proposals crowd these out, and so reveal what those contain.
+ */
+async function listOwnProposals(visit: Visit, tables: GovernanceTables, wanted: Wanted): Promise<string[]> {
+  const { person, parties } = visit.viewer;
+  if (person === undefined) return [];
+  const about = listProposalsAbout(tables, [person, ...parties], wanted.limit);
+  const former = visit.people.member.get(person);
+  if (!former?.admittedAt) return about;
+  const whenLeaving = await visit.atPosition(former.since).read(protocolStatusView);
+  return [...about, ...whenLeaving.proposal.find({ ...wanted, where: { shown: 'public' } }).rows.map(({ key }) => key)];
+}
+
+/** The proposals that the reader may see, and that may match. */
+export async function findProposals(visit: Visit, wanted: Wanted): Promise<readonly ProposalRow[]> {
+  const { viewer } = visit;
+  const tables = await visit.read(protocolStatusView);
+  const readVisible = (ids: readonly string[]): ProposalRow[] =>
+    [...new Set(ids)].flatMap((id) => findVisibleProposal(tables, viewer, id) ?? []);
+  if (!maySee(viewer, [{ decision: '' }])) return readVisible(await listOwnProposals(visit, tables, wanted));
+  // The index holds no names, so a title such as "Ada becomes a steward" is found through the person.
+  const people = await findPeopleMatching(visit, { ...wanted, limit: MOST_PEOPLE });
+  const where = maySee(viewer, ['community']) ? {} : { shown: 'public' };
+  return [
+    ...tables.proposal.find({ ...wanted, where }).rows,
+    ...readVisible(listProposalsAbout(tables, people, wanted.limit)),
+  ];
+}
+
+function toCandidate(visit: Visit, tables: GovernanceTables, row: ProposalRow): Candidate {
+  const { words, say } = visit;
+  const { key, title, prose, protocol, closesAt, standsSince } = row;
+  const certificate = row.certificate as Certificate | null;
+  const at = certificate && closesAt !== null ? closesAt : standsSince;
+  const describe = () =>
+    isVotingOpen(row) && closesAt !== null
+      ? [words.search.voteOpen({ when: visit.formatDeadline(closesAt) })]
+      : [
+          describeProposalState(visit, row, tables),
+          certificate !== null &&
+            'yes' in certificate &&
+            words.search.votes({ yes: say.number(certificate.yes), no: say.number(certificate.no) }),
+          say.end.day(at),
+        ];
+  return { id: key, href: `/proposals/${key}`, title, texts: [prose], keywords: protocol ?? '', at, describe };
+}
+
+/** Clauses are searched in the reader's language, so protocols have no index. A charter has only so many. */
+const listProtocols = (visit: Visit, { protocol }: GovernanceTables): Candidate[] =>
+  protocol.list({ limit: MOST_PROTOCOLS }).rows.map(({ key, title, prose, clauses, proposal, enactedAt }) => ({
+    // A protocol stands in for the proposal that enacted it, which has the same text.
+    id: proposal,
+    href: `/protocols/${key}`,
+    title,
+    texts: [prose, ...(clauses as readonly Clause[]).map((clause) => clauseInWords(visit, clause))],
+    keywords: key,
+    at: enactedAt,
+    describe: () => [visit.words.search.inForce({ day: visit.say.day(enactedAt) })],
+  }));
+
+export const finder: Finder = {
+  async decisions(visit, wanted) {
+    const tables = await visit.read(protocolStatusView);
+    const proposals = await findProposals(visit, wanted);
+    return [...listProtocols(visit, tables), ...proposals.map((row) => toCandidate(visit, tables, row))];
+  },
+};

@@ -1,3 +1,61 @@
-import type { Finder } from '#web/search/finder.ts';
+// Finds meetings by their title, agenda and minutes, and barriers.
+import { mandatesView, sessionsView, type SessionRow } from '#governance';
+import { maySee } from '#kernel';
+import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
+import type { Visit } from '#web/visit.ts';
+import { findProposals } from '../../proposals/pages/finder.ts';
+import type { SessionState } from '../sessions.view.ts';
 
-export const finder: Finder = () => [];
+/** How many meetings to look up for each proposal. Few are on an agenda more often. */
+const MEETINGS_PER_PROPOSAL = 5;
+
+function toCandidate({ words, say }: Visit, row: SessionRow, texts: readonly (string | null)[]): Candidate {
+  const { key, state, title, place, beginsAt } = row;
+  return {
+    href: state === 'closed' ? `/sessions/${key}/minutes` : `/sessions/${key}`,
+    title,
+    texts: [...texts, place],
+    at: beginsAt,
+    describe: () => [words.search.meeting[state as SessionState], say.day(beginsAt)],
+  };
+}
+
+async function findMeetings(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
+  if (!maySee(visit.viewer, [{ decision: '' }])) return [];
+  const { session, item, note } = await visit.read(sessionsView);
+  const proposals = item.count() === 0 ? [] : await findProposals(visit, wanted);
+  const passages = [
+    ...note.find(wanted).rows.map((row) => ({ id: row.session, text: row.note })),
+    ...item.find(wanted).rows.map((row) => ({ id: row.session, text: row.words })),
+    ...proposals.flatMap(({ key, title }) =>
+      item
+        .list({ where: { proposal: key }, order: 'newest', limit: MEETINGS_PER_PROPOSAL })
+        .rows.map((row) => ({ id: row.session, text: title })),
+    ),
+    ...session.find(wanted).rows.map(({ key }) => ({ id: key, text: null })),
+  ];
+  return [...Map.groupBy(passages, ({ id }) => id)].map(([id, own]) =>
+    toCandidate(
+      visit,
+      session.get(id) as SessionRow,
+      own.map(({ text }) => text),
+    ),
+  );
+}
+
+async function findBarriers(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
+  const { raised, lifted, ended } = visit.words.search.barrier;
+  const { barrier } = await visit.read(mandatesView);
+  return barrier.find(wanted).rows.map(({ key, title, reasons, state, raisedAt, until }) => ({
+    href: `/barriers/${key}`,
+    title,
+    texts: [reasons],
+    at: raisedAt,
+    describe: () =>
+      state === 'raised' && visit.now < until
+        ? [raised({ until: visit.formatDeadline(until) })]
+        : [state === 'lifted' ? lifted : ended, visit.say.day(raisedAt)],
+  }));
+}
+
+export const finder: Finder = { meetings: findMeetings, defence: findBarriers };

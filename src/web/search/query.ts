@@ -1,0 +1,72 @@
+// Works out what a typed question is about: "last year's decision about the pallets" is about "pallet".
+import { hasWord, parseSearchQuery, wordsOf, type Searchable } from '#engine/kernel/search';
+import type { Words } from '../words/index.ts';
+
+/** The spellings of one word, in lower case and without accents. */
+export type Word = readonly string[];
+
+export interface Query {
+  /** The words to search for. */
+  readonly words: readonly Word[];
+  /** Words that name a kind of thing or a time. They change the order of the results, but find none. */
+  readonly hints: readonly Word[];
+  /** All that was typed, for recognising a whole title. */
+  readonly phrase: string;
+}
+
+type Vocabulary = Words['search']['vocabulary'];
+
+const MOST_WORDS = 8;
+/** Below this length, cutting off an ending would match too many other words. */
+const SHORTEST_STEM = 4;
+
+export const toPhrase = (text: string): string => wordsOf(text).join(' ');
+
+export const contains = (text: Searchable, word: Word): boolean => word.some((spelling) => hasWord(text, spelling));
+
+/** Splits a text into words, with both spellings of an umlaut. */
+function splitIntoWords(typed: string): Word[] {
+  const [plain = [], other = []] = parseSearchQuery(typed.replaceAll(/['’]/g, ' '));
+  return plain.map((word, n) => [...new Set([word, other.length === plain.length ? (other[n] as string) : word])]);
+}
+
+/** @param vocabularies those of the languages that the question may be in */
+export function parseQuery(typed: string, vocabularies: readonly Vocabulary[]): Query {
+  const listOf = (pick: (vocabulary: Vocabulary) => string): string[] => wordsOf(vocabularies.map(pick).join(' '));
+  const endings = listOf((one) => one.endings);
+  const stem = (word: string): string => {
+    const ending = endings.find((one) => word.endsWith(one) && word.length - one.length >= SHORTEST_STEM);
+    return ending === undefined ? word : word.slice(0, -ending.length);
+  };
+  const fillers = listOf((one) => one.fillers);
+  const hinting = listOf(({ times, seasons, kinds }) =>
+    [times, ...Object.values(seasons), ...Object.values(kinds)].join(' '),
+  );
+  const isHint = (word: Word): boolean => word.some((spelling) => hinting.includes(spelling));
+
+  const all = splitIntoWords(typed);
+  const meaningful = all.filter((word) => !word.some((spelling) => fillers.includes(spelling)));
+  const subjects = meaningful.filter((word) => !isHint(word));
+  const words = [subjects, meaningful].find(({ length }) => length > 0) ?? all;
+  const toStems = (some: readonly Word[]): Word[] => some.slice(0, MOST_WORDS).map((word) => word.map(stem));
+  return { words: toStems(words), hints: toStems(meaningful.filter(isHint)), phrase: toPhrase(typed) };
+}
+
+/** The longest word to respell. Each letter costs another look-up in every index. */
+const LONGEST_RESPELLED = 14;
+
+/** A word's spellings with one consonant doubled or none, so that "palets" finds "pallets". */
+function respell(word: string): string[] {
+  if (word.length < SHORTEST_STEM || word.length > LONGEST_RESPELLED) return [];
+  const single = word.replaceAll(/([a-z])\1/g, '$1');
+  const doubled = [...single.matchAll(/(?<=[aeiou])[bcdfgklmnprstz]/g)].map(
+    ({ index }) => single.slice(0, index + 1) + single.slice(index),
+  );
+  return [single, ...doubled];
+}
+
+/** The same query, forgiving mistakes with double letters. */
+export const withSimilarSpellings = (query: Query): Query => ({
+  ...query,
+  words: query.words.map((word) => [...new Set([...word, ...word.flatMap(respell)])]),
+});

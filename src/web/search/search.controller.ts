@@ -1,0 +1,49 @@
+// One search across everything that the reader may see.
+import { Controller } from '@nestjs/common';
+import { pickNoticeLanguage } from '#community';
+import type { Html } from '#http';
+import { Pages } from '../pages.ts';
+import { Page, Visiting } from '../routing.ts';
+import type { Visit } from '../visit.ts';
+import { wordsIn } from '../words/index.ts';
+import { Finders, GROUPS, type Group } from './finder.ts';
+import { parseQuery, withSimilarSpellings, type Query } from './query.ts';
+import { searchGroups } from './ranking.ts';
+import { LONGEST_QUERY, SearchPage, type Found } from './search.page.tsx';
+
+/** How many of the latest matches of each word are ranked: when all groups are shown, and when only one is. */
+const [DEPTH, DEPTH_IN_GROUP] = [25, 200];
+
+@Controller()
+export class SearchPages {
+  constructor(
+    private readonly pages: Pages,
+    private readonly finders: Finders,
+  ) {}
+
+  @Page('search')
+  async search(@Visiting() visit: Visit): Promise<Html> {
+    const { search } = visit.words;
+    const typed = (visit.query['q'] ?? '').trim().slice(0, LONGEST_QUERY).toWellFormed();
+    const group = GROUPS.find((one) => one === visit.query['in']);
+    // People often ask in the community's language, whatever their browser is set to.
+    const local = wordsIn(pickNoticeLanguage(visit.community?.language ?? null)).search;
+    const found = await this.find(visit, parseQuery(typed, [search.vocabulary, local.vocabulary]), group);
+    return this.pages.show(visit, {
+      title: typed === '' ? search.title : `${search.title}: ${typed}`,
+      main: SearchPage({ visit, typed, group, ...found }),
+    });
+  }
+
+  private async find(visit: Visit, exact: Query, group: Group | undefined): Promise<Found> {
+    const search = async (query: Query) => ({
+      words: query.words,
+      results: await searchGroups(visit, this.finders, query, group ? [group] : GROUPS, group ? DEPTH_IN_GROUP : DEPTH),
+    });
+    if (exact.words.length === 0) return { words: [], results: [] };
+    const found = await search(exact);
+    if (found.results.length > 0)
+      return { ...found, isCutOff: found.results.some(({ hits }) => hits.length >= DEPTH_IN_GROUP) };
+    return { ...(await search(withSimilarSpellings(exact))), isRespelled: true };
+  }
+}
