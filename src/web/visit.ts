@@ -13,6 +13,7 @@ import { protocolStatusView, withNamesInTitles, type GovernanceTables } from '#g
 import { readCookie, submittedFieldsOf } from '#http';
 import { instantOf, maySee, msOf, type Instant, type Quantity, type Rejection, type Viewer } from '#kernel';
 import type { ReaderOf, Tables, View } from '#runtime';
+import type { Tab } from './frame/sections.ts';
 import { findRuleLink } from './kit/rules.ts';
 import type { NamedPerson, NameIndex, PeopleQuery } from './name-index.ts';
 import { Formats } from './formats.ts';
@@ -38,6 +39,7 @@ export interface VisitFacts {
   /** The id of the sign-in that the reader's cookie belongs to. */
   readonly signIn?: string | undefined;
   readonly evidenceLimit: number;
+  readonly tabs?: readonly Tab[];
   readonly open: (sealed: string) => string | undefined;
   readonly names: NameIndex;
   /** Overrides the look-up of people's and parties' names. */
@@ -135,6 +137,11 @@ export class Visit {
     return submittedFieldsOf(this.facts.request).find(([field]) => field === name)?.[1];
   }
 
+  /** The tabs that the reader is offered. */
+  get tabs(): readonly Tab[] {
+    return this.facts.tabs ?? [];
+  }
+
   /** The largest file that can be filed as evidence, in bytes. */
   get evidenceLimit(): number {
     return this.facts.evidenceLimit;
@@ -206,9 +213,9 @@ export class Visit {
     return found;
   }
 
-  /** Formats a quantity, such as `4.3 tonnes`. From 1,000 kg on, it switches to tonnes. */
+  /** Formats a quantity, such as `2,150 kg` or `10.4 t`. It is rounded for reading, and switches from kg to tonnes at 10,000 kg. */
   formatQuantity({ amount, unit }: Quantity): string {
-    const isHeavy = unit === 'KGM' && Number(amount) >= 1000;
+    const isHeavy = unit === 'KGM' && Number(amount) >= 10_000;
     const [shown, as] = isHeavy ? [Number(amount) / 1000, 'TNE' as const] : [Number(amount), unit];
     return this.words.units[as]({ amount: this.say.decimal(shown), isPlural: shown !== 1 });
   }

@@ -16,6 +16,7 @@ import {
 import { msOf, type Instant, type Viewer, type Rejection } from '#kernel';
 import { noticesView } from '#personal/notices';
 import { PRESENT } from '#runtime';
+import { OfferedTabs } from './frame/offered-tabs.ts';
 import { NameIndex } from './name-index.ts';
 import { parseLocalTime } from './formats.ts';
 import { Visit, type VisitFacts } from './visit.ts';
@@ -33,6 +34,7 @@ function viewerOfRequest(request: FastifyRequest): { readonly viewer: Viewer; re
 @Injectable()
 export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
   private readonly names = new NameIndex((sealed) => this.secrets.open(sealed));
+  private readonly tabs = new OfferedTabs(async (view) => (await this.views.read(view)).tables);
 
   constructor(
     private readonly views: Views,
@@ -78,6 +80,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       position,
       people,
       isPast,
+      tabs: await this.tabs.list(viewerOfRequest(request).viewer, request.url),
       now: isPast ? (chosen ?? createPositionTimeLookup(this.log)(position)) : this.clock.now(),
       refused: refused && { rejection: refused, typed: new Map(submittedFieldsOf(request)) },
     });

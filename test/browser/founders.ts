@@ -21,12 +21,14 @@ export const sees = (page: Page, text: string | RegExp) =>
 
 export const home = (page: Page) => leadsOn(page, page.getByRole('banner').getByRole('link').first().click());
 
-/** Opens a part of the navigation. A phone keeps most of them in its menu. */
-export async function turnTo(page: Page, name: string): Promise<void> {
+/** Opens a section, and then one of its tabs. A phone keeps most sections in its menu. */
+export async function turnTo(page: Page, section: string, tab?: string): Promise<void> {
   const more = page.getByRole('navigation').getByRole('link', { name: 'More' });
   if (!(await more.isVisible())) await home(page);
   await more.click();
-  await leadsOn(page, page.locator('#more').getByRole('link', { name, exact: true }).click());
+  await leadsOn(page, page.locator('#more').getByRole('link', { name: section, exact: true }).click());
+  const tabs = page.getByRole('navigation', { name: 'In this section' });
+  if (tab !== undefined) await leadsOn(page, tabs.getByRole('link', { name: tab, exact: true }).click());
 }
 
 export async function openProposal(page: Page, title: string): Promise<void> {

@@ -1,6 +1,5 @@
 // Offers a reload button when new events arrive, so that nothing moves while the user taps. The wall display reloads
 // itself.
-import { isLanguage, LOCALES } from '#engine/messages/languages.ts';
 import { deliverAlarm, loadUnsentAlarms } from './alarm/unsent.ts';
 import { forgetCopiesExcept } from './copy.ts';
 import { followLogPosition } from './feed.ts';
@@ -12,8 +11,6 @@ const isWall = root.classList.contains('wall');
 /** True on pages where nobody types and the reader is waiting for others, such as the wall display. */
 const reloadsItself = isWall || document.querySelector('[data-live="page"]') !== null;
 const isPast = root.classList.contains('then');
-const entry = document.querySelector<HTMLElement>('[data-live="entry"]');
-const number = new Intl.NumberFormat(LOCALES[isLanguage(root.lang) ? root.lang : 'en']);
 /** Events arrive in bursts, so wait this long for the next one before updating the page. */
 const DEBOUNCE_MS = 400;
 /** The wall display reloads at least this often. */
@@ -28,6 +25,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 function addReloadButton(): HTMLButtonElement {
   const made = document.createElement('button');
   made.className = 'btn fresh';
+  made.textContent = body.dataset['news'] ?? '';
   made.addEventListener('click', () => location.reload());
   body.append(made);
   return made;
@@ -36,9 +34,7 @@ function addReloadButton(): HTMLButtonElement {
 function announceNewEvents(): void {
   if (reloadsItself) return location.reload();
   if (isWriting) return;
-  if (entry) entry.textContent = entry.textContent?.replace(/\d[\d.,]*/, number.format(head)) ?? '';
   button ??= addReloadButton();
-  button.textContent = (body.dataset['news'] ?? '').replace('#', number.format(head - shown));
 }
 
 function onLogPosition(position: number): void {

@@ -10,22 +10,34 @@ export function ExampleSignInBar({ visit, cast }: { readonly visit: Visit; reado
     words: { example },
     viewer,
   } = visit;
-  const present = viewer.person === undefined ? VISITOR : cast.find(({ person }) => person === viewer.person)?.key;
+  const present = cast.find(({ person }) => person === viewer.person);
+  const key = viewer.person === undefined ? VISITOR : present?.key;
+  const who = viewer.person === undefined ? example.parts.visitor : visit.name(viewer.person);
   return (
-    <form class="cast" method="post" action="/example">
-      <p>
-        <b>{example.title}</b> <span>{example.be}</span>
-      </p>
-      <div>
-        {[...cast, { key: VISITOR, name: example.parts.visitor } as const].map(({ key, name }) => (
-          <button name="as" value={key} aria-pressed={key === present}>
-            {name}
-            {key !== VISITOR && <small>{example.parts[key]}</small>}
+    <form class="cast" method="post" action="/example" aria-label={example.youAre}>
+      {example.youAre}
+      <details>
+        <summary>{who}</summary>
+        <div>
+          <p>{example.choose}</p>
+          {cast.map((part) => (
+            <button name="as" value={part.key} aria-pressed={part.key === key}>
+              {part.name} <small>{example.parts[part.key]}</small>
+            </button>
+          ))}
+          <button name="as" value={VISITOR} aria-pressed={key === VISITOR}>
+            {example.parts.visitor}
           </button>
-        ))}
-      </div>
+        </div>
+      </details>
       {!visit.isPast && (
-        <button class="later" formaction="/example/skip" name="about" value={visit.params['proposal']}>
+        <button
+          class="later"
+          formaction="/example/skip"
+          name="about"
+          value={visit.params['proposal']}
+          title={example.skipHint}
+        >
           {example.skip}
         </button>
       )}

@@ -1,6 +1,7 @@
 // The sediment core: the log drawn as layers, newest on top, and the way back in time. Marks lead to the moments of what the page is about.
 import type { Instant } from '#kernel';
 import type { Visit } from '../visit.ts';
+import { keptQuery, pathAt } from './past-bar.tsx';
 import { KINDS, type Strata } from './strata.ts';
 
 /** A moment of what a page is about. */
@@ -61,7 +62,7 @@ function placed(
 const labelOf = (visit: Visit, by: Strata['by'], ms: number): string =>
   by === 'year' ? visit.say.year(ms) : by === 'month' ? visit.say.month(ms) : visit.say.short(ms);
 
-export function Drill({
+function Drill({
   visit,
   strata,
   marks,
@@ -71,7 +72,7 @@ export function Drill({
   readonly marks: readonly Mark[];
 }) {
   const depthOf = depths(strata);
-  const { say, isPast, position, path } = visit;
+  const { say, isPast, position } = visit;
   const labels: { readonly y: number; readonly text: string }[] = [];
   for (const { begins, from, to, ends } of strata.spans.toReversed()) {
     const y = (depthOf(to) + depthOf(from + 1)) / 2 + 4;
@@ -108,7 +109,7 @@ export function Drill({
         ))}
       </g>
       {placed(marks, depthOf).map(({ at, title, time, y, label }) => (
-        <a href={`${path}?asOf=${at}`} class={isPast && at === position ? 'here' : ''}>
+        <a href={pathAt(visit, at)} class={isPast && at === position ? 'here' : ''}>
           <path d={`M${WIDTH} ${round(y)}h4L${WIDTH + 9} ${round(label)}h3`} />
           <rect x={WIDTH + 9} y={round(label - 14)} width="146" height="42" class="spot" />
           <text x={WIDTH + 14} y={round(label + 4)} class="title">
@@ -120,6 +121,60 @@ export function Drill({
         </a>
       ))}
     </svg>
+  );
+}
+
+const Swatch = ({ kind }: { readonly kind: (typeof KINDS)[number] }) => (
+  <>
+    <rect width="16" height="16" class={`k-${kind}`} />
+    <rect width="16" height="16" fill={`url(#c-${kind})`} />
+  </>
+);
+
+function MomentPicker({ visit }: { readonly visit: Visit }) {
+  const { frame } = visit.words;
+  return (
+    <form class="pick" action={visit.path}>
+      {keptQuery(visit).map(([name, value]) => (
+        <input type="hidden" name={name} value={value} />
+      ))}
+      <label for="at">{frame.moment}</label>
+      <input id="at" name="at" type="datetime-local" value={visit.say.local(visit.say.now)} />
+      <button class="btn line">{frame.show}</button>
+    </form>
+  );
+}
+
+interface CoreProps {
+  readonly visit: Visit;
+  readonly strata: Strata;
+  readonly marks: readonly Mark[];
+  readonly wall: boolean;
+}
+
+export function CoreAside({ visit, strata, marks, wall }: CoreProps) {
+  const { frame } = visit.words;
+  return (
+    <aside class="core" id="core" aria-label={frame.earlier}>
+      <div>
+        <p class="place">{wall ? visit.community?.name : frame.earlier}</p>
+        <a class="close" href="#">
+          {frame.close}
+        </a>
+        {!wall && <MomentPicker visit={visit} />}
+        <ul class="layers" aria-label={frame.layers}>
+          {KINDS.map((kind) => (
+            <li>
+              <svg width="16" height="16" aria-hidden="true">
+                <Swatch kind={kind} />
+              </svg>
+              {frame.layer[kind]}
+            </li>
+          ))}
+        </ul>
+        {strata.spans.length > 0 && <Drill visit={visit} strata={strata} marks={marks} />}
+      </div>
+    </aside>
   );
 }
 
@@ -154,12 +209,11 @@ export function Patterns() {
   );
 }
 
-/** The core in small, for phones. */
+/** The core in small, beside the link that opens it. */
 export const Plug = () => (
-  <svg class="plug" width="14" height="30" aria-hidden="true">
-    <rect width="14" height="4" class="f-lichen" />
+  <svg width="48" height="16" aria-hidden="true">
     {KINDS.map((kind, i) => (
-      <rect y={6 + i * 6} width="14" height="6" class={`k-${kind}`} />
+      <rect x={i * 12} width="11" height="16" class={`k-${kind}`} />
     ))}
   </svg>
 );

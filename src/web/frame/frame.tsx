@@ -1,24 +1,12 @@
-// What is around every page: the core, the navigation, the bar of the past, and the document itself.
+// What is around every page: the document, with its header, tabs and, in the past, the core.
 import type { ComponentChildren, VNode } from 'preact';
 import { isolate } from '#messages';
 import type { Visit } from '../visit.ts';
-import { Drill, Patterns, Plug, type Mark } from './core.tsx';
-import { PastBar, presentPath, type Replay } from './past-bar.tsx';
-import type { Tab } from './sections.ts';
+import { CoreAside, Patterns, type Mark } from './core.tsx';
+import { Header, Tabs } from './navigation.tsx';
+import { PastBar, type Replay } from './past-bar.tsx';
+import { TAB_NAMES, tabOfPath, type Tab } from './sections.ts';
 import type { Strata } from './strata.ts';
-
-/** Parts of the navigation, with the address that each begins at. */
-const SECTIONS = {
-  today: '/',
-  yard: '/yard',
-  decisions: '/proposals',
-  materials: '/lots',
-  defence: '/defence',
-  people: '/members',
-  stories: '/stories',
-  record: '/record',
-} as const;
-type Section = keyof typeof SECTIONS;
 
 export interface Shown {
   /** Of the window; the community's name follows it. */
@@ -54,7 +42,8 @@ interface LinkPreview {
 }
 
 export interface Around {
-  readonly strata: Strata;
+  /** The core is folded away, except on pages of the past and on the wall. */
+  readonly strata: Strata | undefined;
   readonly asset: (name: string) => string;
   /** Above everything: who one can be in the example. */
   readonly top?: VNode | undefined;
@@ -118,125 +107,10 @@ function Head({
   );
 }
 
-function Now({ visit }: { readonly visit: Visit }) {
-  const {
-    words: { frame },
-    isPast,
-    position,
-    say,
-  } = visit;
-  const now = isPast ? (
-    <a href={presentPath(visit)}>{frame.now}</a>
-  ) : (
-    <span>
-      {frame.now}
-      <small data-live="entry">{frame.live({ entry: say.number(position) })}</small>
-    </span>
-  );
-  return (
-    <p class="now">
-      <i />
-      {now}
-    </p>
-  );
-}
-
-function CoreAside({
-  visit,
-  strata,
-  marks,
-  wall,
-}: {
-  readonly visit: Visit;
-  readonly strata: Strata;
-  readonly marks: readonly Mark[];
-  readonly wall: boolean;
-}) {
-  const {
-    words: { frame },
-    community,
-    path,
-    say,
-  } = visit;
-  return (
-    <aside class="core" id="core" aria-label={frame.readPast}>
-      <div>
-        <p class="place">{community?.name ?? 'Biolithic'}</p>
-        <a class="close" href="#">
-          {frame.close}
-        </a>
-        <Now visit={visit} />
-        {strata.spans.length > 0 && <Drill visit={visit} strata={strata} marks={marks} />}
-        {!wall && community && (
-          <form class="pick" action={path}>
-            {visit.query['about'] !== undefined && <input type="hidden" name="about" value={visit.query['about']} />}
-            <label for="at">{frame.anyMoment}</label>
-            <input id="at" name="at" type="datetime-local" value={say.local(say.now)} />
-            <button class="btn line">{frame.read}</button>
-          </form>
-        )}
-      </div>
-    </aside>
-  );
-}
-
-/** A phone has room for three parts; the others are behind the fourth tab. */
-function Navigation({ visit, section }: { readonly visit: Visit; readonly section: Section | undefined }) {
-  const {
-    words: { frame },
-    viewer,
-  } = visit;
-  const me = viewer.person === undefined ? undefined : (visit.nameOf(viewer.person) ?? frame.me);
-  const labels = {
-    ...frame,
-    yard: visit.words.custody.intake.title,
-    stories: visit.words.stories.title,
-    record: visit.words.record.title,
-  };
-  const sections = (Object.keys(SECTIONS) as Section[]).filter(
-    (one) => one !== 'yard' || one === section || viewer.roles.includes('keeper'),
-  );
-  const parts = sections.map((one) => (
-    <a href={visit.to(SECTIONS[one])} aria-current={one === section ? 'page' : undefined}>
-      {labels[one]}
-    </a>
-  ));
-  const own =
-    me === undefined ? (
-      <a class="me" href={visit.signInPath}>
-        {frame.signIn}
-      </a>
-    ) : (
-      <a class="me" href="/my-page">
-        {me}
-      </a>
-    );
-  return (
-    <>
-      <nav aria-label={frame.pages}>
-        {parts}
-        {own}
-        <a class="to-menu" href="#more">
-          {frame.more}
-        </a>
-      </nav>
-      <div class="menu" id="more">
-        <a class="close" href="#">
-          {frame.close}
-        </a>
-        {parts}
-        {viewer.linked && <a href={visit.to('/cases')}>{visit.words.record.cases}</a>}
-        <a href="#core">{frame.readPast}</a>
-        {own}
-      </div>
-    </>
-  );
-}
-
 export function Document({
   visit,
   shown,
-  around: { strata, asset, top },
+  around,
 }: {
   readonly visit: Visit;
   readonly shown: Shown;
@@ -249,7 +123,9 @@ export function Document({
     community,
   } = visit;
   const { marks = [], wall = false, alone = false, replay, main } = shown;
-  const section = (Object.keys(SECTIONS) as Section[]).findLast((one) => visit.path.startsWith(SECTIONS[one]));
+  const { strata, asset, top } = around;
+  const current = shown.tab ?? tabOfPath(visit.path);
+  const tabs = { current, offered: TAB_NAMES.filter((tab) => tab === shown.tab || visit.tabs.includes(tab)) };
   const reader = visit.viewer.person ?? ((shown.status ?? 200) < 400 ? 'nobody' : undefined);
   return (
     <html
@@ -257,31 +133,19 @@ export function Document({
       class={[isPast && 'then', wall && 'wall', alone && 'alone'].filter(Boolean).join(' ') || undefined}
     >
       <Head visit={visit} shown={shown} asset={asset} />
-      <body data-position={visit.position} data-reader={reader} data-news={frame.news({ count: '#' })}>
+      <body data-position={visit.position} data-reader={reader} data-news={frame.showNews}>
         <a class="skip" href="#main">
           {frame.skip}
         </a>
-        {!wall && top}
         <Patterns />
-        <header class="bar">
-          <a href="/">{community?.name ?? 'Biolithic'}</a>
-          {community && <a href={replay?.path ?? visit.to('/record')}>{frame.history}</a>}
-          <a href="#core">
-            <Plug />
-            {isPast ? say.short(visit.now) : <span class="unseen">{frame.readPast}</span>}
-          </a>
-        </header>
+        {!wall && top}
+        {!wall && <Header visit={visit} {...tabs} />}
+        {!wall && community && <Tabs visit={visit} {...tabs} replay={replay} />}
         <div class="frame">
-          <CoreAside visit={visit} strata={strata} marks={marks} wall={wall} />
+          {strata && <CoreAside visit={visit} strata={strata} marks={marks} wall={wall} />}
           <div class="page">
             {isPast && !wall && <PastBar visit={visit} marks={marks} replay={replay} />}
-            {!wall && community && <Navigation visit={visit} section={section} />}
             <main id="main" tabindex={-1}>
-              {replay && (
-                <a class="btn line to-history no-print" href={replay.path}>
-                  {frame.history}
-                </a>
-              )}
               {main}
             </main>
           </div>

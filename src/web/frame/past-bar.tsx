@@ -13,21 +13,31 @@ export interface Replay {
   readonly next?: number | undefined;
 }
 
-/** The page as it is now. A page of the record stays with its subject. */
-export const presentPath = ({ path, query: { about } }: Visit): string =>
-  about === undefined ? path : `${path}?about=${encodeURIComponent(about)}`;
+/** The parameters that say what a page is about. They stay when the reader goes to another moment. */
+export const keptQuery = ({ query }: Visit): [string, string][] =>
+  ['about', 'show', 'q'].flatMap((name) =>
+    query[name] === undefined ? [] : [[name, query[name]] as [string, string]],
+  );
 
-function Steps({ visit: { words, path }, replay }: { readonly visit: Visit; readonly replay: Replay }) {
+/** The page as of a log position, or as it is now. */
+export function pathAt(visit: Visit, position?: number): string {
+  const query = new URLSearchParams(keptQuery(visit));
+  if (position !== undefined) query.set('asOf', String(position));
+  return query.size === 0 ? visit.path : `${visit.path}?${query.toString()}`;
+}
+
+function Steps({ visit, replay }: { readonly visit: Visit; readonly replay: Replay }) {
+  const { words } = visit;
   const { latest, previous, next } = replay;
   return (
     <>
       {previous !== undefined && (
-        <a rel="prev" href={`${path}?asOf=${previous}`}>
+        <a rel="prev" href={pathAt(visit, previous)}>
           {words.record.previous}
         </a>
       )}
       {next !== undefined && (
-        <a rel="next" href={`${path}?asOf=${next}`}>
+        <a rel="next" href={pathAt(visit, next)}>
           {words.record.next}
         </a>
       )}
@@ -37,13 +47,13 @@ function Steps({ visit: { words, path }, replay }: { readonly visit: Visit; read
 }
 
 function Marks({ visit, marks }: { readonly visit: Visit; readonly marks: readonly Mark[] }) {
-  const { words, position, path } = visit;
+  const { words, position } = visit;
   const inOrder = marks.toSorted((a, b) => a.at - b.at);
   const [before, after] = [inOrder.findLast(({ at }) => at < position), inOrder.find(({ at }) => at > position)];
   return (
     <>
-      {before && <a href={`${path}?asOf=${before.at}`}>{words.frame.before({ title: before.title })}</a>}
-      {after && <a href={`${path}?asOf=${after.at}`}>{words.frame.after({ title: after.title })}</a>}
+      {before && <a href={pathAt(visit, before.at)}>{words.frame.before({ title: before.title })}</a>}
+      {after && <a href={pathAt(visit, after.at)}>{words.frame.after({ title: after.title })}</a>}
     </>
   );
 }
@@ -65,7 +75,10 @@ export function PastBar({ visit, marks, replay }: Props) {
         </b>
       </p>
       {replay ? <Steps visit={visit} replay={replay} /> : <Marks visit={visit} marks={marks} />}
-      <a class="btn" href={presentPath(visit)}>
+      <a class="on-phone" href="#core">
+        {words.frame.another}
+      </a>
+      <a class="btn" href={pathAt(visit)}>
         {words.frame.backToNow}
       </a>
     </div>
