@@ -2,8 +2,8 @@
 
 export const documentariesEvents = {
   recordSentences: {
-    DocumentaryPublished: '{actor} published the documentary [{title}](/documentaries/{documentary}).',
-    DocumentaryChanged: '{actor} changed the documentary [{title}](/documentaries/{documentary}).',
-    DocumentaryWithdrawn: '{actor} withdrew a documentary.',
+    DocumentaryPublished: '{actor} published the report [“{title}”](/documentaries/{documentary}).',
+    DocumentaryChanged: '{actor} changed the report [“{title}”](/documentaries/{documentary}).',
+    DocumentaryWithdrawn: '{actor} withdrew a published report.',
   },
 };

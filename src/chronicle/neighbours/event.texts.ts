@@ -1,7 +1,10 @@
 // What the record and My page say about this feature's events.
 
 export const neighboursEvents = {
-  acts: { NeighbourAdded: 'Added a neighbour', NeighbourRemoved: 'Removed a neighbour' },
+  acts: {
+    NeighbourAdded: 'Added a neighbour',
+    NeighbourRemoved: 'Removed a neighbour',
+  },
   recordSentences: {
     NeighbourAdded: '{actor} added {name} ({address}) as a [neighbour](/neighbours/{neighbour}).',
     NeighbourRemoved: '{actor} removed {name} as a [neighbour](/neighbours/{neighbour}).',

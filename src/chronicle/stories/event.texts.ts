@@ -14,11 +14,15 @@ export const storiesEvents = {
   recordSentences: {
     StoryDrafted: '{actor} started a story: “{title}”.',
     StoryDraftSaved: '{actor} saved a draft of a story: “{title}”.',
+    'QuoteAdded story': '{actor} added a quote to the story {story}.',
     QuoteAdded: '{actor} added a quote to the draft of a story.',
+    'StoryMediumAdded story': '{actor} added a picture or recording to the story {story}.',
     StoryMediumAdded: '{actor} added a picture or recording to the draft of a story.',
+    'StoryItemRemoved story': '{actor} removed a quote or picture from the story {story}.',
     StoryItemRemoved: '{actor} removed a quote or picture from the draft of a story.',
+    'StoryDraftDiscarded story': '{actor} discarded a draft of the story {story}.',
     StoryDraftDiscarded: '{actor} discarded a draft of a story.',
-    StoryPublished: '{actor} published a [story](/stories/{story}): “{title}”.',
-    StoryCorrected: '{actor} corrected a [story](/stories/{story}): “{note}”',
+    StoryPublished: '{actor} published the story [“{title}”](/stories/{story}).',
+    StoryCorrected: '{actor} corrected the story [“{title}”](/stories/{story}): “{note}”',
   },
 };

@@ -9,23 +9,21 @@ export const foundingEvents = {
   recordSentences: {
     CommunityFounded: '{actor} founded {name}.',
     CharterAccepted: '{person} agreed to the charter.',
-  },
-  recordLabels: {
-    CommunityInForce: 'The charter came into force',
+    CommunityInForce: 'The charter of {community} came into force.',
+    FounderInvitationReplaced: '{actor} replaced a founder’s invitation.',
   },
 };
 
 export const charterEvents = {
   recordSentences: {
-    ProtocolEnacted: 'The protocol {protocol} came into force through {proposal}.',
-    ProtocolRepealed: 'The protocol {protocol} was repealed by {proposal}.',
-  },
-  recordLabels: {
-    EnactmentRefused: 'A decision no longer fitted the rules in force',
-    MeasureOrdered: 'A decision was passed on to be carried out',
-    ProtocolEnded: 'A protocol ran out',
-    ResolutionAdopted: 'A resolution was adopted',
-    RulesChanged: 'The charter’s rules changed',
-    SunsetAnnounced: 'The end of a protocol was announced',
+    ProtocolEnacted: 'The protocol {protocol} came into force.',
+    ProtocolRepealed: 'The protocol {protocol} was repealed.',
+    EnactmentRefused: '{proposal} could not take effect, because another decision had changed the same rules.',
+    MeasureOrdered: 'Biolithic began to carry out {proposal}.',
+    ProtocolEnded: 'The protocol {protocol} expired.',
+    ResolutionAdopted: 'The resolution {proposal} was adopted.',
+    'RulesChanged proposal': '{proposal} changed the charter settings.',
+    RulesChanged: 'A vote changed the [charter settings](/charter).',
+    SunsetAnnounced: 'Members were reminded that the protocol {protocol} expires on {until}.',
   },
 };

@@ -11,12 +11,17 @@ export const partiesEvents = {
     PartyRetired: 'Retired a party',
   },
   recordSentences: {
-    PartyRegistered: '{actor} registered {name} as a party.',
     RepresentativeAppointed: '{person} began to act for {party}.',
-  },
-  recordLabels: {
-    PartyAllied: 'A party became an ally',
-    PartyExpelled: 'A party was expelled',
-    RepresentativeRemoved: 'Somebody stopped acting for a party',
+    AffiliateDeclared: '{actor} listed {affiliate} as an affiliate of {party}.',
+    AffiliateStruckOff: '{actor} removed {affiliate} from the affiliates of {party}.',
+    PartyNameKept: '{actor} decided that {party} keeps its name.',
+    PartyNameProposed: '{by} proposed the name “{name}” for {party}.',
+    'PartyRegistered proposal': 'A vote registered {name} as a party.',
+    PartyRegistered: '{actor} registered {name} as a party.',
+    PartyRenamed: '{actor} corrected a party’s name to “{name}”.',
+    PartyRetired: '{actor} removed {party} from the list of parties.',
+    PartyAllied: '{party} became an ally.',
+    PartyExpelled: '{party} was expelled by a vote.',
+    RepresentativeRemoved: '{person} stopped acting for {party}.',
   },
 };

@@ -1,12 +1,14 @@
 // What the record and My page say about this feature's events.
 
 export const registerEvents = {
-  recordLabels: {
-    ImportBegun: 'The import of a register began',
-    ImportConfirmed: 'The import of a register was confirmed',
-    ImportProposed: 'The import of a register was proposed',
-    ImportRejected: 'The import of a register was rejected',
-    ImportSupported: 'The import of a register was supported',
-    MembersEntered: 'Members were entered from a register',
+  recordSentences: {
+    ImportBegun: '{by} uploaded a register of members.',
+    ImportConfirmed: '{by} confirmed the import of the register.',
+    'ImportProposed persons=1': '{by} proposed importing one person from the register.',
+    ImportProposed: '{by} proposed importing {persons} people from the register.',
+    ImportRejected: '{by} rejected the import of the register.',
+    ImportSupported: '{by} supported the import of the register.',
+    'MembersEntered members_length=1': 'One member was imported from the register.',
+    MembersEntered: '{members_length} members were imported from the register.',
   },
 };

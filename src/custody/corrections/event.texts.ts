@@ -11,8 +11,8 @@ export const correctionsEvents = {
       '{proposedBy} proposed a [correction](/corrections/{correction}) in lot {lot}, from {was} to {quantity}.',
     CorrectionMade:
       '{proposedBy} [corrected](/corrections/{correction}) an entry of lot {lot} from {was} to {quantity}.',
-  },
-  recordLabels: {
-    CorrectionAcknowledged: 'A correction was acknowledged',
+    CorrectionDropped:
+      '{actor} dropped a proposed [correction](/corrections/{correction}) in the books of {custodian}.',
+    CorrectionAcknowledged: '{party} acknowledged a [correction](/corrections/{correction}).',
   },
 };

@@ -8,4 +8,10 @@ export const intakeEvents = {
     MatterOpened: 'Recorded an open matter',
     MatterResolved: 'Resolved an open matter',
   },
+  recordSentences: {
+    TareRecorded: '{actor} saved {mass} as the empty weight of {name}.',
+    TareRemoved: '{actor} removed a saved empty weight.',
+    MatterOpened: '{actor} entered {what}, but the books refused it. It became an open matter.',
+    MatterResolved: '{actor} resolved an open matter from the yard.',
+  },
 };

@@ -8,4 +8,11 @@ export const namesEvents = {
     PlaceRenamed: 'Renamed a place',
     SourceCorrected: 'Corrected a load’s source',
   },
+  recordSentences: {
+    MaterialRenamed: '{actor} renamed a material to “{name}”.',
+    MaterialRenameProposed: '{actor} proposed the name “{name}” for {material}.',
+    MaterialRenameDropped: '{actor} decided that {material} keeps its name.',
+    PlaceRenamed: '{actor} renamed a place to “{name}”.',
+    SourceCorrected: '{actor} corrected the source of lot {lot} from “{former}” to “{provenance}”.',
+  },
 };

@@ -13,5 +13,12 @@ export const runsEvents = {
   },
   recordSentences: {
     RunRecorded: '{actor} recorded a [run](/runs/{run}) at {facility}.',
+    FacilityDescribed: '{actor} updated the description of {facility}.',
+    RecipeAdded: '{actor} added the recipe “{name}” at {facility}.',
+    RecipeRetired: '{actor} retired a recipe at {facility}.',
+    RunReviewed: '{actor} reviewed a [run](/runs/{run}) at {facility}.',
+    RunCorrectionProposed: '{by} proposed a correction to a [run](/runs/{run}) at {facility}.',
+    RunCorrectionDropped: '{actor} dropped a proposed correction to a [run](/runs/{run}) at {facility}.',
+    RunCorrected: '{actor} corrected a [run](/runs/{run}) at {facility}.',
   },
 };

@@ -3,7 +3,13 @@
 export const ticketsEvents = {
   acts: {
     TicketsStaged: 'Uploaded tickets',
-    TicketFileAccepted: 'Took in a file of tickets',
+    TicketFileAccepted: 'Imported a file of tickets',
     TicketsRecorded: 'Recorded tickets',
+  },
+  recordSentences: {
+    'TicketFileAccepted tickets=1': '{keeper} imported a file with one ticket for {place}.',
+    TicketFileAccepted: '{keeper} imported a file of {tickets} tickets for {place}.',
+    'TicketsRecorded recorded=1': '{keeper} took in one load from a file of tickets.',
+    TicketsRecorded: '{keeper} took in {recorded} loads from a file of tickets.',
   },
 };

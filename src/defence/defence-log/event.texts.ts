@@ -2,19 +2,22 @@
 
 export const defenceEvents = {
   acts: {
-    CorroborationDeclined: 'Saw nothing of reported sabotage',
+    CorroborationDeclined: 'Could not confirm a report of sabotage',
     EvidenceFiled: 'Filed evidence',
     SabotageCorroborated: 'Confirmed a report of sabotage',
     SabotageEvidenceAdded: 'Added a file to a report of sabotage',
     SabotageReported: 'Reported sabotage',
-    SiphonAttempted: 'Was refused',
+    SiphonAttempted: 'Was refused material',
   },
   recordSentences: {
     SiphonAttempted: '{party} tried to get {what} and was [refused](/refused-requests/{attempt}).',
-    OfferDenied: 'The rules stopped {from} from offering {what} (lot {lot}) to {intendedReceiver}.',
     'SabotageReported location': '{reporter} reported [sabotage](/sabotage/{sabotage}) at {location}.',
     SabotageReported: '{reporter} reported [sabotage](/sabotage/{sabotage}) at {facility}.',
-    SabotageCorroborated: '{by} confirmed a [report of sabotage](/sabotage/{sabotage}).',
-    SabotageConfirmed: 'A [report of sabotage](/sabotage/{sabotage}) had enough witnesses to count as confirmed.',
+    OfferDenied: 'The offer of {what} (lot {lot}) from {from} to {intendedReceiver} was blocked.',
+    SabotageCorroborated: '{by} confirmed the report {sabotage} as a witness.',
+    SabotageConfirmed: 'The report {sabotage} now had enough witnesses.',
+    CorroborationDeclined: '{by} could not confirm the report {sabotage}.',
+    SabotageEvidenceAdded: '{by} added evidence to the report {sabotage}.',
+    EvidenceFiled: '{by} uploaded a file as evidence.',
   },
 };

@@ -10,9 +10,9 @@ export const gatheringsEvents = {
   },
   recordSentences: {
     GatheringPlanned: '{actor} planned a [gathering](/gatherings/{gathering}): “{title}”.',
-    GatheringChanged: '{actor} changed the plan of a [gathering](/gatherings/{gathering}): “{title}”.',
-    GatheringCancelled: '{actor} cancelled a [gathering](/gatherings/{gathering}).',
-    AnnouncementPosted: '{actor} announced at a [gathering](/gatherings/{gathering}): “{text}”',
-    AnnouncementTakenDown: '{actor} took down an announcement at a [gathering](/gatherings/{gathering}).',
+    GatheringChanged: '{actor} changed the plan for {gathering}.',
+    GatheringCancelled: '{actor} cancelled the gathering {gathering}.',
+    AnnouncementPosted: '{actor} posted an announcement for {gathering}: “{text}”',
+    AnnouncementTakenDown: '{actor} took down an announcement for {gathering}.',
   },
 };

@@ -2,7 +2,7 @@
 
 export const networkEvents = {
   recordSentences: {
-    'GateMarked gate=true': '{actor} marked {name} as a [gate](/network).',
-    GateMarked: '{actor} noted that {name} is no longer a [gate](/network).',
+    'GateMarked gate=true': '{actor} marked {name} as a gate.',
+    GateMarked: '{actor} noted that {name} is no longer a gate.',
   },
 };

@@ -13,16 +13,16 @@ export const responseEvents = {
     IncidentTaskGivenBack: 'Gave a task back',
   },
   recordSentences: {
-    ResponderSetOut: '{by} set out for an [incident](/incidents/{incident}).',
-    ResponderTurnedBack: '{by} could not come to an [incident](/incidents/{incident}) after all.',
-    CountdownSet: '{by} set the countdown of an [incident](/incidents/{incident}) to {endsAt}: “{loss}”.',
-    CountdownStopped: '{by} stopped the countdown of an [incident](/incidents/{incident}).',
-    IncidentTaskAdded: '{by} added the task “{title}” to an [incident](/incidents/{incident}).',
     IncidentTaskTaken: '{by} took the [task](/incidents/{incident}) “{title}”.',
     IncidentTaskReported: '{by} reported on the [task](/incidents/{incident}) “{title}”.',
     IncidentTaskFinished: '{by} marked the [task](/incidents/{incident}) “{title}” as done.',
     IncidentTaskGivenBack: '{by} gave the [task](/incidents/{incident}) “{title}” back.',
     IncidentTaskOverdue:
       'The [task](/incidents/{incident}) “{title}” opened again because {by} did not report in time.',
+    ResponderSetOut: '{by} set out to help with {incident}.',
+    ResponderTurnedBack: '{by} could not come to help with {incident} after all.',
+    CountdownSet: '{by} set a countdown to {endsAt} for {incident}: “{loss}”.',
+    CountdownStopped: '{by} stopped the countdown for {incident}.',
+    IncidentTaskAdded: '{by} added the task “{title}” to {incident}.',
   },
 };

@@ -2,12 +2,12 @@
 
 export const siphoningEvents = {
   acts: {
-    AttemptReportWithdrawn: 'Withdrew a report of an attempt',
-    AttemptReported: 'Recorded an outsider’s attempt',
+    AttemptReportWithdrawn: 'Withdrew a report of a siphon attempt',
+    AttemptReported: 'Reported a siphon attempt',
   },
   recordSentences: {
-    AttemptReported: '{reporter} reported an [attempt](/reported-attempts) by an unknown or unlisted party.',
-    'AttemptReported party': '{reporter} reported an [attempt](/reported-attempts) by {party}.',
-    AttemptReportWithdrawn: '{actor} withdrew their report of an attempt.',
+    'AttemptReported party': '{reporter} reported a [siphon attempt](/reported-attempts) by {party}.',
+    AttemptReported: '{reporter} reported a [siphon attempt](/reported-attempts) by an outsider.',
+    AttemptReportWithdrawn: '{actor} withdrew their report of a siphon attempt.',
   },
 };

@@ -5,14 +5,15 @@ export const moderationEvents = {
     CommentEdited: 'Changed a comment',
     CommentHidden: 'Hid a comment',
     CommentMade: 'Wrote a comment',
-    CommentWithdrawn: 'Took back a comment',
+    CommentWithdrawn: 'Withdrew a comment',
   },
   recordSentences: {
     CommentMade: '{author} commented on {proposal}.',
-  },
-  recordLabels: {
-    CommentRestored: 'A hidden comment was restored',
-    HidingAppealed: 'An author appealed against the hiding of a comment',
-    HidingUpheld: 'A comment stayed hidden after an appeal',
+    CommentEdited: '{author} edited a comment on {proposal}.',
+    CommentHidden: '{by} hid a comment on {proposal}.',
+    CommentWithdrawn: '{author} withdrew a comment on {proposal}.',
+    CommentRestored: '{by} restored a hidden comment on {proposal}.',
+    HidingAppealed: '{author} appealed after their comment on {proposal} was hidden.',
+    HidingUpheld: '{by} decided that a comment on {proposal} stays hidden.',
   },
 };

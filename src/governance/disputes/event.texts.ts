@@ -2,7 +2,7 @@
 
 export const disputesEvents = {
   acts: {
-    DisputeAnswered: 'Gave their side in a dispute',
+    DisputeAnswered: 'Gave a statement in a dispute',
     DisputeJoined: 'Joined a dispute',
     DisputeOpened: 'Disputed a vote',
     OpinionGiven: 'Judged a dispute',
@@ -10,18 +10,17 @@ export const disputesEvents = {
   recordSentences: {
     DisputeOpened: '{by} disputed the vote on {proposal}.',
     DisputeJoined: '{by} joined the dispute about {proposal}.',
-    DisputeAnswered: '{by} answered the dispute about {proposal}.',
-    ArbitersDrawn: 'Drawn to judge the dispute about {proposal}: {arbiters}.',
+    DisputeAnswered: '{by} gave their side in the dispute about {proposal}.',
+    'ArbitersDrawn arbiters_length=0': 'No impartial judge could be drawn for the dispute about {proposal}.',
+    ArbitersDrawn: 'A random draw chose {arbiters} to judge the dispute about {proposal}.',
     OpinionGiven: '{arbiter} gave an opinion on the dispute about {proposal}.',
-    DisputeRuled: 'The dispute about {proposal} was dismissed.',
-    'DisputeRuled finding=upheld': 'The dispute about {proposal} was upheld.',
+    'DisputeRuled finding=upheld': 'The judges upheld the complaint about the vote on {proposal}.',
+    DisputeRuled: 'The judges rejected the complaint about the vote on {proposal}.',
     'VoteRecounted agrees=true': 'A recount of {proposal} gave the same result.',
-    'VoteRecounted agrees=false': 'A recount of {proposal} gave a different result.',
-  },
-  recordLabels: {
-    ArbiterReplaced: 'An arbiter was replaced',
-    DisputeCorrected: 'A complaint about a vote was corrected',
-    DisputeLapsed: 'A dispute lapsed without a ruling',
-    RulingExtended: 'The arbiters were given more time',
+    VoteRecounted: 'A recount of {proposal} gave a different result.',
+    ArbiterReplaced: '{arbiter} replaced {before} as a judge in the dispute about {proposal}.',
+    DisputeCorrected: '{by} corrected their complaint about the vote on {proposal}.',
+    DisputeLapsed: 'The dispute about {proposal} ended without a ruling.',
+    RulingExtended: 'The judges were given until {until} to rule on the dispute about {proposal}.',
   },
 };

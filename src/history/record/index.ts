@@ -1,6 +1,7 @@
 import type { Registered } from '#runtime';
 import { recordView } from './record.view.ts';
 
+export { joinIntoActs, type Act } from './acts.ts';
 export type { BallotRun, RecordQuery } from './record.queries.ts';
 export {
   materialSubjectKey,

@@ -3,9 +3,10 @@
 export const alertsEvents = {
   recordSentences: {
     PushSwitchedOn: '{person} switched on alerts for a device.',
-    'PushSwitchedOff isGone': 'A device of {person} no longer takes alerts.',
+    'PushSwitchedOff isGone': 'One of the devices of {person} stopped receiving alerts.',
     PushSwitchedOff: '{person} switched off alerts for a device.',
-    AlertRoundTaken: 'The service began to send an alert.',
-    AlertSent: 'The service noted how far an [alert](/alerts?subject={subject}) got.',
+    AlertRoundTaken: 'Biolithic began to send an alert.',
+    'AlertSent title': 'Biolithic noted [who received the alert](/alerts?subject={subject}) about “{title}”.',
+    AlertSent: 'Biolithic noted [who received an alert](/alerts?subject={subject}).',
   },
 };

@@ -7,8 +7,8 @@ export const erasureEvents = {
     PersonErased: 'Erased a person’s name and personal texts',
   },
   recordSentences: {
-    ErasureRequested: '{actor} asked for the [erasure](/persons/{person}/erasure) of {person}.',
-    ErasureRequestDropped: '{actor} closed the request for the [erasure](/persons/{person}/erasure) of {person}.',
     PersonErased: 'A person’s name and personal texts were erased.',
+    ErasureRequested: '{actor} asked for the personal data of {person} to be erased.',
+    ErasureRequestDropped: '{actor} closed the request to erase the personal data of {person}.',
   },
 };

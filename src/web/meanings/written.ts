@@ -12,6 +12,9 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   ContactConfirmed: 'Somebody confirmed their email address.',
   ContactWithdrawn: 'Somebody withdrew their email address.',
   SuspensionMoved: 'A steward proposed to suspend a member.',
+  SuspensionJudged: '`judge` gave a `finding` on the appeal of `person` against their suspension.',
+  MemberLeft: '`person` left the community. With `because`, stewards removed them from the register.',
+  MembersEntered: 'One part of a confirmed register was imported, and its `members` joined.',
   RowsStaged: 'One part of an uploaded register was stored. Nobody becomes a member until the import is confirmed.',
 
   // Proposals and votes
@@ -26,9 +29,12 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   AvailabilityWatched: 'The service began to record that it is running, so that an outage can extend an open vote.',
   AvailabilityConfirmed: 'The service recorded that it is still running.',
   BatchEntered: 'One officer entered a count of paper ballots. A second officer must enter the same figures.',
+  MarkStated: 'One officer noted that `voter` voted on paper, or did not after all. A second officer must agree.',
+  ClaimSettled: 'Two stewards agreed on a `finding` about the provisional ballot of `voter`.',
+  ObjectionSettled: 'Two stewards agreed on a `finding` about an objection to the roll for `proposal`.',
   TrusteeKeyBrought: 'A trustee provided a public key for sealing ballots.',
   TrusteeKeyReleased: 'A trustee released their private key, so that the sealed ballots can be opened.',
-  DisputeRuled: 'The arbiters ruled on a dispute about `proposal`, with a `finding` and a `remedy`.',
+  DisputeRuled: 'The judges ruled on a dispute about `proposal`, with a `finding` and a `remedy`.',
   VoteRecounted: 'A disputed vote was recounted. `annuls` is true if the recount would have led to another decision.',
   UndertakingsListed: 'A membership ended, and the service listed the proposals and delegations that it must wind up.',
   HearingsListed: 'An arbiter left office, and the service listed what they had not yet ruled on.',
@@ -46,12 +52,16 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   OfferDeclined: 'The party `to` turned down the offer of `lot`.',
   OfferWithdrawn: 'The party `from` took back its offer of `lot`.',
   OfferAccepted: 'The party `to` accepted `lot`. `passes` says whether ownership passed along with custody.',
+  LotPacked: '`lot` was packed into `container` or, if that is null, unpacked.',
+  StayJudged: 'The service checked how long `custodian` has held `lot`. `clauses` lists the time limits exceeded.',
+  RequestLapsed: 'A request lapsed, `because` a new protocol forbids it.',
+  ReportOwed: '`party` must file a report under `protocol` by `due`. Without `due`, it no longer has to.',
   LoadTakenIn: 'A load was entered, with any `gross` and `tare` weights. Its amount is booked by a separate event.',
   CorrectionMade:
     'An entry of `lot` was corrected from `was` to `quantity`. The difference is booked by a separate event.',
   RunRecorded: 'A run at `facility` was recorded. What it used and made is booked by separate events.',
   MatterOpened: 'The books refused an entry from the yard, and it was kept as an open matter. It changes no amounts.',
-  DifferenceExplained: 'The giver answered for a difference between what was offered and what arrived.',
+  DifferenceExplained: 'The giver accepted or disputed a difference between what was offered and what arrived.',
   TrustSettled: 'The service checked that `lot` is held in trust only if the standing of `person` requires it.',
   HoldingsListed: 'The standing of `person` changed, and the service listed the lots that this affects.',
   TakingReserved: '`mass` of `material` was reserved against a quota or share, until `until`.',
@@ -66,7 +76,9 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
 
   // Defence
   SabotageReported: '`reporter` reported sabotage at `facility`, or else at `place`.',
-  CaseRuled: 'The judges ruled on a case, with a `finding` and the votes `for` and `against` it.',
+  CaseOpinionGiven: '`judge` gave a `finding` on the dispute `case`.',
+  CaseWithdrawn: 'The complaint in the dispute `case` was withdrawn.',
+  CaseRuled: 'The judges ruled on the dispute `case`, with a `finding` and the votes `for` and `against` it.',
   GateMarked: '`place` was marked as a gate or, if `gate` is false, as no longer being one.',
   HelpPledged: 'Somebody pledged `amount` towards a need in a call for help.',
   PushSwitchedOff: 'Alerts were switched off for a device of `person`. With `isGone`, its push service had dropped it.',
@@ -80,7 +92,7 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   NeighbourMissed: 'A neighbour could not be read. `trouble` says why.',
 
   // Mail
-  NoticeServed: 'A notice was sent to `person`. This is recorded only where something is invalid without the notice.',
-  NoticeFailed: 'A notice could not be sent to `person`. `cause` says why.',
-  NoticesSent: 'A batch of notices went out, with the numbers `sent` and `failed`.',
+  NoticeServed: 'An email was sent to `person`. This is recorded only where a procedure is invalid without it.',
+  NoticeFailed: 'An email could not be sent to `person`. `cause` says why.',
+  NoticesSent: 'A batch of emails went out, with the numbers `sent` and `failed`.',
 };

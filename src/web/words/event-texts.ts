@@ -1,4 +1,4 @@
-// Collects what the features' texts say about their events. Any group of texts can have these three lists.
+// Collects what the features' texts say about their events. Any group of texts can have these two lists.
 import type { Words } from './index.ts';
 
 type ByEventType = Readonly<Record<string, string>>;
@@ -8,8 +8,6 @@ export interface EventTexts {
   readonly acts: ByEventType;
   /** Templates for the record's sentences. */
   readonly recordSentences: ByEventType;
-  /** What the record calls an event that has no sentence and is not in `acts`. */
-  readonly recordLabels: ByEventType;
 }
 
 function entriesOf(texts: object, list: keyof EventTexts): [string, string][] {
@@ -26,7 +24,6 @@ export function eventTextsOf(words: Words): EventTexts {
   const texts = cache.get(words) ?? {
     acts: collect('acts'),
     recordSentences: collect('recordSentences'),
-    recordLabels: collect('recordLabels'),
   };
   cache.set(words, texts);
   return texts;

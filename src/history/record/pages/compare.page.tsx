@@ -2,7 +2,9 @@
 import { toPlainText } from '#messages';
 import { TextDiff } from '#web/kit/difference.tsx';
 import { Select } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { Pager } from '#web/kit/pager.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Fact, Facts } from './facts.ts';
@@ -117,10 +119,9 @@ export function ComparePage(props: Props) {
   const { about, subject, earlier, between } = seen;
   return (
     <div class="record">
-      <p class="when">{record.compare.title}</p>
-      <h1>
-        <b>{subject.name}</b>
-      </h1>
+      <Headline>
+        <Phrase of={record.compare.headline({ name: subject.name })} />
+      </Headline>
       <MomentPicker {...props} />
       <SelectedEntries {...props} />
       <Section class="lead" title={record.compare.changed}>

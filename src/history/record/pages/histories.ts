@@ -1,19 +1,19 @@
-// Loads log entries for a page, and turns each into a sentence.
+// Loads log entries for a page, and turns each act into a line.
 import { Injectable } from '@nestjs/common';
 import { LogReader, createPositionTimeLookup } from '#http';
 import { timingOf, type Timing } from '#custody';
 import { defined, instantOf, type Recorded } from '#kernel';
 import type { Sentence } from '#messages';
-import type { BallotRun, RecordQuery } from '../index.ts';
+import { joinIntoActs, type Act, type BallotRun, type RecordQuery } from '../index.ts';
 import { RecordReader } from '../record.service.ts';
 import type { Replay } from '#web/frame/past-bar.tsx';
 import type { Visit } from '#web/visit.ts';
-import { findRepeatedBookings } from './repeats.ts';
-import { createEventDescriber } from './sentences.ts';
+import { createEventDescriber, type DescribeEvent } from './sentences.ts';
 import { RecordNames } from './record-names.ts';
 
-/** One entry, or several consecutive ballots collapsed into one line. */
+/** One act, or several consecutive ballots. */
 export interface Line {
+  /** The log position at which the act was complete. */
   readonly position: number;
   /** Milliseconds since the epoch. */
   readonly time: number;
@@ -22,6 +22,8 @@ export interface Line {
   readonly event?: Recorded;
   /** When it happened and when it was recorded. Set only for a late entry or a correction. */
   readonly timing?: Timing | undefined;
+  /** The act's entries, oldest first, if it has more than one. */
+  readonly entries?: readonly { readonly position: number; readonly sentence: Sentence }[];
 }
 
 export interface HistoryLines {
@@ -32,7 +34,9 @@ export interface HistoryLines {
   readonly before?: number | undefined;
 }
 
-const PAGE = 40;
+const LINES_PER_PAGE = 20;
+/** An act has up to three entries on average, so this usually fills a page. */
+const ENTRIES_PER_PAGE = 3 * LINES_PER_PAGE;
 
 export const recordPath = (query: Readonly<Record<string, string | number | undefined>>): string => {
   const given = Object.entries(defined(query)).map(([name, value]): [string, string] => [name, String(value)]);
@@ -51,17 +55,31 @@ function describeBallotRun(visit: Visit, things: RecordNames, about: string | un
   });
 }
 
-/**
- * A correction is logged both as itself and as bookings on the lot. This hides those bookings, so that it is listed
- * once.
- * The correction takes the log position of its last booking, where the amount actually changed.
- */
-function withoutRepeatedBookings(lines: readonly Line[]): Line[] {
-  const repeated = findRepeatedBookings(lines.flatMap(({ event }) => event ?? []).toReversed());
-  const bookedAt = new Map([...repeated].map(([booking, correction]) => [correction, booking]));
-  return lines
-    .filter(({ position }) => !repeated.has(position))
-    .map((line) => ({ ...line, position: bookedAt.get(line.position) ?? line.position }));
+const entriesOf = ({ main, steps }: Act): Recorded[] => [...main, ...steps].toSorted((a, b) => a.position - b.position);
+
+function describeAct(act: Act, tell: DescribeEvent, timeAt: (position: number) => number): Line {
+  const [event] = act.main;
+  const entries = entriesOf(act);
+  return {
+    position: entries.findLast(({ commandId }) => commandId === event.commandId)?.position ?? event.position,
+    time: event.time,
+    sentence: act.main.flatMap((one) => (one === event ? tell(one) : [' ', ...tell(one)])),
+    event,
+    timing: timingOf(event, (at) => instantOf(timeAt(at))),
+    ...(entries.length > 1 && { entries: entries.map((one) => ({ position: one.position, sentence: tell(one) })) }),
+  };
+}
+
+/** The log position at which a page of `count` acts begins, without cutting through one. Undefined if all acts fit. */
+function findPageStart(acts: readonly Act[], count: number): number | undefined {
+  const spans = acts.map((act) => entriesOf(act).map(({ position }) => position));
+  const newestFirst = spans.toSorted((a, b) => Math.max(...b) - Math.max(...a));
+  let start = Infinity;
+  for (const [index, span] of newestFirst.entries()) {
+    if (index >= count && Math.max(...span) < start) return start;
+    start = Math.min(start, ...span);
+  }
+  return undefined;
 }
 
 @Injectable()
@@ -71,32 +89,31 @@ export class Histories {
     private readonly log: LogReader,
   ) {}
 
-  /** The latest entries that the reader may see, by default up to the visit's position. */
+  /**
+   * The latest acts that the reader may see, by default up to the visit's position. Without a `limit` on the entries,
+   * it loads one short page.
+   */
   async load(visit: Visit, given: Partial<RecordQuery>): Promise<HistoryLines> {
-    const told = await this.loadLines(visit, given);
-    return { ...told, lines: withoutRepeatedBookings(told.lines) };
-  }
-
-  private async loadLines(visit: Visit, given: Partial<RecordQuery>): Promise<HistoryLines> {
-    const asked = { limit: PAGE, ...given, upTo: Math.min(given.upTo ?? Infinity, visit.position) };
-    const { entries, runs, before } = await this.record.readPage(visit.viewer, asked);
+    const asked = { limit: ENTRIES_PER_PAGE, ...given, upTo: Math.min(given.upTo ?? Infinity, visit.position) };
+    const page = await this.record.readPage(visit.viewer, asked);
+    const acts = joinIntoActs(page.entries);
+    const start = findPageStart(acts, given.limit ?? LINES_PER_PAGE);
+    const isOnPage = ({ position }: { readonly position: number }): boolean => position >= (start ?? 0);
     const [tell, things] = [await createEventDescriber(visit), await RecordNames.of(visit)];
     const timeAt = createPositionTimeLookup(this.log);
     const lines: Line[] = [
-      ...entries.map((event) => ({
-        position: event.position,
-        time: event.time,
-        sentence: tell(event),
-        event,
-        timing: timingOf(event, (at) => instantOf(timeAt(at))),
-      })),
-      ...runs.map((run) => ({
+      ...acts.filter(({ main }) => isOnPage(main[0])).map((act) => describeAct(act, tell, timeAt)),
+      ...page.runs.filter(isOnPage).map((run) => ({
         position: run.position,
         time: timeAt(run.position),
         sentence: describeBallotRun(visit, things, asked.about, run),
       })),
     ];
-    return { about: asked.about, lines: lines.toSorted((a, b) => b.position - a.position), before };
+    return {
+      about: asked.about,
+      lines: lines.toSorted((a, b) => b.position - a.position),
+      before: start ?? page.before,
+    };
   }
 
   /**
@@ -106,9 +123,15 @@ export class Histories {
   async loadReplayControls(visit: Visit, about: string, since = 0): Promise<Replay> {
     const path = recordPath({ about });
     if (!visit.isPast) return { path };
-    const { lines } = await this.loadLines(visit, { about, after: Math.max(0, since - 1), limit: 2 });
-    const previous = lines.find(({ position, event }) => event && position < visit.position)?.position;
+    const asked = { about, after: Math.max(0, since - 1), upTo: visit.position, limit: 2 };
+    const { entries, runs } = await this.record.readPage(visit.viewer, asked);
+    const [entry, run] = [entries[0], runs[0]];
+    const latest =
+      run && run.position > (entry?.position ?? 0)
+        ? describeBallotRun(visit, await RecordNames.of(visit), about, run)
+        : entry && (await createEventDescriber(visit))(entry);
+    const previous = entries.find(({ position }) => position < visit.position)?.position;
     const next = await this.record.findNextPosition(visit.viewer, about, visit.position);
-    return { path, latest: lines[0]?.sentence, previous, next };
+    return { path, latest, previous, next };
   }
 }

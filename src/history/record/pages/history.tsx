@@ -11,11 +11,41 @@ import { recordPath, type Line, type HistoryLines } from './histories.ts';
 interface EntriesProps {
   readonly visit: Visit;
   readonly lines: readonly Line[];
-  /** Renders the actions for an entry. */
+  /** Renders the links for an entry. They are folded away with it. */
   readonly actions?: (line: Line) => ComponentChildren;
 }
 
-export function LogEntriesByDay({ visit, lines, actions }: EntriesProps) {
+const ProofLink = ({ visit, position }: { readonly visit: Visit; readonly position: number }) => (
+  <a href={`/record/proofs/${position}`} download>
+    {visit.words.proofs.download}
+  </a>
+);
+
+/** Holds the single entries of an act and, in the record itself, their proofs. */
+function LineFold({ visit, line, actions }: Omit<EntriesProps, 'lines'> & { readonly line: Line }) {
+  const { event, entries, position } = line;
+  const links = actions?.(line);
+  if (!entries && !links && !(actions && event)) return null;
+  return (
+    <details class="no-print">
+      <summary>{entries ? visit.words.record.steps({ count: entries.length }) : visit.words.frame.more}</summary>
+      {entries?.map((entry) => (
+        <p>
+          <Phrase of={entry.sentence} /> {actions && <ProofLink visit={visit} position={entry.position} />}
+        </p>
+      ))}
+      {actions && (
+        <p class="actions">
+          {links}
+          {event && !entries && <ProofLink visit={visit} position={position} />}
+        </p>
+      )}
+    </details>
+  );
+}
+
+export function LogEntriesByDay({ lines, ...props }: EntriesProps) {
+  const { visit } = props;
   const { say } = visit;
   return (
     <div class="entries">
@@ -31,8 +61,8 @@ export function LogEntriesByDay({ visit, lines, actions }: EntriesProps) {
                     <Phrase of={line.sentence} />
                   </p>
                   <HappenedAndRecordedDates visit={visit} timing={line.timing} />
-                  {actions && <p class="actions">{actions(line)}</p>}
                 </div>
+                <LineFold {...props} line={line} />
               </li>
             ))}
           </ol>

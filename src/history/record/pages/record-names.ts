@@ -48,8 +48,8 @@ export class RecordNames {
     return rule && { text: this.visit.words.people.said({ text: rule.title }), to: rule.to };
   }
 
-  /** A link to the lot. Its text is just the lot's number, as printed on its label. */
-  lot = (id: string): Marked => ({ text: formatNonBreakingLotNumber(id), to: `/lots/${id}` });
+  /** The lot's number, as printed on its label. It links to the lot if the reader may see that. */
+  lot = (id: string): Marked => ({ text: formatNonBreakingLotNumber(id), to: this.lotRow(id) && `/lots/${id}` });
 
   /** The material's name, in the form used in the middle of a sentence. */
   material = (code: string): string => nameInSentence(this.visit.words, this.custody.material.get(code)?.name ?? code);

@@ -1,8 +1,12 @@
 // The record page: its filters, its entries, and links to past states.
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import type { Named } from '#web/kit/members.ts';
+import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Filter } from './filter.ts';
@@ -96,31 +100,18 @@ function MatchingNamesList(props: Props & { readonly name: keyof typeof SEARCHES
   if (choice.options.length === 0) return <p class="wrong">{filters.noMatch({ search: choice.search })}</p>;
   return (
     <Section title={filters.which({ search: choice.search })}>
-      <ul class="news">
+      <List>
         {choice.options.map(({ id, name: called }) => (
-          <li>
-            <a href={pathWithFilters(props, { [name]: id, [SEARCHES[name]]: undefined })}>{called}</a>
-          </li>
+          <ListItem title={called} href={pathWithFilters(props, { [name]: id, [SEARCHES[name]]: undefined })} />
         ))}
-      </ul>
+      </List>
     </Section>
   );
 }
 
-function EntryLinks({ visit, seen: { subject }, line: { position, event } }: Props & { readonly line: Line }) {
-  const { record, proofs } = visit.words;
-  return (
-    <>
-      {subject?.path !== undefined && position >= (subject.since ?? 0) && (
-        <a href={`${subject.path}?asOf=${position}`}>{record.asItWas}</a>
-      )}
-      {event && (
-        <a href={`/record/proofs/${event.position}`} download>
-          {proofs.download}
-        </a>
-      )}
-    </>
-  );
+function linkToMoment({ visit, seen: { subject } }: Props, { position }: Line) {
+  if (subject?.path === undefined || position < (subject.since ?? 0)) return null;
+  return <a href={`${subject.path}?asOf=${position}`}>{visit.words.record.asItWas}</a>;
 }
 
 function RecordResults(props: Props & { readonly told: HistoryLines }) {
@@ -130,7 +121,7 @@ function RecordResults(props: Props & { readonly told: HistoryLines }) {
   return (
     <section>
       {lines.length === 0 && <p>{record.nothing}</p>}
-      <LogEntriesByDay visit={visit} lines={lines} actions={(line) => <EntryLinks {...props} line={line} />} />
+      <LogEntriesByDay visit={visit} lines={lines} actions={(line) => linkToMoment(props, line)} />
       <p class="acts no-print">
         <Pager
           visit={visit}
@@ -150,43 +141,36 @@ function RecordResults(props: Props & { readonly told: HistoryLines }) {
 }
 
 function RecordHeading({ visit, seen: { filter, subject } }: Props) {
-  const { words, viewer } = visit;
-  const { record } = words;
+  const { record, proofs } = visit.words;
   if (filter.about === undefined)
     return (
-      <>
-        <h1>
-          <b>{record.title}</b>
-        </h1>
-        <p class="quote">{viewer.person === undefined ? record.forVisitors : record.intro}</p>
-        {viewer.linked && (
-          <p class="foot">
-            <a href={visit.to('/cases')}>{record.cases}</a>
-          </p>
-        )}
-      </>
+      <Headline
+        detail={visit.viewer.person === undefined ? record.forVisitors : record.intro}
+        actions={
+          <More visit={visit}>
+            <a href="/record/key">{proofs.link}</a>
+          </More>
+        }
+      >
+        {record.headline}
+      </Headline>
     );
-  return (
+  const compare = visit.to(`/record/compare?about=${encodeURIComponent(filter.about)}`);
+  const actions = subject?.path !== undefined && (
     <>
-      <p class="when">{record.history}</p>
-      <h1>
-        <b>{subject?.name ?? record.thisMatter}</b>
-      </h1>
-      <p class="acts no-print">
-        {subject?.kind && (
-          <ButtonLink href={visit.to(`/record/compare?about=${encodeURIComponent(filter.about)}`)}>
-            {record.compare.title}
-          </ButtonLink>
-        )}
-        {subject?.path !== undefined && <a href={visit.to(subject.path)}>{record.itsPage}</a>}
-        <a href={visit.to('/record')}>{record.whole}</a>
-      </p>
+      <ButtonLink href={visit.to(subject.path)}>{record.itsPage}</ButtonLink>
+      <More visit={visit}>{subject.kind && <a href={compare}>{record.compare.title}</a>}</More>
     </>
+  );
+  return (
+    <Headline actions={actions}>
+      {subject ? <Phrase of={record.historyOf({ name: subject.name })} /> : record.history}
+    </Headline>
   );
 }
 
 export function RecordPage(props: Props) {
-  const { visit, seen } = props;
+  const { seen } = props;
   return (
     <div class="record">
       <RecordHeading {...props} />
@@ -197,9 +181,6 @@ export function RecordPage(props: Props) {
         <RecordFilterForm {...props} />
         {seen.told && <RecordResults {...props} told={seen.told} />}
       </div>
-      <p class="soft">
-        <a href="/record/key">{visit.words.proofs.link}</a>
-      </p>
     </div>
   );
 }

@@ -1,50 +1,55 @@
-// Turns an event into a sentence. Any section of the texts can define `recordSentences`, with a template per event
-// type:
+// Turns an event into a sentence. Each feature's `event.texts.ts` has `recordSentences`, with a template per event type:
 //
-//   SabotageReported: '{actor} reported [sabotage](/sabotage/{sabotage}) at {facility}.'
+//   SabotageReported: '{reporter} reported [sabotage](/sabotage/{sabotage}) at {facility}.'
 //
 // `{name}` is a property of the event's data, or `actor`. Ids become names, and quantities and times are formatted.
 // `{what}` is the amount and the material. `[text](path)` is a link. Personal text is never decrypted, so do not use
-// it. `{arrival_arrived}` is the nested property `arrival.arrived`.
-// The key `Type property=value` overrides `Type` if the data has that value; `Type property` does so for any value.
-// If several of these keys match, the first one wins.
+// it. `{arrival_arrived}` is the nested property `arrival.arrived`, and `{members_length}` is the length of a list.
+// The key `Type property=value` overrides `Type` if the data has that value, which also gives a count its singular;
+// `Type property` does so for any value. The first of these that can be filled in wins.
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
-import type { Part, Sentence } from '#messages';
+import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { actName, eventTextsOf } from '#web/words/event-texts.ts';
-import { shortId, RecordNames } from './record-names.ts';
+import { eventTextsOf } from '#web/words/event-texts.ts';
+import { caseById, casesView, type CaseTables } from '../../cases/index.ts';
+import { RecordNames } from './record-names.ts';
+import { loadThings, type Thing, type Things } from './things.ts';
 
 export type DescribeEvent = (event: Recorded) => Sentence;
 
 type Data = Readonly<Record<string, unknown>>;
 type Templates = Readonly<Record<string, string>>;
 
+interface Lookups {
+  readonly names: RecordNames;
+  readonly things: Things;
+  readonly cases: CaseTables;
+}
+
 const LINK_OR_SLOT = /(\[[^\]]+\]\([^)]+\)|\{\w+\})/;
 const LINK = /^\[(.+)\]\((.+)\)$/;
 const SLOT = /\{(\w+)\}/g;
-/**
- * An event without a sentence template is shown as a short label. The label names the first of these properties that
- * the event has.
- */
-const SUBJECT_PROPERTIES = ['proposal', 'protocol', 'lot', 'facility', 'party', 'person', 'material'];
 const LOTS = ['lot', 'part', 'into'];
+
+const valueAt = (data: Data, path: string): unknown =>
+  path.split('_').reduce<unknown>((value, name) => (value as Data | undefined)?.[name], data);
 
 /** The templates that match an event, most specific first. */
 function templatesFor(templates: Templates, type: string, data: Data): string[] {
   const variants = Object.keys(templates).filter((key) => {
     if (!key.startsWith(`${type} `)) return false;
-    const [name = '', value] = key.slice(type.length + 1).split('=');
-    return value === undefined ? data[name] !== undefined : String(data[name]) === value;
+    const [name = '', wanted] = key.slice(type.length + 1).split('=');
+    const value = valueAt(data, name);
+    return wanted === undefined ? value !== undefined : String(value) === wanted;
   });
   return [...variants, type].flatMap((key) => templates[key] ?? []);
 }
 
-const valueAt = (data: Data, path: string): unknown =>
-  path.split('_').reduce<unknown>((value, name) => (value as Data | undefined)?.[name], data);
-
 const isQuantity = (value: unknown): value is Quantity =>
   typeof value === 'object' && value !== null && 'amount' in value && 'unit' in value;
+
+const isFilled = (parts: readonly (Part | undefined)[]): parts is Sentence => parts.every((part) => part !== undefined);
 
 class SentenceBuilder {
   private readonly data: Data;
@@ -53,7 +58,7 @@ class SentenceBuilder {
 
   constructor(
     private readonly visit: Visit,
-    private readonly things: RecordNames,
+    private readonly lookups: Lookups,
     private readonly event: Recorded,
   ) {
     this.data = { ...(event.data as Data), actor: event.actor };
@@ -62,81 +67,104 @@ class SentenceBuilder {
   buildSentence(templates: Templates): Sentence {
     const { actor, type } = this.event;
     const { record, people } = this.visit.words;
-    const [first = '', ...rest] = this.fillTemplate(templates) ?? this.fallbackLabel();
-    const isSigned = !isUuid(actor) || this.named.has(actor) || this.things.displayName(actor) === people.somebody;
+    const [first = '', ...rest] = this.fillTemplate(templates).filter((part) => part !== '');
+    const name = this.lookups.names.displayName(actor);
+    const isSigned = !isUuid(actor) || this.named.has(actor) || name === people.somebody;
     const signed = type === 'CorrectionMade' ? record.confirmedBy : record.enteredBy;
     return [
       first === people.somebody ? record.somebody : first,
       ...rest,
-      ...(isSigned ? [] : [` ${signed({ name: this.things.displayName(actor) })}`]),
+      ...(isSigned ? [] : [` ${signed({ name })}`]),
     ];
   }
 
-  /** Fills in the first template whose placeholders the event can all supply. */
-  private fillTemplate(templates: Templates): Sentence | undefined {
+  /** Uses the first template that can be filled in. If even the last one cannot, its gaps are marked. */
+  private fillTemplate(templates: Templates): Sentence {
+    let parts: (Part | undefined)[] = [];
     for (const template of templatesFor(templates, this.event.type, this.data)) {
-      const parts = template.split(LINK_OR_SLOT).map((piece) => this.renderPiece(piece));
-      if (parts.every((part) => part !== undefined)) return parts.filter((part) => part !== '');
       this.named.clear();
+      parts = template.split(LINK_OR_SLOT).map((piece) => this.renderPiece(piece));
+      if (isFilled(parts)) return parts;
     }
-    return undefined;
+    return parts.map((part) => part ?? this.visit.words.record.unnamed);
   }
 
-  /** The fallback for an event without a template: the actor, the event's name, and its subject. */
-  private fallbackLabel(): Sentence {
-    const { words } = this.visit;
-    const { type, actor } = this.event;
-    const label = eventTextsOf(words).recordLabels[type];
-    const act = label === undefined ? actName(words, type) : undefined;
-    const called = label ?? act ?? type.replace(/(?<=[a-z])[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
-    const name = SUBJECT_PROPERTIES.find((one) => typeof this.data[one] === 'string' && this.data[one] !== actor);
-    const subject = name === 'lot' ? this.describeLot() : name && this.renderPlaceholder(name);
-    const who = act !== undefined && isUuid(actor) ? [this.nameAndRemember(actor), ': '] : [];
-    return [...who, called, ...(subject === undefined ? [] : [' (', subject, ')']), '.'];
-  }
-
-  private describeLot(): Part {
-    const lot = this.things.lot(this.data['lot'] as string);
-    return { ...lot, text: this.visit.words.materials.number({ number: lot.text }) };
-  }
-
-  /** Renders a piece of a template. Returns undefined if the event lacks a property that it needs. */
+  /** Returns undefined if the event lacks a property that the piece needs, or the reader may not see what it names. */
   private renderPiece(piece: string): Part | undefined {
     const [, text, path] = LINK.exec(piece) ?? [];
     if (text === undefined || path === undefined)
       return piece.startsWith('{') ? this.renderPlaceholder(piece.slice(1, -1)) : piece;
-    return { text, to: path.replace(SLOT, (_, name: string) => encodeURIComponent(String(valueAt(this.data, name)))) };
+    const parts = text.split(LINK_OR_SLOT).map((inner) => this.renderPiece(inner));
+    if (!isFilled(parts)) return undefined;
+    const to = path.replace(SLOT, (_, name: string) => encodeURIComponent(String(valueAt(this.data, name))));
+    return this.isGone(path) ? toPlainText(parts) : { text: toPlainText(parts), to };
+  }
+
+  /** Whether a link would lead to a thing that has been withdrawn since, or that the reader may not see. */
+  private isGone(path: string): boolean {
+    const [, kind = ''] = /\{(\w+)\}/.exec(path) ?? [];
+    return this.isThing(kind) && !this.lookups.things[kind](String(this.data[kind]));
+  }
+
+  private isThing(name: string): name is keyof Things {
+    return name in this.lookups.things;
   }
 
   private renderPlaceholder(name: string): Part | undefined {
-    const { visit, things } = this;
+    const { say, words } = this.visit;
     if (name === 'what') return this.describeAmount();
     const value = valueAt(this.data, name);
-    if (typeof value === 'number') return visit.say.number(value);
-    if (isQuantity(value)) return formatExactQuantity(visit, value);
-    if (Array.isArray(value)) return visit.say.list(value.filter(isUuid).map((id) => this.nameAndRemember(id)));
-    if (typeof value !== 'string') return undefined;
-    if (name === 'proposal') return things.proposalLink(value) ?? shortId(value);
-    if (name.endsWith('protocol')) return things.protocolLink(value) ?? value;
-    if (name === 'material') return things.material(value);
-    if (name === 'role') return (visit.words.clauses.roles as Templates)[value];
-    if (LOTS.includes(name)) return things.lot(value);
-    if (name === 'actor' || isUuid(value)) return this.nameAndRemember(value);
-    return INSTANT.test(value) ? `${visit.say.full(value)}, ${visit.say.time(value)}` : value;
+    if (typeof value === 'number') return say.number(value);
+    if (isQuantity(value)) return formatExactQuantity(this.visit, value);
+    if (Array.isArray(value)) return say.list(value.filter(isUuid).map((id) => this.nameAndRemember(id))) || undefined;
+    if (typeof value !== 'string' || value === '') return undefined;
+    if (name === 'role') return (words.clauses.roles as Templates)[value];
+    if (name === 'material') return this.lookups.names.material(value);
+    if (name.endsWith('protocol')) return this.lookups.names.protocolLink(value);
+    if (name === 'actor' || name === 'by' || isUuid(value)) return this.describeId(name, value);
+    return INSTANT.test(value) ? `${say.full(value)}, ${say.time(value)}` : value;
+  }
+
+  private describeId(name: string, id: string): Part | undefined {
+    const { names, things } = this.lookups;
+    if (LOTS.includes(name)) return names.lot(id);
+    if (name === 'proposal') return names.proposalLink(id);
+    if (name === 'decision') return names.proposalLink(id) ?? this.quote(things.barrier(id));
+    if (name === 'case') return this.describeDisputed(id);
+    if (name === 'page') return this.quote(things.gathering(id) ?? things.incident(id), `/live/${id}`);
+    if (name === 'place' || name === 'site') return things.place(id)?.name ?? this.visit.nameOf(id);
+    return this.isThing(name) ? this.quote(things[name](id)) : this.nameAndRemember(id);
+  }
+
+  private quote(thing: Thing | undefined, to = thing?.path): Marked | undefined {
+    return thing && { text: this.visit.words.people.said({ text: thing.name }), to };
+  }
+
+  /** The material, and the lot if there is one, that a dispute is about. */
+  private describeDisputed(id: string): Marked | undefined {
+    const { names, cases } = this.lookups;
+    const row = caseById(cases, this.visit.viewer, id);
+    if (!row) return undefined;
+    const lot = row.lot && names.lot(row.lot).text;
+    return {
+      text: this.visit.words.record.disputed({ material: names.material(row.material), lot }),
+      to: `/cases/${id}`,
+    };
   }
 
   private nameAndRemember(id: string): string {
     this.named.add(id);
-    return this.things.displayName(id);
+    return this.lookups.names.displayName(id);
   }
 
   /** Formats the amount and material. Handover events do not carry the amount, so it is taken from the transfer. */
   private describeAmount(): string | undefined {
+    const { names } = this.lookups;
     const { material, quantity, change, transfer } = this.data;
     if (typeof material !== 'string') return undefined;
-    const row = isUuid(transfer) ? this.things.transferRow(transfer) : undefined;
+    const row = isUuid(transfer) ? names.transferRow(transfer) : undefined;
     const amount = [quantity, change, row && quantityOf(row)].find(isQuantity);
-    const stuff = this.things.material(material);
+    const stuff = names.material(material);
     if (!amount) return stuff;
     const size = formatExactQuantity(this.visit, { ...amount, amount: amount.amount.replace('-', '') });
     return this.visit.words.materials.of({ amount: size, material: stuff });
@@ -149,11 +177,15 @@ class SentenceBuilder {
  * Use `anonymous` for text that leaves the service: people appear as short ids, and links are dropped.
  */
 export async function createEventDescriber(visit: Visit, { anonymous = false } = {}): Promise<DescribeEvent> {
-  const things = await RecordNames.of(visit, anonymous);
+  const lookups = {
+    names: await RecordNames.of(visit, anonymous),
+    things: await loadThings(visit),
+    cases: await visit.read(casesView),
+  };
   const templates = eventTextsOf(visit.words).recordSentences;
   const adjustLink = (part: Part): Part => {
-    if (typeof part === 'string' || part.to === undefined) return part;
-    return anonymous ? part.text : { ...part, to: visit.to(part.to) };
+    if (typeof part === 'string') return part;
+    return anonymous || part.to === undefined ? part.text : { ...part, to: visit.to(part.to) };
   };
-  return (event) => new SentenceBuilder(visit, things, event).buildSentence(templates).map(adjustLink);
+  return (event) => new SentenceBuilder(visit, lookups, event).buildSentence(templates).map(adjustLink);
 }

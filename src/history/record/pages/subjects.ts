@@ -1,28 +1,17 @@
 // The subjects that have a history in the record: their names, their pages, and searching for them by name.
-import { findLotUnchecked, findEmptyLotByNumber, searchLots } from '#custody';
-import { defenceLogView, findRefusedRequest, findSabotageReport } from '#defence/defence-log';
-import { listProposals, listProtocolVersions, textsView } from '#governance';
-import { incidentById, incidentsView } from '#defence/incidents';
+import { findLotUnchecked, findEmptyLotByNumber, maySeePlace, searchLots } from '#custody';
+import { defenceLogView, findRefusedRequest } from '#defence/defence-log';
+import { listProposals, listProtocolVersions, mandatesView, textsView } from '#governance';
 import { isUuid } from '#kernel';
 import { isolate } from '#messages';
 import { materialSubjectKey, protocolSubjectKey, parseSubjectCode } from '../index.ts';
-import { findPublishedStory, storiesView } from '#chronicle/stories';
-import { sabotageSiteName } from '#defence/sabotage/pages/report.ts';
-import { incidentTitle } from '#defence/incidents/pages/subject.ts';
 import { findPeople, filterByName, type Named } from '#web/kit/members.ts';
 import { formatLotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
 import { RecordNames } from './record-names.ts';
+import { loadThings, type Thing } from './things.ts';
 
-export interface Subject {
-  readonly name: string;
-  /** The path of the subject's own page, if that page can show past states. */
-  readonly path?: string;
-  /**
-   * The log position from which the subject's page exists. Set only if the log can mention the subject earlier than
-   * that.
-   */
-  readonly since?: number;
+export interface Subject extends Thing {
   /** Set if the subject can be compared between two points in time. */
   readonly kind?: 'proposal' | 'protocol' | 'lot';
 }
@@ -35,17 +24,12 @@ async function findProtocolSubject(visit: Visit, things: RecordNames, code: stri
     : undefined;
 }
 
-async function findDefenceSubject(visit: Visit, id: string): Promise<Subject | undefined> {
-  const { viewer, words } = visit;
-  const incident = incidentById(await visit.read(incidentsView), viewer, id);
-  if (incident) return { name: incidentTitle(visit, incident), path: `/incidents/${id}` };
-  const defence = await visit.read(defenceLogView);
-  const report = findSabotageReport(defence, viewer, visit, id, { limit: 1 });
-  if (report)
-    return { name: words.defence.sabotageAt({ facility: sabotageSiteName(visit, report) }), path: `/sabotage/${id}` };
-  return (
-    findRefusedRequest(defence, viewer, id) && { name: words.defence.refusedTitle, path: `/refused-requests/${id}` }
-  );
+async function findOtherSubject(visit: Visit, id: string): Promise<Subject | undefined> {
+  if (findRefusedRequest(await visit.read(defenceLogView), visit.viewer, id))
+    return { name: visit.words.record.refusal, path: `/refused-requests/${id}` };
+  return Object.values(await loadThings(visit))
+    .map((find) => find(id))
+    .find(Boolean);
 }
 
 /** Returns undefined if the id is not a known subject, or the reader may not see it. */
@@ -60,17 +44,15 @@ export async function findRecordSubject(visit: Visit, about: string): Promise<Su
   const proposal = things.proposalLink(about);
   if (proposal) return { name: proposal.text, path: `/proposals/${about}`, kind: 'proposal' };
   if (findLotUnchecked(things.custody, about))
-    return { name: formatLotName(visit, about), path: `/lots/${about}`, kind: 'lot' };
+    return { name: formatLotName(visit, about), ...(things.lotRow(about) && { path: `/lots/${about}`, kind: 'lot' }) };
   const transfer = things.transferRow(about);
   if (transfer)
     return {
       name: visit.words.record.handover({ lot: formatLotName(visit, transfer.lot) }),
       path: `/transfers/${about}`,
     };
-  const story = findPublishedStory(await visit.read(storiesView), about);
-  if (story) return { name: story.title, path: `/stories/${about}`, since: story.since };
   const name = visit.nameOf(about);
-  return name === undefined ? findDefenceSubject(visit, about) : { name };
+  return name === undefined ? findOtherSubject(visit, about) : { name };
 }
 
 /** The maximum number of search results of each kind. */
@@ -89,14 +71,23 @@ export async function searchSubjects(visit: Visit, search: string): Promise<Name
   const lots = [...searchLots(custody, viewer, asked).rows, findEmptyLotByNumber(custody, viewer, search) ?? []].flat();
   const protocols = [...(await visit.read(textsView)).protocolTexts.scan()];
   const parties = [...people.party.scan()].filter(({ key }) => viewer.member || viewer.parties.includes(key));
+  const places = [...custody.place.scan()].filter((place) => maySeePlace(viewer, place));
+  const barriers = filterBySearch(
+    [...(await visit.read(mandatesView)).barrier.scan()].map(({ key, title }) => ({ id: key, name: title })),
+  );
   const found: Readonly<Record<keyof typeof words.record.kinds, readonly Named[]>> = {
-    proposal: listProposals(governance, viewer, asked).rows.map(({ key, title }) => ({ id: key, name: title })),
+    // A barrier has the id of the proposal that raised it, so the two share one history.
+    proposal: listProposals(governance, viewer, asked)
+      .rows.filter(({ key }) => !barriers.some(({ id }) => id === key))
+      .map(({ key, title }) => ({ id: key, name: title })),
     protocol: filterBySearch(
       protocols.map(({ key }) => ({ id: protocolSubjectKey(key), name: visit.protocolTitle(key) ?? key })),
     ),
     material: filterBySearch(
       [...custody.material.scan()].map(({ key, name }) => ({ id: materialSubjectKey(key), name })),
     ),
+    place: filterBySearch(places.map(({ key, name }) => ({ id: key, name }))),
+    barrier: barriers,
     party: filterBySearch(parties.map(({ key, name }) => ({ id: key, name }))),
     person: await findPeople(visit, search, undefined, MOST_FOUND),
     lot: lots.map((row) => ({

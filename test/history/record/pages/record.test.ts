@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+import { findUnfinishedSentences } from '../unfinished.ts';
 
 let town: TownWithYard;
 let mara: Browser;
@@ -68,7 +69,46 @@ describe('a history', () => {
   });
 });
 
+describe('the record', () => {
+  const linesOf = (html: string): string[] =>
+    [...html.matchAll(/<li data-entry.*?<p>(.*?)<\/p>/gs)].map(([, line = '']) => line.replace(/<[^>]+>/g, ''));
+
+  test('fills in every sentence, for each reader', async () => {
+    for (const reader of [town.mara, town.rana, undefined])
+      expect(await findUnfinishedSentences(town.url, reader?.token)).toEqual([]);
+  });
+
+  test('tells an act in one line, and folds its automatic steps away with their proofs', async () => {
+    const { html, text } = await mara.open(`/record?about=${proposal}`);
+    expect(linesOf(html).join(' ')).toMatch(/was rejected.* ballots were cast.* a vote was called/);
+    expect(linesOf(html).join(' ')).not.toMatch(/polls closed|The roll/);
+    expect(text).toMatch(/steps The polls closed on “As told” ?\. Download proof/);
+  });
+
+  test('comes in short pages, which together hold every entry once', async () => {
+    const proofs: string[] = [];
+    for (let path = '/record?ballots=each'; path.startsWith('/');) {
+      const { html } = await mara.open(path);
+      expect(linesOf(html).length).toBeLessThan(30);
+      proofs.push(...[...html.matchAll(/\/record\/proofs\/(\d+)/g)].map(([, position = '']) => position));
+      path = linkTo(html, 'Earlier entries');
+    }
+    const { rows } = await town.reads<{ rows: { position: number }[] }>(town.mara, '/record?limit=400');
+    expect(rows.length).toBeGreaterThan(60);
+    expect(proofs.map(Number).toSorted((a, b) => b - a)).toEqual(rows.map(({ position }) => position));
+  });
+});
+
 describe('filters', () => {
+  test('accept a place, for those who may see it', async () => {
+    const place = await town.makes(town.kim, 'POST /places', { name: 'Quayside shed' });
+    await town.shown();
+    expect((await mara.open('/record?thing=quayside')).location).toBe(`/record?about=${place}`);
+    expect((await mara.open(`/record?about=${place}`)).text).toMatch(/History of Quayside shed .* added the place/);
+    expect((await rana.open('/record?thing=quayside')).text).toContain('Nothing that you can see');
+    expect((await rana.open(`/record?about=${place}`)).text).not.toContain('Quayside');
+  });
+
   test('accept names, and ask when a name matches several things', async () => {
     expect((await mara.open('/record?thing=told&person=oren&from=')).location).toBe(
       `/record?about=${proposal}&by=${town.oren.id}`,

@@ -1,0 +1,140 @@
+// Joins the entries that make up one act, so that the record can show the act as one line.
+import type { Recorded } from '#kernel';
+
+export interface Act {
+  /** The entries that say what was done, oldest first. There are two if, say, a judge's opinion settles a dispute. */
+  readonly main: readonly [Recorded, ...Recorded[]];
+  /** Its bookkeeping and automatic steps, oldest first. */
+  readonly steps: Recorded[];
+}
+
+/**
+ * Entries that are often just a step of a larger command, the least telling first. A command is told by the last of
+ * these that it wrote, or by all its entries that are not listed.
+ */
+const LESSER = [
+  'MediaPlaced',
+  'LotPacked',
+  'LotMoved',
+  'LotSplit',
+  'LotMerged',
+  'QuantityBooked',
+  'LotCounted',
+  'LotRegistered',
+  'RequestAnswered',
+  'CustodyOffered',
+  'OfferAccepted',
+  'ContainerMoved',
+  'PlaceRegistered',
+  'AlarmJoined',
+  'IncidentOpened',
+  'ProposalContestable',
+  'ProposalDisputable',
+];
+
+/** Entries that another command writes just before or after an act. */
+interface Sequence {
+  readonly steps: readonly string[];
+  /** Left out if the steps can belong to any kind of act. */
+  readonly of?: readonly string[];
+  /** Reads from a step the id that its act must mention. */
+  readonly link: (data: StepData) => string | undefined;
+}
+
+type StepData = Partial<Record<'person' | 'proposal' | 'protocol' | 'subject' | 'hash' | 'medium', string>> & {
+  readonly owed?: { readonly subject: string };
+};
+
+const SEQUENCES: readonly Sequence[] = [
+  {
+    steps: ['InvitationAccepted', 'PersonLinked'],
+    of: ['MembershipApplied', 'CharterAccepted', 'CommunityFounded', 'RepresentativeAppointed'],
+    link: ({ person }) => person,
+  },
+  { steps: ['OfficeEntered'], of: ['MemberAdmitted', 'RoleGranted'], link: ({ person }) => person },
+  {
+    steps: ['OfficeVacated'],
+    of: ['RoleRecalled', 'RoleEnded', 'RoleLaidDown', 'MemberLeft', 'MemberExpelled'],
+    link: ({ person }) => person,
+  },
+  { steps: ['RollSealed', 'VotingOpened'], of: ['ProposalFrozen'], link: ({ proposal }) => proposal },
+  {
+    steps: ['PollsClosed', 'BallotsUnsealed', 'VotingClosed', 'CanvassClosed', 'ProposalTimelocked'],
+    of: ['ProposalCertified'],
+    link: ({ proposal }) => proposal,
+  },
+  {
+    steps: ['ProposalReleased', 'MeasureOrdered', 'ProposalEnacted'],
+    of: [
+      'ProtocolEnacted',
+      'ProtocolRepealed',
+      'RulesChanged',
+      'ResolutionAdopted',
+      'SuspensionRatified',
+      'BarrierRaised',
+      'BarrierLifted',
+      'RallyMandated',
+      'EmergencyRatified',
+      'HoldRepeated',
+      'RoleGranted',
+      'RoleRecalled',
+      'MemberExpelled',
+      'PartyRegistered',
+      'PartyAllied',
+      'PartyExpelled',
+    ],
+    link: ({ proposal }) => proposal,
+  },
+  {
+    steps: ['EnactmentRefused', 'MeasureRefused'],
+    of: ['ProposalNeedsRebase', 'ProposalSuperseded', 'EnactmentFailed'],
+    link: ({ proposal }) => proposal,
+  },
+  { steps: ['Grandfathered'], of: ['ProtocolEnacted'], link: ({ protocol }) => protocol },
+  { steps: ['EvidenceFiled'], link: ({ hash }) => hash },
+  { steps: ['MediumAdded', 'MediumDescribed'], link: ({ medium }) => medium },
+  { steps: ['AlertRoundTaken', 'AlertSent'], link: ({ owed, subject }) => owed?.subject ?? subject },
+];
+
+/** A step that is further than this from its act, such as a vote that opens days after it was called, is news. */
+const LONGEST_GAP_MS = 60 * 60_000;
+
+const weightOf = ({ type }: Recorded): number => (LESSER.includes(type) ? LESSER.indexOf(type) : LESSER.length);
+
+function actOfCommand(entries: readonly Recorded[]): Act {
+  const most = Math.max(...entries.map(weightOf));
+  const telling = entries.filter((entry) => weightOf(entry) === most);
+  const main = telling.filter((entry) => entry === telling.find(({ type }) => type === entry.type));
+  return { main: main as [Recorded, ...Recorded[]], steps: entries.filter((entry) => !main.includes(entry)) };
+}
+
+/** The act that `act` is only a step of: the closest before it, or else the closest after it. */
+function findLargerAct(act: Act, acts: readonly Act[]): Act | undefined {
+  const [step] = act.main;
+  const sequence = SEQUENCES.find(({ steps }) => steps.includes(step.type));
+  const id = sequence?.link(step.data as StepData);
+  if (!sequence || id === undefined) return undefined;
+  const fits = ({ type, time, data }: Recorded): boolean =>
+    (sequence.of?.includes(type) ?? true) &&
+    Math.abs(time - step.time) <= LONGEST_GAP_MS &&
+    JSON.stringify(data).includes(JSON.stringify(id));
+  const candidates = acts.filter((other) => other !== act && other.main.some(fits));
+  return candidates.findLast(({ main }) => main[0].position < step.position) ?? candidates[0];
+}
+
+const byPosition = (a: Recorded, b: Recorded): number => a.position - b.position;
+
+/** Every entry ends up in exactly one act. The acts come oldest first. */
+export function joinIntoActs(entries: readonly Recorded[]): Act[] {
+  const commands = Map.groupBy(entries.toSorted(byPosition), ({ commandId }) => commandId);
+  const all = [...commands.values()].map(actOfCommand);
+  let acts = all;
+  for (const act of all) {
+    const larger = findLargerAct(act, acts);
+    if (!larger) continue;
+    larger.steps.push(...act.main, ...act.steps);
+    larger.steps.sort(byPosition);
+    acts = acts.filter((other) => other !== act);
+  }
+  return acts;
+}
