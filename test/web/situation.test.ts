@@ -1,4 +1,4 @@
-// What the first page says is going on: the most pressing first, in at most three sentences.
+// What the dashboard says is going on: the most pressing first, in at most three sentences.
 import { describe, expect, test } from '@jest/globals';
 import { after } from '#kernel';
 import { toPlainText, type Marked } from '#messages';
@@ -96,7 +96,7 @@ describe('the situation', () => {
       refused: 63,
     };
     expect(said(situation)).toBe(
-      'The vote on “The blockade stays until all is counted” is open, and it would pass. If it fails, “Blockade” ends in 17 days. Since it began, outsiders have asked 147 times for what stays here, and got none of it.',
+      'The vote on “The blockade stays until all is counted” is open, and it would pass. If it fails, “Blockade” ends in 17 days. Since it began, outsiders have made 147 siphon attempts.',
     );
   });
 
@@ -140,7 +140,7 @@ describe('the situation', () => {
       { text: 'Two votes', to: '/proposals', strong: true },
       { text: 'Two more witnesses', strong: true },
       { text: 'sabotage', to: '/sabotage/s' },
-      { text: 'once', to: '/defence', strong: true },
+      { text: 'one siphon attempt', to: '/defence', strong: true },
     ]);
   });
 });

@@ -1,16 +1,16 @@
-// Parts of the first page, given rows: refusals by day, the stock as a stream, what waits for the reader.
+// Parts of Today and the dashboard, given rows: refusals by day, the stock as a stream, what waits for the reader.
 import { describe, expect, test } from '@jest/globals';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Flow, Flows } from '#custody';
 import type { AttemptCounts } from '#defence/defence-log';
 import { after } from '#kernel';
-import { toPlainText } from '#messages';
 import { sortByUrgency, type MyPage } from '#personal/my-page';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { gateOf } from '#web/today/gate.ts';
 import { SIZE, streamOf, TOGETHER } from '#web/today/stream.ts';
-import { greeting, TaskList } from '#web/today/tasks.page.tsx';
+import { ToDoList } from '#web/today/to-do.page.tsx';
+import { arrangeToDos, joinTasks } from '#web/today/to-do.ts';
 import { combineTasks } from '#web/tasks.ts';
 import { FEATURE_MODULES } from '#app/app.module.ts';
 import { wordsIn } from '#web/words';
@@ -150,27 +150,38 @@ describe('the task list', () => {
     expect(sortByUrgency([...votes, alarm])).toEqual([alarm, ...votes]);
   });
 
-  test('names the first few tasks, and counts the rest', async () => {
+  test('names the first few tasks, folds twenty, and counts the rest', async () => {
     const many = await waits({
       ballots: [ballot('Soon', 2)],
       freezes: Array.from({ length: 100 }, (_, n) => ({ proposal: `${n}`, title: `${n}` })),
     });
-    const html = renderToString(h(TaskList, { visit: reader(), tasks: many }));
-    expect(html.match(/href="\/proposals\//g)).toHaveLength(7);
-    expect(html).toContain(wordsIn('en').today.more({ count: 94 }));
+    const html = renderToString(h(ToDoList, { visit: reader(), toDos: joinTasks(many, []) }));
+    expect(html.split('<details').map((part) => part.match(/<li>/g)?.length)).toEqual([4, 20]);
+    expect(html).toContain('<a href="/?waits=all">77 more</a>');
   });
 
-  test('is summarised in the greeting on a phone', async () => {
-    const said = async (waiting: Partial<MyPage['waiting']>) =>
-      toPlainText(greeting(reader(), 'Rosa', await waits(waiting)));
-    expect(
-      await said({
-        ballots: [ballot('A', 1), ballot('B', 1), ballot('C', 1)],
-        proposals: [{ proposal: 'p', title: 'P' }],
-      }),
-    ).toBe('Rosa, three votes are waiting for you.');
-    expect(await said({ ballots: [ballot('A', 1)] })).toBe('Rosa, one vote is waiting for you.');
-    expect(await said({ proposals: [{ proposal: 'p', title: 'P' }] })).toBe('Rosa, one thing is waiting for you.');
+  test('does not let many votes hide a task of another kind', async () => {
+    const ballots = ['A', 'B', 'C', 'D', 'E', 'F'].map((title, n) => ballot(title, n + 1));
+    const tasks = await waits({ ballots, freezes: [{ proposal: 'p', title: 'P' }] });
+    const { urgent, rows, folded } = arrangeToDos(joinTasks(tasks, []));
+    expect([urgent, rows, folded].map((part) => part.map(({ subject }) => subject.at(-1)).join(''))).toEqual([
+      'A',
+      'BCp',
+      'DEF',
+    ]);
+  });
+
+  test('has one row for a proposal with two tasks, but two for two applicants on one page', async () => {
+    const tasks = await waits({
+      applications: ['ana', 'bo'],
+      ownFreezes: [{ proposal: 'p', title: 'P' }] as never,
+      freezes: [{ proposal: 'p', title: 'P' }],
+    });
+    expect(joinTasks(tasks, []).map(({ subject, others }) => [subject, others.length])).toEqual([
+      ['/proposals/p', 1],
+      ['/members', 0],
+      ['/members', 0],
+    ]);
   });
 });
 

@@ -13,18 +13,12 @@ export function LastBackup({ visit, last }: BackupShown & { readonly visit: Visi
   const { backup } = visit.words.today;
   const days = last === undefined ? Infinity : -visit.say.daysFromNow(last);
   if (last !== undefined && days <= RECENT_DAYS)
-    return (
-      <section>
-        <p class="soft">{backup.recent({ when: visit.formatDayAndTime(last) })}</p>
-      </section>
-    );
+    return <p class="soft small">{backup.recent({ when: visit.formatDayAndTime(last) })}</p>;
   return (
-    <section class="yours">
+    <section class="tip">
       <h2>{last === undefined ? backup.none : backup.old({ days })}</h2>
       <p>{backup.ask}</p>
-      <p>
-        <code>{backup.command}</code>
-      </p>
+      <code>{backup.command}</code>
     </section>
   );
 }

@@ -1,6 +1,7 @@
-// Members' first page as plain data: everything as of one moment.
-import { listActsOfPerson, SELF, type CommunityTables } from '#community';
+// The members' dashboard as plain data: everything as of one moment.
+import { materialCustodyView } from '#custody';
 import {
+  defenceLogView,
   hasSeenNothing,
   listVisibleAttemptCounts,
   subtractAttemptCounts,
@@ -8,72 +9,50 @@ import {
   type DefenceTables,
 } from '#defence/defence-log';
 import { sabotageSiteName } from '#defence/sabotage/pages/report.ts';
-import { upcomingExpiries, proposalsUnderWay, type Clock, type mandatesView } from '#governance';
-import { after, type Instant } from '#kernel';
 import {
-  listUpcomingDeadlines,
-  deadlinePathOf,
-  listAwaitingAttention,
-  type MyPageTables,
-  type UpcomingDeadline,
-  type Task,
-} from '#personal/my-page';
+  delegationsView,
+  mandatesView,
+  protocolStatusView,
+  upcomingExpiries,
+  proposalsUnderWay,
+  type Clock,
+} from '#governance';
+import { listUpcomingDeadlines, deadlinePathOf, type UpcomingDeadline } from '#personal/my-page';
 import type { ReaderOf } from '#runtime';
 import type { ProtocolRow } from '#governance/proposals/pages/protocol-status.page.tsx';
 import { loadRecentRefusals, type RecentRefusals } from '#governance/proposals/pages/recent-refusals.ts';
-import type { ReadTasks } from '../tasks.ts';
 import type { Visit } from '../visit.ts';
 import { gateOf, type Gate } from './gate.ts';
-import { nextSteps, type NextStep } from './guide.ts';
 import type { Lookups, StockShown } from './lookups.ts';
-import { decidedSince, type Decided } from './news.ts';
-import type { Emergency, Situation, Unwitnessed } from './situation.ts';
+import { decidedSince, type Decided } from './decided.ts';
+import { foundingProgressOf, type Emergency, type Situation, type Unwitnessed } from './situation.ts';
 import { openVotes, type VoteShown } from './votes.ts';
-
-export interface DashboardTables extends MyPageTables {
-  readonly mandates: ReaderOf<typeof mandatesView.tables>;
-}
 
 export interface DashboardShown {
   readonly situation: Situation;
-  /** Empty where the past is read: there is nothing to be done in it. */
-  readonly tasks: readonly Task[];
   readonly votes: readonly VoteShown[];
   readonly clocks: readonly UpcomingDeadline[];
   readonly gate: Gate;
-  readonly guide: readonly NextStep[];
   readonly protocols: {
     readonly rows: readonly ProtocolRow[];
     readonly refusals: RecentRefusals | undefined;
   };
   readonly stock: StockShown | undefined;
-  /** `since`: the reader's last visit, or a week ago; absent where nothing has been decided since then: then it is what was decided last. */
-  readonly news: { readonly since?: Instant; readonly decided: readonly Decided[] };
+  /** The latest results, shown while no vote is open. */
+  readonly decided: readonly Decided[];
 }
 
 const DAYS = 7;
 const MOST_CLOCKS = 6;
-const MOST_NEWS = 5;
 const MOST_PROTOCOLS = 9;
 const LAST_DECIDED = 3;
-/** Of the reader's own acts so many are looked at for the last one before today. */
-const ACTS = 20;
 
 const sumOf = (attempts: readonly AttemptCounts[]): number => attempts.reduce((sum, { all }) => sum + all, 0);
-
-/** Founders who have accepted the charter, until it is in force. */
-function formingOf({ community, seat, invitation }: CommunityTables): Situation['forming'] {
-  const self = community.get(SELF);
-  if (self?.status !== 'forming') return undefined;
-  // Beside the first founder there are those who have come in by their invitations, and those who still can.
-  const invited = invitation.find({ where: { purpose: 'founder' } }).rows.length;
-  return { accepted: (self.founders as readonly string[]).length, founders: 1 + seat.count() + invited };
-}
 
 /** What ends unless it is ratified, with what was refused since. */
 async function emergenciesIn(
   visit: Visit,
-  { mandates }: DashboardTables,
+  mandates: ReaderOf<typeof mandatesView.tables>,
   ends: readonly Clock[],
   refusedSince: (position: number) => Promise<number>,
 ): Promise<readonly Emergency[]> {
@@ -103,30 +82,16 @@ const unwitnessed = (visit: Visit, defence: DefenceTables): Unwitnessed[] =>
       missing: report.needed - report.corroborations,
     }));
 
-/** Since the reader's last act on an earlier day, but for a week at least. */
-function lastVisit({ viewer, say, now }: Visit, { acts }: DashboardTables): Instant {
-  const weekAgo = after(now, { days: -DAYS });
-  if (viewer.person === undefined) return weekAgo;
-  const last =
-    listActsOfPerson(acts, viewer.person, { limit: ACTS }).rows.find(({ at }) => say.daysFromNow(at) < 0)?.at ??
-    weekAgo;
-  return last < weekAgo ? last : weekAgo;
-}
-
-/** `isWall`: nothing that is one reader's own, and no stock. */
-export async function dashboard(
-  visit: Visit,
-  tables: DashboardTables,
-  lookups: Lookups,
-  readTasks: ReadTasks,
-  isWall: boolean,
-): Promise<DashboardShown> {
-  const { governance, defence, custody, delegations, mandates } = tables;
+/** The wall has no room for the stock. */
+export async function loadDashboard(visit: Visit, lookups: Lookups, isWall: boolean): Promise<DashboardShown> {
   const { viewer, now, people } = visit;
-  const waiting =
-    !visit.isPast && !isWall && viewer.person !== undefined
-      ? listAwaitingAttention(tables, { ...viewer, person: viewer.person }, now)
-      : undefined;
+  const [governance, defence, custody, delegations, mandates] = await Promise.all([
+    visit.read(protocolStatusView),
+    visit.read(defenceLogView),
+    visit.read(materialCustodyView),
+    visit.read(delegationsView),
+    visit.read(mandatesView),
+  ]);
   const materials = (code: string): string => custody.material.get(code)?.name ?? code;
   const rows = proposalsUnderWay(governance, viewer);
   const ends = upcomingExpiries(governance, mandates, visit.viewer, now);
@@ -136,44 +101,30 @@ export async function dashboard(
   const [counted, days, emergencies] = await Promise.all([
     lookups.countsOf(rows, governance, delegations, people),
     lookups.lastDays(visit, DAYS),
-    emergenciesIn(visit, tables, ends, refusedSince),
+    emergenciesIn(visit, mandates, ends, refusedSince),
   ]);
-  const votes = openVotes(governance, rows, {
-    counted,
-    mine: new Set(waiting?.ballots.map(({ proposal }) => proposal)),
-  });
+  const votes = openVotes(governance, rows, counted);
   const gate = gateOf(days, refused);
-  const since = lastVisit(visit, tables);
-  const fresh = decidedSince(visit, governance, since, MOST_NEWS);
-  const news =
-    fresh.length > 0
-      ? { since, decided: fresh }
-      : { decided: decidedSince(visit, governance, undefined, LAST_DECIDED) };
-  // Open votes and fresh results tell their own deadlines. A wall has room for few of them.
-  const told = new Set([...votes.map(({ proposal }) => proposal), ...news.decided.map(({ vote }) => vote?.key)]);
+  const decided = votes.length > 0 ? [] : decidedSince(visit, governance, undefined, LAST_DECIDED);
+  // Open votes and results show their own deadlines, but the wall has room for only a few of them.
+  const told = new Set([...votes.map(({ proposal }) => proposal), ...decided.map(({ vote }) => vote?.key)]);
   const waitingRows = rows.filter(({ key }) => isWall || !told.has(key));
   return {
     situation: {
-      forming: formingOf(people),
+      forming: foundingProgressOf(people),
       votes,
       emergencies,
       sabotage: unwitnessed(visit, defence),
       refused: gate.all,
     },
-    tasks: waiting ? await readTasks(visit, waiting) : [],
     votes,
-    clocks: listUpcomingDeadlines(
-      { underWay: waitingRows, endings: ends, offers: waiting?.offers ?? [], materials },
-      now,
-      MOST_CLOCKS,
-    ),
+    clocks: listUpcomingDeadlines({ underWay: waitingRows, endings: ends, materials }, now, MOST_CLOCKS),
     gate,
-    guide: waiting ? nextSteps(visit, governance, custody) : [],
     protocols: {
       rows: governance.protocol.list({ order: 'newest', limit: MOST_PROTOCOLS }).rows,
       refusals: await loadRecentRefusals(visit, (refusals) => lookups.latestRefusals(refusals)),
     },
     stock: isWall ? undefined : lookups.stock(custody, people, viewer, visit.community?.community ?? ''),
-    news,
+    decided,
   };
 }

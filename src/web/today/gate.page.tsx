@@ -1,35 +1,36 @@
+// On the dashboard: siphon attempts by party and day.
 import { partySummaryPath } from '#defence/siphoning/pages/summary-names.ts';
 import type { Visit } from '../visit.ts';
 import type { Gate } from './gate.ts';
 
-/** Stones of a day lie in rows of three, at most three high: of more requests each stands for several. */
+/** A day's blocks are stacked in rows of three, at most three high. On busy days each stands for several attempts. */
 const [ACROSS, HIGH] = [3, 3];
 const [WIDTH, HEIGHT, GAP] = [14, 11, 1.5];
 const WORTH = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000];
 
-/** How many requests a stone stands for, so that the busiest day finds room. */
+/** How many attempts a block stands for, so that the busiest day fits. */
 const worthOf = ({ parties }: Gate): number => {
   const most = Math.max(0, ...parties.flatMap(({ days }) => days));
   return WORTH.find((worth) => most <= worth * ACROSS * HIGH) ?? 10_000;
 };
 
-/** No larger than its stones; what is left over lies on top. */
-function Stones({ n, worth }: { readonly n: number; readonly worth: number }) {
-  const stones = Math.ceil(n / worth);
-  const [rows, left] = [Math.floor(stones / ACROSS), stones % ACROSS];
-  const [width, height] = [WIDTH * Math.min(stones, ACROSS) - GAP, HEIGHT * Math.ceil(stones / ACROSS)];
+/** No larger than its blocks; what is left over lies on top. */
+function Blocks({ n, worth }: { readonly n: number; readonly worth: number }) {
+  const blocks = Math.ceil(n / worth);
+  const [rows, left] = [Math.floor(blocks / ACROSS), blocks % ACROSS];
+  const [width, height] = [WIDTH * Math.min(blocks, ACROSS) - GAP, HEIGHT * Math.ceil(blocks / ACROSS)];
   return (
-    <svg viewBox={`0 0 ${width} ${height}`} width={width} height={height} class="stones" aria-hidden="true">
-      {rows > 0 && <rect y={height - HEIGHT * rows} width={width} height={HEIGHT * rows} fill="url(#p-stone)" />}
-      {left > 0 && <rect width={WIDTH * left - GAP} height={HEIGHT} fill="url(#p-stone)" />}
+    <svg viewBox={`0 0 ${width} ${height}`} width={width} height={height} class="blocks" aria-hidden="true">
+      {rows > 0 && <rect y={height - HEIGHT * rows} width={width} height={HEIGHT * rows} fill="url(#p-block)" />}
+      {left > 0 && <rect width={WIDTH * left - GAP} height={HEIGHT} fill="url(#p-block)" />}
     </svg>
   );
 }
 
-const StonePattern = () => (
+const BlockPattern = () => (
   <svg class="patterns" width="0" height="0" aria-hidden="true">
     <defs>
-      <pattern id="p-stone" width={WIDTH} height={HEIGHT} patternUnits="userSpaceOnUse">
+      <pattern id="p-block" width={WIDTH} height={HEIGHT} patternUnits="userSpaceOnUse">
         <rect width={WIDTH - GAP} height={HEIGHT - GAP} class="f-dulse" />
       </pattern>
     </defs>
@@ -59,7 +60,7 @@ export function GateSection({
     );
   return (
     <section class="gate">
-      <StonePattern />
+      <BlockPattern />
       <h2>{today.gate}</h2>
       {!isWall && <p class="soft">{today.gateTold({ count: worth, requests: say.number(worth) })}</p>}
       <table>
@@ -84,7 +85,7 @@ export function GateSection({
                 <td>
                   {n > 0 && (
                     <>
-                      <Stones n={n} worth={worth} />
+                      <Blocks n={n} worth={worth} />
                       <span>{say.number(n)}</span>
                     </>
                   )}

@@ -1,4 +1,4 @@
-// Refused at the gate: whose requests protocols refused on each of the last days.
+// Counts each party's siphon attempts on each of the last days.
 import { subtractAttemptCounts, type AttemptCounts } from '#defence/defence-log';
 
 interface RefusedParty {

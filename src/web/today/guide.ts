@@ -1,4 +1,4 @@
-// A new community's next steps, worked out from what it has done so far.
+// The founders' checklist: a new community's next steps, worked out from what it has done so far.
 import type { CustodyTables } from '#custody';
 import type { GovernanceTables, Measure } from '#governance';
 import { after } from '#kernel';
@@ -31,17 +31,21 @@ function ruleStep({ protocol, proposal }: GovernanceTables): NextStep {
     : { step: 'rule', isDone, href: '/proposals/new?rule=untouchable' };
 }
 
-/** Empty once everything is done, or the community is no longer new. */
+/** Only for founders. Empty once everything is done, or the community is no longer new. */
 export function nextSteps(visit: Visit, governance: GovernanceTables, custody: CustodyTables): readonly NextStep[] {
   const { community, people, viewer, now } = visit;
   if (!community?.inForceSince || after(community.inForceSince, NEW_FOR) < now) return [];
+  if (!community.founders.includes(viewer.person ?? '')) return [];
   const by = (role: 'keeper' | 'steward') => (viewer.roles.includes(role) ? {} : { needs: role });
   const hasKeeper = people.role.count({ role: 'keeper' }) > 0;
+  const hasHandover = custody.transfer.list(ONE).rows.length > 0;
+  const hasLoad = hasHandover || custody.lot.list(ONE).rows.length > 0;
+  const handover: NextStep = { step: 'handover', isDone: hasHandover, href: '/lots', ...by('keeper') };
   const steps: readonly NextStep[] = [
     ruleStep(governance),
     ...(hasKeeper ? [] : [{ step: 'keeper', isDone: false, href: '/proposals/new?kind=grant-role' } as const]),
-    { step: 'load', isDone: custody.lot.list(ONE).rows.length > 0, href: '/lots/new', ...by('keeper') },
-    { step: 'handover', isDone: custody.transfer.list(ONE).rows.length > 0, href: '/lots', ...by('keeper') },
+    { step: 'load', isDone: hasLoad, href: '/lots/new', ...by('keeper') },
+    ...(hasLoad ? [handover] : []),
     {
       step: 'invite',
       isDone: people.member.count({ status: 'member' }) > community.founders.length,

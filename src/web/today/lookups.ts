@@ -1,8 +1,8 @@
-// What the first page asks again and again, and what does not change between two visits: refusals of days that are over, the stock until a lot moves, votes until
-// a ballot is cast. Each is found out once.
+// Caches what rarely changes between two visits: past days' refusals, the stock until a lot moves, and a vote's count
+// until a ballot is cast.
 import { Injectable } from '@nestjs/common';
 import { communityView, type CommunityTables } from '#community';
-import { maySee } from '#kernel';
+import { maySee, msOf, type Instant } from '#kernel';
 import { stockFlows, lastStockChange, type CustodyTables } from '#custody';
 import { listVisibleAttemptCounts, defenceLogView, type AttemptCounts, type DefenceTables } from '#defence/defence-log';
 import {
@@ -57,6 +57,12 @@ export class Lookups {
         return { begins, before: await this.refusedBefore(position, viewer) };
       }),
     );
+  }
+
+  /** The community as it was at an earlier moment, or at its founding if that came later. */
+  async peopleAt(moment: Instant): Promise<CommunityTables> {
+    const position = Math.max(1, this.log.positionAt(msOf(moment)));
+    return (await this.views.read(communityView, { asOf: position, waitFor: position })).tables;
   }
 
   /** Refused requests up to a position, as far as the reader may know of them. */

@@ -1,41 +1,118 @@
-// What was decided lately: votes with what came of them, and what has ended by itself.
-import { findVisibleProposal, type GovernanceTables, type ProposalRow } from '#governance';
-import type { Instant } from '#kernel';
-import { describeProposalStatus } from '#governance/proposals/pages/board.page.tsx';
+// What happened since a member's last visit.
+import { listPublishedStories, storiesView } from '#chronicle/stories';
+import { listActsOfPerson, OFFICES, type ActsTables, type CommunityTables } from '#community';
+import type { Measure } from '#governance';
+import { after, type Instant } from '#kernel';
+import type { MyPageTables } from '#personal/my-page';
 import type { Visit } from '../visit.ts';
+import { decidedSince } from './decided.ts';
+import type { DatedEntry } from './entries.ts';
 
-export interface Decided {
-  readonly to: string;
-  readonly title: string;
-  /** What came of it. */
-  readonly line: string;
-  /** Undefined for what ended by itself. */
-  readonly vote?: ProposalRow;
+/** The most rows to read from each source. */
+const LATEST = { order: 'newest', limit: 6 } as const;
+const MOST_OWN_ACTS = 20;
+const MOST_COMMENTS = 50;
+const MOST_OFFICERS = 50;
+
+/** Visits are not recorded, so this is the reader's last act on an earlier day, and at least a week ago. */
+export function lastVisitOf({ viewer, say, now }: Visit, acts: ActsTables): Instant {
+  const weekAgo = after(now, { days: -7 });
+  if (viewer.person === undefined) return weekAgo;
+  const last = listActsOfPerson(acts, viewer.person, { limit: MOST_OWN_ACTS }).rows.find(
+    ({ at }) => say.daysFromNow(at) < 0,
+  )?.at;
+  return last !== undefined && last < weekAgo ? last : weekAgo;
 }
 
-/** Newest first, each proposal once: at most so many; `since` an instant, or ever. */
-export function decidedSince(
+const entryAt = (href: string, at: Instant, title: string, detail: string): DatedEntry => ({
+  subject: href,
+  href,
+  at,
+  title,
+  detail,
+});
+
+/** Other people's comments on the reader's latest proposals. */
+export function listNewComments(visit: Visit, { governance, comments }: MyPageTables, since: Instant): DatedEntry[] {
+  const { person: proposer } = visit.viewer;
+  if (proposer === undefined) return [];
+  return governance.proposal.list({ where: { proposer }, ...LATEST }).rows.flatMap(({ key: proposal, title }) => {
+    const fresh = comments.comment
+      .list({ where: { proposal }, order: 'newest', limit: MOST_COMMENTS })
+      .rows.filter(({ author, state, madeAt }) => author !== proposer && state === 'shown' && madeAt > since);
+    const detail = () => visit.words.today.news.comments({ count: fresh.length });
+    return fresh[0] ? entryAt(`/proposals/${proposal}`, fresh[0].madeAt, title, detail()) : [];
+  });
+}
+
+const listNewProposals = (visit: Visit, { governance }: MyPageTables, since: Instant): DatedEntry[] =>
+  governance.proposal
+    .list({ where: { state: 'deliberation' }, ...LATEST })
+    .rows.filter(({ standsSince, proposer }) => standsSince > since && proposer !== visit.viewer.person)
+    .map(({ key, standsSince, title, proposer }) =>
+      entryAt(`/proposals/${key}`, standsSince, title, visit.words.today.news.proposal({ name: visit.name(proposer) })),
+    );
+
+const listNewMinutes = ({ words, say }: Visit, { sessions }: MyPageTables, since: Instant): DatedEntry[] =>
+  sessions.session
+    .list({ where: { state: 'closed' }, ...LATEST })
+    .rows.flatMap(({ key, title, beginsAt, closedAt }) =>
+      closedAt !== null && closedAt > since
+        ? entryAt(`/sessions/${key}/minutes`, closedAt, title, words.today.news.minutes({ day: say.day(beginsAt) }))
+        : [],
+    );
+
+const listNewStories = async (visit: Visit, since: Instant): Promise<DatedEntry[]> =>
+  listPublishedStories(await visit.read(storiesView), { limit: LATEST.limit })
+    .rows.filter(({ publishedAt }) => publishedAt > since)
+    .map(({ key, publishedAt, title }) => entryAt(`/stories/${key}`, publishedAt, title, visit.words.today.news.story));
+
+/** `before` is the community at the last visit. A change that a vote made has that vote as its subject. */
+function listChangesOfOffice(
   visit: Visit,
-  tables: GovernanceTables,
-  since: Instant | undefined,
-  most: number,
-): readonly Decided[] {
-  const seen = new Set<string>();
-  const told: Decided[] = [];
-  // Of what comes into force the vote tells already.
-  for (const { what, about, title, at } of tables.milestone.list({ order: 'newest', limit: 4 * most }).rows) {
-    if (at <= (since ?? '') || told.length === most) break;
-    if (what === 'protocol-ended') told.push({ to: `/protocols/${about}`, title, line: visit.words.today.ended });
-    const vote =
-      what === 'vote-decided' && !seen.has(about) ? findVisibleProposal(tables, visit.viewer, about) : undefined;
-    if (!vote) continue;
-    seen.add(about);
-    told.push({
-      to: `/proposals/${about}`,
-      title: vote.title,
-      line: describeProposalStatus(visit, vote, tables),
-      vote,
-    });
-  }
-  return told;
+  before: CommunityTables,
+  since: Instant,
+  decided: ReturnType<typeof decidedSince>,
+): DatedEntry[] {
+  const { people, words, say } = visit;
+  const { news } = words.today;
+  return OFFICES.flatMap((role) => {
+    const holders = ({ role: table }: CommunityTables) =>
+      table.list({ where: { role }, order: 'newest', limit: MOST_OFFICERS }).rows;
+    const named = (person: string) => ({ name: visit.capitalisedName(person), role: words.joining.mine.roles[role] });
+    const began = holders(people)
+      .filter(({ grantedAt, proposal }) => proposal !== null && grantedAt > since)
+      .map(({ person, proposal, grantedAt: at }) =>
+        entryAt(`/proposals/${proposal}`, at, news.tookOffice(named(person)), words.today.since({ day: say.day(at) })),
+      );
+    const ended = holders(before)
+      .filter(({ key }) => !people.role.get(key))
+      .map(({ key, person }): DatedEntry => {
+        const removal = decided.find(({ vote }) => {
+          const measure = vote?.measure as Measure | undefined;
+          return measure?.kind === 'recall-role' && measure.person === person && measure.role === role;
+        });
+        const { subject = key, href = `/members/${person}`, at = since } = removal ?? {};
+        return { subject, href, at, title: news.leftOffice(named(person)) };
+      });
+    return [...began, ...ended];
+  });
+}
+
+/** Results, changes of office, new proposals, minutes and stories, newest first. */
+export async function listNews(
+  visit: Visit,
+  tables: MyPageTables,
+  since: Instant,
+  before: CommunityTables,
+): Promise<DatedEntry[]> {
+  const decided = decidedSince(visit, tables.governance, since, LATEST.limit);
+  const offices = listChangesOfOffice(visit, before, since, decided);
+  return [
+    ...offices,
+    ...decided.filter(({ subject }) => !offices.some((office) => office.subject === subject)),
+    ...listNewProposals(visit, tables, since),
+    ...listNewMinutes(visit, tables, since),
+    ...(await listNewStories(visit, since)),
+  ].toSorted((a, b) => b.at.localeCompare(a.at));
 }

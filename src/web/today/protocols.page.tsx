@@ -1,4 +1,4 @@
-// On Today: the protocols in force, and what each refused lately.
+// On the dashboard: the protocols in force, and what each refused lately.
 import { ProtocolStatus } from '#governance/proposals/pages/protocol-status.page.tsx';
 import type { Visit } from '../visit.ts';
 import type { DashboardShown } from './dashboard.ts';
@@ -8,7 +8,6 @@ export function Protocols({ visit, rows, refusals }: { readonly visit: Visit } &
   return (
     <section class="in-force">
       <h2>{today.inForce}</h2>
-      {rows.length === 0 && <p class="soft">{today.nothingInForce}</p>}
       <ul class="news">
         {rows.map((row) => (
           <li>
@@ -19,7 +18,6 @@ export function Protocols({ visit, rows, refusals }: { readonly visit: Visit } &
       </ul>
       <p class="foot">
         <a href={visit.to('/protocols')}>{today.allProtocols}</a>
-        <a href={visit.to('/charter')}>{visit.words.charter.title}</a>
       </p>
     </section>
   );

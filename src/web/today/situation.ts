@@ -1,4 +1,5 @@
-// What is going on, in at most three sentences: the most pressing first. Pure: the rules know numbers and addresses, the words are the language's.
+// What is going on, in at most three sentences, the most pressing first.
+import { SELF, type CommunityTables } from '#community';
 import type { Instant } from '#kernel';
 import type { Sentence } from '#messages';
 import { inOneUnit } from '../formats.ts';
@@ -34,9 +35,14 @@ export interface Unwitnessed {
   readonly missing: number;
 }
 
+interface FoundingProgress {
+  readonly accepted: number;
+  readonly founders: number;
+}
+
 export interface Situation {
   /** While founders have still to accept the charter: how many have, of how many. */
-  readonly forming?: { readonly accepted: number; readonly founders: number } | undefined;
+  readonly forming?: FoundingProgress | undefined;
   readonly votes: readonly OpenVote[];
   /** The one that ends first before the others. */
   readonly emergencies: readonly Emergency[];
@@ -50,6 +56,18 @@ type Speaker = Pick<Visit, 'words' | 'say' | 'to'>;
 const MOST = 3;
 /** A longer title would bury what is said of it. */
 const LONGEST_TITLE = 60;
+
+/** Undefined once the charter is in force. */
+export function foundingProgressOf({ community, seat, invitation }: CommunityTables): FoundingProgress | undefined {
+  const self = community.get(SELF);
+  if (self?.status !== 'forming') return undefined;
+  // The founders are the first one, those who have accepted their invitations, and those who still can.
+  const invited = invitation.find({ where: { purpose: 'founder' } }).rows.length;
+  return { accepted: (self.founders as readonly string[]).length, founders: 1 + seat.count() + invited };
+}
+
+export const describeFounding = (speaker: Speaker, progress: FoundingProgress): Sentence =>
+  speaker.words.today.situation.forming({ link: linkTo(speaker.to('/founding')), ...progress });
 
 function ofVotes(speaker: Speaker, votes: readonly OpenVote[]): Sentence {
   const {
@@ -135,10 +153,7 @@ function pressing(
 export function situationInWords(speaker: Speaker, situation: Situation): readonly Sentence[] {
   const { situation: words } = speaker.words.today;
   const { forming, refused = 0 } = situation;
-  if (forming)
-    return [
-      words.forming({ link: linkTo(speaker.to('/founding')), accepted: forming.accepted, founders: forming.founders }),
-    ];
+  if (forming) return [describeFounding(speaker, forming)];
   const { sentences, told } = pressing(speaker, situation);
   if (sentences.length === 0) sentences.push([words.nothing]);
   // Since an emergency that was just spoken of, or else lately.

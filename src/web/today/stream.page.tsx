@@ -6,9 +6,6 @@ import type { Visit } from '../visit.ts';
 import { SIZE, TOGETHER, type Knot, type Stream } from './stream.ts';
 
 const mass = (visit: Visit, kg: number): string => visit.formatQuantity({ amount: String(kg), unit: 'KGM' });
-/** `4.3 t`: where room is short. */
-const brief = ({ say }: Visit, kg: number): string =>
-  kg >= 1000 ? `${say.decimal(kg / 1000)} t` : `${say.decimal(kg)} kg`;
 
 /** So many letters find room beside a knot. */
 const ROOM = 27;
@@ -38,7 +35,7 @@ function Label({ visit, knot, name }: { readonly visit: Visit; readonly knot: Kn
     knot.side === 'source' ? { x: knot.x - 8, 'text-anchor': 'end' as const } : { x: knot.x + SIZE.knot + 8 };
   return (
     <text {...place} y={Math.round(y)} class={knot.side === 'material' ? 'mid' : undefined}>
-      {shorter(name)} <tspan>{brief(visit, knot.kg)}</tspan>
+      {shorter(name)} <tspan>{mass(visit, knot.kg)}</tspan>
     </text>
   );
 }
@@ -79,7 +76,7 @@ function Holders({ visit, stock, materials }: Shown) {
       {holders.map((one) => (
         <li>
           <span>{nameOf(visit, one, materials)}</span>
-          <b>{brief(visit, one.kg)}</b>
+          <b>{mass(visit, one.kg)}</b>
           <svg width="100%" height="10" aria-hidden="true">
             <rect
               width={`${Math.max(0.7, Math.round((one.kg / most) * 1000) / 10)}%`}
@@ -151,30 +148,13 @@ function drawnOnce(stock: Stream, language: string, draw: () => VNode): string {
   return html;
 }
 
-export function StockSection({
-  visit,
-  stock,
-  materials = new Map(),
-}: {
-  readonly visit: Visit;
-  readonly stock?: Stream;
-  readonly materials?: ReadonlyMap<string, string>;
-}) {
-  const {
-    words: { today },
-    say,
-  } = visit;
-  if (!stock || (stock.kg === 0 && stock.flows.unweighed.length === 0))
-    return (
-      <section>
-        <h2>{today.noStock}</h2>
-        <p class="soft">{today.noStockYet}</p>
-      </section>
-    );
+export function StockSection({ visit, stock, materials }: Shown) {
   return (
     <section
       class="flows"
-      dangerouslySetInnerHTML={{ __html: drawnOnce(stock, say.language, () => Stock({ visit, stock, materials })) }}
+      dangerouslySetInnerHTML={{
+        __html: drawnOnce(stock, visit.say.language, () => Stock({ visit, stock, materials })),
+      }}
     />
   );
 }
@@ -189,7 +169,7 @@ function Stock({ visit, stock, materials }: Shown) {
   const of = { visit, stock, materials };
   return (
     <>
-      <h2>{today.stock({ mass: mass(visit, stock.kg), isOne: mass(visit, stock.kg).startsWith('1 ') })}</h2>
+      <h2>{today.stock({ mass: mass(visit, stock.kg) })}</h2>
       <p class="soft">{outside > 0 ? today.outside({ mass: mass(visit, outside) }) : today.allHere}</p>
       <Drawn {...of} />
       <Holders {...of} />

@@ -1,9 +1,9 @@
-// Texts for Today, the home page.
+// Texts for Today and the dashboard.
 import { message, sentence, type Link } from '#messages';
 
 type Prospect = 'passed' | 'NotApproved' | 'Tied' | 'NoQuorum' | 'unknown';
 
-/** The summary of the current situation at the top of the home page. */
+/** The summary of the current situation at the top of the dashboard. */
 const situation = {
   forming: sentence<{ link: Link; accepted: number; founders: number }>(
     'The community is forming: <link><b>{accepted, plural, =0 {none} other {<spelled>{accepted}</spelled>}} of <spelled>{founders}</spelled> founders</b></link> {accepted, plural, =0 {has} =1 {has} other {have}} accepted the charter.',
@@ -33,7 +33,7 @@ const situation = {
     '<link><b><capital><spelled>{count}</spelled></capital> reports of sabotage</b></link> need witnesses.',
   ),
   refused: sentence<{ link: Link; count: number; times: string; since: 'emergency' | 'week' }>(
-    '{since, select, emergency {Since it began, outsiders have asked } other {In the last seven days outsiders asked }}<link><b>{count, plural, =1 {once} other {{times} times}}</b></link> for what stays here, and got none of it.',
+    '{since, select, emergency {Since it began, outsiders have made } other {In the last seven days, outsiders made }}<link><b>{count, plural, =1 {one siphon attempt} other {{times} siphon attempts}}</b></link>.',
   ),
   nothing: 'Nothing is up for a vote.',
 };
@@ -41,26 +41,26 @@ const situation = {
 /** The title and button label of each kind of task. */
 const waits = {
   charter: { title: message<{ name: string }>('The charter of {name}'), act: 'Read and accept' },
-  ballots: { act: 'Read and vote' },
+  ballots: { act: 'Vote' },
   offers: {
     title: message<{ lot: string; giver: string; receiver?: string | undefined }>(
       '<capital>{lot}</capital> from {giver}{hasReceiver, select, true {, for {receiver}} other {}}',
     ),
-    act: 'Accept or decline',
+    act: 'Answer',
   },
-  disputes: { title: message<{ title: string }>('The dispute about “{title}”'), act: 'Read the case' },
-  keys: { title: message<{ title: string }>('Your key for “{title}”'), act: 'See what to do' },
+  disputes: { title: message<{ title: string }>('The dispute about “{title}”'), act: 'Read the dispute' },
+  keys: { title: message<{ title: string }>('Your key for “{title}”'), act: 'Open' },
   suspensions: {
     title: message<{ name: string; isMoved: boolean }>(
-      '{isMoved, select, true {Should {name} be suspended?} other {{name} appeals against a suspension}}',
+      '{isMoved, select, true {Should {name} be suspended?} other {{name} is appealing against a suspension}}',
     ),
-    act: 'Read and decide',
+    act: 'Decide',
   },
   sabotage: {
     title: message<{ facility: string; missing: number }>(
       'Sabotage at {facility}: <spelled>{missing}</spelled> more {missing, plural, =1 {witness} other {witnesses}} needed',
     ),
-    act: 'Did you see anything?',
+    act: 'Answer',
   },
   requests: { title: message<{ party: string; lot: string }>('{party} is asking for {lot}'), act: 'Answer' },
   overdue: {
@@ -69,22 +69,22 @@ const waits = {
   },
   reports: {
     title: message<{ party?: string | undefined }>(
-      '{hasParty, select, true {A report that {party} owes} other {A report that you owe}}',
+      '{hasParty, select, true {A report is due from {party}} other {Your report is due}}',
     ),
     act: 'See what is due',
   },
-  amendments: { title: message<{ title: string }>('A change to your proposal “{title}”'), act: 'Read and answer' },
-  rebases: { title: message<{ title: string }>('“{title}” needs a new text'), act: 'Rewrite it' },
-  ownFreezes: { title: message<{ title: string }>('Your proposal “{title}” is waiting for a vote'), act: 'See it' },
+  amendments: { title: message<{ title: string }>('An amendment to your proposal “{title}”'), act: 'Answer' },
+  rebases: { title: message<{ title: string }>('“{title}” needs rewriting'), act: 'Rewrite it' },
+  ownFreezes: { title: message<{ title: string }>('Your proposal “{title}” is waiting for a vote'), act: 'Open' },
   applications: { title: message<{ name: string }>('{name} wants to join'), act: 'Decide' },
-  proposals: { title: message<{ title: string }>('“{title}” is waiting to be admitted'), act: 'Read and admit' },
-  freezes: { title: message<{ title: string }>('“{title}” is ready for its vote'), act: 'Bring it to the vote' },
-  claims: { title: message<{ name: string }>('{name} claims a vote'), act: 'Decide' },
-  objections: { title: 'An objection to a roll', act: 'Decide' },
+  proposals: { title: message<{ title: string }>('“{title}” is waiting to be admitted'), act: 'Review' },
+  freezes: { title: message<{ title: string }>('“{title}” is ready for its vote'), act: 'Call the vote' },
+  claims: { title: message<{ name: string }>('{name} claims the right to vote'), act: 'Decide' },
+  objections: { title: 'An objection to a voters’ roll', act: 'Decide' },
   appeals: { title: 'An appeal against hiding a comment', act: 'Decide' },
   stations: { title: message<{ name: string }>('A polling station: {name}'), act: 'Confirm' },
-  relinkings: { title: message<{ name: string }>('{name} is asking for access'), act: 'Do you recognise them?' },
-  strikings: { title: message<{ name: string }>('Is {name} gone?'), act: 'Confirm' },
+  relinkings: { title: message<{ name: string }>('{name} is asking for access'), act: 'Review' },
+  strikings: { title: message<{ name: string }>('Has {name} died or moved away?'), act: 'Confirm' },
   imports: {
     title: message<{ count: number }>(
       '{count, plural, =0 {A register with changes} =1 {A register of 1 person} other {A register of {count} people}}',
@@ -94,34 +94,45 @@ const waits = {
   sessions: { title: message<{ title: string; place: string }>('{title}, {place}'), act: 'See the agenda' },
   delegations: {
     title: message<{ name: string }>('Nobody votes for you any more: {name} has left'),
-    act: 'Choose somebody else',
+    act: 'Choose',
   },
   sunsets: { title: message<{ title: string }>('“{title}” ends unless a vote renews it'), act: 'Read it' },
   orphans: { title: message<{ title: string }>('“{title}” has lost its proposer'), act: 'Take it over' },
 };
 
-const greetings = {
-  votes: sentence<{ name: string; count: number }>(
-    '{name}, <b><spelled>{count}</spelled> {count, plural, =1 {vote} other {votes}}</b> {count, plural, =1 {is waiting} other {are waiting}} for you.',
+const news = {
+  title: 'Since your last visit',
+  comments: message<{ count: number }>(
+    '{count, plural, =1 {1 new comment} other {{count} new comments}} on your proposal',
   ),
-  things: sentence<{ name: string; count: number }>(
-    '{name}, <b><spelled>{count}</spelled> {count, plural, =1 {thing} other {things}}</b> {count, plural, =1 {is waiting} other {are waiting}} for you.',
-  ),
+  proposal: message<{ name: string }>('New proposal from {name}'),
+  minutes: message<{ day: string }>('Minutes of the meeting on {day}'),
+  story: 'New story',
+  tookOffice: message<{ name: string; role: string }>('{name} is now {role}'),
+  leftOffice: message<{ name: string; role: string }>('{name} is no longer {role}'),
+};
+
+const welcome = {
+  title: message<{ name: string }>('Welcome to {name}'),
+  about:
+    'Members vote on what happens to the material we reclaim. What they adopt can become a protocol: a rule that Biolithic enforces.',
+  protocols: 'See the protocols in force',
+  contact: 'Get emails and alerts',
 };
 
 /** What happens when each kind of deadline passes. */
 const runsOut = {
-  'vote-opens': sentence<{ link: Link; title: string }>('Voting begins on <link>“{title}”</link>'),
-  'vote-closes': sentence<{ link: Link; title: string }>('Voting ends on <link>“{title}”</link>'),
-  'canvass-ends': sentence<{ link: Link; title: string }>('The papers are counted: <link>“{title}”</link>'),
-  'unsealing-ends': sentence<{ link: Link; title: string }>('The sealed ballots are opened: <link>“{title}”</link>'),
+  'vote-opens': sentence<{ link: Link; title: string }>('Voting on <link>“{title}”</link> opens'),
+  'vote-closes': sentence<{ link: Link; title: string }>('Voting on <link>“{title}”</link> closes'),
+  'canvass-ends': sentence<{ link: Link; title: string }>('Paper ballots on <link>“{title}”</link> must be counted'),
+  'unsealing-ends': sentence<{ link: Link; title: string }>('Sealed ballots on <link>“{title}”</link> must be opened'),
   'contest-ends': sentence<{ link: Link; title: string }>('Last chance to dispute <link>“{title}”</link>'),
-  'veto-ends': sentence<{ link: Link; title: string }>('Last chance for a veto on <link>“{title}”</link>'),
+  'veto-ends': sentence<{ link: Link; title: string }>('Last chance to veto <link>“{title}”</link>'),
   'timelock-ends': sentence<{ link: Link; title: string }>('<link>“{title}”</link> takes effect'),
   'protocol-ends': sentence<{ link: Link; title: string }>('<link>“{title}”</link> ends, unless a vote renews it'),
-  'barrier-ends': sentence<{ link: Link; title: string }>('The barrier ends: <link>“{title}”</link>'),
-  'rally-ends': sentence<{ link: Link; title: string }>('The rally ends: <link>“{title}”</link>'),
-  'offer-lapses': sentence<{ link: Link; title: string }>('<link>The offer of {title}</link> to you lapses'),
+  'barrier-ends': sentence<{ link: Link; title: string }>('The barrier <link>“{title}”</link> expires'),
+  'rally-ends': sentence<{ link: Link; title: string }>('The call for help <link>“{title}”</link> ends'),
+  'offer-lapses': sentence<{ link: Link; title: string }>('<link>The offer of {title}</link> to you expires'),
   unratified: sentence<{ link: Link; title: string }>('<link>“{title}”</link> ends, unless a vote ratifies it'),
 };
 
@@ -130,27 +141,36 @@ export const today = {
   sabotage: 'Sabotage',
   situation,
   waits,
-  greetings,
-  ended: 'It ended by itself.',
+  dashboard: 'Dashboard',
+  greeting: sentence<{ name: string; count: number }>(
+    '{name}, {count, plural, =0 {<b>nothing</b> is} =1 {<b>one thing</b> is} other {<b><spelled>{count}</spelled> things</b> are}} waiting for you.',
+  ),
+  witnesses: message<{ missing: number }>(
+    '<capital><spelled>{missing}</spelled></capital> more {missing, plural, =1 {witness is} other {witnesses are}} needed',
+  ),
+  news,
+  comingUp: 'Coming up',
+  welcome,
+  readCharter: 'Read the charter',
+  hide: 'Hide',
+  toYours: 'See what is waiting for you',
+  ended: 'It has expired.',
   runsOut,
-  until: message<{ when: string; timeLeft: string }>('Until {when}: {timeLeft}'),
   begun: 'It has begun',
   begins: message<{ when: string }>('Begins {when}'),
-  also: 'Also for you',
   more: message<{ count: number }>('{count} more'),
-  proposedBy: message<{ name: string }>('Proposed by {name}'),
+  moreVotes: message<{ count: number }>('{count} more {count, plural, =1 {vote} other {votes}}'),
   closes: message<{ when: string }>('Until {when}'),
-  otherVotes: 'Other open votes',
   guide: {
     title: 'Next steps',
-    done: '(done)',
-    underWay: 'Proposed: see how it stands',
+    done: 'Done',
+    underWay: 'See the proposal',
     needs: { keeper: 'A keeper does this.', steward: 'A steward does this.' },
     steps: {
       rule: {
         title: 'Decide what stays here',
-        about: 'Vote on your first rule, such as “Copper stays here”. It is then enforced on every sale.',
-        act: 'Propose a rule',
+        about: 'Vote on your first protocol, a rule that Biolithic enforces, such as “Copper stays here”.',
+        act: 'Propose a protocol',
       },
       keeper: {
         title: 'Elect a keeper',
@@ -174,11 +194,8 @@ export const today = {
       },
     },
   },
-  notVoted: '(you have not voted)',
   allProtocols: 'All protocols',
-  noVotes: 'No vote is open',
-  noVotesYet: 'Open votes appear here with their counts. Any member can propose something.',
-  clocks: 'What runs out next',
+  clocks: 'Next deadlines',
   backup: {
     recent: message<{ when: string }>('Last full backup: {when}.'),
     old: message<{ days: number }>('The last full backup is {days} days old'),
@@ -186,58 +203,49 @@ export const today = {
     ask: 'If the server fails, anything that is not backed up is lost. Ask the person who runs it to schedule this command every night:',
     command: 'biolithic backup --all DIRECTORY',
   },
-  noClocks: 'No deadlines are coming up. Deadlines for votes, protocols and offers appear here.',
-  news: message<{ since?: string | undefined }>(
-    '{hasSince, select, true {New since {since}} other {Decided this week}}',
+  noClocks: 'No deadlines are coming up.',
+  noNews: 'Nothing has been decided yet.',
+  publicHeadline: sentence<{ name: string; isEmpty: boolean }>(
+    '{isEmpty, select, true {<b>{name}</b> has no public decisions yet.} other {This is what <b>{name}</b> has decided.}}',
   ),
-  noNews: 'Nothing has been decided yet. What members vote on appears here with its result.',
+  membersSeeMore: 'Members also see the stock, siphon attempts and running counts here.',
   whatItIs: sentence<{ name: string }>('<b>{name}</b> reclaims waste, and decides by vote what happens to it.'),
-  inForce: 'What is in force',
-  nothingInForce: 'No protocol is in force. What members agree to by vote appears here.',
+  inForce: 'Protocols in force',
   since: message<{ day: string }>('Since {day}'),
   upForVote: 'Up for a vote',
   join: 'Join',
   howToJoin: 'Members invite new people, with a link or a code to scan. Ask somebody you know here.',
-  applied: 'You have applied',
-  appliedNext: 'A steward lets you in. From then on you see what members see, and vote on everything new.',
+  applied: 'You have applied to join.',
+  appliedNext: 'Once a steward admits you, you will see what members see and can vote on new proposals.',
   nothingWaits: sentence<{ parties: string }>('Nothing is waiting for <b>{parties}</b>.'),
   asked: message<{ parties: string }>('What {parties} asked for'),
-  notAsked: 'Nothing yet.',
   answers: {
     open: message<{ holder: string }>('Waiting for an answer from {holder}'),
     offered: message<{ holder: string }>('Offered by {holder}'),
     met: message('Handed over'),
     declined: message<{ holder: string }>('Declined by {holder}'),
     withdrawn: message('Withdrawn'),
-    lapsed: message('Lapsed'),
+    lapsed: message('Expired'),
   },
-  refusedBy: message<{ rule: string }>('By “{rule}”'),
+  refusedBy: message<{ rule: string }>('Refused under “{rule}”'),
   refusedYou: 'What was refused, and why',
-  nothingRefused: 'No request has been refused.',
-  allRefusals: 'All refused requests',
-  notYet: 'There is no community here yet',
-  notYetNext: 'Somebody starts it, and invites two others. It begins when all three agree to its charter.',
+  allRefusals: 'Everything that was refused',
+  notYet: 'There is no community here yet.',
+  notYetNext: 'One person starts it and invites two others. It is founded once all three accept its charter.',
   notYetThen: 'There was no community here yet.',
   found: 'Start a community',
   lately: 'How the last votes went',
-  allDecisions: 'All decisions',
-  gate: 'Refused at the gate',
+  gate: 'Siphon attempts in the last seven days',
   gateTold: message<{ count: number; requests: string }>(
-    'Each stone is {count, plural, =1 {one request} other {{requests} requests}} that a protocol refused.',
+    'Outsiders asked for material that must stay here. One block is {count, plural, =1 {one attempt} other {{requests} attempts}}.',
   ),
-  noneRefused: 'No outsider was refused anything in the last seven days.',
+  noneRefused: 'There were none.',
   who: 'Who asked',
-  inAll: 'In all',
-  times: message<{ count: number; formatted: string; day: string }>(
-    '{formatted} {count, plural, =1 {request} other {requests}}, {day}',
-  ),
-  stock: message<{ mass: string; isOne: boolean }>(
-    'Where {mass} came from, and who holds {isOne, select, true {it} other {them}}',
-  ),
-  outside: message<{ mass: string }>('{mass} are with outsiders.'),
-  allHere: 'None of it is with outsiders.',
-  noStock: 'No material has been taken in yet',
-  noStockYet: 'Once keepers take in material, this shows where it came from and who holds it.',
+  inAll: 'Total',
+  stock: message<{ mass: string }>('Where {mass} of material came from, and who holds it'),
+  outside: message<{ mass: string }>('Outsiders hold {mass}.'),
+  allHere: 'Outsiders hold none of it.',
+  noStockYet: 'Once keepers take in material, this page shows where it came from and who holds it.',
   asTable: 'Show as a table',
   unweighed: message<{ amounts: string }>('Not weighed: {amounts}.'),
   drawn: 'The flow from sources through materials to holders. The table below has the same figures.',
@@ -245,8 +253,6 @@ export const today = {
   outsiders: 'Outsiders',
   others: 'Others',
   otherSources: 'Other sources',
-  material: 'Material',
   source: 'Where it came from',
   holder: 'Who holds it',
-  mass: 'Mass',
 };

@@ -1,44 +1,46 @@
-// Today: what is going on, and what waits for the reader.
-import { Controller, Inject, Optional } from '@nestjs/common';
+// Today's two tabs: what waits for the reader, and the dashboard.
+import { Controller, Inject, Optional, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
-import { actsView } from '#community';
 import { maySee } from '#kernel';
-import { accountsView, materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
-import {
-  amendmentsView,
-  commentsView,
-  delegationsView,
-  disputesView,
-  mandatesView,
-  pollingView,
-  protocolStatusView,
-  sessionsView,
-  trusteesView,
-} from '#governance';
-import { Backups, ExampleCast, Post, type Html } from '#http';
+import { DeclineToCorroborate } from '#defence/sabotage/sabotage.commands.ts';
+import { protocolStatusView } from '#governance';
+import { Acting, Backups, Command, ExampleCast, ForLinkedPersons, Post, SeeOther, type Html } from '#http';
 import { listAwaitingAttention } from '#personal/my-page';
 import { readOwnContact, noticesView, shouldWarnOfNoMail } from '#personal/notices';
-import { FeatureTasks } from '../feature-tasks.ts';
-import { renderUpcomingGatheringsSection } from '#defence/gatherings/pages/list.page.tsx';
-import { findRuleLink } from '../kit/rules.ts';
 import { renderRunningLivePages } from '#chronicle/live/pages/section.tsx';
-import { Pages } from '../pages.ts';
-import { Page, Visiting } from '../routing.ts';
 import { renderLatestStoriesSection } from '#chronicle/stories/pages/list.page.tsx';
+import { FeatureTasks } from '../feature-tasks.ts';
+import { Forms } from '../forms.ts';
+import { findRuleLink } from '../kit/rules.ts';
+import { Pages } from '../pages.ts';
+import { Form, Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
-import { dashboard, type DashboardTables } from './dashboard.ts';
+import { listComingUp } from './coming-up.ts';
 import { Dashboard } from './dashboard.page.tsx';
+import { loadDashboard } from './dashboard.ts';
+import { ForYou } from './for-you.page.tsx';
+import { loadForYou, readOwnTables } from './for-you.ts';
+import { nextSteps } from './guide.ts';
+import { HideHint, hidingCookie } from './hints.ts';
 import { Lookups } from './lookups.ts';
 import { marksOf } from './marks.ts';
+import { Outside } from './outside.page.tsx';
 import { outsidePage } from './outside.ts';
-import { NoCommunity, Outside, Visitors } from './visitors.page.tsx';
-import { publicPage, type PublicShown } from './visitors.ts';
+import { PublicDashboard } from './public-dashboard.page.tsx';
+import { listInForce, loadPublicDashboard } from './public-dashboard.ts';
+import { joinTasks } from './to-do.ts';
+import { NoCommunity, Visitors } from './visitors.page.tsx';
+
+const isInside = ({ viewer }: Visit): boolean => maySee(viewer, ['community']);
+const isWall = ({ query }: Visit): boolean => query['wall'] !== undefined;
 
 @Controller()
 export class TodayPages {
   constructor(
     private readonly pages: Pages,
+    private readonly forms: Forms,
     private readonly lookups: Lookups,
     private readonly tasks: FeatureTasks,
     private readonly post: Post,
@@ -48,127 +50,90 @@ export class TodayPages {
 
   @Page('')
   async today(@Visiting() visit: Visit): Promise<Html> {
+    // Nothing waits for a member in the past, so they see how things stood then.
+    if (!visit.community || isWall(visit) || (visit.isPast && isInside(visit))) return this.dashboard(visit);
+    const { title } = visit.words.today;
+    if (isInside(visit)) return this.show(visit, title, await this.forMember(visit));
+    if (visit.viewer.parties.length > 0) return this.show(visit, title, await this.forOutsider(visit));
+    return this.show(visit, '', await this.forVisitor(visit));
+  }
+
+  @Page('dashboard')
+  async dashboard(@Visiting() visit: Visit): Promise<Html> {
     if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
-    if (maySee(visit.viewer, ['community'])) return this.members(visit);
-    const [governance, mandates] = await Promise.all([visit.read(protocolStatusView), visit.read(mandatesView)]);
-    const shown = publicPage(visit, governance, mandates);
-    const isWall = visit.query['wall'] !== undefined;
-    const isOutside = visit.viewer.parties.length > 0 && !isWall;
-    const gatherings = isWall
-      ? null
-      : [
-          await renderRunningLivePages(visit),
-          await renderUpcomingGatheringsSection(visit),
-          await renderLatestStoriesSection(visit),
-        ];
-    const main = isOutside
-      ? [await this.outside(visit, shown), gatherings]
-      : Visitors({ visit, shown, isWall, gatherings });
-    return this.pages.show(visit, {
-      title: isOutside ? visit.words.today.title : '',
-      marks: marksOf(visit, governance),
-      wall: isWall,
-      main,
+    const of = { visit, isWall: isWall(visit) };
+    const main = isInside(visit)
+      ? Dashboard({ ...of, shown: await loadDashboard(visit, this.lookups, of.isWall) })
+      : PublicDashboard({ ...of, shown: await loadPublicDashboard(visit) });
+    return this.show(visit, visit.words.today[visit.path === '/' ? 'title' : 'dashboard'], main);
+  }
+
+  @Form('today/sabotage/:sabotage/saw-nothing', 'today')
+  @ForLinkedPersons()
+  sawNothing(
+    @Command(DeclineToCorroborate) command: DeclineToCorroborate,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, '/');
+  }
+
+  @Form('today/hints/:hint/end', 'today')
+  @ForLinkedPersons()
+  hide(@Command(HideHint) { hint }: HideHint, @Req() request: FastifyRequest): SeeOther {
+    return new SeeOther('/', hidingCookie(request, hint));
+  }
+
+  private async show(visit: Visit, title: string, main: VNode): Promise<Html> {
+    const defence = isInside(visit) ? await visit.read(defenceLogView) : undefined;
+    const marks = marksOf(visit, await visit.read(protocolStatusView), defence);
+    return this.pages.show(visit, { title, marks, wall: isWall(visit), main });
+  }
+
+  private async forMember(visit: Visit): Promise<VNode> {
+    const { viewer } = visit;
+    const tables = await readOwnTables(visit);
+    return ForYou({
+      visit,
+      shown: await loadForYou(visit, tables, this.tasks.read, (moment) => this.lookups.peopleAt(moment)),
+      steps: nextSteps(visit, tables.governance, tables.custody),
+      live: await renderRunningLivePages(visit),
+      noEmail: this.example === undefined && shouldWarnOfNoMail(this.post.means, viewer),
+      unconfirmed: await this.unconfirmed(visit),
+      backup: this.backups && viewer.roles.includes('steward') ? { last: await this.backups.last() } : undefined,
     });
   }
 
-  private async members(visit: Visit): Promise<Html> {
-    const tables = await this.tables(visit);
-    const isWall = visit.query['wall'] !== undefined;
-    const shown = await dashboard(visit, tables, this.lookups, this.tasks.read, isWall);
-    const noLetters =
-      this.example === undefined && !visit.isPast && !isWall && shouldWarnOfNoMail(this.post.means, visit.viewer);
-    const unconfirmed = visit.isPast || isWall ? undefined : await this.unconfirmed(visit);
-    const seesBackup = !visit.isPast && !isWall && visit.viewer.roles.includes('steward');
-    const backup = seesBackup && this.backups ? { last: await this.backups.last() } : undefined;
-    const gatherings = [
-      await renderRunningLivePages(visit),
-      await renderUpcomingGatheringsSection(visit),
-      !isWall && (await renderLatestStoriesSection(visit)),
-    ];
-    const main = Dashboard({ visit, shown, isWall, noLetters, unconfirmed, backup, gatherings });
-    return this.pages.show(visit, {
-      title: visit.words.today.title,
-      marks: marksOf(visit, tables.governance, tables.defence),
-      wall: isWall,
-      main,
-    });
-  }
-
-  /** The reader's address that waits to be confirmed, where letters arrive at all. */
+  /** The reader's unconfirmed address, if the service can send a code to it. */
   private async unconfirmed(visit: Visit): Promise<string | undefined> {
     const { person } = visit.viewer;
     if (person === undefined || this.post.means === 'file') return undefined;
     return readOwnContact(await visit.read(noticesView), visit, person).awaiting?.address;
   }
 
-  private async outside(visit: Visit, shown: PublicShown): Promise<VNode> {
+  private async forOutsider(visit: Visit): Promise<VNode> {
     const { viewer } = visit;
-    const tables = await this.tables(visit);
-    const materials = (code: string): string => tables.custody.material.get(code)?.name ?? code;
+    const tables = await readOwnTables(visit);
+    const { custody, defence, governance } = tables;
+    const materials = (code: string): string => custody.material.get(code)?.name ?? code;
     const tasks =
       visit.isPast || viewer.person === undefined
         ? []
         : await this.tasks.read(visit, listAwaitingAttention(tables, { ...viewer, person: viewer.person }, visit.now));
     return Outside({
       visit,
-      tasks,
-      shown,
-      own: outsidePage(
-        visit,
-        tables.custody,
-        tables.defence,
-        materials,
-        (by) => findRuleLink(tables.governance, by)?.title,
-      ),
+      toDos: joinTasks(tasks, []),
+      inForce: listInForce(governance),
+      own: outsidePage(visit, custody, defence, materials, (by) => findRuleLink(governance, by)?.title),
     });
   }
 
-  private async tables(visit: Visit): Promise<DashboardTables> {
-    const [
-      governance,
-      mandates,
-      defence,
-      custody,
-      delegations,
-      acts,
-      comments,
-      amendments,
-      sessions,
-      trustees,
-      polling,
-      disputes,
-      held,
-    ] = await Promise.all([
-      visit.read(protocolStatusView),
-      visit.read(mandatesView),
-      visit.read(defenceLogView),
-      visit.read(materialCustodyView),
-      visit.read(delegationsView),
-      visit.read(actsView),
-      visit.read(commentsView),
-      visit.read(amendmentsView),
-      visit.read(sessionsView),
-      visit.read(trusteesView),
-      visit.read(pollingView),
-      visit.read(disputesView),
-      visit.read(accountsView),
-    ]);
-    return {
-      community: visit.people,
-      governance,
-      mandates,
-      defence,
-      custody,
-      delegations,
-      acts,
-      comments,
-      amendments,
-      sessions,
-      trustees,
-      polling,
-      disputes,
-      accounts: held,
-    };
+  private async forVisitor(visit: Visit): Promise<VNode> {
+    return Visitors({
+      visit,
+      inForce: listInForce(await visit.read(protocolStatusView)),
+      comingUp: await listComingUp(visit, [], []),
+      live: await renderRunningLivePages(visit),
+      stories: await renderLatestStoriesSection(visit),
+    });
   }
 }

@@ -1,4 +1,4 @@
-// Open votes as the first page tells them: how they stand, and which of them matters most.
+// Open votes on the dashboard, and how they stand.
 import { ballotsNeededForQuorum } from '#community';
 import {
   isElectionVote,
@@ -15,29 +15,20 @@ import type { RollTally } from '../kit/roll.tsx';
 import type { OpenVote } from './situation.ts';
 
 export interface VoteShown extends OpenVote {
-  readonly prose: string;
-  readonly proposer: string;
   /** Counts of yes and no, to members; absent where nobody is told before the close, or it is between options. */
   readonly bar?: RollTally;
   readonly outlook?: VoteOutlook;
   /** How many have voted, where that is all that is told. */
   readonly turnout?: { readonly roll: number; readonly cast: number };
-  /** Whether it waits for the reader's ballot. */
-  readonly isMine: boolean;
 }
 
-/** What readers may know of a vote while it is on. */
-export interface Told {
-  /** The counts of a vote of yes and no, delegates' votes among them; undefined where they are not known. */
-  readonly counted: (row: ProposalRow) => InterimTally | undefined;
-  /** ProposalIds of votes that wait for the reader. */
-  readonly mine: ReadonlySet<string>;
-}
+/** The counts of a yes/no vote, including delegated votes. Undefined if they are not known. */
+type Counted = (row: ProposalRow) => InterimTally | undefined;
 
 function standing(
   tables: GovernanceTables,
   row: ProposalRow,
-  counted: Told['counted'],
+  counted: Counted,
 ): Pick<VoteShown, 'bar' | 'outlook' | 'turnout' | 'prospect'> {
   const roll = row.rollSize ?? 0;
   if (row.privacy !== 'open' || isElectionVote(row)) {
@@ -56,17 +47,18 @@ function standing(
   };
 }
 
-/** Those that wait for the reader first, then by their close. `told`: absent for who is no member. */
-export function openVotes(tables: GovernanceTables, rows: readonly ProposalRow[], told?: Told): readonly VoteShown[] {
+/** Sorted by when they close. */
+export function openVotes(
+  tables: GovernanceTables,
+  rows: readonly ProposalRow[],
+  counted: Counted,
+): readonly VoteShown[] {
   const votes = rows.filter(isVotingOpen).map((row): VoteShown => ({
     proposal: row.key,
     title: row.title,
-    prose: row.prose,
-    proposer: row.proposer,
     closesAt: row.closesAt ?? '',
     ratifies: decisionToRatifyIn(row),
-    isMine: told?.mine.has(row.key) ?? false,
-    ...(told ? standing(tables, row, told.counted) : { prospect: 'unknown' }),
+    ...standing(tables, row, counted),
   }));
-  return votes.toSorted((a, b) => Number(b.isMine) - Number(a.isMine) || (a.closesAt < b.closesAt ? -1 : 1));
+  return votes.toSorted((a, b) => (a.closesAt < b.closesAt ? -1 : 1));
 }

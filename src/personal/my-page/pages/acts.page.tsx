@@ -1,6 +1,8 @@
 // Lists the actions taken in the reader's name, and what each was about.
 import type { ActShown } from '#community';
 import { findVisibleProposal, type GovernanceTables } from '#governance';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -31,35 +33,43 @@ function ActSubjectLink({ visit, status, stream }: Omit<Props, 'acts'> & { reado
 function ActList({ visit, acts, status }: Props) {
   const { mine } = visit.words.joining;
   return (
-    <ul class="news done">
+    <List>
       {acts.map(({ what, stream, at, by, onBehalfOf }) => (
-        <li>
-          <b>{actName(visit.words, what)}</b>
-          {onBehalfOf === null ? '' : ` ${mine.inNameOf({ party: visit.name(onBehalfOf) })}`}
-          <span>
-            {visit.formatDayAndTime(at)}
-            {by === visit.viewer.person ? '' : `, ${mine.byOperator}`}
-          </span>
-          <ActSubjectLink visit={visit} status={status} stream={stream} />
-        </li>
+        <ListItem
+          title={
+            <>
+              {actName(visit.words, what)}
+              {onBehalfOf !== null && ` ${mine.inNameOf({ party: visit.name(onBehalfOf) })}`}
+            </>
+          }
+          detail={
+            <>
+              {visit.formatDayAndTime(at)}
+              {by !== visit.viewer.person && `, ${mine.byOperator}`}{' '}
+              <ActSubjectLink visit={visit} status={status} stream={stream} />
+            </>
+          }
+        />
       ))}
-    </ul>
+    </List>
   );
 }
 
 /** Every action taken in the reader's name, newest first. */
 export function ActsPage({ next, ...list }: Props & { readonly next: string | undefined }) {
   const { visit } = list;
-  const { joining, frame } = visit.words;
+  const { mine } = visit.words.joining;
   return (
     <>
-      <a class="back" href="/my-page">
-        {frame.me}
-      </a>
-      <h1>
-        <b>{joining.mine.allActs}</b>
-      </h1>
-      <ActList {...list} />
+      <p class="when">
+        <a href={visit.to('/my-page')}>{mine.back}</a>
+      </p>
+      <Headline>{mine.allActs}</Headline>
+      {list.acts.length > 0 && (
+        <section>
+          <ActList {...list} />
+        </section>
+      )}
       <Pager visit={visit} next={next} path="/my-page/acts" class="foot" />
     </>
   );

@@ -1,6 +1,7 @@
 // Lists the reader's calendar links, with a form to create another.
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -37,10 +38,7 @@ export function CalendarPage({ visit, addresses }: { readonly visit: Visit; read
       <p class="when">
         <a href="/my-page">{visit.words.joining.mine.back}</a>
       </p>
-      <h1>
-        <b>{words.title}</b>
-      </h1>
-      <p class="big">{words.how}</p>
+      <Headline detail={words.how}>{words.title}</Headline>
       <ErrorSummary visit={visit} labels={{ label: words.label }} />
       {addresses.map((shown) => (
         <CalendarLink visit={visit} shown={shown} />

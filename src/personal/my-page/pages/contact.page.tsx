@@ -3,6 +3,8 @@ import { LANGUAGES } from '#messages';
 import type { ContactShown, MyNotices } from '../../notices/index.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { NoEmailWarning } from '#web/kit/no-letters.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { nameOfLanguage } from '#web/kit/locales.ts';
@@ -169,7 +171,8 @@ export function EmailSettingsPage({
   notices,
   isPosted,
   needsNewCode,
-}: LettersProps & Pick<CodeProps, 'isPosted' | 'needsNewCode'>) {
+  noEmail,
+}: LettersProps & Pick<CodeProps, 'isPosted' | 'needsNewCode'> & { readonly noEmail: boolean }) {
   const { mine, letters } = visit.words.joining;
   const { address, state, awaiting } = notices;
   const [letterTo, whom] = state === 'in-use' ? letters.to({ address: address ?? '' }) : letters.toNowhere;
@@ -178,9 +181,9 @@ export function EmailSettingsPage({
       <p class="when">
         <a href={visit.to('/my-page')}>{mine.back}</a>
       </p>
-      <h1>
+      <Headline>
         {letterTo} <b>{whom}</b>
-      </h1>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ address: visit.words.signIn.address, code: letters.code }} />
       <div class="two">
         <Section title={letters.which}>
@@ -189,6 +192,7 @@ export function EmailSettingsPage({
         </Section>
         {!visit.isPast && (
           <div>
+            {noEmail && <NoEmailWarning visit={visit} />}
             <Section title={letters.where}>
               {state === 'refused' && <p>{mine.cameBack({ address: address ?? '' })}</p>}
               {awaiting ? (

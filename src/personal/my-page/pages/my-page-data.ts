@@ -18,7 +18,7 @@ import { delegationsOf, type DelegationShown, type DelegationTables } from '#gov
 import { listRepresentedParties, type MyParty } from '../index.ts';
 
 /** How many recent actions My page shows. The rest are on a separate page. */
-const RECENT_ACTS_SHOWN = 8;
+const RECENT_ACTS_SHOWN = 3;
 
 export interface MyPageData {
   readonly member: MemberShown | undefined;
@@ -52,7 +52,7 @@ export function loadMyPageData(
     relinking: relinkingOf(tables.community, person),
     parties: listRepresentedParties(tables, viewer),
     delegations: delegationsOf(tables.delegations, person, { limit: 100 }).rows,
-    acts: listActsOfPerson(tables.acts, person, { limit: 5 * RECENT_ACTS_SHOWN })
+    acts: listActsOfPerson(tables.acts, person, { limit: 10 * RECENT_ACTS_SHOWN })
       .rows.filter(({ what }) => hasWords(what))
       .slice(0, RECENT_ACTS_SHOWN),
   };

@@ -27,7 +27,6 @@ import {
 import { Standing } from '#community/people/standing.service.ts';
 import { derivedId } from '#kernel';
 import { readOwnContact, needsNewCode, readOwnNotices, noticesView, shouldWarnOfNoMail } from '../../notices/index.ts';
-import { caseTasks } from '#history/cases/pages/tasks.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -39,11 +38,13 @@ import { EmailSettingsPage } from './contact.page.tsx';
 import { listJoiningSteps } from '#community/people/pages/joining.ts';
 import { listOwnDevices, loadMyPageData } from './my-page-data.ts';
 import { EndOthers, WantNotices } from './my-page.commands.ts';
-import { MyPage, SignInAnotherDevicePage } from './my-page.page.tsx';
+import { SignInAnotherDevicePage } from './devices.page.tsx';
+import { MyPage } from './my-page.page.tsx';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { isKnownReader, redirectPathForUnknownReader } from '#community/people/pages/way-in.ts';
 
 const PATH = '/my-page';
+const ACTS_PER_PAGE = 25;
 
 @Controller()
 export class MyPages {
@@ -91,12 +92,10 @@ export class MyPages {
         isPosted,
         status,
         isOnlyWayIn: devices.length === 1 && !this.issuer && !(isPosted && contact.state === 'in-use'),
-        noLetters: shouldWarnOfNoMail(this.post.means, viewer) && !visit.isPast,
         contact,
         needsNewCode: needsNewCode(this.log, viewer.person, contact, visit.now),
         devices: listOwnDevices(devices, visit.signedInBy),
         push: { tables: alerts, publicKey: publicPushKey(this.secrets.key(PUSH_KEY)) },
-        tasks: viewer.member ? [] : await caseTasks(visit),
         steps: mine.member?.status === 'applied' ? listJoiningSteps(visit, 'member') : [],
       }),
     });
@@ -113,6 +112,7 @@ export class MyPages {
         visit,
         notices,
         isPosted: this.post.means !== 'file',
+        noEmail: shouldWarnOfNoMail(this.post.means, visit.viewer) && !visit.isPast,
         needsNewCode: needsNewCode(this.log, visit.viewer.person, notices, visit.now),
       }),
     });
@@ -135,7 +135,7 @@ export class MyPages {
     if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
     const { viewer, query, words } = visit;
     const { rows, next } = listActsOfPerson(await visit.read(actsView), viewer.person, {
-      limit: 100,
+      limit: ACTS_PER_PAGE,
       ...(query['cursor'] ? { after: query['cursor'] } : {}),
     });
     const acts = rows.filter(({ what }) => actName(words, what) !== undefined);

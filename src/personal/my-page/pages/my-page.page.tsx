@@ -2,51 +2,35 @@
 import type { MemberShown } from '#community';
 import { findVisibleProposal, type GovernanceTables } from '#governance';
 import type { ContactShown } from '../../notices/index.ts';
-import type { Task } from '../index.ts';
 import { AlertDevicesSection, type PushFacts } from '../../alerts/pages/devices.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
-import { NoEmailWarning } from '#web/kit/no-letters.tsx';
-import { QrCode } from '#web/kit/qr.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { describeDelegationScope } from '#web/kit/scope.ts';
-import { RequestMaterialLink, mayRequestMaterial } from '#custody/handovers/pages/ask-link.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { TaskList } from '#web/today/tasks.page.tsx';
 import { describeRoles } from '#web/kit/roles.ts';
 import type { Visit } from '#web/visit.ts';
 import { RecentActs } from './acts.page.tsx';
 import { EmailAddressForm, ConfirmEmailForm } from './contact.page.tsx';
-import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
-import type { ListedDevice, MyPageData } from './my-page-data.ts';
+import { SignedInDevicesSection, type DevicesProps } from './devices.page.tsx';
+import type { MyPageData } from './my-page-data.ts';
 import { ProgressSteps, type Step } from '#community/people/pages/steps.tsx';
 
-interface MyPageProps {
-  readonly visit: Visit;
+interface MyPageProps extends DevicesProps {
   readonly mine: MyPageData;
   readonly contact: ContactShown;
-  readonly devices: readonly ListedDevice[];
   readonly push: PushFacts;
   /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
   /** True if the confirmation code for a new address has expired or was never emailed. */
   readonly needsNewCode: boolean;
-  /** Whether to warn a steward that the service cannot send email. */
-  readonly noLetters: boolean;
   /** For applicants: who will admit them, and when they can first vote. */
   readonly steps: readonly Step[];
   /** Used to look up the titles of proposals. */
   readonly status: GovernanceTables;
-  /**
-   * True if signing out would lock the reader out, because they have no other device, external account or way to get a
-   * link by email.
-   */
-  readonly isOnlyWayIn: boolean;
-  /**
-   * The reader's tasks in custody cases. Set only for non-members, such as a party's representative, who land on this
-   * page after accepting their invitation.
-   */
-  readonly tasks: readonly Task[];
 }
 
 /** The page's heading, such as `You are a member and a steward.` */
@@ -59,7 +43,10 @@ function MembershipHeadline({
   readonly member: MemberShown | undefined;
   readonly parties: MyPageData['parties'];
 }) {
-  const { mine } = visit.words.joining;
+  const {
+    today,
+    joining: { mine },
+  } = visit.words;
   const { status = 'none', roles = [] } = member ?? {};
   const what =
     status === 'member'
@@ -68,9 +55,16 @@ function MembershipHeadline({
         ? mine.actsFor({ parties: visit.say.list(parties.map(({ name }) => name)) })
         : mine.standing[status];
   return (
-    <h1>
+    <Headline
+      actions={
+        <>
+          {status === 'none' && parties.length > 0 && <ButtonLink href={visit.to('/')}>{today.toYours}</ButtonLink>}
+          <AccountLinks visit={visit} member={member} />
+        </>
+      }
+    >
       {visit.name(visit.viewer.person ?? '')}, <b>{what}</b>
-    </h1>
+    </Headline>
   );
 }
 
@@ -144,11 +138,7 @@ function ContactSection({
   const { mine } = visit.words.joining;
   const { state, address, awaiting } = contact;
   return (
-    <Section
-      id="letters"
-      class={isPosted && !awaiting && state !== 'in-use' && !visit.isPast ? 'yours' : undefined}
-      title={mine.letters}
-    >
+    <Section id="letters" title={mine.letters}>
       {state === 'in-use' && (
         <p>
           {mine.goTo} <b>{address}</b>
@@ -171,61 +161,6 @@ function ContactSection({
   );
 }
 
-function SignedInDevicesSection({
-  visit,
-  devices,
-  isOnlyWayIn,
-}: Pick<MyPageProps, 'visit' | 'devices' | 'isOnlyWayIn'>) {
-  const { mine } = visit.words.joining;
-  const signOut = (
-    <ActionButton action="/sign-out" variant="link">
-      {mine.signOut}
-    </ActionButton>
-  );
-  return (
-    <Section id="devices" title={mine.devices}>
-      <ul class="devices">
-        {devices.map(({ signIn, device, since, isThis }) => (
-          <li>
-            <span>
-              <b>{device ?? mine.browser}</b>
-              {isThis ? mine.thisOne : mine.since({ when: visit.formatDayAndTime(since) })}
-            </span>
-            {isThis ? (
-              !isOnlyWayIn && signOut
-            ) : (
-              <ActionButton
-                action={`/my-page/devices/${signIn}/end`}
-                variant="link"
-                aria-label={mine.endOf({ device: device ?? mine.browser })}
-              >
-                {mine.end}
-              </ActionButton>
-            )}
-          </li>
-        ))}
-      </ul>
-      {devices.filter(({ isThis }) => !isThis).length > 1 && (
-        <ActionButton action="/my-page/devices/end" variant="link">
-          {mine.endOthers}
-        </ActionButton>
-      )}
-      <p class="apart">
-        <ButtonLink variant="secondary" href="/my-page/next-device">
-          {mine.nextDevice}
-        </ButtonLink>
-      </p>
-      {isOnlyWayIn && devices[0]?.isThis && (
-        <details class="apart">
-          <summary>{mine.leaveDevice}</summary>
-          <p>{mine.onlyWayIn}</p>
-          {signOut}
-        </details>
-      )}
-    </Section>
-  );
-}
-
 function RepresentedPartiesSection({
   visit,
   parties,
@@ -236,17 +171,18 @@ function RepresentedPartiesSection({
   const { mine } = visit.words.joining;
   return (
     <Section title={mine.parties}>
-      <ul class="news">
+      <List>
         {parties.map(({ party, name, scope, until }) => (
-          <li>
-            <a href={visit.to(party === visit.community?.community ? '/lots' : `/parties/${party}`)}>{name}</a>
-            <span>
-              {visit.say.list(scope.map((one) => mine.scopes[one]))}
-              {until === null ? '' : `, ${mine.until({ day: visit.say.end.day(until) })}`}
-            </span>
-          </li>
+          <ListItem
+            title={name}
+            href={visit.to(party === visit.community?.community ? '/lots' : `/parties/${party}`)}
+            detail={[
+              visit.say.list(scope.map((one) => mine.scopes[one])),
+              until !== null && `, ${mine.until({ day: visit.say.end.day(until) })}`,
+            ]}
+          />
         ))}
-      </ul>
+      </List>
     </Section>
   );
 }
@@ -261,15 +197,14 @@ function DelegationsSection({
   const { mine } = visit.words.joining;
   return (
     <Section id="delegations" title={mine.delegations}>
-      <ul class="news">
+      <List>
         {delegations.map(({ to, scope, givenAt }) => (
-          <li>
-            <b>{visit.name(to)}</b>
-            <span>{describeDelegationScope(visit, scope, proposalTitleOf)}</span>
-            <span>{mine.givenOn({ day: visit.say.day(givenAt) })}</span>
-          </li>
+          <ListItem
+            title={visit.name(to)}
+            detail={`${describeDelegationScope(visit, scope, proposalTitleOf)} · ${mine.givenOn({ day: visit.say.day(givenAt) })}`}
+          />
         ))}
-      </ul>
+      </List>
       <p class="soft">
         {mine.ownVote} <a href="/delegations">{mine.change}</a>
       </p>
@@ -289,19 +224,7 @@ function AccountLinks({ visit, member }: { readonly visit: Visit; readonly membe
     [!isPast, '/my-page/data', visit.words.erasure.download],
     [!isPast, `/persons/${viewer.person}/erasure`, visit.words.erasure.ownTitle],
   ] as const;
-  return (
-    <Section title={words.more}>
-      <ul class="news">
-        {links
-          .filter(([isOffered]) => isOffered)
-          .map(([, href, label]) => (
-            <li>
-              <a href={href}>{label}</a>
-            </li>
-          ))}
-      </ul>
-    </Section>
-  );
+  return <More visit={visit}>{links.map(([isOffered, href, label]) => isOffered && <a href={href}>{label}</a>)}</More>;
 }
 
 export function MyPage({
@@ -313,23 +236,14 @@ export function MyPage({
   steps,
   isPosted,
   needsNewCode,
-  noLetters,
   status,
   isOnlyWayIn,
-  tasks,
 }: MyPageProps) {
   const { joining } = visit.words;
   const { subscription } = visit.words.alerts.devices;
   return (
     <>
       <MembershipHeadline visit={visit} member={mine.member} parties={mine.parties} />
-      <TaskList visit={visit} tasks={tasks} />
-      {!visit.viewer.member && tasks.length === 0 && mayRequestMaterial(visit) && (
-        <>
-          <p class="big">{visit.words.materials.stock.ownEmptyWhy}</p>
-          <RequestMaterialLink visit={visit} />
-        </>
-      )}
       <ErrorSummary
         visit={visit}
         labels={{
@@ -343,7 +257,6 @@ export function MyPage({
       />
       <div class="two">
         <div>
-          {noLetters && <NoEmailWarning visit={visit} />}
           {!visit.isPast && <DecisionsAboutReader visit={visit} mine={mine} />}
           {steps.length > 0 && (
             <Section title={joining.join.next}>
@@ -352,7 +265,6 @@ export function MyPage({
           )}
           {visit.viewer.member && !visit.isPast && <AlertDevicesSection visit={visit} push={push} browsers={devices} />}
           <ContactSection visit={visit} contact={contact} isPosted={isPosted} needsNewCode={needsNewCode} />
-          {mine.acts.length > 0 && <RecentActs visit={visit} acts={mine.acts} status={status} />}
         </div>
         <div>
           {!visit.isPast && <SignedInDevicesSection visit={visit} devices={devices} isOnlyWayIn={isOnlyWayIn} />}
@@ -360,42 +272,9 @@ export function MyPage({
           {mine.delegations.length > 0 && (
             <DelegationsSection visit={visit} delegations={mine.delegations} status={status} />
           )}
-          <AccountLinks visit={visit} member={mine.member} />
+          {mine.acts.length > 0 && <RecentActs visit={visit} acts={mine.acts} status={status} />}
         </div>
       </div>
     </>
-  );
-}
-
-/** Shows a QR code for signing in on another device. Whoever scans it is signed in as the reader. */
-export function SignInAnotherDevicePage({
-  visit,
-  url,
-  until,
-}: {
-  readonly visit: Visit;
-  readonly url: string;
-  readonly until: string;
-}) {
-  const { mine, link } = visit.words.joining;
-  return (
-    <div class="slim">
-      <p class="when">
-        <a href="/my-page">{mine.back}</a>
-      </p>
-      <h1>
-        {mine.scan[0]} <b>{mine.scan[1]}</b>
-      </h1>
-      <section class="yours">
-        <LocalOnlyWarning visit={visit} url={url} />
-        <QrCode text={url} label={link.label} />
-        <p>{mine.scanHow({ time: visit.say.end.time(until) })}</p>
-      </section>
-      <details>
-        <summary>{link.read}</summary>
-        <p class="address">{url}</p>
-      </details>
-      <p class="soft">{mine.onlyYou}</p>
-    </div>
   );
 }

@@ -1,17 +1,17 @@
-// What everybody may know: what the community is, what is in force, what is up for a vote, and how the last votes went.
+// What everybody may know: what is in force, what is up for a vote, and how the last votes went.
 import {
   upcomingExpiries,
   proposalsUnderWay,
   type Certificate,
   type GovernanceTables,
-  type mandatesView,
+  mandatesView,
+  protocolStatusView,
 } from '#governance';
 import type { Instant } from '#kernel';
-import type { ReaderOf } from '#runtime';
 import type { RollTally } from '../kit/roll.tsx';
 import type { Visit } from '../visit.ts';
 import { listUpcomingDeadlines, type UpcomingDeadline } from '#personal/my-page';
-import { decidedSince, type Decided } from './news.ts';
+import { decidedSince, type Decided } from './decided.ts';
 
 interface InForce {
   readonly protocol: string;
@@ -29,11 +29,13 @@ export interface PublicShown {
 
 const MOST = { votes: 5, inForce: 6, decided: 3, clocks: 5 } as const;
 
-export function publicPage(
-  visit: Visit,
-  governance: GovernanceTables,
-  mandates: ReaderOf<typeof mandatesView.tables>,
-): PublicShown {
+export const listInForce = ({ protocol }: GovernanceTables): readonly InForce[] =>
+  protocol
+    .list({ order: 'newest', limit: MOST.inForce })
+    .rows.map(({ key, title, prose, enactedAt }) => ({ protocol: key, title, prose, enactedAt }));
+
+export async function loadPublicDashboard(visit: Visit): Promise<PublicShown> {
+  const [governance, mandates] = await Promise.all([visit.read(protocolStatusView), visit.read(mandatesView)]);
   const { viewer, now } = visit;
   const rows = proposalsUnderWay(governance, viewer);
   const open = rows.flatMap(({ key, title, closesAt, state }) =>
@@ -41,11 +43,9 @@ export function publicPage(
   );
   return {
     votes: open.toSorted((a, b) => (a.closesAt < b.closesAt ? -1 : 1)).slice(0, MOST.votes),
-    inForce: governance.protocol
-      .list({ order: 'newest', limit: MOST.inForce })
-      .rows.map(({ key, title, prose, enactedAt }) => ({ protocol: key, title, prose, enactedAt })),
+    inForce: listInForce(governance),
     decided: decidedSince(visit, governance, undefined, MOST.decided),
-    // Votes stand beside with their close.
+    // Open votes show their own deadlines.
     clocks: listUpcomingDeadlines(
       {
         underWay: rows.filter(({ key }) => !open.some(({ proposal }) => proposal === key)),

@@ -1,0 +1,62 @@
+// A member's Today.
+import type { ComponentChildren } from 'preact';
+import { ButtonLink } from '../kit/button-link.tsx';
+import { ErrorSummary } from '../kit/form.tsx';
+import { Headline } from '../kit/headline.tsx';
+import { Phrase } from '../kit/phrase.tsx';
+import { ConfirmEmailPrompt } from '../kit/unconfirmed.tsx';
+import type { Visit } from '../visit.ts';
+import { LastBackup, type BackupShown } from './backup.page.tsx';
+import { Columns } from './columns.page.tsx';
+import { renderEntries } from './entries.page.tsx';
+import type { ForYouShown } from './for-you.ts';
+import type { NextStep } from './guide.ts';
+import { renderChecklist, renderNoEmailHint, renderWelcome } from './hints.page.tsx';
+import { describeFounding, foundingProgressOf } from './situation.ts';
+import { Greeting, ToDoList } from './to-do.page.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly shown: ForYouShown;
+  readonly steps: readonly NextStep[];
+  /** The live pages that are running. */
+  readonly live: ComponentChildren;
+  /** Whether to warn that the service cannot send email. */
+  readonly noEmail: boolean;
+  /** The reader's address, if it has yet to be confirmed. */
+  readonly unconfirmed: string | undefined;
+  readonly backup: BackupShown | undefined;
+}
+
+export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup }: Props) {
+  const { today, decisions } = visit.words;
+  const { toDos, notes, news, lately, comingUp } = shown;
+  const founding = foundingProgressOf(visit.people);
+  const checklist = renderChecklist(visit, steps, toDos.length === 0);
+  const isIdle = !founding && visit.viewer.member && toDos.length === 0 && !checklist;
+  const action = isIdle && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>;
+  return (
+    <>
+      <Headline actions={action}>
+        {founding ? <Phrase of={describeFounding(visit, founding)} /> : <Greeting visit={visit} count={toDos.length} />}
+      </Headline>
+      <ErrorSummary visit={visit} labels={{}} />
+      <Columns
+        main={[
+          toDos.length > 0 && <ToDoList visit={visit} toDos={toDos} notes={notes} />,
+          unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />,
+          renderWelcome(visit),
+          checklist,
+        ]}
+        side={[
+          live,
+          renderEntries(visit, today.news.title, news),
+          renderEntries(visit, today.lately, lately),
+          renderEntries(visit, today.comingUp, comingUp),
+          noEmail && renderNoEmailHint(visit),
+          backup && <LastBackup visit={visit} {...backup} />,
+        ]}
+      />
+    </>
+  );
+}

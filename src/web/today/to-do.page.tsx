@@ -1,0 +1,110 @@
+// On Today: what waits for the reader, with a button each.
+import type { Task } from '#personal/my-page';
+import { ActionButton } from '../kit/action-button.tsx';
+import { ButtonLink } from '../kit/button-link.tsx';
+import { List, ListItem } from '../kit/list.tsx';
+import { Phrase } from '../kit/phrase.tsx';
+import type { Visit } from '../visit.ts';
+import { Fold } from './entries.page.tsx';
+import { arrangeToDos, type ToDo } from './to-do.ts';
+
+/** The rest are only counted, until the reader asks for all. */
+const MOST_FOLDED = 20;
+
+interface Props {
+  readonly visit: Visit;
+  readonly toDos: readonly ToDo[];
+  /** News about a subject, such as comments, which goes into its row. */
+  readonly notes?: ReadonlyMap<string, string | undefined> | undefined;
+}
+
+export function Greeting({ visit, count }: { readonly visit: Visit; readonly count: number }) {
+  const [name = ''] = visit.name(visit.viewer.person ?? '').split(' ');
+  return (
+    <span class="greets">
+      <Phrase of={visit.words.today.greeting({ name, count })} />
+    </span>
+  );
+}
+
+function describeDeadline(visit: Visit, { kind, deadline }: Task): string | undefined {
+  const { today } = visit.words;
+  if (deadline === undefined) return undefined;
+  if (kind !== 'sessions') return today.closes({ when: visit.formatDeadline(deadline) });
+  return deadline <= visit.now ? today.begun : today.begins({ when: visit.formatDayAndTime(deadline) });
+}
+
+function renderDetails(visit: Visit, { subject, task, others, report }: ToDo, notes: Props['notes']) {
+  const { today, defence } = visit.words;
+  const lines = [
+    describeDeadline(visit, task),
+    notes?.get(subject),
+    ...others.map(({ title, href }) => (href === task.href ? title : <a href={href}>{title}</a>)),
+    report && task.kind !== 'sabotage' && (
+      <a href={`/sabotage/${report.sabotage}`}>{today.witnesses({ missing: report.needed - report.corroborations })}</a>
+    ),
+  ].filter(Boolean);
+  return (
+    <>
+      {lines.map((line) => (
+        <small>{line}</small>
+      ))}
+      {report && (
+        <ActionButton action={`/today/sabotage/${report.sabotage}/saw-nothing`} variant="link">
+          {defence.sawNothing}
+        </ActionButton>
+      )}
+    </>
+  );
+}
+
+function Rows({ visit, toDos, notes, isUrgent }: Props & { readonly isUrgent?: boolean }) {
+  return (
+    <List>
+      {toDos.map((toDo) => (
+        <ListItem
+          title={
+            <>
+              <a href={toDo.task.href}>{toDo.task.title}</a>
+              {renderDetails(visit, toDo, notes)}
+            </>
+          }
+        >
+          <ButtonLink variant={isUrgent ? 'primary' : 'secondary'} href={toDo.task.href}>
+            {toDo.task.action}
+          </ButtonLink>
+        </ListItem>
+      ))}
+    </List>
+  );
+}
+
+export function ToDoList({ toDos, ...of }: Props) {
+  if (toDos.length === 0) return null;
+  const { today } = of.visit.words;
+  const { urgent, rows, folded } = arrangeToDos(toDos);
+  const showsAll = of.visit.query['waits'] === 'all';
+  const areVotes = folded.every(({ task }) => task.kind === 'ballots');
+  return (
+    <>
+      <section class="to-do yours">
+        <Rows {...of} toDos={urgent} isUrgent />
+      </section>
+      {rows.length > 0 && (
+        <section class="to-do">
+          <Rows {...of} toDos={showsAll ? toDos.slice(urgent.length) : rows} />
+          {!showsAll && folded.length > 0 && (
+            <Fold label={today[areVotes ? 'moreVotes' : 'more']({ count: folded.length })}>
+              <Rows {...of} toDos={folded.slice(0, MOST_FOLDED)} />
+              {folded.length > MOST_FOLDED && (
+                <p class="foot">
+                  <a href="/?waits=all">{today.more({ count: folded.length - MOST_FOLDED })}</a>
+                </p>
+              )}
+            </Fold>
+          )}
+        </section>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,49 @@
+// Turns the features' tasks into the things that wait for the reader. Several tasks about one thing become one row.
+import type { ReportToCorroborate, Task } from '#personal/my-page';
+
+export interface ToDo {
+  /** The path of the thing that it is about. */
+  readonly subject: string;
+  /** Its most urgent task. */
+  readonly task: Task;
+  /** Other tasks about the same thing. */
+  readonly others: readonly Task[];
+  /** The report of sabotage that the reader is asked to witness. */
+  readonly report?: ReportToCorroborate | undefined;
+}
+
+/** A report that needs witnesses, and the incident that it belongs to. */
+export type WitnessCall = ReportToCorroborate & { readonly incident: string | undefined };
+
+const MOST_UNFOLDED = { urgent: 2, rows: 4, ofOneKind: 2 };
+const LEAST_UNFOLDED = 3;
+
+/** Expects the tasks most urgent first, and keeps that order. */
+export function joinTasks(tasks: readonly Task[], calls: readonly WitnessCall[]): ToDo[] {
+  const toDos: ToDo[] = [];
+  const lastAbout = new Map<string, number>();
+  for (const task of tasks) {
+    const report = calls.find(({ sabotage }) => task.href.includes(sabotage));
+    const subject = report?.incident ? `/incidents/${report.incident}` : task.href.replace(/[#?].*/, '');
+    const index = lastAbout.get(subject) ?? -1;
+    const known = toDos[index];
+    // Tasks of one kind are different things even on one page, such as two applications to join.
+    if (!known || known.task.kind === task.kind || (report && known.report))
+      lastAbout.set(subject, toDos.push({ subject, task, others: [], report }) - 1);
+    else toDos[index] = report ? { ...known, report } : { ...known, others: [...known.others, task] };
+  }
+  return toDos;
+}
+
+/** Alarms are urgent, or else the first thing is. The rows show a few of each kind, so that votes do not hide an offer. */
+export function arrangeToDos(toDos: readonly ToDo[]): Record<'urgent' | 'rows' | 'folded', readonly ToDo[]> {
+  const urgent = toDos.slice(0, MOST_UNFOLDED.urgent).filter(({ task }, i) => i === 0 || task.urgency === 'alarm');
+  const rest = toDos.slice(urgent.length);
+  if (rest.length <= MOST_UNFOLDED.rows) return { urgent, rows: rest, folded: [] };
+  const varied = [...Map.groupBy(rest, ({ task }) => task.kind).values()].flatMap((ofKind) =>
+    ofKind.slice(0, MOST_UNFOLDED.ofOneKind),
+  );
+  const chosen = new Set(varied.length < LEAST_UNFOLDED ? rest.slice(0, LEAST_UNFOLDED) : varied);
+  const rows = rest.filter((one) => chosen.has(one)).slice(0, MOST_UNFOLDED.rows);
+  return { urgent, rows, folded: rest.filter((one) => !rows.includes(one)) };
+}
