@@ -79,7 +79,7 @@ inBrowser('founding and joining', (browser) => {
   test('the pages for a used invitation and for signing in are accessible too', async () => {
     const late = await browser.page(PHONE);
     await late.goto(invitation);
-    await late.getByRole('heading', { name: 'This invitation is not open any more' }).waitFor();
+    await late.getByRole('heading', { name: 'This invitation is no longer valid' }).waitFor();
     expect(await barriers(late)).toEqual([]);
     await late.goto(`${here.url}/sign-in`);
     expect(await barriers(late)).toEqual([]);

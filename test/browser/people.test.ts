@@ -34,14 +34,15 @@ inBrowser('people', (browser) => {
 
   test('a steward enters a buyer by keyboard alone, and whoever opens the link acts for it', async () => {
     const zara = await signedIn(town.zara);
-    await zara.goto(`${here.url}/members`);
-    await zara.getByRole('link', { name: 'See them' }).click();
+    await zara.goto(`${here.url}/parties`);
+    await zara.getByRole('link', { name: 'Add an outside party' }).click();
     await isSound(zara);
-    await zara.getByLabel('Its name').focus();
+    await zara.getByLabel('Name', { exact: true }).focus();
     await zara.keyboard.type('Meridian');
     await zara.keyboard.press('Enter');
-    await zara.getByRole('heading', { name: 'Meridian is from outside.' }).waitFor();
+    await zara.getByRole('heading', { name: 'Meridian is an outside party.' }).waitFor();
     await isSound(zara);
+    await zara.getByRole('link', { name: 'Invite a representative' }).press('Enter');
     await zara.getByRole('button', { name: 'Make the invitation' }).focus();
     await zara.keyboard.press('Enter');
     await zara.getByText('No phone can open this yet').waitFor();
@@ -54,12 +55,12 @@ inBrowser('people', (browser) => {
     await rana.getByRole('button', { name: 'Join' }).click();
     await rana.getByRole('heading', { name: 'Rana, you act for Meridian.' }).waitFor();
     await rana.getByRole('link', { name: 'Meridian' }).click();
-    await rana.getByText('May ask for material, take it over and hand it over').waitFor();
+    await rana.getByText('May ask for, receive and hand over material').waitFor();
     await isSound(rana);
 
     await zara.getByRole('link', { name: 'Back to Meridian' }).click();
-    await zara.getByRole('button', { name: 'Rana should no longer represent it' }).click();
-    await zara.getByText('Nobody does, so it cannot ask').waitFor();
+    await zara.getByRole('button', { name: 'Remove Rana as a representative' }).click();
+    await zara.getByText('It has no representative, so it cannot ask').waitFor();
   });
 
   test('Mara has lost every device: one steward gives her a link, another recognises her by a number', async () => {
@@ -67,9 +68,10 @@ inBrowser('people', (browser) => {
     const [zara, oren, fresh] = [await signedIn(town.zara), await signedIn(town.oren, DESK), await browser.page(PHONE)];
     await zara.goto(`${here.url}/members/${mara.id}`);
     await isSound(zara);
-    await zara.getByText('They cannot sign in').click();
-    await zara.getByRole('button', { name: 'Let them back in' }).click();
-    await zara.getByRole('heading', { name: 'Let Mara back in.' }).waitFor();
+    await zara.locator('main .more summary').click();
+    await zara.getByRole('link', { name: 'Let them back in' }).click();
+    await zara.getByRole('button', { name: 'Make a link for them' }).click();
+    await zara.getByRole('link', { name: 'Send the link' }).waitFor();
     await isSound(zara);
 
     await fresh.goto(await linkOn(zara));

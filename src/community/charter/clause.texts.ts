@@ -21,7 +21,7 @@ export const clauses = {
     '{parties} may not take {materials}, to own or to hold.',
   ),
   freesProducts: 'Products made of it are exempt.',
-  inherited: message<{ inputs: string }>('This lot was made from {inputs}, so the rule applies to it too.'),
+  inherited: message<{ inputs: string }>('This lot was made from {inputs}, so the protocol applies to it too.'),
   carriers: message<{ parties: string }>('{parties} may carry it.'),
   quota: message<{ party: string; amount: string; time: string }>('{party} may take {amount} within {time}.'),
   mandate: message<{ party: string; protocol: string }>('{party} is exempt while “{protocol}” is in force.'),

@@ -47,7 +47,7 @@ export const holdRejections = defineRejections({
     'this lot is on hold because of an incident',
     'It can only be moved to safety or counted. Wait until the hold ends, or ask a steward to lift it.',
   ],
-  NoHolds: [409, 'the charter does not allow holds', 'Any member can propose changing this rule.'],
+  NoHolds: [409, 'the charter does not allow holds', 'Any member can propose changing this setting.'],
   MayNotOrderHold: [403, 'only a keeper or a guardian can put lots on hold', 'Ask one of them.'],
   HoldNeedsPlace: [
     409,

@@ -21,8 +21,8 @@ export const communityRejections = defineRejections({
   ],
   InvalidRules: [
     422,
-    'these rules would not work',
-    'Each rule must be able to decide a vote, and time limits must be within the allowed range. Check the figures.',
+    'these charter settings would not work',
+    'It must be possible to decide a vote, and time limits must be within the allowed range. Check the figures.',
   ],
   NoFoundersSeat: [
     403,
@@ -38,7 +38,7 @@ export const communityRejections = defineRejections({
   SeatStillOffered: [
     409,
     'this invitation cannot be replaced now',
-    'It is still valid, or its founder’s seat is not open. Wait for it to expire, or report it as lost if nobody has used it.',
+    'It is still valid, or this founder has already joined. Wait for it to expire, or report it as lost if nobody has used it.',
   ],
   StewardRequired: [403, 'only a steward can do this', 'Ask one to help you.'],
   InvitationNotValid: [

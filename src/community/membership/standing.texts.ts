@@ -1,6 +1,6 @@
 // Texts for a member's page: their status and roles, and the actions that others can take.
 import { message, pair } from '#messages';
-import type { AppealFinding, DepartureReason, MembershipState, Misconduct } from '../index.ts';
+import type { AppealFinding, MembershipState, Misconduct } from '../index.ts';
 import type { ClaimState } from '#governance';
 import { standingEvents } from './event.texts.ts';
 
@@ -17,60 +17,58 @@ export const standing = {
     you: 'This is what other members see about you.',
     yourPage: 'Go to your own page',
     decide: 'Decide on the application',
-    does: 'Roles here',
-    plain: 'They vote and propose things, as every member does.',
-    byVote: 'Given by vote',
+    does: 'Roles',
+    byVote: 'Elected',
     since: message<{ day: string }>('since {day}'),
     until: message<{ day: string }>('until {day}'),
-    resting: 'It is on hold while they are suspended.',
+    resting: 'This role is paused during the suspension.',
     layDown: 'Step down',
     layDownOf: message<{ role: string }>('Step down: {role}'),
-    actsFor: 'Acts for',
-    story: 'Since when',
+    actsFor: message<{ party: string }>('Acts for {party}'),
+    story: 'Membership',
     asked: 'Asked to join',
-    founded: 'Founded the community, with others',
+    founded: 'Co-founded the community',
     letInBy: message<{ name: string }>('Let in by {name}'),
     registered: 'Became a member through the register',
     left: { left: 'Left', expelled: 'Expelled by vote' },
 
-    /** Heading for the links that propose a vote on this member's roles. */
-    vote: 'Grant or remove a role',
-    voteHow: 'Everybody votes on it. Explain why, then submit your proposal.',
-    grant: 'Propose a role',
+    grant: 'Propose them for a role',
     recall: message<{ role: string }>('Propose that they stop being {role}'),
-    expel: 'Propose to expel them',
-    misspelt: 'Their name is wrong',
-    misspeltHow: 'They came by a register and have no account, so a steward corrects it for them.',
+    expel: 'Propose expelling them',
     suspend: 'Suspend them',
-    suspendHow: 'For something that cannot wait for a vote: threats, harassment, theft.',
-    suspendAct: 'See how it works',
-    isLost: 'They have lost every device. Check progress',
-    lost: 'They cannot sign in',
-    lostHow:
-      'They have lost every device, or are a member through the register and never signed in. You get a link for them. Another steward has to recognise them, too.',
-    lostAct: 'Let them back in',
-    gone: 'They have died or moved away',
-    goneHow:
-      'Another steward has to confirm it. Then the membership ends after two weeks, unless they or a steward say otherwise.',
-    ways: { died: 'Died', 'moved-away': 'Moved away' } as Readonly<Record<DepartureReason, string>>,
-    sayGone: 'Report it',
-    stewards: 'What you can do as a steward',
+    isLost: 'They are waiting to be let back in',
+    lostAct: 'Lost phone? Let them back in',
+  },
+
+  gone: {
+    title: 'Report a death or a move',
+    fields: {
+      because: {
+        label: 'What has happened?',
+        options: { died: 'They have died', 'moved-away': 'They have moved away' },
+      },
+    },
+    consequence:
+      'Another steward has to confirm it. The membership then ends after two weeks, unless the member or a steward objects.',
+    submit: 'Report it',
   },
 
   striking: {
-    title: message<{ name: string }>('Is {name} gone?'),
+    title: message<{ name: string }>('Should {name}’s membership end?'),
     moved: {
       died: message<{ steward: string; name: string }>('{steward} says that {name} has died.'),
       'moved-away': message<{ steward: string; name: string }>('{steward} says that {name} has moved away.'),
     },
-    next: 'If another steward confirms it, the membership ends after two weeks. Until then they, or any steward, can stop that.',
-    confirm: message<{ name: string }>('Yes, {name} is gone'),
+    next: 'If another steward confirms it, the membership ends after two weeks. Until then, the member or any steward can stop it.',
+    confirm: message<{ name: string }>('Yes, end {name}’s membership'),
     stop: message<{ name: string }>('No, {name} is still here'),
     ends: message<{ name: string; when: string }>('{name}’s membership ends {when}'),
     confirmed: {
-      died: message('Two stewards say that they have died. They, or any steward, can stop it until then.'),
+      died: message(
+        'Two stewards say that this member has died. If that is a mistake, the member or any steward can stop it.',
+      ),
       'moved-away': message(
-        'Two stewards say that they have moved away. They, or any steward, can stop it until then.',
+        'Two stewards say that this member has moved away. If that is a mistake, the member or any steward can stop it.',
       ),
     },
   },
@@ -82,7 +80,7 @@ export const standing = {
       '{count, plural, =0 {Nobody is waiting} =1 {One member} other {<capital><spelled>{count}</spelled></capital> members}}',
       '{count, plural, =0 {to be let back in.} =1 {has lost every device.} other {have lost every device.}}',
     ),
-    how: 'When somebody has lost every device, open their page among the members. There you can let them back in.',
+    how: 'If somebody cannot sign in, open their page under Members and look under More.',
     moved: message<{ steward: string; name: string }>('{steward} has a link for {name} to sign in again.'),
     unclaimed: message<{ name: string; day: string }>('{name} has not opened it yet. It works until {day}.'),
     recognise: message<{ name: string }>('Have you met {name}, or spoken to them?'),
@@ -101,13 +99,15 @@ export const standing = {
     /** The page that shows the steward the recovery link. */
     link: {
       title: pair<{ name: string }>('Let', '{name} back in.'),
+      when: 'Use this if they have lost every device, or are on the register and have never signed in.',
+      make: 'Make a link for them',
       subject: message<{ name: string }>('Come back to {name}'),
-      how: 'Make sure that it is them. Let them scan this with their new device, or send the link.',
+      how: 'Make sure that it is really them. Let them scan this with their new device, or send the link.',
       next: 'What happens next',
       steps: [
         ['They open the link', 'Their new device then shows a number.'],
         ['Another steward recognises them', 'By meeting or calling them, and comparing that number.'],
-        ['A week later they are back', 'With their name, roles and votes. Their lost devices are signed out.'],
+        ['A week later they can sign in', 'They keep their name, roles and votes. Their lost devices are signed out.'],
       ] as readonly (readonly [string, string])[],
     },
 
@@ -120,10 +120,10 @@ export const standing = {
       act: 'This is me',
       waits: ['Now another steward', 'has to recognise you.'] as readonly [string, string],
       tell: 'Meet or call one, and tell them this number:',
-      later: 'A week after that you are back. Open this page again then.',
-      recognised: pair<{ when: string }>('Two stewards have recognised you.', 'You are back {when}.'),
+      later: 'A week after that, open this page again to sign in.',
+      recognised: pair<{ when: string }>('Two stewards have recognised you.', 'You can sign in from {when}.'),
       come: 'Open this page again then, on this device.',
-      over: ['This was stopped,', 'or it took too long.'] as readonly [string, string],
+      over: ['This request was stopped,', 'or has expired.'] as readonly [string, string],
       ask: 'Ask a steward for a new link.',
       another: 'This link is for somebody who has lost every device. Let them open it on their new one.',
     },
@@ -134,7 +134,7 @@ export const standing = {
     back: message<{ name: string }>('Back to {name}'),
     should: pair<{ name: string }>('Should {name}', 'be suspended?'),
     is: pair<{ name: string; day: string }>('{name} is suspended', 'until {day}.'),
-    appeals: pair<{ name: string }>('{name}', 'appeals against a suspension.'),
+    appeals: pair<{ name: string }>('{name}', 'is appealing against a suspension.'),
     suspend: pair<{ name: string }>('Suspend', '{name}.'),
     grounds: {
       'threat-or-violence': 'threatened or hurt somebody',
@@ -154,30 +154,30 @@ export const standing = {
     says: message<{ who: string; count: number; name: string; what: string }>(
       '{who} {count, plural, =1 {says} other {say}} that {name} {what}.',
     ),
-    inConfidence: 'The person, officers and judges can read the reasons.',
+    inConfidence: 'Only the member, officers and judges can read the reasons.',
     confirmUntil: message<{ when: string }>(
-      'Another steward can confirm it until {when}. If nobody does, nothing comes of it.',
+      'Another steward can confirm it until {when}. If nobody does, there is no suspension.',
     ),
     confirm: message<{ day: string }>('Suspend until {day}'),
     see: message<{ name: string }>('About the suspension of {name}'),
     what: 'What it means',
     meaning:
-      'A suspended member has the same access as a visitor. Their roles are on hold, and their material is kept for them. They can still take part in votes that are already open.',
+      'A suspension is for things that cannot wait for a vote, such as threats or theft. A suspended member has the same access as a visitor. Their roles are on hold, and their material is kept for them. They can still take part in votes that are already open.',
     canAppeal: message<{ name: string; when: string }>(
-      '{name} can appeal until {when}. Judges drawn by lot then decide.',
+      '{name} can appeal until {when}. Judges are then drawn at random to decide.',
     ),
     appeal: 'Appeal on your page',
-    stands: 'It stands: there was no appeal in time, or the judges have upheld it.',
+    stands: 'The suspension stands. There was no appeal in time, or the judges upheld it.',
     answer: message<{ name: string }>('{name}’s response'),
     judges: 'The judges',
     drawn: message<{ names: string; when: string }>(
-      '{names}, drawn by lot, must decide by {when}. If they do not, the suspension ends.',
+      '{names}, drawn at random, must decide by {when}. If they do not, the suspension ends.',
     ),
     found: message<{ name: string; finding: AppealFinding }>(
-      '{name}: {finding, select, upheld {it is right} other {it is wrong}}',
+      '{name}: {finding, select, upheld {uphold the suspension} other {overturn the suspension}}',
     ),
     judge: 'You are one of the judges',
-    findings: { upheld: 'The suspension is right', overturned: 'It is wrong, and ends' } as Readonly<
+    findings: { upheld: 'Uphold the suspension', overturned: 'Overturn the suspension' } as Readonly<
       Record<AppealFinding, string>
     >,
     reasons: 'Your reasons',
@@ -194,7 +194,7 @@ export const standing = {
     longest: 'As long as possible: 30 days within a year',
     move: 'Ask another steward to confirm it',
     byVote: message<{ name: string; roles: string; isOnlyMember: boolean }>(
-      '{name} is {roles}. Only a vote takes that away, so stewards cannot suspend them.',
+      '{name} is {roles}. Only a vote can remove them from office, so stewards cannot suspend them.',
     ),
     none: message<{ name: string }>('{name} is not suspended.'),
   },
@@ -206,7 +206,7 @@ export const standing = {
       '{count, plural, =0 {Nobody claims} =1 {One person} other {<capital><spelled>{count}</spelled></capital> people}}',
       '{count, plural, =0 {a vote here.} =1 {claims a vote.} other {claim a vote.}}',
     ),
-    how: 'They are not on the roll, and have voted all the same. Such a ballot is kept apart, unread. It counts if two stewards find that they belong on the roll.',
+    how: 'They voted although they are not on the roll. Their ballots are set aside unread, and count only if two stewards agree that they belong on the roll.',
     until: message<{ when: string }>('Deadline: {when}. Ballots still undecided then do not count.'),
     voted: message<{ when: string }>('Voted {when}'),
     lost: 'What they wrote was erased.',

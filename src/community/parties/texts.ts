@@ -4,31 +4,30 @@ import type { PartyKind, PartyStanding, Scope } from '../index.ts';
 import { partiesEvents } from './event.texts.ts';
 
 export const parties = {
-  title: 'Outside parties and facilities',
-  back: 'All outside parties and facilities',
+  title: 'Outside parties',
   headline: pair<{ count: number }>(
-    '{count, plural, =0 {Nobody from outside} =1 {One outside party} other {<capital><spelled>{count}</spelled></capital> outside parties}}',
+    '{count, plural, =0 {No outside party} =1 {One outside party} other {<capital><spelled>{count}</spelled></capital> outside parties}}',
     '{count, plural, =0 {deals with us yet.} =1 {deals with us.} other {deal with us.}}',
   ),
-  none: 'Buyers, carriers and our own facilities can hold material, too. A steward enters them here. Keepers can add buyers.',
+  none: 'Outside parties are buyers, carriers and others who take our material. Stewards and keepers add them here.',
   search: 'Find by name',
-  outside: 'From outside',
   own: 'Our facilities',
-  carrier: 'Carries material',
-  expelled: 'Expelled by vote',
-  nobodyActs: 'Nobody acts for it',
-  act: message<{ names: string; count: number }>('{names} {count, plural, =1 {acts} other {act}} for it'),
+  carrier: 'Carrier',
+  allied: 'Ally',
+  expelled: 'Expelled',
+  nobodyActs: 'No representative',
+  act: message<{ names: string; count: number }>('Represented by {names}'),
 
-  add: 'Add one',
-  addWhy: 'A buyer needs no account: a keeper can record a sale to it.',
-  name: 'Its name',
+  add: 'Add an outside party',
+  addWhy: 'A buyer does not need an account. A keeper can record sales to it.',
+  name: 'Name',
   kind: 'What is it?',
   kinds: {
     external: 'A buyer or other outsider',
     carrier: 'A carrier',
     facility: 'One of our own facilities',
   } as Readonly<Record<PartyKind, string>>,
-  enter: 'Add it',
+  enter: 'Add the party',
   addFacility: {
     title: 'Add a facility',
     fields: { name: { label: 'What is it called?', hint: 'For example: Glass kiln' } },
@@ -36,37 +35,34 @@ export const parties = {
     submit: 'Add the facility',
   },
 
-  is: { external: 'is from outside.', carrier: 'carries material.', facility: 'is one of our facilities.' } as Readonly<
+  is: { external: 'is an outside party.', carrier: 'is a carrier.', facility: 'is one of our facilities.' } as Readonly<
     Record<PartyKind, string>
   >,
   since: message<{ day: string }>('On our books since {day}.'),
   standing: {
     retired: 'It was entered by mistake, and has been retired.',
     allied: 'We have voted to make it an ally.',
-    expelled: 'We have voted to expel it: it gets nothing more, and may only hand over what it has.',
+    expelled: 'We have voted to expel it. It cannot get any more material, but can hand over what it has.',
   } as Readonly<Record<Exclude<PartyStanding, 'registered'>, string>>,
   formerly: message<{ names: string }>('Formerly called {names}'),
   retired: 'Entered by mistake',
   affiliates: 'Affiliates',
-  together: 'Where a rule limits what it may take, these count towards the same limit.',
-  noAffiliates: 'None. If another company belongs with it, the two can be made to share its quotas.',
+  together: 'If a protocol limits what it may take, these count towards the same limit.',
   remove: 'Remove',
   removeOf: message<{ name: string }>('Remove {name} as an affiliate'),
   declare: {
     title: 'Add an affiliate',
-    fields: { affiliate: { label: 'Who belongs with it?' } },
+    fields: { affiliate: { label: 'Which party is it affiliated with?' } },
     consequence:
       'What the affiliate takes will count towards this party’s quotas. Everybody can see that they are affiliated.',
     submit: 'Add the affiliate',
   },
-  changes: 'Change something',
   ally: 'Propose making it an ally',
   expel: 'Propose expelling it',
   mistake: 'Entered by mistake? Retire it',
-  askToCorrect: 'Is its name wrong, or was it entered by mistake? A steward can correct that.',
   rename: {
-    title: 'Correct its name',
-    fields: { name: { label: 'Its correct name' } },
+    title: 'Correct the name',
+    fields: { name: { label: 'The correct name' } },
     consequence:
       'The former name stays visible on its page. If a protocol names this party, a second steward has to confirm the change.',
     submit: 'Save the name',
@@ -86,17 +82,17 @@ export const parties = {
     consequence: 'It disappears from the lists that people choose from, and stays on record. This cannot be undone.',
     submit: 'Retire it',
   },
-  forMembers: 'Only members see who acts for it, and what it holds.',
+  forMembers: 'Only members can see who represents it and what it holds.',
 
-  whoActs: 'Who acts for it',
+  whoActs: 'Representatives',
   /** Says what a representative may do, and until which day. */
   mayDo: message<{ scope: Scope | 'both'; day: string }>(
-    'May {scope, select, both {ask for material, take it over and hand it over} requests {ask for material} other {take over and hand over material}}, until {day}',
+    'May {scope, select, both {ask for, receive and hand over material} requests {ask for material} other {receive and hand over material}}, until {day}',
   ),
-  nobodyAsks: 'Nobody does, so it cannot ask for material. A keeper can still record a sale or gift to it.',
-  nobodyRuns: 'Nobody in particular. Our keepers work there.',
-  may: message<{ name: string }>('Invite somebody. What may they do for {name}?'),
-  scopes: { requests: 'Ask for material', transfers: 'Take over and hand over material' } as Readonly<
+  nobodyAsks:
+    'It has no representative, so it cannot ask for material. A keeper can still record a sale or gift to it.',
+  may: message<{ name: string }>('What may they do for {name}?'),
+  scopes: { requests: 'Ask for material', transfers: 'Receive and hand over material' } as Readonly<
     Record<Scope, string>
   >,
   howLong: 'For how long?',
@@ -106,26 +102,21 @@ export const parties = {
     message<{ day: string }>('Three years, until {day}'),
   ],
   invite: 'Make the invitation',
-  another: 'Invite somebody else',
-  invited: 'Open invitations',
-  showAgain: 'Show the link again',
-  invitedBy: message<{ name: string }>('Made by {name}'),
-  end: 'End this',
-  endOf: message<{ name: string }>('{name} should no longer represent it'),
+  another: 'Invite a representative',
+  endOf: message<{ name: string }>('Remove {name} as a representative'),
 
   holds: 'What it holds',
-  holdsNothing: 'Nothing.',
-  lots: 'See each lot',
+  lots: 'See the lots',
   asked: 'What it asked for',
-  askedNothing: 'Nothing yet.',
-  askedRefused: 'Everything it asked for was refused by a rule.',
-  allAsked: 'See everything, with what was refused',
+  askedRefused: 'Everything it asked for was refused.',
+  allAsked: 'All its requests',
+  attempts: 'Its siphon attempts',
 
   /** The page that shows the invitation link for a party's representative. */
   link: {
     title: pair<{ party: string }>('Invite somebody', 'to act for {party}.'),
     subject: message<{ party: string; name: string }>('Act for {party} at {name}'),
-    oneUse: message<{ day: string }>('It lets one person in, once, until {day}. They can act at once.'),
+    oneUse: message<{ day: string }>('One person can use it, until {day}. They get access straight away.'),
     back: message<{ party: string }>('Back to {party}'),
   },
   ...partiesEvents,

@@ -14,6 +14,7 @@ import { SignInRenewals } from './sign-in-renewals.service.ts';
 import { Standing } from './standing.service.ts';
 import { TokenController } from './token.controller.ts';
 import { AccountPages } from './pages/account.controller.ts';
+import { InvitationPages } from './pages/invitations.controller.ts';
 import { JoiningPages } from './pages/joining.controller.ts';
 import { RelinkingPages } from './pages/relinking.controller.ts';
 import { SignInMailer } from './pages/sign-in-mailer.ts';
@@ -34,7 +35,7 @@ import { peopleTasks } from './pages/tasks.ts';
       NamingController,
       DisclosureController,
     ],
-    pages: [AccountPages, JoiningPages, RelinkingPages, SignInPages],
+    pages: [AccountPages, InvitationPages, JoiningPages, RelinkingPages, SignInPages],
     providers: [
       Disclosures,
       { provide: LogDisclosures, useExisting: Disclosures },

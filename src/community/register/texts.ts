@@ -12,10 +12,9 @@ type FaultTexts = Readonly<Record<ToldFault, (of: { readonly sameAs: string; rea
 
 export const register = {
   title: 'The town’s register',
-  back: 'Back to all members',
-  start: ['Bring in', 'the town’s register.'] as readonly [string, string],
+  start: ['Import', 'the town’s register.'] as readonly [string, string],
   what: 'Everybody on it becomes a member and has a vote. You can review the changes first. Then other stewards confirm it.',
-  stewardsOnly: 'Only stewards can bring in a register.',
+  stewardsOnly: 'Only stewards can import a register.',
   file: 'The register as a file',
   fileHint:
     'From the town’s software or a spreadsheet, as CSV or Excel (.xlsx). It needs a number and a name for each person.',
@@ -32,7 +31,7 @@ export const register = {
   whose: 'Who is in this file?',
   everybody: 'Everybody on the register. Members who are missing from it are struck off.',
   some: 'Only some people. Nobody is struck off.',
-  look: 'See what it says',
+  look: 'Preview the changes',
   /** The sample table that shows what a register file can look like. */
   example: {
     caption: 'It can look like this',
@@ -44,9 +43,9 @@ export const register = {
   },
 
   mend: message<{ formatted: string; count: number }>(
-    '{formatted} {count, plural, =1 {line has} other {lines have}} to be corrected',
+    '{formatted} {count, plural, =1 {line needs} other {lines need}} correcting',
   ),
-  mendHow: 'Nothing was taken from the file. Correct these lines in it, then choose it again.',
+  mendHow: 'Nothing was imported. Correct these lines in the file, then upload it again.',
   moreFaults: message<{ count: string }>('There are {count} more. They are listed once these are corrected.'),
   line: message<{ line: string }>('Line {line}'),
   faults: {
@@ -78,7 +77,7 @@ export const register = {
   empty: 'The file has nobody in it. Below the header there must be a line for each person.',
 
   whoIsWho: ['Are these', 'the same people?'] as readonly [string, string],
-  whoHow: 'They have the name of somebody who is a member already. Nobody should have two votes.',
+  whoHow: 'They have the same name as an existing member. Nobody should have two votes.',
   onRegister: message<{ name: string; line: string }>('{name}, on line {line}'),
   same: message<{ name: string }>('This is {name}, who is a member already'),
   another: 'This is somebody else',
@@ -101,21 +100,21 @@ export const register = {
     'They are struck off two weeks after this takes effect. Until then each of them, or a steward, can stop it.',
   former: message<{ count: string }>('Former members: {count}'),
   formerHow: 'They are in the file, but their membership has ended. Importing the register does not restore it.',
-  numbers: message<{ count: string }>('Members who are found by their number from now on: {count}'),
+  numbers: message<{ count: string }>('Existing members who get a register number: {count}'),
   moreNames: message<{ count: string }>('and {count} more'),
   next: 'More names',
-  votes: 'What votes need',
+  votes: 'Effect on votes',
   now: 'Now',
   afterwards: 'Afterwards',
   members: 'Members',
-  quorum: 'Have to say yes or no',
+  quorum: 'Quorum',
   tooFewOnline: message<{ formatted: string; count: number }>(
     'Only {formatted} {count, plural, =1 {person} other {people}} can vote online so far. Votes will fail until enough others have their letters, or vote on paper. So send the letters at once.',
   ),
   ask: 'Ask the other stewards to confirm it',
   saved: 'The register is saved',
-  savedHow: 'The pages need a moment to catch up with it. You need not send anything again.',
-  toSaved: 'See where it stands',
+  savedHow: 'The pages need a moment to catch up with it. You do not need to send anything again.',
+  toSaved: 'Check its progress',
   skipped: message<{ formatted: string; count: number }>(
     '{formatted} {count, plural, =1 {line of the file was} other {lines of the file were}} skipped for being hidden, or because of a column such as a status or a leaving date.',
   ),
@@ -126,20 +125,20 @@ export const register = {
   bringer: message<{ name: string; count: number }>(
     '{name} uploaded it. <capital><spelled>{count}</spelled></capital> more {count, plural, =1 {steward has} other {stewards have}} to confirm it.',
   ),
-  tooFewStewards: 'It takes three stewards, and there are fewer. Elect another one first: propose it as a decision.',
+  tooFewStewards: 'An import needs three stewards, and there are not that many. Propose somebody for the role first.',
   confirmed: ['This register', 'is confirmed.'] as readonly [string, string],
   entersAt: message<{ when: string }>('It takes effect {when}. Until then any steward can reject it.'),
   confirm: 'Confirm this register',
   done: 'You have confirmed it.',
   reject: 'Reject it',
   rejectReason: 'Why? All members can read this.',
-  takeBack: 'Take it back',
-  over: ['This register', 'is settled.'] as readonly [string, string],
+  takeBack: 'Withdraw it',
+  over: ['This register', 'has been dealt with.'] as readonly [string, string],
   overWhy: 'It has taken effect, or was rejected.',
 
-  fromPeople: 'Bring in the town’s register',
-  fromPeopleHow: 'Is there a list of everybody who lives here? Then nobody has to be invited one by one.',
-  toLetters: 'Print letters for whoever cannot vote online yet',
+  fromPeople: 'Import the town’s register',
+  fromPeopleHow: 'If you have a list of everybody who lives here, you do not need to invite them one by one.',
+  toLetters: 'Print letters with sign-in codes',
 
   letters: {
     title: 'Letters',
@@ -147,9 +146,9 @@ export const register = {
       '{count, plural, =0 {Everybody} =1 {{formatted} person} other {{formatted} people}}',
       '{count, plural, =0 {can vote online.} other {cannot vote online yet.}}',
     ),
-    how: 'Each of them gets a letter with a code. It lets them in on their own phone, once another steward has confirmed who they are. On paper they can vote already.',
+    how: 'Each of them gets a letter with a code. It lets them in on their own phone, once another steward has confirmed who they are. They can already vote on paper.',
     contact: 'Who can people ask?',
-    contactHint: 'This appears in each letter: a name, and a telephone number or a counter.',
+    contactHint: 'This appears in each letter: a name, and a phone number or an office.',
     make: message<{ formatted: string; count: number }>(
       'Make {formatted} {count, plural, =1 {letter} other {letters}}',
     ),
@@ -171,19 +170,20 @@ export const register = {
     print: 'Print this page: each letter has a sheet of its own, and this text is left out.',
     hereAlone:
       'People cannot reach this service yet: its address works on this computer only. Whoever runs it can give it a public one, with the option --public-url.',
-    secret: 'Whoever has a letter can answer it. Put each into an envelope.',
+    secret: 'Anybody who has a letter can use its code, so put each one in an envelope.',
     back: 'Back to the letters',
   },
   letter: {
     subject: pair<{ community: string }>('Your vote in', '{community}'),
     why: message<{ community: string }>(
-      'You are on the town’s register, and so you are a member of {community}. With this letter you can vote on your phone or computer.',
+      'You are on the town’s register, so you are a member of {community}. With this letter you can vote on your phone or computer.',
     ),
     scan: 'Scan this with your phone’s camera.',
     orOpen: 'Or open this address',
     andType: 'and type this code:',
-    afterwards: 'You will then see a short number. Give it to the people named below, so that they know it is you.',
-    until: message<{ day: string }>('The code is for you alone. It can be used until {day}.'),
+    afterwards:
+      'You will then see a short number. Give it to the people named below, so that they can confirm it is you.',
+    until: message<{ day: string }>('The code is only for you. It is valid until {day}.'),
     paper: 'If you would rather vote on paper, you do not need to do anything now.',
     questions: 'Questions?',
     qr: 'The address with your code, as a QR code',
@@ -191,7 +191,7 @@ export const register = {
   claim: {
     title: 'Your letter',
     headline: pair<{ community: string }>('Vote in', '{community}.'),
-    how: 'You have a letter with a code. Type it here.',
+    how: 'Enter the code from your letter.',
     accountFirst: 'Sign in first. Then you can enter the code.',
     code: 'Code from the letter',
     codeHint: 'Sixteen letters and digits, like K7QF-2MXR-9TPA-H3WD',
@@ -199,7 +199,7 @@ export const register = {
     almost: pair<{ name: string }>('{name},', 'there is one more step.'),
     tell: 'Give this number to the people named in your letter:',
     why: 'They confirm that it is you. After that you are signed in here, on this device.',
-    look: 'Am I in?',
+    look: 'Check again',
     isIn: pair<{ name: string }>('You are signed in here as', '{name}.'),
     canVote: 'You can now take part on this device. Add an email address, so that you can get back in if you lose it.',
     addAddress: 'Add an email address',
@@ -210,12 +210,12 @@ export const register = {
       'Let them open it on their own device. Before you sign out, make sure that you have a way back in: a letter works only once.',
   },
   recognise: {
-    title: 'Who is it?',
+    title: 'Confirm who people are',
     headline: pair<{ count: number }>(
       '{count, plural, =0 {Nobody is waiting} =1 {One person is waiting} other {<capital><spelled>{count}</spelled></capital> people are waiting}}',
       '{count, plural, =0 {for you to recognise them.} other {to be recognised.}}',
     ),
-    how: 'They have used the code from a letter or from a steward. Ask them for the short number on their screen, in person or by telephone. If it is the one here, confirm it.',
+    how: 'They have used the code from a letter or from a steward. Ask them for the short number on their screen, in person or by telephone. If it matches, confirm it.',
     number: 'Their number',
     confirm: message<{ name: string }>('Yes, this is {name}'),
     done: message<{ name: string }>('You have confirmed {name}, who can now take part on their own device.'),

@@ -5,7 +5,7 @@ import { alertsEvents } from './event.texts.ts';
 export const alerts = {
   devices: {
     title: 'Alerts',
-    what: 'Get a message on your phone when an alarm is raised at a place you look after, when somebody calls for help, and before a vote closes without your ballot.',
+    what: 'Get an alert on your phone when an alarm is raised at a place you look after, when somebody calls for help, and when a vote is about to close and you have not voted.',
     switchOn: 'Switch on alerts',
     on: 'Alerts are on for this device.',
     switchOffHere: 'Switch off alerts',
@@ -31,7 +31,7 @@ export const alerts = {
   undelivered: {
     title: 'Undelivered alerts',
     how: 'These alerts did not get through. If it is urgent, call the people yourself.',
-    none: 'No alert has failed to get through.',
+    none: 'There are no undelivered alerts.',
     kinds: {
       alarm: 'Alarm',
       'call-for-help': 'Call for help',
@@ -44,10 +44,10 @@ export const alerts = {
     webhook: message<{ number: number }>('Connected service (webhook {number})'),
     causes: {
       NoDevice: 'Has not switched on alerts',
-      Gone: 'The device no longer takes alerts, and was removed',
+      Gone: 'The device no longer accepts alerts, and was removed',
       NotPublic: 'The device gave an address that is not public',
       Refused: 'The receiver refused it',
-      Unavailable: 'The receiver did not answer, or had a fault',
+      Unavailable: 'The receiver did not answer, or reported an error',
       Expired: 'It was too late to send it',
     },
     yours: 'Check your own alerts',

@@ -11,14 +11,14 @@ export const erasure = {
   goes: [
     'The name, in lists, searches and the record, also for past dates.',
     'The email address, and the copies of emails to it that this service holds.',
-    'The person’s comments, bylines, and statements in disputes, cases, incidents and reports.',
+    'The person’s comments, bylines, and statements in disputes, incidents and reports.',
     'Every sign-in, alert and calendar link. The account can never be used here again.',
   ],
   staysTitle: 'What remains',
   stays: [
     'What the person did and when, without their name: roles, ballots, weights and handovers. People who were there may still know who it was.',
-    'Text written for the community: proposals, stories, arbiters’ reasons and notes on material.',
-    'Any mention of the name that somebody typed, and what others wrote about the person. In the raw log, an old proposal’s title may also hold the name.',
+    'Text written for the community: proposals, stories, judges’ reasons and notes on material.',
+    'Any mention of the name that somebody typed, and what others wrote about the person. In the raw data, the title of an old proposal may also contain the name.',
     'Photos, recordings and other uploaded files. A chronicler can withdraw published ones.',
     'Material that the person owns. Hand it over first.',
     'For members from a register, the link to their card number.',
@@ -33,11 +33,11 @@ export const erasure = {
   },
   forOther: {
     how: 'Nothing is erased yet. Another steward must check the request and carry it out.',
-    ask: 'Ask another steward to erase',
+    ask: 'Ask another steward to erase this data',
   },
   decide: {
     check:
-      'Is a dispute or a case still open? This person’s statements in it would be erased too, so you may need to wait. Phone numbers that they entered in emergency plans go as well.',
+      'Is a dispute still open? This person’s statements in it would be erased too, so you may need to wait. Phone numbers that they entered in emergency plans go as well.',
     tick: 'I understand that this cannot be undone.',
     erase: message<{ name: string }>('Erase {name} for good'),
     withdraw: 'Withdraw the request',

@@ -288,7 +288,11 @@ function addressOffer(
   if (row?.state !== 'offered' || !row.expiresAt || row.expiresAt <= now) return undefined;
   return {
     persons: materialHandlersOf(row.to, community, now),
-    facts: { title: row.material, at: row.expiresAt, path: `/transfers/${transfer}` },
+    facts: {
+      title: custody.material.get(row.material)?.name ?? row.material,
+      at: row.expiresAt,
+      path: `/transfers/${transfer}`,
+    },
   };
 }
 

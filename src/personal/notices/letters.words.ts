@@ -1,4 +1,4 @@
-// The wording of notices: plain text with no personal details of other people.
+// The wording of emails and alerts: plain text with no personal details of other people.
 import type { IncidentKind } from '#defence/incidents';
 import { pair, translatable } from '#messages';
 import type { NoticeKind } from './notice.ts';
@@ -7,31 +7,31 @@ export const letterWordsIn = translatable('letters', {
   of: {
     confirmation: pair<{ title: string; code: string }>(
       'Confirm your address: {code}',
-      'Somebody asked for notices from {title} to be sent to this address.\n\nIf it was you, confirm it with this code: {code}',
+      'Somebody asked for emails from {title} to be sent to this address.\n\nIf it was you, confirm it with this code: {code}',
     ),
     hearing: pair<{ title: string }>(
       'A vote that concerns you is disputed: {title}',
-      'The vote on “{title}” is disputed. You proposed it, it is about you, or the complaint names you: you can be heard before arbiters rule on it.',
+      'The vote on “{title}” is disputed. You are being told because you proposed it, it is about you, or the complaint names you. You can give your side before the judges decide.',
     ),
     arbiter: pair<{ title: string }>(
-      'You were drawn as an arbiter: {title}',
-      'You were drawn by lot as an arbiter in a dispute about the vote on “{title}”. If the arbiters do not reach a majority in time, the decision stands.',
+      'You were drawn to judge a dispute: {title}',
+      'You were drawn at random to judge a dispute about the vote on “{title}”. If the judges do not reach a majority in time, the decision stands.',
     ),
     'case-opened': pair<{ title: string; at: string }>(
-      'A case concerns you: {title}',
-      'A case about {title} has been opened, and you can give a statement. Do so soon: the judges may not wait for you, and must rule by {at}.',
+      'A dispute concerns you: {title}',
+      'Somebody has opened a dispute about {title}, and you can give your side. Please do so soon: the judges can decide without you, and must decide by {at}.',
     ),
     'case-judge': pair<{ title: string; at: string }>(
-      'You were drawn to judge a case: {title}',
-      'You were drawn by lot to judge a case about {title}. Read both sides and give your opinion by {at}.',
+      'You were drawn to judge a dispute: {title}',
+      'You were drawn at random to judge a dispute about {title}. Read both sides and give your opinion by {at}.',
     ),
     'case-closed': pair<{ title: string }>(
-      'A case is closed: {title}',
-      'A case about {title} that concerns you is closed. Its page shows the outcome and what you can do next.',
+      'A dispute is closed: {title}',
+      'A dispute about {title} that concerns you is closed. Its page shows the outcome and what you can do next.',
     ),
     'on-paper': pair<{ title: string }>(
       'You were marked as having voted on paper: {title}',
-      'Two officers of a polling station say that you have voted there on “{title}”. Any ballot you cast online has been withdrawn. If it was not you, ask them to remove the entry before the polls close, or dispute the vote.',
+      'Two officers at a polling station say that you voted there on “{title}”. Any ballot you cast online has been withdrawn. If it was not you, ask them to remove the entry before the polls close, or dispute the vote.',
     ),
     objection: pair<{ title: string }>(
       'Your vote is in question: {title}',
@@ -39,19 +39,19 @@ export const letterWordsIn = translatable('letters', {
     ),
     trustee: pair<{ title: string; at: string }>(
       'Your key is needed: {title}',
-      'The vote on “{title}” is closed, and you are one of its trustees. Release your key by {at}: without enough keys nobody can open the ballots, and the vote comes to nothing.',
+      'The vote on “{title}” is closed, and you are one of its trustees. Please release your key by {at}. Without enough keys, nobody can open the ballots and the vote has no result.',
     ),
     suspension: pair<{ title: string; at: string }>(
       'Your membership is suspended: {title}',
       'Two stewards of {title} have suspended your membership. You can appeal until {at}. Your page shows the reason and how long it lasts.',
     ),
     judge: pair<{ title: string }>(
-      'You were drawn as a judge: {title}',
-      'A member of {title} is appealing against a suspension, and you were drawn by lot as one of the judges. Without a ruling in time, the suspension ends.',
+      'You were drawn to judge an appeal: {title}',
+      'A member of {title} is appealing against a suspension, and you were drawn at random as one of the judges. If the judges do not decide in time, the suspension ends.',
     ),
     emergency: pair<{ title: string; at: string }>(
-      'Emergency session: {title}',
-      'An emergency session has been called: “{title}”. It begins on {at}. Those who are there decide, and what they decide takes effect at once. The agenda lists what will be decided.',
+      'Emergency meeting: {title}',
+      'An emergency meeting has been called: “{title}”. It begins on {at}. Only those who attend can vote, and their decisions take effect at once. The agenda lists what will be decided.',
     ),
     relinking: pair<{ title: string; at: string }>(
       'Somebody claims to be you: {title}',
@@ -63,7 +63,7 @@ export const letterWordsIn = translatable('letters', {
     ),
     refusal: pair<{ title: string }>(
       'Your application was refused: {title}',
-      'A steward of {title} has refused your application. You can appeal: then another steward decides.',
+      'A steward of {title} has refused your application. If you appeal, another steward will decide.',
     ),
     'vote-opens': pair<{ title: string; at: string }>('Vote open: {title}', 'You can vote on “{title}” until {at}.'),
     'vote-closes': pair<{ title: string; at: string }>(
@@ -72,35 +72,35 @@ export const letterWordsIn = translatable('letters', {
     ),
     result: pair<{ title: string; at: string; result: string }>(
       'Result: {title}',
-      'The vote on “{title}” has been counted: {result}.{hasAt, select, true { If there was something wrong with it, you can dispute it until {at}.} other {}}',
+      'The vote on “{title}” has been counted: {result}.{hasAt, select, true { If something was wrong with the vote, you can dispute it until {at}.} other {}}',
     ),
     freeze: pair<{ title: string; at: string }>(
       'Your proposal is going to a vote: {title}',
-      'The text of “{title}” is fixed. The vote opens on {at}.',
+      'The text of “{title}” is now final. The vote opens on {at}.',
     ),
     inadmissible: pair<{ title: string }>(
       'Your proposal was found inadmissible: {title}',
-      'A steward has found “{title}” inadmissible; its page says why. Sponsors can overturn that.',
+      'A steward has found “{title}” inadmissible. Its page says why. It can still go ahead if enough members sponsor it.',
     ),
     rebase: pair<{ title: string }>(
-      'Your proposal needs a new text: {title}',
-      '“{title}” has passed, but the rules it amends have changed in the meantime. You can rewrite it for further discussion, or withdraw it.',
+      'Your proposal needs to be rewritten: {title}',
+      '“{title}” has passed, but cannot take effect as written, because the rules in force have changed since. You can rewrite it for further discussion, or withdraw it.',
     ),
     veto: pair<{ title: string }>(
       'Your proposal was vetoed: {title}',
-      'Guardians have stopped “{title}”. Its voters will now decide whether to override the veto.',
+      'Guardians have vetoed “{title}”. There will now be a vote on whether to override the veto.',
     ),
     ruling: pair<{ title: string }>(
       'A dispute is settled: {title}',
       'A dispute about the vote on “{title}” has been settled.',
     ),
     appointment: pair<{ title: string; at: string }>(
-      'You were appointed: {title}',
-      'You have been appointed: {title}{hasAt, select, true {, until {at}} other {}}.',
+      'You have a new role: {title, select, steward {steward} keeper {keeper} guardian {guardian} chronicler {chronicler} auditor {auditor} arbiter {arbiter} other {representative of {title}}}',
+      'You have been appointed as {title, select, steward {steward} keeper {keeper} guardian {guardian} chronicler {chronicler} auditor {auditor} arbiter {arbiter} other {representative of {title}}}{hasAt, select, true {, until {at}} other {}}.',
     ),
     'term-ends': pair<{ title: string; at: string }>(
-      'Your term ends soon: {title}',
-      'Your term as {title} ends on {at}, unless a vote renews it.',
+      'Your term ends soon: {title, select, steward {steward} keeper {keeper} guardian {guardian} chronicler {chronicler} auditor {auditor} arbiter {arbiter} other {representative of {title}}}',
+      'Your term as {title, select, steward {steward} keeper {keeper} guardian {guardian} chronicler {chronicler} auditor {auditor} arbiter {arbiter} other {representative of {title}}} ends on {at}, unless a vote renews it.',
     ),
     sunset: pair<{ title: string; at: string }>(
       'A protocol ends soon: {title}',
@@ -112,16 +112,16 @@ export const letterWordsIn = translatable('letters', {
     ),
     correction: pair<{ title: string }>(
       'An amount was corrected: {title}',
-      'The books were corrected for a lot of {title} that you, or a party you represent, have held or own.',
+      'The books were corrected for some {title} that you, or a party you represent, own or have held.',
     ),
     'offer-lapses': pair<{ title: string; at: string }>(
-      'An offer to you lapses soon: {title}',
-      'A lot of {title} was offered to you, or to a party you represent. The offer lapses on {at}.',
+      'An offer to you expires soon: {title}',
+      'Some {title} was offered to you, or to a party you represent. The offer expires on {at}.',
     ),
-    session: pair<{ title: string; at: string }>('Session: {title}', 'The council meets on {at}: “{title}”.'),
+    session: pair<{ title: string; at: string }>('Meeting: {title}', 'The meeting “{title}” will be held on {at}.'),
     'session-off': pair<{ title: string; at: string }>(
-      'Called off: {title}',
-      'The session “{title}” on {at} has been called off.',
+      'Meeting cancelled: {title}',
+      'The meeting “{title}” on {at} has been cancelled.',
     ),
     alarm: pair<{ at: string; alarm: string }>(
       'Alarm: {alarm}',
@@ -129,7 +129,7 @@ export const letterWordsIn = translatable('letters', {
     ),
     'call-for-help': pair<{ title: string; at: string }>(
       'Help needed: {title}',
-      'Help is needed until {at}. See what is missing, and say what you can do.',
+      'Help is needed until {at}. See what is still needed, and offer what you can.',
     ),
     'incident-closed': pair<{ at: string; alarm: string }>(
       'All clear: {alarm}',
@@ -144,14 +144,14 @@ export const letterWordsIn = translatable('letters', {
       'The call for help has ended. You no longer need to come or bring anything.',
     ),
     token: pair<{ at: string }>(
-      'A new token for you',
-      'On {at} a token was issued that lets its holder act in your name. If you did not ask for it, tell whoever runs the service.',
+      'A new API token in your name',
+      'An API token was created on {at}. Anybody who has it can act in your name. If you did not ask for it, tell whoever runs the service.',
     ),
   } satisfies Record<NoticeKind, unknown>,
   /** Replaces `vote-opens` for a vote by show of hands. */
   showOfHands: pair<{ title: string; at: string }>(
-    'To be decided at a session: {title}',
-    '“{title}” will be decided by a show of hands at the session on {at}. There is no online vote, so come if you want a say.',
+    'To be decided at a meeting: {title}',
+    '“{title}” will be decided by a show of hands at the meeting on {at}. There is no online vote, so come if you want a say.',
   ),
   /** Replaces `incident-closed` for a false alarm. */
   falseAlarm: pair<{ at: string; alarm: string }>(
@@ -166,11 +166,11 @@ export const letterWordsIn = translatable('letters', {
     other: 'Something is wrong',
     sabotage: 'Sabotage',
   } satisfies Record<IncidentKind, string>,
-  more: 'More:',
+  more: 'Details:',
   /** The next four are footers, which say why the reader got the email and how to stop getting more. */
-  binding: 'We have to tell you about decisions that affect your rights. These notices cannot be switched off.',
+  binding: 'We have to tell you about decisions that affect your rights. You cannot unsubscribe from these emails.',
   optional: 'You are receiving this because you gave us this address. To unsubscribe:',
-  choose: 'To choose which notices you get, or to remove your address:',
+  choose: 'To choose which emails you get, or to remove your address:',
   unasked: 'If you did not ask for this, you can ignore it. We will not write again.',
   /** Introduces the link that confirms an address without typing the code. */
   orOpen: 'Or open this link on a device where you are signed in:',

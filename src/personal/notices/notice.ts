@@ -215,7 +215,7 @@ export const postEvents = describeEvents<PostEvent>({
 const postRejections = defineRejections({
   PostHeldElsewhere: [
     409,
-    'another replica is sending the notices right now',
+    'another replica is sending the emails right now',
     'The service handles this automatically, so you do not need to do anything.',
   ],
 });

@@ -22,18 +22,30 @@ export function verifyUnsubscribeToken(key: Uint8Array, receipt: string): string
 }
 
 const wordsIn = translatable('unsubscribing', {
-  title: 'Notices by mail',
-  ask: 'Do you want no more notices? You will still be told where a decision about you depends on it.',
-  button: 'No more notices',
-  done: 'You get no more notices. On your page you can have them again.',
+  title: 'Unsubscribe from emails',
+  ask: 'Do you want to stop getting our emails? We will still tell you about decisions that affect your rights.',
+  button: 'Unsubscribe',
+  done: 'You are unsubscribed. You can switch emails back on under My page.',
 });
 
 /**
  * Renders the unsubscribe page. The reader must press a button, because mail scanners open the links in emails
  * automatically.
  */
-export function renderUnsubscribePage(language: Language, isDone: boolean): string {
+export function renderUnsubscribePage(language: Language, isDone: boolean, stylesheet: string): string {
   const { title, ask, button, done } = wordsIn(language);
-  const body = isDone ? `<p>${done}</p>` : `<p>${ask}</p>\n<form method="post"><button>${button}</button></form>`;
-  return `<!doctype html>\n<html lang="${language}">\n<meta charset="utf-8">\n<meta name="viewport" content="width=device-width, initial-scale=1">\n<title>${title}</title>\n<h1>${title}</h1>\n${body}\n</html>\n`;
+  const form = `<form method="post"><button class="btn">${button}</button></form>`;
+  return `<!doctype html>
+<html lang="${language}">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title}</title>
+<link rel="stylesheet" href="${stylesheet}">
+<main class="slim bare">
+<h1><b>${title}</b></h1>
+<p class="big">${isDone ? done : ask}</p>
+${isDone ? '' : form}
+</main>
+</html>
+`;
 }

@@ -6,6 +6,7 @@ import { ChooseNotices } from '#community/people/contact.commands.ts';
 import {
   Answers,
   answer,
+  assetPath,
   Commands,
   Describes,
   FileContent,
@@ -48,7 +49,7 @@ export class UnsubscriptionController {
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/html' })
   async ask(@PathId('receipt', RECEIPT) receipt: string) {
     const { language, position } = await this.findUnsubscriber(receipt);
-    return answer(position, renderUnsubscribePage(language, false), PAGE);
+    return answer(position, renderUnsubscribePage(language, false, assetPath('style.css')), PAGE);
   }
 
   @Post(':receipt')
@@ -71,7 +72,7 @@ export class UnsubscriptionController {
     const done = isUnsubscribed
       ? { position }
       : await this.commands.run(command, { actor: person, commandId: randomUUID() });
-    return answer(done.position, renderUnsubscribePage(language, true), PAGE);
+    return answer(done.position, renderUnsubscribePage(language, true, assetPath('style.css')), PAGE);
   }
 
   private async findUnsubscriber(receipt: string): Promise<Reader> {

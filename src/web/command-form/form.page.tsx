@@ -4,6 +4,7 @@ import type { Rejection } from '#kernel';
 import { refusalText } from '../frame/refused.tsx';
 import { ConcurrentEditGuard, SavedValue } from '../kit/editing.tsx';
 import { ErrorSummary, PostForm } from '../kit/form.tsx';
+import { Headline } from '../kit/headline.tsx';
 import type { Named } from '../kit/members.ts';
 import { PublicNote } from '../kit/public-note.tsx';
 import type { Visit } from '../visit.ts';
@@ -112,12 +113,10 @@ export function FormPage(props: Props) {
       <p class="when">
         <a href={subject.href}>{subject.title}</a>
       </p>
-      <h1>
+      <Headline detail={obstacle && refusalText(visit, obstacle)}>
         <b>{text.title}</b>
-      </h1>
-      {obstacle ? (
-        <p class="big">{refusalText(visit, obstacle)}</p>
-      ) : (
+      </Headline>
+      {!obstacle && (
         <PostForm action={visit.path}>
           {/* The Enter key triggers the first button. This hidden one submits the form, rather than a list's Search. */}
           {Object.entries(props.picked).some(([name, options]) => isPartialList(visit, name, options)) && (

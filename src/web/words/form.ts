@@ -37,12 +37,12 @@ export const form = {
     sending: 'Sending the file …',
     waiting: 'The form will be sent as soon as the file has arrived.',
     added: 'The file is attached.',
-    failed: 'The file could not be sent. Choose it again, or go on without it.',
-    without: 'The file is not attached. Go on without it?',
+    failed: 'The file could not be sent. Choose it again, or continue without it.',
+    without: 'The file is not attached. Continue without it?',
     needsScript: 'Attaching a file needs JavaScript.',
     remove: 'Remove the file',
     sentAtOnce:
-      'The file is sent as soon as you choose it. Pages show photos without their GPS position, but every member can fetch the unchanged original, which may reveal where it was taken.',
-    original: 'Every member can fetch the unchanged file. A photo may reveal where it was taken.',
+      'The file is sent as soon as you choose it. Pages show photos without their GPS position, but every member can download the original, which may reveal where it was taken.',
+    original: 'Every member can download the original file. A photo may reveal where it was taken.',
   },
 };

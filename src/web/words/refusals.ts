@@ -8,7 +8,7 @@ export type Refusals = (name: string) => string | undefined;
 /** Overrides for rejections whose API message mentions HTTP headers, which users of the pages never see. */
 const ON_PAGES: Readonly<Record<string, string>> = {
   IdempotencyKeyReused:
-    'You have already sent this form with other details. Is this another one? Then send the form again. The first one stays as it is.',
+    'You have already sent this form with different details. If you mean to make a second entry, send it again. The first one stays as it is.',
   IdempotencyKeyRequired: 'Part of this form did not arrive. Reload the page and try again.',
   InvalidIdempotencyKey: 'This form arrived damaged. Reload the page and try again.',
   OutcomeUnknown:

@@ -154,7 +154,7 @@ describe('given a mail server', () => {
       /^List-Unsubscribe:\s*<(.*)>$/m.exec(server.taken.findLast(({ to }) => to === address)?.message ?? '')?.[1] ?? '';
     const { pathname } = new URL(link);
     const page = await town.anybody.reads(pathname);
-    expect([page.type, page.text.includes('No more notices')]).toEqual(['text/html', true]);
+    expect([page.type, page.text.includes('Unsubscribe</button>')]).toEqual(['text/html', true]);
     expect((await mine()).off).toEqual([]);
     const click = (path: string) =>
       fetch(town.service.url + path, {

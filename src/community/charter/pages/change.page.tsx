@@ -1,6 +1,7 @@
 // The form that proposes a change to one rule.
 import type { CommunityShown, Rules } from '#community';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeCharterRule } from './sentences.ts';
@@ -48,15 +49,15 @@ export function RuleChangePage(props: Props) {
   const { charter } = visit.words;
   return (
     <div class="slim">
-      <p class="when">
-        <a href="/charter">{charter.title}</a>
-      </p>
-      <h1>
+      <Headline
+        detail={
+          <>
+            <b>{charter.change.now}</b> {describeCharterRule(visit, community.rules, rule)}
+          </>
+        }
+      >
         <b>{charter.rules[rule]}</b>
-      </h1>
-      <p class="rule-now">
-        <b>{charter.change.now}</b> {describeCharterRule(visit, community.rules, rule)}
-      </p>
+      </Headline>
       {visit.viewer.member ? <ChangeForm {...props} /> : <p class="big">{charter.change.membersOnly}</p>}
     </div>
   );

@@ -1,9 +1,9 @@
-// The charter page: its agreed text, and each rule in plain sentences.
+// The charter page: its agreed text, and each of its settings in plain sentences.
 import type { CommunityShown, Rules } from '#community';
-import { Section } from '#web/kit/section.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { describeCharterRule } from './sentences.ts';
+import { describeCharterRule, isRuleOff } from './sentences.ts';
 
 export const RULE_GROUPS = {
   deciding: ['sponsors', 'reading', 'voting', 'decision', 'earlyClose', 'showOfHands', 'emergency'],
@@ -14,31 +14,67 @@ export const RULE_GROUPS = {
   chronicle: ['privateDecisions', 'publicity'],
 } as const satisfies Record<string, readonly (keyof Rules)[]>;
 
-export function CharterPage({ visit, community }: { readonly visit: Visit; readonly community: CommunityShown }) {
+interface Props {
+  readonly visit: Visit;
+  readonly community: CommunityShown;
+}
+
+interface GroupProps extends Props {
+  readonly title: string;
+  readonly rules: readonly (keyof Rules)[];
+  readonly isOpen?: boolean;
+}
+
+/** Other pages link to a setting by its id. Browsers open the fold that holds it. */
+function SettingsFold({ visit, community, title, rules, isOpen }: GroupProps) {
+  if (rules.length === 0) return null;
   const { charter } = visit.words;
   const mayPropose = visit.viewer.member && !visit.isPast;
   return (
+    <section class="fold">
+      <details open={isOpen}>
+        <summary>
+          <h2>{title}</h2>
+        </summary>
+        {rules.map((rule) => (
+          <div class="setting" id={rule}>
+            <h3>{charter.rules[rule]}</h3>
+            <p>{describeCharterRule(visit, community.rules, rule)}</p>
+            {mayPropose && (
+              <a href={`/charter/rules/${rule}`} aria-label={charter.propose({ setting: charter.rules[rule] })}>
+                {charter.changeIt}
+              </a>
+            )}
+          </div>
+        ))}
+      </details>
+    </section>
+  );
+}
+
+export function CharterPage(props: Props) {
+  const { visit, community } = props;
+  const { charter, people } = visit.words;
+  const groups = Object.keys(RULE_GROUPS) as (keyof typeof RULE_GROUPS)[];
+  const isOff = (rule: keyof Rules): boolean => isRuleOff(community.rules, rule);
+  const [its, says] = charter.headline({ name: community.name });
+  return (
     <div class="charter">
-      <h1>
-        <b>{charter.of({ name: community.name })}</b>
-      </h1>
-      <UserText class="big">“{community.charterText}”</UserText>
-      <p class="soft">{charter.howToChange}</p>
-      {(Object.keys(RULE_GROUPS) as (keyof typeof RULE_GROUPS)[]).map((group) => (
-        <Section title={charter.groups[group]}>
-          {RULE_GROUPS[group].map((rule) => (
-            <div class="rule" id={rule}>
-              <h3 id={`${rule}-name`}>{charter.rules[rule]}</h3>
-              <p>{describeCharterRule(visit, community.rules, rule)}</p>
-              {mayPropose && (
-                <a href={`/charter/rules/${rule}`} aria-describedby={`${rule}-name`}>
-                  {charter.propose}
-                </a>
-              )}
-            </div>
-          ))}
-        </Section>
+      <Headline detail={charter.explained}>
+        {its} <b>{says}</b>
+      </Headline>
+      <section>
+        <UserText class="big">{people.said({ text: community.charterText })}</UserText>
+      </section>
+      {groups.map((group) => (
+        <SettingsFold
+          {...props}
+          title={charter.groups[group]}
+          rules={RULE_GROUPS[group].filter((rule) => !isOff(rule))}
+          isOpen={group === 'deciding'}
+        />
       ))}
+      <SettingsFold {...props} title={charter.off} rules={Object.values(RULE_GROUPS).flat().filter(isOff)} />
     </div>
   );
 }

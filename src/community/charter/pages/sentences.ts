@@ -141,6 +141,28 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
     says.largeDifference({ amount: say.number(largeDifference) }),
 };
 
+const isZero = (time: Duration = {}): boolean => msOfDuration(time) === 0;
+
+/** For each rule that a charter can do without, whether this one does. */
+const IS_OFF: Readonly<Partial<Record<keyof Rules, (rules: Rules) => boolean>>> = {
+  earlyClose: ({ earlyClose }) => !earlyClose,
+  showOfHands: ({ showOfHands }) => !showOfHands,
+  emergency: ({ emergency }) => !emergency?.conveners.length,
+  canvass: ({ canvass }) => isZero(canvass),
+  delegation: ({ delegation }) => !delegation?.allowed,
+  objections: ({ objections }) => isZero(objections),
+  lateSwing: ({ lateSwing }) => lateSwing.n === 0,
+  outage: ({ outage }) => isZero(outage),
+  contest: ({ contest = {} }) => Object.values(contest).every(isZero),
+  disputes: ({ disputes }) => !disputes?.arbiters,
+  timelock: ({ timelock = {} }) => Object.values(timelock).every(isZero),
+  veto: ({ veto }) => !veto?.guardians,
+  membershipBeforeFreeze: ({ membershipBeforeFreeze }) => isZero(membershipBeforeFreeze),
+  holds: ({ holds }) => !holds,
+};
+
+export const isRuleOff = (rules: Rules, rule: keyof Rules): boolean => IS_OFF[rule]?.(rules) ?? false;
+
 export const isRule = (name: string): name is keyof Rules => Object.hasOwn(RULE_DESCRIBERS, name);
 
 export const describeCharterRule = (visit: Visit, rules: Rules, rule: keyof Rules): string =>

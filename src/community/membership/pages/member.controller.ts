@@ -9,7 +9,7 @@ import {
   readStrikingOff,
   readMemberSuspension,
 } from '#community';
-import { ConfirmStriking, MoveStriking, StopStriking } from '../standing.commands.ts';
+import { ConfirmStriking, StopStriking } from '../standing.commands.ts';
 import { LayDownRole } from '../office.commands.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
@@ -58,12 +58,6 @@ export class MemberStandingPages {
       possible: availableMemberActions(people, viewer, id, striking),
     });
     return this.pages.show(visit, { title: visit.name(id), main });
-  }
-
-  @Form('members/:person/striking', 'one')
-  @ForLinkedPersons()
-  strike(@Command(MoveStriking) command: MoveStriking, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, memberPagePath(command));
   }
 
   @Form('members/:person/striking/confirmation', 'one')

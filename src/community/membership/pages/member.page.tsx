@@ -1,7 +1,6 @@
 // A member's page: their status, roles and history, and the actions that the reader can take.
 import {
   OFFICES,
-  DEPARTURE_REASONS,
   type AppointmentShown,
   type HolderShown,
   type MemberShown,
@@ -10,10 +9,12 @@ import {
   type SuspensionShown,
 } from '#community';
 import type { Instant } from '#kernel';
-import { ErasureLink } from '#personal/erasure/pages/erasure.page.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { DatedStepList } from '#web/kit/steps.tsx';
 import { describeRoles } from '#web/kit/roles.ts';
@@ -90,24 +91,21 @@ function HeldRoleItem({
     words.since({ day: say.day(grantedAt) }),
     ...(until === null ? [] : [words.until({ day: say.end.day(until) })]),
   ].join(', ');
+  const detail = (
+    <>
+      {members.roles[role][1]} {resting && words.resting}
+      <br />
+      {proposal === null ? (
+        capitalise(term)
+      ) : (
+        <>
+          <a href={visit.to(`/proposals/${proposal}`)}>{words.byVote}</a>, {term}
+        </>
+      )}
+    </>
+  );
   return (
-    <li>
-      <b>{title}</b>
-      <span>
-        {members.roles[role][1]} {resting && words.resting}
-      </span>
-      <span>
-        {proposal === null ? (
-          capitalise(term)
-        ) : (
-          <>
-            <a class="quietly" href={visit.to(`/proposals/${proposal}`)}>
-              {words.byVote}
-            </a>
-            , {term}
-          </>
-        )}
-      </span>
+    <ListItem title={<b>{title}</b>} detail={detail}>
       {person === viewer.person && !isPast && !resting && (
         <ActionButton
           action={`/roles/${role}/resignation`}
@@ -117,34 +115,29 @@ function HeldRoleItem({
           {words.layDown}
         </ActionButton>
       )}
-    </li>
+    </ListItem>
   );
 }
 
 function RolesAndParties({ visit, member, roles, parties }: MemberPageProps) {
-  const {
-    words: {
-      standing: { member: words },
-    },
-    say,
-  } = visit;
-  if (member.status !== 'member' && member.status !== 'suspended') return null;
+  const { member: words } = visit.words.standing;
+  if (!['member', 'suspended'].includes(member.status) || roles.length + parties.length === 0) return null;
   return (
     <Section title={words.does}>
-      {roles.length === 0 && <p>{words.plain}</p>}
-      <ul class="news">
+      <List>
         {roles
           .toSorted((a, b) => OFFICES.indexOf(a.role) - OFFICES.indexOf(b.role))
           .map((role) => (
             <HeldRoleItem visit={visit} role={role} />
           ))}
         {parties.map(({ party, name, until }) => (
-          <li>
-            {words.actsFor} <a href={visit.to(`/parties/${party}`)}>{name}</a>
-            <span>{words.until({ day: say.end.day(until) })}</span>
-          </li>
+          <ListItem
+            title={words.actsFor({ party: name })}
+            href={visit.to(`/parties/${party}`)}
+            detail={capitalise(words.until({ day: visit.say.end.day(until) }))}
+          />
         ))}
-      </ul>
+      </List>
     </Section>
   );
 }
@@ -176,100 +169,47 @@ function MembershipHistory({
   );
 }
 
-function ProposalLinks({ visit, member: { person }, roles }: MemberPageProps) {
-  const { standing, joining } = visit.words;
-  const { member: words } = standing;
-  const proposalFormPath = (kind: string): string => `/proposals/new?kind=${kind}&person=${person}`;
-  return (
-    <details>
-      <summary>{words.vote}</summary>
-      <p>{words.voteHow}</p>
-      <p>
-        <ButtonLink href={proposalFormPath('grant-role')}>{words.grant}</ButtonLink>
-      </p>
-      <ul class="news">
-        {roles.map(({ role }) => (
-          <li>
-            <a href={`${proposalFormPath('recall-role')}&role=${role}`}>
-              {words.recall({ role: joining.mine.roles[role] })}
-            </a>
-          </li>
-        ))}
-        <li>
-          <a href={proposalFormPath('expel-member')}>{words.expel}</a>
-        </li>
-      </ul>
-    </details>
-  );
-}
-
 /**
  * A steward may correct a name only for an imported member who has never signed in. Other members correct their own.
  */
 const mayCorrectName = ({ viewer, people }: Visit, person: string): boolean =>
   viewer.roles.includes('steward') && people.member.get(person)?.onPaper === true;
 
-function MemberActions(props: MemberPageProps) {
-  const {
-    visit,
-    member: { person },
-    possible,
-  } = props;
-  const { member: words } = visit.words.standing;
+function MemberActions({ visit, member: { person }, roles, possible }: MemberPageProps) {
+  const { standing, joining, membership, erasure } = visit.words;
+  const { member: words } = standing;
+  const proposalFormPath = (kind: string): string => `/proposals/new?kind=${kind}&person=${person}`;
   return (
-    <section class="fold">
-      {possible.propose && <ProposalLinks {...props} />}
-      {mayCorrectName(visit, person) && (
-        <details>
-          <summary>{words.misspelt}</summary>
-          <p>{words.misspeltHow}</p>
-          <p>
-            <ButtonLink variant="secondary" href={`/persons/${person}/name`}>
-              {visit.words.membership.rename.title}
-            </ButtonLink>
-          </p>
-        </details>
+    <>
+      {possible.admit && <ButtonLink href="/members">{words.decide}</ButtonLink>}
+      {possible.propose && (
+        <ButtonLink variant="secondary" href={proposalFormPath('grant-role')}>
+          {words.grant}
+        </ButtonLink>
       )}
-      {possible.suspend && (
-        <details>
-          <summary>{words.suspend}</summary>
-          <p>{words.suspendHow}</p>
-          <p>
-            <ButtonLink variant="secondary" href={`/members/${person}/suspension`}>
-              {words.suspendAct}
-            </ButtonLink>
-          </p>
-        </details>
-      )}
-      {possible.relink && (
-        <details>
-          <summary>{words.lost}</summary>
-          <p>{words.lostHow}</p>
-          <PostForm action={`/persons/${person}/relinking`}>
-            <div class="acts">
-              <button class="btn line">{words.lostAct}</button>
-            </div>
-          </PostForm>
-        </details>
-      )}
-      {possible.strike && (
-        <details>
-          <summary>{words.gone}</summary>
-          <p>{words.goneHow}</p>
-          <PostForm action={`/members/${person}/striking`}>
-            <div class="acts">
-              {DEPARTURE_REASONS.map((way) => (
-                <button class="btn line" name="because" value={way}>
-                  {words.ways[way]}
-                </button>
-              ))}
-            </div>
-          </PostForm>
-        </details>
-      )}
-    </section>
+      <More visit={visit}>
+        {possible.relink && <a href={`/persons/${person}/relinking`}>{words.lostAct}</a>}
+        {mayCorrectName(visit, person) && <a href={`/persons/${person}/name`}>{membership.rename.title}</a>}
+        {possible.propose &&
+          roles.map(({ role }) => (
+            <a href={`${proposalFormPath('recall-role')}&role=${role}`}>
+              {words.recall({ role: joining.mine.roles[role] })}
+            </a>
+          ))}
+        {possible.suspend && <a href={`/members/${person}/suspension`}>{words.suspend}</a>}
+        {possible.propose && <a href={proposalFormPath('expel-member')}>{words.expel}</a>}
+        {possible.strike && <a href={`/members/${person}/striking`}>{standing.gone.title}</a>}
+        {mayAskToErase(visit, person) && <a href={`/persons/${person}/erasure`}>{erasure.title}</a>}
+      </More>
+    </>
   );
 }
+
+const hasGone = ({ people }: Visit, person: string): boolean =>
+  ['left', 'expelled', 'refused'].includes(people.member.get(person)?.status ?? '');
+
+const mayAskToErase = (visit: Visit, person: string): boolean =>
+  visit.viewer.roles.includes('steward') && hasGone(visit, person) && visit.nameOf(person) !== undefined;
 
 export function MemberPage(props: MemberPageProps) {
   const {
@@ -277,59 +217,41 @@ export function MemberPage(props: MemberPageProps) {
     member: { person, status, roles },
     suspension,
     isLost,
-    possible,
   } = props;
-  const {
-    words: {
-      standing: { member: words, suspension: suspended },
-      joining: { members },
-    },
-    viewer,
-    isPast,
-  } = visit;
-  const name = visit.name(person);
-  const canAct = !isPast && (possible.propose || possible.suspend || possible.strike || possible.relink);
+  const { standing, erasure } = visit.words;
+  const { member: words } = standing;
+  const isErased = !visit.isPast && hasGone(visit, person) && visit.nameOf(person) === undefined;
+  const detail =
+    person === visit.viewer.person ? (
+      <>
+        {words.you} <a href="/my-page">{words.yourPage}</a>
+      </>
+    ) : (
+      isErased && erasure.wasErased
+    );
   return (
     <>
-      <p class="when">
-        <a href={visit.to('/members')}>{members.back}</a>
-      </p>
-      <h1>
+      <Headline detail={detail} actions={!visit.isPast && <MemberActions {...props} />}>
         {visit.capitalisedName(person)}{' '}
         <b>{status === 'member' ? words.is(describeRoles(visit, roles)) : words.state[status]}</b>
-      </h1>
-      {person === viewer.person && (
-        <p>
-          {words.you} <a href="/my-page">{words.yourPage}</a>
-        </p>
-      )}
+      </Headline>
       <ErrorSummary visit={visit} />
-      {possible.admit && !isPast && (
-        <p class="acts">
-          <ButtonLink href="/members">{words.decide}</ButtonLink>
-        </p>
+      <StrikingSection {...props} />
+      {(suspension || isLost) && (
+        <section>
+          <List>
+            {suspension && (
+              <ListItem
+                title={standing.suspension.see({ name: visit.name(person) })}
+                href={visit.to(`/members/${person}/suspension`)}
+              />
+            )}
+            {isLost && <ListItem title={words.isLost} href={visit.to('/relinkings')} />}
+          </List>
+        </section>
       )}
       <div class="two">
-        <div>
-          <StrikingSection {...props} />
-          {suspension && (
-            <section>
-              <p>
-                <a href={visit.to(`/members/${person}/suspension`)}>{suspended.see({ name })}</a>
-              </p>
-            </section>
-          )}
-          {isLost && (
-            <section>
-              <p>
-                <a href={visit.to('/relinkings')}>{words.isLost}</a>
-              </p>
-            </section>
-          )}
-          <RolesAndParties {...props} />
-          {canAct && <MemberActions {...props} />}
-          <ErasureLink visit={visit} person={person} />
-        </div>
+        <RolesAndParties {...props} />
         <MembershipHistory {...props} />
       </div>
     </>

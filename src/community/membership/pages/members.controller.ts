@@ -1,44 +1,23 @@
-// Serves the pages for members, applications and invitations.
+// Serves the pages for members and applications.
 import { Controller, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
-import { readOpenInvitation, INVITATION_KEY, joinPath, SELF, type InvitationEvent } from '#community';
+import { SELF } from '#community';
 import { AdmitMember } from '../membership.commands.ts';
-import { InviteMember, RevokeInvitation } from '../../people/invitation.commands.ts';
 import { RefuseApplication } from '../standing.commands.ts';
 import { MemberController } from '../membership.controller.ts';
-import {
-  Acting,
-  callerOf,
-  Command,
-  ForLinkedPersons,
-  notFound,
-  Post,
-  PublicUrl,
-  Secrets,
-  SeeOther,
-  type Html,
-} from '#http';
+import { Acting, callerOf, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { derivedId, Rejection } from '#kernel';
-import { shouldWarnOfNoMail } from '#personal/notices';
 import { Forms } from '#web/forms.ts';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import {
-  MemberInvitationPage,
-  InvitationPosterPage,
-  RepresentativeInvitationPage,
-} from '../../people/pages/invitation.page.tsx';
 import { AdmitSeveral } from './members.commands.ts';
 import { loadFormerMembers, loadMembersOverview, loadPeopleSearchResults } from './members.ts';
 import { MembersOnlyNotice, MembersPage } from './members.page.tsx';
 import { FormerMembersPage, PeopleSearchPage } from './members.lists.tsx';
-import { shareableOriginOf } from '../../people/pages/shareable-origin.ts';
-
-type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
 
 const PATH = '/members';
 
@@ -46,12 +25,9 @@ const PATH = '/members';
 export class MemberPages {
   constructor(
     private readonly forms: Forms,
-    private readonly secrets: Secrets,
-    private readonly site: PublicUrl,
     private readonly modules: ModuleRef,
     private readonly pages: Pages,
     private readonly visits: Visits,
-    private readonly post: Post,
   ) {}
 
   @Page('members')
@@ -59,14 +35,13 @@ export class MemberPages {
     if (visit.people.community.get(SELF)?.status !== 'in-force' && !visit.isPast) return new SeeOther('/founding');
     const { viewer, query } = visit;
     const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
-      this.pages.show(visit, { title: visit.words.frame.people, main });
+      this.pages.show(visit, { title: visit.words.joining.members.title, main });
     if (!viewer.member && !viewer.roles.includes('auditor')) return renderPage(MembersOnlyNotice({ visit }));
     if (searchQueryOf(visit) !== '')
       return renderPage(PeopleSearchPage({ visit, page: await loadPeopleSearchResults(visit) }));
     if (query['status'] === 'left')
       return renderPage(FormerMembersPage({ visit, page: await loadFormerMembers(visit) }));
-    const noLetters = shouldWarnOfNoMail(this.post.means, viewer) && !visit.isPast;
-    return renderPage(MembersPage({ visit, shown: await loadMembersOverview(visit), noLetters }));
+    return renderPage(MembersPage({ visit, shown: await loadMembersOverview(visit) }));
   }
 
   /**
@@ -111,51 +86,5 @@ export class MemberPages {
   @ForLinkedPersons()
   async refuse(@Command(RefuseApplication) command: RefuseApplication, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, PATH);
-  }
-
-  @Form('invitations', 'members')
-  @ForLinkedPersons()
-  async invite(@Command(InviteMember) command: InviteMember, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(
-      command,
-      acting,
-      (done) => `/invitations/${done.dataOf<Issued>('InvitationIssued').invitation}`,
-    );
-  }
-
-  /** Only the steward who issued an invitation may see its code. */
-  @Page('invitations/:invitation')
-  async invitation(@Visiting() visit: Visit): Promise<Html> {
-    const { invitation = '' } = visit.params;
-    const shown = readOpenInvitation(visit.people, invitation);
-    if (
-      !shown ||
-      shown.purpose === 'founder' ||
-      shown.issuedBy !== visit.viewer.person ||
-      !visit.viewer.roles.includes('steward')
-    )
-      return notFound('invitation', invitation);
-    const url = shareableOriginOf(visit.origin, this.site) + joinPath(this.secrets.key(INVITATION_KEY), invitation);
-    return this.pages.show(visit, {
-      title: visit.words.joining.join.title,
-      alone: true,
-      scripts: ['share'],
-      main: (shown.several
-        ? InvitationPosterPage
-        : shown.party === null
-          ? MemberInvitationPage
-          : RepresentativeInvitationPage)({ visit, shown, url }),
-    });
-  }
-
-  @Form('invitations/:invitation/revocation', 'invitation')
-  @ForLinkedPersons()
-  async revoke(
-    @Command(RevokeInvitation) command: RevokeInvitation,
-    @Visiting() visit: Visit,
-    @Acting() acting: Acting,
-  ): Promise<SeeOther> {
-    const party = readOpenInvitation(visit.people, command.invitation)?.party ?? null;
-    return this.forms.carryOut(command, acting, party === null ? PATH : `/parties/${party}`);
   }
 }

@@ -1,6 +1,9 @@
 // Lists of people: search results, and former members.
 import type { Page } from '#runtime';
 import { SearchForm, searchQueryOf } from '#web/kit/find.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -19,14 +22,12 @@ export const PersonSearchForm = ({ visit }: Pick<Props, 'visit'>) => (
   <SearchForm visit={visit} path="/members" label={visit.words.joining.members.search} />
 );
 
-/** The link to the next page. It jumps straight to the list, past the sections above it. */
 export const MembersPager = ({ visit, page, filter = {} }: Props & { readonly filter?: Record<string, string> }) => (
   <Pager
     visit={visit}
     next={page.next}
     path="/members"
     query={filter}
-    anchor="everybody"
     label={visit.words.joining.members.more}
     class="apart"
   />
@@ -41,39 +42,31 @@ function describeMemberStatus({ people, say, words }: Visit, person: string): st
 }
 
 const PeopleWithStatusList = ({ visit, page }: Props) => (
-  <ul class="news" id="everybody">
-    {page.rows.map((person) => {
-      const standing = describeMemberStatus(visit, person);
-      return (
-        <li>
-          <MemberLink visit={visit} person={person} />
-          {standing && <span>{standing}</span>}
-        </li>
-      );
-    })}
-  </ul>
-);
-
-const MemberListHeading = ({ visit, title }: { readonly visit: Visit; readonly title: string }) => (
-  <>
-    <p class="when">
-      <a href={visit.to('/members')}>{visit.words.joining.members.back}</a>
-    </p>
-    <h1>
-      <b>{title}</b>
-    </h1>
-  </>
+  <List>
+    {page.rows.map((person) => (
+      <ListItem
+        title={visit.name(person)}
+        href={visit.to(`/members/${person}`)}
+        detail={describeMemberStatus(visit, person)}
+      />
+    ))}
+  </List>
 );
 
 export function PeopleSearchPage({ visit, page }: Props) {
   const search = searchQueryOf(visit);
   return (
     <div class="slim">
-      <MemberListHeading visit={visit} title={visit.words.joining.members.search} />
-      <PersonSearchForm visit={visit} />
-      <section class="lead">
-        {page.rows.length === 0 && <p role="status">{visit.words.polling.search.nobody({ typed: search })}</p>}
-        <PeopleWithStatusList visit={visit} page={page} />
+      <Headline>
+        <b>{visit.words.joining.members.search}</b>
+      </Headline>
+      <section>
+        <PersonSearchForm visit={visit} />
+        {page.rows.length === 0 ? (
+          <p role="status">{visit.words.polling.search.nobody({ typed: search })}</p>
+        ) : (
+          <PeopleWithStatusList visit={visit} page={page} />
+        )}
         <MembersPager visit={visit} page={page} filter={{ search }} />
       </section>
     </div>
@@ -82,14 +75,20 @@ export function PeopleSearchPage({ visit, page }: Props) {
 
 export function FormerMembersPage({ visit, page }: Props) {
   const { members } = visit.words.joining;
+  if (page.rows.length === 0) return <Headline>{members.nobodyLeft}</Headline>;
+  const actions = (
+    <More visit={visit}>
+      <SpreadsheetLink visit={visit} list="/members" filters={['status']} />
+    </More>
+  );
   return (
     <>
-      <MemberListHeading visit={visit} title={members.left} />
-      <section class="lead">
-        {page.rows.length === 0 && <p>{members.nobodyLeft}</p>}
+      <Headline actions={actions}>
+        <b>{members.left}</b>
+      </Headline>
+      <section>
         <PeopleWithStatusList visit={visit} page={page} />
         <MembersPager visit={visit} page={page} filter={{ status: 'left' }} />
-        {page.rows.length > 0 && <SpreadsheetLink visit={visit} list="/members" filters={['status']} />}
       </section>
     </>
   );

@@ -1,26 +1,17 @@
-// Loads the data for the members page: members, applicants, role holders and invitations.
-import {
-  listOpenInvitations,
-  listMembers,
-  OFFICES,
-  listRoleHolders,
-  type InvitationShown,
-  type MemberShown,
-  type Office,
-} from '#community';
-import type { Instant } from '#kernel';
+// Loads the data for the members page: members, applicants and role holders.
+import { listMembers, OFFICES, listRoleHolders, type MemberShown, type Office } from '#community';
 import { cursorRejections, runInSteps, type Page } from '#runtime';
 import { findPageOfPeople, collectPeople } from '#web/kit/members.ts';
 import { compareNames } from '#web/kit/order.ts';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import type { Visit } from '#web/visit.ts';
 
-const NAMES_PER_PAGE = 200;
+const NAMES_PER_PAGE = 40;
+/** The most applicants, or suspended members, that are listed. */
+const MOST_BY_STATUS = 200;
 
 interface Holder {
   readonly person: string;
-  /** When the term of office ends. Null if the role has no fixed term. */
-  readonly until: Instant | null;
   readonly resting: boolean;
 }
 
@@ -33,8 +24,6 @@ export interface Members {
   readonly suspended: readonly MemberShown[];
   readonly hasLeft: boolean;
   readonly offices: readonly { readonly role: Office; readonly holders: readonly Holder[] }[];
-  /** Open invitations. Empty unless the reader is a steward. */
-  readonly invitations: readonly InvitationShown[];
 }
 
 /** Loads one page of the people for whom `keep` is true. The search text and the cursor come from the query string. */
@@ -48,7 +37,7 @@ function loadPeoplePage(visit: Visit, keep: (person: string) => boolean): Promis
 export async function loadMembersOverview(visit: Visit): Promise<Members> {
   const { people: tables, viewer, open } = visit;
   const listByStatus = (status: string, more = {}) =>
-    listMembers(tables, viewer, open, { status, limit: NAMES_PER_PAGE, ...more });
+    listMembers(tables, viewer, open, { status, limit: MOST_BY_STATUS, ...more });
   const roles = listRoleHolders(tables, viewer, open, { limit: 500 }).rows.toSorted((a, b) =>
     compareNames(a.name ?? '', b.name ?? ''),
   );
@@ -61,11 +50,6 @@ export async function loadMembersOverview(visit: Visit): Promise<Members> {
     offices: OFFICES.map((role) => ({ role, holders: roles.filter((one) => one.role === role) })).filter(
       ({ holders }) => holders.length > 0,
     ),
-    invitations: viewer.roles.includes('steward')
-      ? listOpenInvitations(tables, viewer, { limit: NAMES_PER_PAGE, order: 'newest' }).rows.filter(
-          ({ purpose }) => purpose === 'member',
-        )
-      : [],
   };
 }
 

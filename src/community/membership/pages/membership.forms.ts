@@ -1,5 +1,5 @@
-// Forms for your own membership, and for correcting a name.
-import { ApplyAnew, LeaveCommunity } from '../standing.commands.ts';
+// Forms for your own membership, for correcting a name, and for reporting that a member is gone.
+import { ApplyAnew, LeaveCommunity, MoveStriking } from '../standing.commands.ts';
 import { CorrectName } from '../../people/naming.commands.ts';
 import { readPersonName } from '#community';
 import { notFound } from '#http';
@@ -33,4 +33,12 @@ const nameForm = commandForm(CorrectName, {
   sample: ({ title }) => ({ name: title }),
 });
 
-export const membershipForms = [resignationForm, applicationForm, nameForm];
+const strikingForm = commandForm(MoveStriking, {
+  path: 'members/:person/striking',
+  subject: loadPersonSubject,
+  text: (words) => words.standing.gone,
+  sample: () => ({ because: 'moved-away' as const }),
+  next: ({ person }) => `/members/${person}`,
+});
+
+export const membershipForms = [resignationForm, applicationForm, nameForm, strikingForm];

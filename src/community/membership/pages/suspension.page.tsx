@@ -12,6 +12,7 @@ import {
 } from '#community';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { describeRoles } from '#web/kit/roles.ts';
@@ -232,9 +233,9 @@ export function SuspensionPage({
   return (
     <>
       <BackToMemberLink visit={visit} person={person} />
-      <h1>
+      <Headline>
         {who} <b>{what}</b>
-      </h1>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ finding: words.judge, reasons: words.reasons }} />
       <div class="two">
         <div>
@@ -280,10 +281,9 @@ export function NotSuspendedPage({
     return (
       <>
         <BackToMemberLink visit={visit} person={person} />
-        <h1>
+        <Headline detail={isOfficer && words.byVote({ name, ...describeRoles(visit, roles) })}>
           <b>{words.none({ name })}</b>
-        </h1>
-        {isOfficer && <p class="big">{words.byVote({ name, ...describeRoles(visit, roles) })}</p>}
+        </Headline>
       </>
     );
   }
@@ -295,9 +295,9 @@ export function NotSuspendedPage({
   return (
     <>
       <BackToMemberLink visit={visit} person={person} />
-      <h1>
+      <Headline>
         {suspend} <b>{whom}</b>
-      </h1>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ ground: words.ground, reasons: words.happened, until: words.howLong }} />
       <div class="two">
         <section>

@@ -6,7 +6,7 @@ import { RegisterParty, RemoveRepresentative, RetireParty, StrikeOffAffiliate } 
 import { materialCustodyView, listRequests, sumBalances } from '#custody';
 import { defenceLogView, listRefusedRequests } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';
-import { Acting, Command, Commands, ForLinkedPersons, runInSteps, notFound, SeeOther, type Html } from '#http';
+import { Acting, Command, Commands, ForLinkedPersons, runInSteps, SeeOther, type Html } from '#http';
 import { matchesSearch } from '#engine/kernel/search';
 import { Forms } from '#web/forms.ts';
 import { searchQueryOf } from '#web/kit/find.tsx';
@@ -17,14 +17,15 @@ import { summariseStock } from '#custody/lots/pages/stock.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { listPartyInvitations } from './parties.ts';
-import { PartiesPage } from './parties.page.tsx';
-import { PartyPage, type Dealings } from './party.page.tsx';
+import { listValidInvitations } from '../../people/pages/invitations.page.tsx';
+import { mayInviteRepresentative, requireParty } from './parties.ts';
+import { PartiesPage, AddPartyPage } from './parties.page.tsx';
+import { PartyPage, InviteRepresentativePage, type Dealings } from './party.page.tsx';
 
 type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
 type Registered = Extract<PartyEvent, { type: 'PartyRegistered' }>;
 
-const PARTIES_PER_PAGE = 200;
+const PARTIES_PER_PAGE = 30;
 /** How many recent requests a party's page shows. The rest are on a separate page. */
 const RECENT_REQUESTS_SHOWN = 5;
 
@@ -51,22 +52,27 @@ export class PartyPages {
     });
   }
 
+  @Page('new')
+  add(@Visiting() visit: Visit): Html | SeeOther {
+    const mayAdd = registrablePartyKinds(visit.viewer.roles).length > 0 && !visit.isPast;
+    if (!mayAdd && !visit.refused) return new SeeOther(visit.to('/parties'));
+    return this.pages.show(visit, { title: visit.words.parties.add, main: AddPartyPage({ visit }) });
+  }
+
   @Page(':party')
   async one(@Visiting() visit: Visit): Promise<Html> {
-    const { people, viewer, open, params } = visit;
-    const id = params['party'] ?? '';
-    const party = readParty(people, viewer, open, id) ?? notFound('party', id);
+    const party = requireParty(visit);
     const main = PartyPage({
       visit,
       party,
-      invitations: listPartyInvitations(people, viewer, id),
+      invitations: listValidInvitations(visit).filter((one) => one.party === party.party),
       dealings: await this.loadDealings(visit, party),
       mayRetire: await this.mayRetire(visit, party),
     });
     return this.pages.show(visit, { title: party.name, main });
   }
 
-  @Form('', 'all')
+  @Form('', 'add')
   @ForLinkedPersons()
   register(@Command(RegisterParty) command: RegisterParty, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(
@@ -76,7 +82,18 @@ export class PartyPages {
     );
   }
 
-  @Form(':party/invitations', 'one')
+  @Page(':party/invitations')
+  invitation(@Visiting() visit: Visit): Html | SeeOther {
+    const party = requireParty(visit);
+    if (!mayInviteRepresentative(visit, party) && !visit.refused)
+      return new SeeOther(visit.to(`/parties/${party.party}`));
+    return this.pages.show(visit, {
+      title: visit.words.parties.another,
+      main: InviteRepresentativePage({ visit, party }),
+    });
+  }
+
+  @Form(':party/invitations', 'invitation')
   @ForLinkedPersons()
   invite(@Command(InviteRepresentative) command: InviteRepresentative, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(

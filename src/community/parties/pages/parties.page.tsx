@@ -1,9 +1,12 @@
-// Lists all parties: outsiders, and the community's own facilities.
-import { registrablePartyKinds, type PartyKind, type PartyShown } from '#community';
+// Lists the outside parties. The community's own facilities, and parties entered by mistake, are folded away.
+import { registrablePartyKinds, isActiveParty, type PartyKind, type PartyShown } from '#community';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { SearchForm, searchQueryOf } from '#web/kit/find.tsx';
-import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem, Badge } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
-import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { currentRepresentativesOf } from './parties.ts';
@@ -12,64 +15,65 @@ import { currentRepresentativesOf } from './parties.ts';
 const MAX_WITHOUT_SEARCH = 10;
 
 /** Names the party's representatives, if the reader may see them. */
-function describeRepresentatives(
-  { words: { parties: words }, say, name, now }: Pick<Visit, 'words' | 'say' | 'name' | 'now'>,
-  party: PartyShown,
-): string | undefined {
-  if (party.standing === 'expelled') return words.expelled;
-  if (!party.representatives || party.standing === 'retired') return undefined;
-  const names = currentRepresentativesOf(party, now).map(({ person }) => name(person));
-  return names.length === 0 ? words.nobodyActs : words.act({ names: say.list(names), count: names.length });
+function describeRepresentatives(visit: Visit, party: PartyShown): string | undefined {
+  if (!party.representatives || !isActiveParty(party)) return undefined;
+  const { parties: words } = visit.words;
+  const names = currentRepresentativesOf(party, visit.now).map(({ person }) => visit.name(person));
+  return names.length === 0 ? words.nobodyActs : words.act({ names: visit.say.list(names), count: names.length });
 }
 
-function PartyList({ visit, rows }: { readonly visit: Visit; readonly rows: readonly PartyShown[] }) {
-  const {
-    words: { parties: words },
-    say,
-    now,
-  } = visit;
-  const told = { words: visit.words, say, now, name: (id: string) => visit.name(id) };
+function PartyItem({ visit, party }: { readonly visit: Visit; readonly party: PartyShown }) {
+  const { parties: words } = visit.words;
+  const { name, kind, standing, formerNames } = party;
+  const detail = [
+    formerNames.length > 0 && words.formerly({ names: visit.say.list(formerNames) }),
+    kind === 'carrier' && words.carrier,
+    describeRepresentatives(visit, party),
+  ];
   return (
-    <ul class="news">
-      {rows.map((one) => (
-        <li>
-          <a href={visit.to(`/parties/${one.party}`)}>{one.name}</a>
-          <span>
-            {[
-              one.formerNames.length > 0 && words.formerly({ names: say.list(one.formerNames) }),
-              one.kind === 'carrier' && words.carrier,
-              describeRepresentatives(told, one),
-            ]
-              .filter(Boolean)
-              .join('. ')}
-          </span>
-        </li>
-      ))}
-    </ul>
+    <ListItem title={name} href={visit.to(`/parties/${party.party}`)} detail={detail.filter(Boolean).join('. ')}>
+      {standing === 'allied' && <Badge tone="good">{words.allied}</Badge>}
+      {standing === 'expelled' && <Badge tone="alarm">{words.expelled}</Badge>}
+    </ListItem>
   );
 }
 
-function RegisterPartyForm({ visit }: { readonly visit: Visit }) {
-  const {
-    words: { parties: words },
-    viewer,
-  } = visit;
+const PartyList = ({ visit, rows }: { readonly visit: Visit; readonly rows: readonly PartyShown[] }) => (
+  <List>
+    {rows.map((party) => (
+      <PartyItem visit={visit} party={party} />
+    ))}
+  </List>
+);
+
+export function AddPartyPage({ visit }: { readonly visit: Visit }) {
+  const { parties: words, form } = visit.words;
+  const kinds = registrablePartyKinds(visit.viewer.roles).filter((kind) => kind !== 'facility');
   return (
-    <Section title={words.add}>
-      <p>{words.addWhy}</p>
+    <div class="slim">
+      <Headline detail={words.addWhy}>
+        <b>{words.add}</b>
+      </Headline>
+      <ErrorSummary visit={visit} labels={{ name: words.name, kind: words.kind }} />
       <PostForm action="/parties">
         <Field visit={visit} name="name" label={words.name} publicWhen="always" autocomplete="off" required />
-        <Select
-          visit={visit}
-          name="kind"
-          label={words.kind}
-          options={registrablePartyKinds(viewer.roles).map((kind) => [kind, words.kinds[kind]] as const)}
-        />
+        {kinds.length > 1 ? (
+          <Radios
+            visit={visit}
+            name="kind"
+            label={words.kind}
+            value="external"
+            options={kinds.map((kind) => [kind, words.kinds[kind]] as const)}
+          />
+        ) : (
+          <input type="hidden" name="kind" value="external" />
+        )}
         <div class="acts">
           <button class="btn">{words.enter}</button>
+          <a href="/parties">{form.cancel}</a>
         </div>
       </PostForm>
-    </Section>
+    </div>
   );
 }
 
@@ -83,7 +87,7 @@ export function PartiesPage({
   readonly next: string | undefined;
 }) {
   const {
-    words: { parties: words, joining, polling },
+    words: { parties: words, polling },
     people,
     viewer,
     isPast,
@@ -100,44 +104,42 @@ export function PartiesPage({
     standing === 'retired' ? 'retired' : kind === 'facility' ? 'own' : 'others',
   );
   const [who, deal] = words.headline({ count: countUnretiredParties('external') + countUnretiredParties('carrier') });
+  const actions = (mayAdd || rows.length > 0) && (
+    <>
+      {mayAdd && <ButtonLink href="/parties/new">{words.add}</ButtonLink>}
+      <More visit={visit}>{rows.length > 0 && <SpreadsheetLink visit={visit} list="/parties" />}</More>
+    </>
+  );
+  const folds = [
+    [words.own, own],
+    [words.retired, retired],
+  ] as const;
+  const hasSearch =
+    search !== '' || people.party.count() - people.party.count({ kind: 'facility' }) > MAX_WITHOUT_SEARCH;
   return (
     <>
-      <p class="when">
-        <a href={visit.to('/members')}>{joining.members.back}</a>
-      </p>
-      <h1>
+      <Headline detail={search === '' && others.length === 0 && words.none} actions={actions}>
         <b>{who}</b> {deal}
-      </h1>
-      <ErrorSummary visit={visit} labels={{ name: words.name, kind: words.kind }} />
-      {(search !== '' || people.party.count() > MAX_WITHOUT_SEARCH) && (
-        <SearchForm visit={visit} path="/parties" label={words.search} />
+      </Headline>
+      {(hasSearch || others.length > 0) && (
+        <section>
+          {hasSearch && <SearchForm visit={visit} path="/parties" label={words.search} />}
+          {rows.length === 0 && <p role="status">{polling.search.nobody({ typed: search })}</p>}
+          {others.length > 0 && <PartyList visit={visit} rows={others} />}
+        </section>
       )}
-      <div class={mayAdd ? 'two' : 'lead'}>
-        <div>
-          {rows.length === 0 && (
-            <p class="big">{search === '' ? words.none : polling.search.nobody({ typed: search })}</p>
-          )}
-          {others.length > 0 && (
-            <Section title={words.outside}>
-              <PartyList visit={visit} rows={others} />
-            </Section>
-          )}
-          {own.length > 0 && (
-            <Section title={words.own}>
-              <PartyList visit={visit} rows={own} />
-            </Section>
-          )}
-          {retired.length > 0 && (
-            <details open={search !== ''}>
-              <summary>{words.retired}</summary>
-              <PartyList visit={visit} rows={retired} />
-            </details>
-          )}
-          <Pager visit={visit} next={next} path="/parties" query={{ search: search || undefined }} class="foot" />
-          {rows.length > 0 && search === '' && <SpreadsheetLink visit={visit} list="/parties" />}
-        </div>
-        {mayAdd && <RegisterPartyForm visit={visit} />}
-      </div>
+      {folds.map(
+        ([title, listed]) =>
+          listed.length > 0 && (
+            <section class="fold">
+              <details open={search !== ''}>
+                <summary>{title}</summary>
+                <PartyList visit={visit} rows={listed} />
+              </details>
+            </section>
+          ),
+      )}
+      <Pager visit={visit} next={next} path="/parties" query={{ search: search || undefined }} class="foot" />
     </>
   );
 }

@@ -1,15 +1,14 @@
-// Look-ups for the party pages: representatives, lengths of appointment, open invitations and possible affiliates.
-import {
-  listOpenInvitations,
-  type CommunityTables,
-  type InvitationShown,
-  type PartyShown,
-  type RepresentativeShown,
-} from '#community';
-import type { Viewer, Duration, Instant } from '#kernel';
+// Look-ups for the party pages: representatives, lengths of appointment and possible affiliates.
+import { isActiveParty, readParty, type PartyShown, type RepresentativeShown } from '#community';
+import { notFound } from '#http';
+import type { Duration, Instant } from '#kernel';
 import { listActiveParties, type Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { endOfTerm } from '../../membership/pages/terms.ts';
+
+/** Reads the party that the page's address names. */
+export const requireParty = ({ people, viewer, open, params: { party = '' } }: Visit): PartyShown =>
+  readParty(people, viewer, open, party) ?? notFound('party', party);
 
 /** The representatives whose term has not ended. */
 export const currentRepresentativesOf = (
@@ -23,16 +22,8 @@ export const DEFAULT_TERM_INDEX = 1;
 
 export const appointmentEndOptions = (now: Instant): readonly Instant[] => TERMS.map((term) => endOfTerm(now, term));
 
-/** The open invitations to represent a party. Empty unless the reader is a steward. */
-export function listPartyInvitations(
-  tables: CommunityTables,
-  viewer: Viewer,
-  party: string,
-): readonly InvitationShown[] {
-  return viewer.roles.includes('steward')
-    ? listOpenInvitations(tables, viewer, { limit: 500, order: 'newest' }).rows.filter((one) => one.party === party)
-    : [];
-}
+export const mayInviteRepresentative = ({ viewer, isPast }: Visit, party: PartyShown): boolean =>
+  viewer.roles.includes('steward') && !isPast && isActiveParty(party);
 
 /** Lists the outside parties that a steward could declare as affiliates of this party. */
 export const possibleAffiliates = (visit: Visit, { party, affiliates }: PartyShown): Named[] =>

@@ -1,10 +1,13 @@
 // The parts of a party's page that change it: its name, its affiliates, and its standing.
 import { isActiveParty, registrablePartyKinds, type PartyShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { possibleAffiliates } from './parties.ts';
+import { possibleAffiliates, mayInviteRepresentative } from './parties.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -41,18 +44,14 @@ export function ProposedNameSection({ visit, party: { party, name, proposedName 
 
 export function AffiliatesSection({ visit, party }: Props) {
   const { parties: words } = visit.words;
-  const isSteward = actsAsSteward(visit);
-  const mayDeclare =
-    isSteward && party.kind !== 'facility' && isActiveParty(party) && possibleAffiliates(visit, party).length > 0;
-  if (party.affiliates.length === 0 && !mayDeclare) return null;
+  if (party.affiliates.length === 0) return null;
   return (
     <Section title={words.affiliates}>
-      <p>{party.affiliates.length === 0 ? words.noAffiliates : words.together}</p>
-      <ul class="news">
+      <p class="soft">{words.together}</p>
+      <List>
         {party.affiliates.map((affiliate) => (
-          <li>
-            <a href={visit.to(`/parties/${affiliate}`)}>{visit.name(affiliate)}</a>
-            {isSteward && (
+          <ListItem title={visit.name(affiliate)} href={visit.to(`/parties/${affiliate}`)}>
+            {actsAsSteward(visit) && (
               <ActionButton
                 action={`/parties/${party.party}/affiliates/${affiliate}/end`}
                 variant="link"
@@ -61,43 +60,34 @@ export function AffiliatesSection({ visit, party }: Props) {
                 {words.remove}
               </ActionButton>
             )}
-          </li>
+          </ListItem>
         ))}
-      </ul>
-      {mayDeclare && (
-        <p>
-          <a href={`/parties/${party.party}/affiliates`}>{words.declare.title}</a>
-        </p>
-      )}
+      </List>
     </Section>
   );
 }
 
-export function PartyChangeLinks({ visit, party, mayRetire }: Props & { readonly mayRetire: boolean }) {
-  const { viewer, isPast } = visit;
+export function PartyActions({ visit, party, mayRetire }: Props & { readonly mayRetire: boolean }) {
   const { party: id, kind, standing } = party;
-  if (!viewer.member || isPast || standing === 'retired') return null;
   const { parties: words } = visit.words;
-  const mayCorrect = registrablePartyKinds(viewer.roles).includes(kind);
-  const isOutsider = kind !== 'facility';
-  const links = [
-    [mayCorrect, `/parties/${id}/name`, words.rename.title],
-    [isOutsider && standing === 'registered', `/proposals/new?kind=ally-party&party=${id}`, words.ally],
-    [isOutsider && isActiveParty(party), `/proposals/new?kind=expel-party&party=${id}`, words.expel],
-    [mayRetire, `/parties/${id}/retirement`, words.mistake],
-  ] as const;
+  const isOutsider = kind !== 'facility' && isActiveParty(party);
+  const mayDeclare = actsAsSteward(visit) && isOutsider && possibleAffiliates(visit, party).length > 0;
   return (
-    <Section title={words.changes}>
-      <ul class="news">
-        {links
-          .filter(([isOffered]) => isOffered)
-          .map(([, href, label]) => (
-            <li>
-              <a href={href}>{label}</a>
-            </li>
-          ))}
-      </ul>
-      {!mayCorrect && <p class="soft">{words.askToCorrect}</p>}
-    </Section>
+    <>
+      {mayInviteRepresentative(visit, party) && (
+        <ButtonLink href={`/parties/${id}/invitations`}>{words.another}</ButtonLink>
+      )}
+      <More visit={visit}>
+        {registrablePartyKinds(visit.viewer.roles).includes(kind) && (
+          <a href={`/parties/${id}/name`}>{words.rename.title}</a>
+        )}
+        {mayDeclare && <a href={`/parties/${id}/affiliates`}>{words.declare.title}</a>}
+        {isOutsider && standing === 'registered' && (
+          <a href={`/proposals/new?kind=ally-party&party=${id}`}>{words.ally}</a>
+        )}
+        {isOutsider && <a href={`/proposals/new?kind=expel-party&party=${id}`}>{words.expel}</a>}
+        {mayRetire && <a href={`/parties/${id}/retirement`}>{words.mistake}</a>}
+      </More>
+    </>
   );
 }

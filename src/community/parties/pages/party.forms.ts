@@ -1,15 +1,14 @@
 import { DeclareAffiliate, RegisterParty, RenameParty, RetireParty } from '../party.commands.ts';
-import { readParty, type PartyEvent } from '#community';
-import { notFound } from '#http';
+import { type PartyEvent } from '#community';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
-import { possibleAffiliates } from './parties.ts';
+import { possibleAffiliates, requireParty } from './parties.ts';
 
 type Registered = Extract<PartyEvent, { type: 'PartyRegistered' }>;
 
-function loadPartySubject({ people, viewer, open, params: { party: id = '' } }: Visit) {
-  const party = readParty(people, viewer, open, id) ?? notFound('party', id);
-  return { title: party.name, href: `/parties/${id}`, party };
+function loadPartySubject(visit: Visit) {
+  const party = requireParty(visit);
+  return { title: party.name, href: `/parties/${party.party}`, party };
 }
 
 const facilityForm = commandForm(RegisterParty, {

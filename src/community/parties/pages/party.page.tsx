@@ -6,13 +6,16 @@ import type { GovernanceTables } from '#governance';
 import type { Sentence } from '#messages';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { describeRequestOutcome, describeRequestedMaterial } from '#custody/lots/pages/requests.ts';
 import { partySummaryPath } from '#defence/siphoning/pages/summary-names.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { InvitationList } from '../../people/pages/invitations.page.tsx';
 import { currentRepresentativesOf, appointmentEndOptions, DEFAULT_TERM_INDEX } from './parties.ts';
-import { AffiliatesSection, PartyChangeLinks, ProposedNameSection } from './party-changes.page.tsx';
+import { AffiliatesSection, PartyActions, ProposedNameSection } from './party-changes.page.tsx';
 
 /** A party's holdings, requests and reports. */
 export interface Dealings {
@@ -24,7 +27,7 @@ export interface Dealings {
   readonly holds: Sentence | undefined;
   /** Newest first. */
   readonly requests: readonly RequestRow[];
-  /** Whether a rule has ever refused one of the party's requests. */
+  /** Whether a protocol has ever refused one of the party's requests. */
   readonly refused: boolean;
   /** The rendered section on the reports that the party has filed or must still file, if there are any. */
   readonly reports: VNode | undefined;
@@ -40,156 +43,102 @@ interface PartyPageProps {
   readonly mayRetire: boolean;
 }
 
-function InviteRepresentativeForm({ visit, party: { party, name } }: Pick<PartyPageProps, 'visit' | 'party'>) {
+export function InviteRepresentativePage({ visit, party: { party, name } }: Pick<PartyPageProps, 'visit' | 'party'>) {
   const {
     words: { parties: words },
     say,
     now,
   } = visit;
   const terms = appointmentEndOptions(now);
+  const [invite, forParty] = words.link.title({ party: name });
   return (
-    <PostForm action={`/parties/${party}/invitations`}>
-      <fieldset class="field">
-        <legend>{words.may({ name })}</legend>
-        {SCOPES.map((scope) => (
-          <label class="tick-box plain">
-            <input type="checkbox" name="scope[]" value={scope} checked />
-            {words.scopes[scope]}
-          </label>
-        ))}
-      </fieldset>
-      <Select
-        visit={visit}
-        name="until"
-        label={words.howLong}
-        value={terms[DEFAULT_TERM_INDEX]}
-        options={terms.map((until, i) => [until, words.terms[i]?.({ day: say.end.day(until) }) ?? until] as const)}
-      />
-      <div class="acts">
-        <button class="btn">{words.invite}</button>
-      </div>
-    </PostForm>
+    <div class="slim">
+      <Headline>
+        {invite} <b>{forParty}</b>
+      </Headline>
+      <ErrorSummary visit={visit} labels={{ scope: words.may({ name }), until: words.howLong }} />
+      <PostForm action={`/parties/${party}/invitations`}>
+        <fieldset class="field">
+          <legend>{words.may({ name })}</legend>
+          {SCOPES.map((scope) => (
+            <label class="tick-box option">
+              <input type="checkbox" name="scope[]" value={scope} checked />
+              {words.scopes[scope]}
+            </label>
+          ))}
+        </fieldset>
+        <Select
+          visit={visit}
+          name="until"
+          label={words.howLong}
+          value={terms[DEFAULT_TERM_INDEX]}
+          options={terms.map((until, i) => [until, words.terms[i]?.({ day: say.end.day(until) }) ?? until] as const)}
+        />
+        <div class="acts">
+          <button class="btn">{words.invite}</button>
+          <a href={`/parties/${party}`}>{visit.words.form.cancel}</a>
+        </div>
+      </PostForm>
+    </div>
   );
 }
 
-function OpenInvitations({ visit, invitations }: Pick<PartyPageProps, 'visit' | 'invitations'>) {
-  const {
-    words: {
-      parties: words,
-      joining: { members },
-    },
-    say,
-    now,
-    viewer,
-  } = visit;
-  if (invitations.length === 0) return null;
-  return (
-    <>
-      <h3 class="apart">{words.invited}</h3>
-      <ul class="news">
-        {invitations.map(({ invitation, issuedBy, expiresAt }) => {
-          const until = expiresAt <= now ? members.expired : members.until({ day: say.end.day(expiresAt) });
-          return (
-            <li>
-              {issuedBy === viewer.person ? (
-                <a href={`/invitations/${invitation}`}>{words.showAgain}</a>
-              ) : (
-                <b>{words.invitedBy({ name: visit.name(issuedBy) })}</b>
-              )}
-              <span>{until}</span>
-            </li>
-          );
-        })}
-      </ul>
-    </>
-  );
-}
-
-function RepresentativesSection({
-  visit,
-  party,
-  invitations,
-}: Pick<PartyPageProps, 'visit' | 'party' | 'invitations'>) {
-  const {
-    words: { parties: words },
-    say,
-    viewer,
-    isPast,
-    now,
-    people,
-  } = visit;
-  const mayAct = viewer.roles.includes('steward') && !isPast;
-  const acting = currentRepresentativesOf(party, now);
-  const mayInvite = mayAct && isActiveParty(party);
-  const isMissing = mayInvite && acting.length === 0 && invitations.every(({ expiresAt }) => expiresAt <= now);
-  const renderPersonName = (person: string) =>
-    people.member.get(person) ? (
-      <a href={visit.to(`/members/${person}`)}>{visit.name(person)}</a>
-    ) : (
-      <b>{visit.name(person)}</b>
-    );
+function RepresentativesSection({ visit, party, invitations }: PartyPageProps) {
+  const { parties: words, joining } = visit.words;
+  const mayAct = visit.viewer.roles.includes('steward') && !visit.isPast;
+  const acting = currentRepresentativesOf(party, visit.now);
+  if (acting.length + invitations.length === 0) return null;
   return (
     <Section title={words.whoActs}>
-      {acting.length === 0 && <p>{party.kind === 'facility' ? words.nobodyRuns : words.nobodyAsks}</p>}
       {acting.length > 0 && (
-        <ul class="news">
+        <List>
           {acting.map(({ person, scope, until }) => (
-            <li>
-              {renderPersonName(person)}
-              <span>
-                {words.mayDo({ scope: scope.length > 1 ? 'both' : (scope[0] ?? 'transfers'), day: say.end.day(until) })}
-              </span>
+            <ListItem
+              title={visit.name(person)}
+              href={visit.viewer.member && visit.people.member.get(person) ? visit.to(`/members/${person}`) : undefined}
+              detail={words.mayDo({
+                scope: scope.length > 1 ? 'both' : (scope[0] ?? 'transfers'),
+                day: visit.say.end.day(until),
+              })}
+            >
               {mayAct && (
                 <ActionButton
                   action={`/parties/${party.party}/representatives/${person}/end`}
                   variant="link"
                   aria-label={words.endOf({ name: visit.name(person) })}
                 >
-                  {words.end}
+                  {words.remove}
                 </ActionButton>
               )}
-            </li>
+            </ListItem>
           ))}
-        </ul>
+        </List>
       )}
-      {mayInvite &&
-        (isMissing ? (
-          <InviteRepresentativeForm visit={visit} party={party} />
-        ) : (
-          <details>
-            <summary>{words.another}</summary>
-            <InviteRepresentativeForm visit={visit} party={party} />
-          </details>
-        ))}
-      <OpenInvitations visit={visit} invitations={invitations} />
+      {invitations.length > 0 && (
+        <>
+          <h3 class="apart">{joining.invitations.open}</h3>
+          <InvitationList visit={visit} invitations={invitations} />
+        </>
+      )}
     </Section>
   );
 }
 
-function HoldingsSection({
-  visit,
-  party: { party },
-  dealings: { holds },
-}: {
-  readonly visit: Visit;
-  readonly party: PartyShown;
+interface DealingsProps extends Pick<PartyPageProps, 'visit' | 'party'> {
   readonly dealings: Dealings;
-}) {
+}
+
+function HoldingsSection({ visit, party: { party }, dealings: { holds } }: DealingsProps) {
+  if (holds === undefined) return null;
   const { parties: words } = visit.words;
   return (
     <Section title={words.holds}>
-      {holds === undefined ? (
-        <p>{words.holdsNothing}</p>
-      ) : (
-        <>
-          <p>
-            <Phrase of={holds} />
-          </p>
-          <p>
-            <a href={visit.to(`/lots?custodian=${party}`)}>{words.lots}</a>
-          </p>
-        </>
-      )}
+      <p>
+        <Phrase of={holds} />
+      </p>
+      <p>
+        <a href={visit.to(`/lots?custodian=${party}`)}>{words.lots}</a>
+      </p>
     </Section>
   );
 }
@@ -198,80 +147,86 @@ function RequestsSection({
   visit,
   party: { party },
   dealings: { custody, governance, requests, refused },
-}: {
-  readonly visit: Visit;
-  readonly party: PartyShown;
-  readonly dealings: Dealings;
-}) {
-  const {
-    words: { parties: words },
-    say,
-  } = visit;
+}: DealingsProps) {
+  if (requests.length === 0 && !refused) return null;
+  const { parties: words } = visit.words;
   return (
     <Section title={words.asked}>
-      {requests.length === 0 && <p>{refused ? words.askedRefused : words.askedNothing}</p>}
-      <ul class="news">
-        {requests.map((row) => (
-          <li>
-            <a href={visit.to(`/requests/${row.key}`)}>{describeRequestedMaterial(visit, custody, row)}</a>
-            <span>
-              {describeRequestOutcome(visit, governance, row)}, {say.day(row.requestedAt)}
-            </span>
-          </li>
-        ))}
-      </ul>
-      {(requests.length > 0 || refused) && (
-        <p>
-          <a href={visit.to(`/requests?party=${party}`)}>{words.allAsked}</a>
-        </p>
+      {requests.length === 0 ? (
+        <p>{words.askedRefused}</p>
+      ) : (
+        <List>
+          {requests.map((row) => (
+            <ListItem
+              title={describeRequestedMaterial(visit, custody, row)}
+              href={visit.to(`/requests/${row.key}`)}
+              detail={
+                <>
+                  {describeRequestOutcome(visit, governance, row)}, {visit.say.day(row.requestedAt)}
+                </>
+              }
+            />
+          ))}
+        </List>
       )}
-      <p>
-        <a href={visit.to(partySummaryPath(party))}>{visit.words.siphoning.fromParty}</a>
+      <p class="foot">
+        <a href={visit.to(`/requests?party=${party}`)}>{words.allAsked}</a>
+        {refused && visit.viewer.member && <a href={visit.to(partySummaryPath(party))}>{words.attempts}</a>}
       </p>
     </Section>
   );
 }
 
-export function PartyPage({ visit, party, invitations, dealings, mayRetire }: PartyPageProps) {
-  const {
+/** Since when the party is known, its standing, and anything that the reader might look for in vain. */
+function describeParty({
+  visit: {
     words: { parties: words },
     say,
-  } = visit;
-  const { name, kind, standing, registeredAt, formerNames } = party;
+    now,
+  },
+  party,
+  dealings,
+}: PartyPageProps): string {
+  const { kind, standing, registeredAt, formerNames } = party;
+  const isUnrepresented =
+    dealings && kind !== 'facility' && isActiveParty(party) && currentRepresentativesOf(party, now).length === 0;
+  return [
+    words.since({ day: say.date(registeredAt) }),
+    standing !== 'registered' && words.standing[standing],
+    formerNames.length > 0 && `${words.formerly({ names: say.list(formerNames) })}.`,
+    isUnrepresented && words.nobodyAsks,
+    !dealings && words.forMembers,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+export function PartyPage(props: PartyPageProps) {
+  const { visit, party, dealings, mayRetire } = props;
+  const isRetired = party.standing === 'retired';
+  const mayAct = visit.viewer.member && !visit.isPast && !isRetired;
   return (
     <>
-      <p class="when">
-        <a href={visit.to('/parties')}>{words.back}</a>
-      </p>
-      <h1>
-        {name} <b>{words.is[kind]}</b>
-      </h1>
-      <p class="soft">
-        {words.since({ day: say.date(registeredAt) })} {standing !== 'registered' && words.standing[standing]}
-      </p>
-      {formerNames.length > 0 && <p class="soft">{words.formerly({ names: say.list(formerNames) })}</p>}
-      <ErrorSummary visit={visit} labels={{ scope: words.may({ name }), until: words.howLong }} />
-      {dealings && standing !== 'retired' && (
-        <div class="two">
-          <div>
-            <ProposedNameSection visit={visit} party={party} />
+      <Headline
+        detail={describeParty(props)}
+        actions={mayAct && <PartyActions visit={visit} party={party} mayRetire={mayRetire} />}
+      >
+        {party.name} <b>{visit.words.parties.is[party.kind]}</b>
+      </Headline>
+      <ErrorSummary visit={visit} />
+      {dealings && !isRetired && (
+        <>
+          <ProposedNameSection visit={visit} party={party} />
+          <div class="party-cards">
             <HoldingsSection visit={visit} party={party} dealings={dealings} />
-            {kind !== 'facility' && <RequestsSection visit={visit} party={party} dealings={dealings} />}
+            <RequestsSection visit={visit} party={party} dealings={dealings} />
             {dealings.reports}
+            <RepresentativesSection {...props} />
             <AffiliatesSection visit={visit} party={party} />
           </div>
-          <div>
-            <RepresentativesSection visit={visit} party={party} invitations={invitations} />
-            <PartyChangeLinks visit={visit} party={party} mayRetire={mayRetire} />
-          </div>
-        </div>
-      )}
-      {!dealings && (
-        <>
-          <p class="big">{words.forMembers}</p>
-          <AffiliatesSection visit={visit} party={party} />
         </>
       )}
+      {!dealings && <AffiliatesSection visit={visit} party={party} />}
     </>
   );
 }

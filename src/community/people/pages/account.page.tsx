@@ -2,6 +2,7 @@
 // does not know, and the page shown after signing out.
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 import { issuerSignInPath } from './account.ts';
 import { SignInByEmailForm, OtherWaysToSignIn } from './sign-in.page.tsx';
@@ -23,10 +24,9 @@ export function AccountSignInPage({
   const { account } = signIn;
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={visit.community ? account.how({ issuer }) : account.beforeFounding}>
         <b>{signIn.title}</b>
-      </h1>
-      <p class="big">{visit.community ? account.how({ issuer }) : account.beforeFounding}</p>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
       <p>
         <ButtonLink wide href={issuerSignInPath(to)}>
@@ -57,10 +57,9 @@ export function UnknownAccountPage({ visit, issuer }: AccountProps) {
   const [not, here] = account.notHere({ community: community?.name ?? '' });
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={members.howToJoin}>
         {not} <b>{here}</b>
-      </h1>
-      <p class="big">{members.howToJoin}</p>
+      </Headline>
       <p>{account.withInvitation({ issuer })}</p>
       <h2>{account.isIn}</h2>
       <p>{account.askSteward}</p>
@@ -78,10 +77,9 @@ export function SignedOutPage({ visit, issuer, url }: AccountProps & { readonly 
   const { account } = visit.words.signIn;
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={account.stillThere({ issuer })}>
         <b>{account.out}</b>
-      </h1>
-      <p class="big">{account.stillThere({ issuer })}</p>
+      </Headline>
       {url !== undefined && (
         <p>
           <ButtonLink variant="secondary" href={url}>

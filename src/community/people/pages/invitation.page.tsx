@@ -2,6 +2,7 @@
 import type { InvitationShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -43,9 +44,9 @@ function SingleUseInvitation({
       <p class="when">
         <a href={to}>{text}</a>
       </p>
-      <h1>
+      <Headline>
         {invite} <b>{one}</b>
-      </h1>
+      </Headline>
       <ErrorSummary visit={visit} />
       <section class="yours">
         <ShareableLink visit={visit} url={url} how={link.how} label={link.label} subject={subject} />
@@ -61,14 +62,14 @@ export function MemberInvitationPage(one: Invitation) {
     visit,
     shown: { expiresAt },
   } = one;
-  const { invitation: words, members } = visit.words.joining;
+  const { invitation: words, invitations } = visit.words.joining;
   return (
     <SingleUseInvitation
       {...one}
       title={words.one}
       subject={words.subject({ name: visit.community?.name ?? '' })}
       oneUse={words.oneUse({ day: visit.say.end.day(expiresAt) })}
-      back={['/members', members.back]}
+      back={['/invitations', invitations.back]}
     />
   );
 }
@@ -94,18 +95,18 @@ export function RepresentativeInvitationPage(one: Invitation) {
 
 /** When this page is printed, only the poster itself appears. */
 export function InvitationPosterPage({ visit, shown: { invitation, expiresAt }, url }: Invitation) {
-  const { invitation: words, link, members } = visit.words.joining;
+  const { invitation: words, link, invitations } = visit.words.joining;
   const { name = '', charterText = '' } = visit.community ?? {};
   const [join, community] = words.join({ name });
   return (
     <div class="slim poster">
       <p class="when no-print">
-        <a href="/members">{members.back}</a>
+        <a href="/invitations">{invitations.back}</a>
       </p>
       <h1>
         {join} <b>{community}</b>
       </h1>
-      <UserText class="big">“{charterText}”</UserText>
+      <UserText class="big">{visit.words.people.said({ text: charterText })}</UserText>
       <LocalOnlyWarning visit={visit} url={url} />
       <QrCode text={url} label={link.label} />
       <p class="big">{words.scan}</p>

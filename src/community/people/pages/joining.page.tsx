@@ -1,6 +1,7 @@
 // The page for accepting an invitation. It shows the inviter, the community, the charter's text and a short form.
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -35,10 +36,9 @@ export function ClosedInvitationPage({ visit }: { readonly visit: Visit }) {
   const { join } = visit.words.joining;
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={join.askAnew}>
         <b>{join.closed}</b>
-      </h1>
-      <p class="big">{join.askAnew}</p>
+      </Headline>
       <p class="soft">
         {join.isIn}{' '}
         <a href={visit.viewer.person === undefined ? '/sign-in' : '/my-page'}>
@@ -54,13 +54,12 @@ export function AlreadyJoinedPage({ visit, name }: { readonly visit: Visit; read
   const { join } = visit.words.joining;
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={join.forAnother}>
         {join.youAre} <b>{name}.</b>
-      </h1>
-      <p class="big">{join.forAnother}</p>
+      </Headline>
       <p>{join.orHere}</p>
       <p>
-        <ButtonLink variant="secondary" href={visit.community?.status === 'forming' ? '/founding' : '/members'}>
+        <ButtonLink variant="secondary" href={visit.community?.status === 'forming' ? '/founding' : '/'}>
           {join.back}
         </ButtonLink>
       </p>
@@ -166,7 +165,7 @@ export function JoinPage({ visit, offer, deeds, steps, as, account, isPosted }: 
         <span data-inviter="" /> <Phrase of={join.invitedBy({ community: name })} />
       </h1>
       {party !== undefined && <p class="big">{join.actFor({ party })}</p>}
-      <UserText class="big">“{charterText}”</UserText>
+      <UserText class="big">{visit.words.people.said({ text: charterText })}</UserText>
       <p>
         <a href="/charter">{join.rules}</a>
       </p>

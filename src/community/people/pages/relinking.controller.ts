@@ -2,7 +2,13 @@
 // person is, and a week later the new device takes over.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { listLostDeviceRelinkings, INVITATION_KEY, recoveryLinkPath, type SignInEvent } from '#community';
+import {
+  listLostDeviceRelinkings,
+  INVITATION_KEY,
+  recoveryLinkPath,
+  availableMemberActions,
+  type SignInEvent,
+} from '#community';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, StopRelinking } from '../relinking.commands.ts';
 import { SignIn } from '../sign-in.commands.ts';
 import { assertMembersOnly } from '#governance';
@@ -39,7 +45,7 @@ import { describeDevice } from './device.ts';
 import { findPendingClaim } from './pending-claim.ts';
 import { shareableOriginOf } from './shareable-origin.ts';
 import { ComeBack } from './relinking.form.ts';
-import { RelinkingLinkPage, RelinkingsPage, RecoverAccessPage } from './relinking.page.tsx';
+import { RelinkingLinkPage, RelinkingsPage, RecoverAccessPage, StartRelinkingPage } from './relinking.page.tsx';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
@@ -88,15 +94,16 @@ export class RelinkingPages {
     const confirmed = findJustConfirmedMember(visit);
     if ((told.length > 0 || confirmed !== undefined) && visit.query['lost'] === undefined) {
       const main = ConfirmIdentitiesPage({ visit, seen: answers, lost: rows.length, confirmed });
-      return this.pages.show(visit, { title: words.register.recognise.title, main });
+      return this.pages.show(visit, { title: words.register.recognise.title, tab: 'members', main });
     }
     return this.pages.show(visit, {
       title: words.standing.relinking.title,
+      tab: 'members',
       main: RelinkingsPage({ visit, rows }),
     });
   }
 
-  /** Shows the recovery link to the steward who started the relinking. */
+  /** Shows the recovery link to the steward who started the relinking. Any other steward can start one. */
   @Page('persons/:person/relinking')
   async link(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, params, people, words } = visit;
@@ -105,6 +112,12 @@ export class RelinkingPages {
     const path = isOpen
       ? recoveryLinkPath(this.log, this.secrets.key(INVITATION_KEY), person, viewer.person as string)
       : undefined;
+    if (path === undefined && !visit.isPast && availableMemberActions(people, viewer, person, undefined).relink)
+      return this.pages.show(visit, {
+        title: words.standing.relinking.title,
+        tab: 'members',
+        main: StartRelinkingPage({ visit, person }),
+      });
     const url = shareableOriginOf(visit.origin, this.site) + (path ?? notFound('relinking', person));
     return this.pages.show(visit, {
       title: words.standing.relinking.title,

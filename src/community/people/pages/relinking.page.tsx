@@ -3,6 +3,7 @@
 import { availableRelinkingActions, type RelinkingShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { deviceNumberOf } from './device-number.ts';
@@ -81,27 +82,43 @@ function RelinkingSection({ visit, row }: { readonly visit: Visit; readonly row:
 }
 
 export function RelinkingsPage({ visit, rows }: { readonly visit: Visit; readonly rows: readonly RelinkingShown[] }) {
-  const {
-    standing: { relinking: words },
-    joining: { members },
-  } = visit.words;
+  const { relinking: words } = visit.words.standing;
   const [who, what] = words.headline({ count: rows.length });
   return (
-    <>
-      <p class="when">
-        <a href={visit.to('/members')}>{members.back}</a>
-      </p>
-      <h1>
+    <div class="slim">
+      <Headline detail={rows.length === 0 && visit.viewer.roles.includes('steward') && words.how}>
         <b>{who}</b> {what}
-      </h1>
+      </Headline>
       <ErrorSummary visit={visit} />
-      {rows.length === 0 && visit.viewer.roles.includes('steward') && <p class="big">{words.how}</p>}
-      <div class="lead slim">
-        {rows.map((row) => (
-          <RelinkingSection visit={visit} row={row} />
-        ))}
-      </div>
-    </>
+      {rows.map((row) => (
+        <RelinkingSection visit={visit} row={row} />
+      ))}
+    </div>
+  );
+}
+
+export function StartRelinkingPage({ visit, person }: { readonly visit: Visit; readonly person: string }) {
+  const {
+    relinking: { link: words },
+    suspension,
+  } = visit.words.standing;
+  const name = visit.name(person);
+  const [give, back] = words.title({ name });
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={`/members/${person}`}>{suspension.back({ name })}</a>
+      </p>
+      <Headline
+        detail={words.when}
+        actions={<ActionButton action={`/persons/${person}/relinking`}>{words.make}</ActionButton>}
+      >
+        {give} <b>{back}</b>
+      </Headline>
+      <Section title={words.next}>
+        <ProgressSteps steps={words.steps} done={-1} />
+      </Section>
+    </div>
   );
 }
 
@@ -128,9 +145,9 @@ export function RelinkingLinkPage({
       <p class="when">
         <a href={`/members/${person}`}>{suspension.back({ name })}</a>
       </p>
-      <h1>
+      <Headline>
         {give} <b>{back}</b>
-      </h1>
+      </Headline>
       <section class="yours">
         <ShareableLink
           visit={visit}
@@ -164,9 +181,9 @@ function PendingClaimNotice({
     effectiveAt === null ? words.waits : words.recognised({ when: visit.formatDayAndTime(effectiveAt) });
   return (
     <div class="slim" data-live="page">
-      <h1>
+      <Headline>
         {who} <b>{what}</b>
-      </h1>
+      </Headline>
       {effectiveAt === null ? (
         <>
           <section class="yours">
@@ -186,10 +203,9 @@ function ClaimEndedNotice({ visit }: { readonly visit: Visit }) {
   const { back: words } = visit.words.standing.relinking;
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={words.ask}>
         {words.over[0]} <b>{words.over[1]}</b>
-      </h1>
-      <p class="big">{words.ask}</p>
+      </Headline>
     </div>
   );
 }
@@ -218,19 +234,17 @@ export function RecoverAccessPage({ visit, person, claimed, account }: RecoverAc
   if (viewer.person !== undefined && viewer.linked)
     return (
       <div class="slim">
-        <h1>
+        <Headline detail={words.another}>
           {join.youAre} <b>{visit.name(viewer.person)}.</b>
-        </h1>
-        <p class="big">{words.another}</p>
+        </Headline>
       </div>
     );
   const [come, to] = words.title({ name: community?.name ?? '' });
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={words.how}>
         {come} <b>{to}</b>
-      </h1>
-      <p class="big">{words.how}</p>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ code: signIn.code }} />
       {account !== undefined ? (
         <SignInWithAccountFirst

@@ -1,6 +1,7 @@
 import type { SignInLink } from '#community';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm, Field } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 import { returnToQuery, safeRedirectPath } from './account.ts';
 
@@ -51,10 +52,9 @@ export function SignInOptionsPage({ visit, isAsked, isPosted }: HowProps) {
   const isReturned = visit.refused !== undefined;
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={isAsked ? signIn.look : signIn.how}>
         <b>{isAsked ? signIn.asked : signIn.title}</b>
-      </h1>
-      <p class="big">{isAsked ? signIn.look : signIn.how}</p>
+      </Headline>
       {!isPosted && (
         <p>
           <b>{signIn.noPost}</b>
@@ -77,10 +77,9 @@ export function SignInByLinkPage({ visit, link }: { readonly visit: Visit; reado
   if (!link)
     return (
       <div class="slim">
-        <h1>
+        <Headline detail={signIn.another}>
           <b>{signIn.broken}</b>
-        </h1>
-        <p class="big">{signIn.another}</p>
+        </Headline>
         <p>
           <ButtonLink variant="secondary" href="/sign-in">
             {signIn.title}
@@ -91,9 +90,9 @@ export function SignInByLinkPage({ visit, link }: { readonly visit: Visit; reado
   const isOver = visit.refused !== undefined && visit.refused.rejection.status !== 400;
   return (
     <div class="slim">
-      <h1>
+      <Headline>
         {signIn.into} <b>{visit.community?.name ?? 'Biolithic'}</b>
-      </h1>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ code: signIn.code }} />
       {isOver && (
         <p>

@@ -4,6 +4,7 @@ import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { AffectedPerson, ImportResult } from '../register.schemas.ts';
@@ -162,7 +163,7 @@ function QuorumEffect({
 
 function SkippedLinesNote({ visit, lines = 0 }: { readonly visit: Visit; readonly lines: number | undefined }) {
   return lines > 0 ? (
-    <p class="big">{visit.words.register.skipped({ formatted: visit.say.number(lines), count: lines })}</p>
+    <p class="soft">{visit.words.register.skipped({ formatted: visit.say.number(lines), count: lines })}</p>
   ) : null;
 }
 
@@ -186,14 +187,10 @@ export function NoChangesPage(upload: UploadState, { former = [] }: Partial<Pick
   const [it, nothing] = register.nobodyNew;
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={former.length === 0 && register.nobodyNewWhy}>
         {it} <b>{nothing}</b>
-      </h1>
-      {former.length === 0 ? (
-        <p class="big">{register.nobodyNewWhy}</p>
-      ) : (
-        <FormerMembersOnRegister visit={visit} former={former} />
-      )}
+      </Headline>
+      <FormerMembersOnRegister visit={visit} former={former} />
       <ColumnSummaryForm {...upload} />
       <p>
         <ButtonLink variant="secondary" href="/register">
@@ -215,12 +212,11 @@ export function ImportPreview(upload: UploadState, result: ImportResult) {
   return (
     <PostForm action="/register" enctype="multipart/form-data">
       <HiddenRegisterFields {...upload} />
-      <h1>
+      <Headline
+        detail={result.known > 0 && register.known({ formatted: say.number(result.known), count: result.known })}
+      >
         <b>{who}</b> {become}
-      </h1>
-      {result.known > 0 && (
-        <p class="big">{register.known({ formatted: say.number(result.known), count: result.known })}</p>
-      )}
+      </Headline>
       <SkippedLinesNote visit={visit} lines={result.skipped} />
       <div class="two">
         <div>
@@ -318,12 +314,9 @@ export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly se
   const [who, become] = register.says({ formatted: say.number(shown.persons), count: shown.persons });
   return (
     <>
-      <h1>
+      <Headline detail={`${who} ${become}`}>
         {it} <b>{waits}</b>
-      </h1>
-      <p class="big">
-        {who} {become}
-      </p>
+      </Headline>
       <SkippedLinesNote visit={visit} lines={seen.skipped} />
       <ErrorSummary visit={visit} labels={{ reason: register.rejectReason }} />
       <div class="two">
@@ -352,10 +345,9 @@ export function ImportClosedPage({ visit }: { readonly visit: Visit }) {
   const [it, settled] = register.over;
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={register.overWhy}>
         {it} <b>{settled}</b>
-      </h1>
-      <p class="big">{register.overWhy}</p>
+      </Headline>
       <p>
         <ButtonLink variant="secondary" href="/register/letters">
           {register.letters.title}

@@ -4,6 +4,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { deviceNumberOf } from '../../people/pages/device-number.ts';
 import { SignInWithAccountFirst } from '../../people/pages/joining.page.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 
 /**
@@ -15,10 +16,9 @@ export function EnterCodePage({ visit, account }: { readonly visit: Visit; reado
   const [vote, here] = claim.headline({ community: visit.community?.name ?? 'Biolithic' });
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={claim.how}>
         {vote} <b>{here}</b>
-      </h1>
-      <p class="big">{claim.how}</p>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ code: claim.code }} />
       {account === undefined ? (
         <PostForm action="/letter" class="yours" data-code="">
@@ -70,9 +70,9 @@ export function AwaitingRecognitionPage({
   const [who, missing] = claim.almost({ name });
   return (
     <div class="slim" data-live="page">
-      <h1>
+      <Headline>
         {who} <b>{missing}</b>
-      </h1>
+      </Headline>
       <section class="yours">
         <p>{claim.tell}</p>
         <p class="check">{deviceNumberOf(identity)}</p>
@@ -96,10 +96,9 @@ export function AccessGrantedPage({ visit }: { readonly visit: Visit }) {
   const [you, name] = claim.isIn({ name: visit.name(visit.viewer.person ?? '') });
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={claim.canVote}>
         {you} <b>{name}</b>
-      </h1>
-      <p class="big">{claim.canVote}</p>
+      </Headline>
       <p class="acts">
         <ButtonLink href="/">{refused.toToday}</ButtonLink>
         <ButtonLink variant="secondary" href="/my-page">

@@ -1,6 +1,7 @@
 // The page that shows who still needs a letter, and the printable letters.
 import { pickNoticeLanguage } from '#community';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { isLocalOrigin } from '../../people/pages/shareable-origin.ts';
 import { Formats } from '#web/formats.ts';
@@ -20,7 +21,7 @@ export function LettersPage({
 }) {
   const {
     words: {
-      register: { letters: words, back },
+      register: { letters: words },
     },
     say,
   } = visit;
@@ -29,13 +30,9 @@ export function LettersPage({
   const asked = contact ?? '';
   return (
     <div class="slim">
-      <p class="when">
-        <a href="/members">{back}</a>
-      </p>
-      <h1>
+      <Headline detail={letters.waiting > 0 && words.how}>
         <b>{who}</b> {cannot}
-      </h1>
-      {letters.waiting > 0 && <p class="big">{words.how}</p>}
+      </Headline>
       <ErrorSummary visit={visit} labels={{ contact: words.contact }} />
       {next > 0 && (
         <PostForm action="/register/letters" class="yours">
@@ -147,10 +144,9 @@ export function PrintableLettersPage({
         <p class="when">
           <a href={`/register/letters?${new URLSearchParams({ contact })}`}>{words.back}</a>
         </p>
-        <h1>
+        <Headline detail={words.print}>
           <b>{n}</b> {ready}
-        </h1>
-        <p class="big">{words.print}</p>
+        </Headline>
         <p>{words.secret}</p>
         {isLocalOrigin(site) && <p class="wrong">{words.hereAlone}</p>}
       </div>

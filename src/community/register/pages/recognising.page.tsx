@@ -2,6 +2,7 @@
 import type { RelinkingShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 import { deviceNumberOf } from '../../people/pages/device-number.ts';
 import type { Recognising } from './recognising.ts';
@@ -41,9 +42,9 @@ export function ConfirmIdentitiesPage({ visit, seen: { waiting, own }, lost, con
   const [who, wait] = recognise.headline({ count: waiting.length });
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={waiting.length > 0 && recognise.how}>
         <b>{who}</b> {wait}
-      </h1>
+      </Headline>
       {confirmed !== undefined && (
         <p class="big" role="status">
           <b>{recognise.done({ name: visit.name(confirmed) })}</b>
@@ -51,14 +52,11 @@ export function ConfirmIdentitiesPage({ visit, seen: { waiting, own }, lost, con
       )}
       <ErrorSummary visit={visit} />
       {waiting.length > 0 && (
-        <>
-          <p class="big">{recognise.how}</p>
-          <ul class="claimants">
-            {waiting.map((one) => (
-              <ClaimantItem visit={visit} of={one} />
-            ))}
-          </ul>
-        </>
+        <ul class="claimants">
+          {waiting.map((one) => (
+            <ClaimantItem visit={visit} of={one} />
+          ))}
+        </ul>
       )}
       {own.length > 0 && (
         <section>

@@ -7,6 +7,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { CarriedColumns, ColumnMappingSummary, TABLE_TYPES } from '#web/kit/columns.tsx';
 import { FileField } from '#web/kit/file.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ToldFault } from '../texts.ts';
 import type { SentRegister } from './register.commands.ts';
@@ -105,24 +106,15 @@ export function RegisterUploadPage({ visit }: { readonly visit: Visit }) {
   const mayBring = visit.viewer.roles.includes('steward') && !visit.isPast;
   return (
     <div class="slim">
-      <p class="when">
-        <a href={visit.to('/members')}>{register.back}</a>
-      </p>
-      <h1>
+      <Headline detail={mayBring ? register.what : register.stewardsOnly}>
         {bring} <b>{it}</b>
-      </h1>
-      <p class="big">{mayBring ? register.what : register.stewardsOnly}</p>
+      </Headline>
       <ErrorSummary visit={visit} />
       {mayBring && (
         <>
           <ChooseFileForm visit={visit} />
           <ExampleTable visit={visit} />
         </>
-      )}
-      {mayBring && visit.people.member.count({ status: 'member', onPaper: true }) > 0 && (
-        <p class="apart">
-          <a href="/register/letters">{register.toLetters}</a>
-        </p>
       )}
     </div>
   );
@@ -136,10 +128,9 @@ export function RegisterErrorsPage(upload: UploadState, faults: readonly RowFaul
   } = visit;
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={register.mendHow}>
         <b>{register.mend({ formatted: say.number(total), count: total })}</b>
-      </h1>
-      <p class="big">{register.mendHow}</p>
+      </Headline>
       {upload.report && <p>{register.columns.orChange}</p>}
       <dl class="faults">
         {faults.map((fault) => (
@@ -215,10 +206,9 @@ export function ImportSavedPage({ visit }: { readonly visit: Visit }) {
   const { register } = visit.words;
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={register.savedHow}>
         <b>{register.saved}</b>
-      </h1>
-      <p class="big">{register.savedHow}</p>
+      </Headline>
       <p>
         <ButtonLink href="/register">{register.toSaved}</ButtonLink>
       </p>
@@ -231,10 +221,9 @@ export function NamesakesPage({ visit, sent, kept }: UploadState, faults: readon
   const [are, same] = register.whoIsWho;
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={register.whoHow}>
         {are} <b>{same}</b>
-      </h1>
-      <p class="big">{register.whoHow}</p>
+      </Headline>
       <PostForm action="/register/look" enctype="multipart/form-data" class="yours">
         <HiddenRegisterFields sent={sent} kept={kept} />
         {faults.map(({ line, text = '', persons = [] }) => (

@@ -4,6 +4,7 @@ import type { SheetChoicePage } from '#web/kit/columns.tsx';
 import { PostForm, Radios } from '#web/kit/form.tsx';
 import { HIDDEN_ANSWERS, type HiddenRows } from '../workbook.ts';
 import { formatRanges } from './line-ranges.ts';
+import { Headline } from '#web/kit/headline.tsx';
 
 type StepProps = Omit<ComponentProps<typeof SheetChoicePage>, 'sheets'>;
 
@@ -12,10 +13,9 @@ export function HiddenRowsPage({ visit, words, action, carried, start }: StepPro
   const numbers = formatRanges(lines) + (count > lines.length ? ', …' : '');
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={hidden.which({ numbers, count })}>
         <b>{hidden.title({ formatted: visit.say.number(count), count })}</b>
-      </h1>
-      <p class="big">{hidden.which({ numbers, count })}</p>
+      </Headline>
       <PostForm action={action} enctype="multipart/form-data" class="yours">
         {carried}
         <Radios

@@ -29,11 +29,11 @@ export class AlertPages {
     if (!maySee(visit.viewer, ['community'])) throw edgeRejections.RoleRequired({ roles: ['member', 'auditor'] });
     const { subject, cursor } = visit.query;
     const page = listUndeliveredAlerts(await visit.read(alertsView), {
-      limit: 100,
+      limit: 25,
       ...defined({ subject, after: cursor }),
     });
     const main = UndeliveredAlertsPage({ visit, page, subject });
-    return this.pages.show(visit, { title: visit.words.alerts.undelivered.title, main });
+    return this.pages.show(visit, { title: visit.words.alerts.undelivered.title, tab: 'incidents', main });
   }
 
   @Form('my-page/push', 'mine')

@@ -2,6 +2,8 @@
 import type { Undelivered } from '../index.ts';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -18,18 +20,13 @@ function UndeliveredRow({ visit, row }: { readonly visit: Visit; readonly row: U
   const { undelivered: words } = visit.words.alerts;
   const { person, webhook, cause, status, at } = row;
   return (
-    <li>
-      {person === null ? (
-        <b>{webhook === null ? words.device : words.webhook({ number: webhook })}</b>
-      ) : (
-        <a href={visit.to(`/members/${person}`)}>{visit.name(person)}</a>
-      )}
-      <span>
-        {words.causes[cause]}
-        {status !== null && ` (HTTP ${status})`}
-      </span>
-      <span>{visit.formatDayAndTime(at)}</span>
-    </li>
+    <ListItem
+      title={
+        person === null ? (webhook === null ? words.device : words.webhook({ number: webhook })) : visit.name(person)
+      }
+      href={person !== null && visit.people.member.get(person) ? visit.to(`/members/${person}`) : undefined}
+      detail={`${words.causes[cause]}${status === null ? '' : ` (HTTP ${status})`}, ${visit.formatDayAndTime(at)}`}
+    />
   );
 }
 
@@ -45,13 +42,9 @@ export function UndeliveredAlertsPage({
   const { undelivered: words } = visit.words.alerts;
   return (
     <div class="slim">
-      <p class="when">
-        <a href={visit.to('/defence')}>{visit.words.frame.defence}</a>
-      </p>
-      <h1>
+      <Headline detail={rows.length === 0 ? words.none : words.how}>
         <b>{words.title}</b>
-      </h1>
-      <p class="big">{rows.length === 0 ? words.none : words.how}</p>
+      </Headline>
       {[...Map.groupBy(rows, (row) => `${row.kind} ${row.subject}`).values()].map((missed) => {
         const { kind, subject: id, title } = missed[0] as Undelivered;
         return (
@@ -59,11 +52,11 @@ export function UndeliveredAlertsPage({
             <h2>
               <a href={visit.to(`${PATHS[kind]}/${id}`)}>{[words.kinds[kind], title].filter(Boolean).join(': ')}</a>
             </h2>
-            <ul class="news">
+            <List>
               {missed.map((row) => (
                 <UndeliveredRow visit={visit} row={row} />
               ))}
-            </ul>
+            </List>
           </section>
         );
       })}

@@ -3,6 +3,8 @@ import { isUuid, type Instant, type Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -29,11 +31,11 @@ function describeErasureStatus({ visit, person, erasure }: Props): string | unde
 function BulletListSection({ title, points }: { readonly title: string; readonly points: readonly string[] }) {
   return (
     <Section title={title}>
-      <ul class="news">
+      <List>
         {points.map((point) => (
-          <li>{point}</li>
+          <ListItem title={point} />
         ))}
-      </ul>
+      </List>
     </Section>
   );
 }
@@ -129,11 +131,10 @@ export function ErasurePage(props: Props) {
       <p class="when">
         <a href={visit.to(backTo)}>{back}</a>
       </p>
-      <h1>
+      <Headline detail={status}>
         <b>{isOwn ? words.ownTitle : words.title}</b>
-      </h1>
+      </Headline>
       <ErrorSummary visit={visit} />
-      {status !== undefined && <p class="big">{status}</p>}
       {isOwn && (
         <section>
           <p>{words.downloadHow}</p>
@@ -150,21 +151,5 @@ export function ErasurePage(props: Props) {
         !visit.isPast &&
         (erasure?.state === 'requested' ? <DecideErasureSection {...props} /> : <RequestErasureSection {...props} />)}
     </div>
-  );
-}
-
-/** The link to erasure on a former member's page. */
-export function ErasureLink({ visit, person }: Pick<Props, 'visit' | 'person'>) {
-  const { erasure: words } = visit.words;
-  const hasGone = ['left', 'expelled', 'refused'].includes(visit.people.member.get(person)?.status ?? '');
-  if (!hasGone || visit.isPast) return null;
-  if (visit.nameOf(person) === undefined) return <p>{words.wasErased}</p>;
-  if (!visit.viewer.roles.includes('steward')) return null;
-  return (
-    <p>
-      <ButtonLink variant="secondary" href={`/persons/${person}/erasure`}>
-        {words.title}
-      </ButtonLink>
-    </p>
   );
 }

@@ -10,7 +10,7 @@ import type { Visit } from '#web/visit.ts';
 import { DisclosuresPage, UndeliveredNoticesPage } from './records.page.tsx';
 import { isKnownReader, redirectPathForUnknownReader } from '#community/people/pages/way-in.ts';
 
-const readPagingOptions = ({ query: { cursor } }: Visit) => ({ limit: 100, ...(cursor ? { after: cursor } : {}) });
+const readPagingOptions = ({ query: { cursor } }: Visit) => ({ limit: 25, ...(cursor ? { after: cursor } : {}) });
 
 @Controller()
 export class RecordPages {
@@ -37,7 +37,7 @@ export class RecordPages {
     const persons = rows.map(({ person }) => person);
     await this.disclosures.record(viewer, 'notice', persons);
     const main = UndeliveredNoticesPage({ visit, rows, next });
-    return this.pages.show(visit, { title: words.membership.unreached.title, main });
+    return this.pages.show(visit, { title: words.membership.unreached.title, tab: 'members', main });
   }
 
   @Page('disclosures')

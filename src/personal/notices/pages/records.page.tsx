@@ -1,7 +1,10 @@
 // The pages that list undelivered notices, and who has read restricted information.
 import { COMMON_MATTERS, type DisclosedMatter, type listDisclosures } from '#community';
 import type { NoticeKind, ServiceRow } from '../index.ts';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Listed<Row> {
@@ -25,28 +28,22 @@ export function UndeliveredNoticesPage({ visit, rows, next }: Listed<ServiceRow>
   };
   return (
     <div class="slim">
-      <p class="when">
-        <a href={visit.to('/members')}>{joining.members.back}</a>
-      </p>
-      <h1>
+      <Headline detail={rows.length === 0 ? words.none : words.how}>
         <b>{words.title}</b>
-      </h1>
-      <p class="big">{rows.length === 0 ? words.none : words.how}</p>
-      <ul class="news">
-        {rows.map((row) => (
-          <li>
-            {visit.people.member.get(row.person) ? (
-              <a href={visit.to(`/members/${row.person}`)}>{visit.name(row.person)}</a>
-            ) : (
-              <b>{visit.name(row.person)}</b>
-            )}
-            <span>
-              {words.about({ kind: kinds[row.kind as NoticeKind] ?? row.kind, when: visit.formatDayAndTime(row.at) })}
-            </span>
-            <span>{words.causes[whyUndelivered(row)]}</span>
-          </li>
-        ))}
-      </ul>
+      </Headline>
+      {rows.length > 0 && (
+        <section>
+          <List>
+            {rows.map((row) => (
+              <ListItem
+                title={visit.name(row.person)}
+                href={visit.people.member.get(row.person) ? visit.to(`/members/${row.person}`) : undefined}
+                detail={`${words.about({ kind: kinds[row.kind as NoticeKind] ?? words.other, when: visit.formatDayAndTime(row.at) })}. ${words.causes[whyUndelivered(row)]}`}
+              />
+            ))}
+          </List>
+        </section>
+      )}
       <Pager visit={visit} next={next} class="foot" />
     </div>
   );
@@ -68,33 +65,35 @@ export function DisclosuresPage({
       <p class="when">
         <a href={visit.to('/my-page')}>{visit.words.joining.mine.back}</a>
       </p>
-      <h1>
+      <Headline detail={rows.length === 0 ? `${words.how} ${words.none}` : words.how}>
         <b>{matter ? words.matters[matter] : words.title}</b>
-      </h1>
-      <p class="big">
-        {words.how} {rows.length === 0 && words.none}
-      </p>
-      <ul class="news">
-        {rows.map(({ reader, matter: read, person, at }) => (
-          <li>
-            <b>{visit.name(reader)}</b>
-            <span>
-              {words.matters[read as DisclosedMatter]}
-              {person !== null && person !== visit.viewer.person && ` (${visit.name(person)})`},{' '}
-              {visit.formatDayAndTime(at)}
-            </span>
-          </li>
-        ))}
-      </ul>
+      </Headline>
+      {rows.length > 0 && (
+        <section>
+          <List>
+            {rows.map(({ reader, matter: read, person, at }) => (
+              <ListItem
+                title={visit.name(reader)}
+                detail={
+                  <>
+                    {words.matters[read as DisclosedMatter]}
+                    {person !== null && person !== visit.viewer.person && ` (${visit.name(person)})`},{' '}
+                    {visit.formatDayAndTime(at)}
+                  </>
+                }
+              />
+            ))}
+          </List>
+        </section>
+      )}
       <Pager visit={visit} next={next} query={{ matter: matter || undefined }} class="foot" />
-      <h2>{words.common}</h2>
-      <ul class="news">
-        {COMMON_MATTERS.map((one) => (
-          <li>
-            <a href={visit.to(`/disclosures?matter=${one}`)}>{words.matters[one]}</a>
-          </li>
-        ))}
-      </ul>
+      <Section title={words.common}>
+        <List>
+          {COMMON_MATTERS.map((one) => (
+            <ListItem title={words.matters[one]} href={visit.to(`/disclosures?matter=${one}`)} />
+          ))}
+        </List>
+      </Section>
     </div>
   );
 }

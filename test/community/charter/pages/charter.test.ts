@@ -38,12 +38,20 @@ async function proposed(rule: string, fields: Record<string, string> = {}) {
 
 test('every rule is on the page once, and only members get the option to change it', async () => {
   expect(Object.values(RULE_GROUPS).flat().toSorted()).toEqual(RULES.toSorted());
-  const { text } = await iva.open('/charter');
-  expect(text.match(/Propose a change/g)).toHaveLength(RULES.length);
+  const { text, html } = await iva.open('/charter');
+  expect(html.match(/href="\/charter\/rules\//g)).toHaveLength(RULES.length);
   expect(text).toContain('A proposal needs more than 50% of the yes and no votes, with at least 1/3 of the voters');
   const visitor = await new Browser(town.service.url).open('/charter');
-  expect(visitor.text).toContain('There are no emergency sessions.');
-  expect(visitor.text).not.toContain('Propose a change');
+  expect(visitor.text).toContain('There are no emergency meetings.');
+  expect(visitor.html).not.toContain('/charter/rules/');
+});
+
+test('the charter explains what a protocol is, and keeps the settings that it does not use apart', async () => {
+  const [used, unused] = (await iva.open('/charter')).text.split('Not in use');
+  expect(used).toContain('a protocol: a rule that Biolithic enforces');
+  expect([used, unused].map((text) => text?.includes('Time to vote'))).toEqual([true, false]);
+  for (const setting of ['Delegating a vote', 'Paper votes', 'Emergency meetings'])
+    expect([used, unused].map((text) => text?.includes(setting))).toEqual([false, true]);
 });
 
 test.each(RULES.filter((rule) => !UNSET_BY_DEFAULT.includes(rule)))(

@@ -107,7 +107,7 @@ test('the community has the town’s rules, as the founder adjusted them', async
   expect(text).toContain('Members have 3 days to read the final text');
   expect(text).toContain('Members have at least 5 days to vote.');
   expect(text).toContain('Members can vote on paper.');
-  expect(text).toContain('Any steward can call an emergency session');
+  expect(text).toContain('Any steward can call an emergency meeting');
 });
 
 test('the founder has chosen what may be public', async () => {

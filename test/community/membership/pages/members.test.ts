@@ -43,7 +43,6 @@ test('a member’s details are shown only to members', async () => {
 });
 
 test('members find her by part of her name, and visitors do not', async () => {
-  expect((await oren.open('/members')).html).toContain('name="search"');
   const { html } = await oren.open('/members?search=+MÁR+');
   expect([...html.matchAll(/href="(\/members\/[^"]+)"/g)].map(([, path]) => path)).toEqual([page]);
   expect((await oren.open('/members?search=nobody')).text).toContain('Nobody matches “nobody”');
@@ -62,10 +61,12 @@ test('her page leads to proposing a role for her, or her expulsion', async () =>
 
 describe('given a steward who says that she has moved away', () => {
   test('when another steward looks, then they can confirm it, and she can say that she is still here', async () => {
+    expect((await zara.open(page)).html).toContain(`href="${page}/striking"`);
+    expect((await zara.open(`${page}/striking`)).text).toContain('Another steward has to confirm it.');
     await zara.send(`${page}/striking`, { because: 'moved-away' });
     const [first, second, member] = [await zara.open(page), await oren.open(page), await hers.open(page)];
     for (const { text } of [first, second, member]) expect(text).toContain('Zara says that Mara has moved away.');
-    expect([first, second, member].map(({ text }) => text.includes('Yes, Mara is gone'))).toEqual([false, true, false]);
+    expect([first, second, member].map(({ text }) => text.includes('Yes, end Mara’s membership'))).toEqual([false, true, false]);
     await oren.send(`${page}/striking/confirmation`);
     expect((await zara.open(page)).text).toContain('Mara’s membership ends');
     expect((await hers.send(`${page}/striking/end`)).location).toBe(page);
@@ -102,7 +103,7 @@ describe('given a steward who wants her suspended', () => {
 });
 
 test('a steward is not suspended by stewards', async () => {
-  expect((await zara.open(`/members/${town.oren.id}/suspension`)).text).toContain('Only a vote takes that away');
+  expect((await zara.open(`/members/${town.oren.id}/suspension`)).text).toContain('Only a vote can remove them from office');
 });
 
 test('a role holder can resign, unless they are indispensable', async () => {

@@ -60,9 +60,9 @@ test('stewards see whom a notice did not reach, and that person sees who looked'
   await town.oren.posts(`/members/${mara.id}/striking/confirmation`);
   const { log } = town.service.service.stores;
   await until(() => log.readStream(noticeStream(noticeKey('striking', mara.id))).length > 0);
-  expect((await zara.open('/notices')).text).toContain('Mara “You are to be struck off”');
+  expect((await zara.open('/notices')).text).toContain('Mara “Your membership is about to end”');
   expect((await hers.open('/notices')).status).toBe(403);
-  expect((await hers.open('/disclosures')).text).toContain('Zara Whether a notice arrived');
+  expect((await hers.open('/disclosures')).text).toContain('Zara Whether an email arrived');
   await hers.send('/my-page/striking/end', { person: mara.id });
 });
 

@@ -10,7 +10,8 @@ let member: Browser;
 let meridian = '';
 let rana: Browser;
 
-const termIn = (html: string): string => /<option value="([^"]+)" selected/.exec(html)?.[1] ?? '';
+const usualTerm = async (): Promise<string> =>
+  /<option value="([^"]+)" selected/.exec((await zara.open(`${meridian}/invitations`)).html)?.[1] ?? '';
 
 beforeAll(async () => {
   here = await startTestService();
@@ -21,16 +22,16 @@ beforeAll(async () => {
 afterAll(() => here.close());
 
 test('a steward enters a buyer, and reads that nobody acts for it yet', async () => {
-  expect((await member.open('/parties')).text).toContain('A steward enters them here.');
+  expect((await member.open('/parties')).text).toContain('Stewards and keepers add them here.');
   expect((await member.send('/parties', { name: 'Meridian', kind: 'external' })).status).toBe(403);
   meridian = (await zara.send('/parties', { name: 'Meridian', kind: 'external' })).location ?? '';
   const { text } = await zara.open(meridian);
-  expect(text).toContain('Meridian is from outside.');
-  expect(text).toContain('Nobody does, so it cannot ask for material.');
+  expect(text).toContain('Meridian is an outside party.');
+  expect(text).toContain('It has no representative, so it cannot ask for material.');
 });
 
 test('a new person joins through the steward’s link and acts for the party', async () => {
-  const until = termIn((await zara.open(meridian)).html);
+  const until = await usualTerm();
   const page = (await zara.send(`${meridian}/invitations`, { 'scope[]': 'requests', until })).location ?? '';
   const { html, text } = await zara.open(page);
   expect(text).toContain('Invite somebody to act for Meridian.');
@@ -47,16 +48,16 @@ test('a new person joins through the steward’s link and acts for the party', a
 });
 
 test('revoking an invitation returns to the party’s page, and the link stops working', async () => {
-  const until = termIn((await zara.open(meridian)).html);
+  const until = await usualTerm();
   const page = (await zara.send(`${meridian}/invitations`, { 'scope[]': 'transfers', until })).location ?? '';
-  expect((await zara.open(meridian)).text).toContain('Open invitations Show the link again');
+  expect((await zara.open(meridian)).text).toContain('Open invitations For a representative of Meridian');
   expect((await zara.send(`${page}/revocation`)).location).toBe(meridian);
   expect((await new Browser(here.url).open(page.replace('/invitations', '/join'))).status).toBe(410);
 });
 
 test('an invitation needs at least one permission ticked, and only a steward can end an appointment', async () => {
   const { html } = await zara.open(meridian);
-  const refused = await zara.send(`${meridian}/invitations`, { until: termIn(html) });
+  const refused = await zara.send(`${meridian}/invitations`, { until: await usualTerm() });
   expect([refused.status, refused.text]).toEqual([400, expect.stringContaining('What may they do for Meridian?')]);
   const end = /action="(\/parties\/[^"]+\/representatives\/[^"]+\/end)"/.exec(html)?.[1] ?? '';
   expect((await member.open(meridian)).html).not.toContain(end);

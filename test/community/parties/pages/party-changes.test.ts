@@ -29,13 +29,13 @@ afterAll(() => town.close());
 
 test('a keeper corrects the name of a buyer, and everybody sees the former one', async () => {
   const page = await added('Meridain');
-  expect((await mara.open(page)).text).toContain('A steward can correct that.');
+  expect((await mara.open(page)).html).not.toContain(`${page}/name`);
   expect((await mara.open(`${page}/name`)).text).toContain('Only a steward can do this.');
   expect((await kim.open(`${page}/name`)).html).toContain('value="Meridain"');
   expect((await kim.send(`${page}/name`, { name: ' ' })).status).toBe(400);
   expect((await kim.send(`${page}/name`, { name: 'Meridian' })).location).toBe(page);
   const { text } = await new Browser(town.service.url).open(page);
-  expect(text).toMatch(/Meridian is from outside\..*Formerly called Meridain/);
+  expect(text).toMatch(/Meridian is an outside party\..*Formerly called Meridain/);
 });
 
 test('a party that a protocol names keeps its name until a second steward confirms the new one', async () => {
@@ -44,11 +44,11 @@ test('a party that a protocol names keeps its name until a second steward confir
   await town.enacts('nothing-for-them', [clause]);
   await zara.send(`${page}/name`, { name: 'Acme' });
   const [first, second] = [await zara.open(page), await oren.open(page)];
-  expect(first.text).toMatch(/Acne is from outside\..*Should Acne be called Acme\?/);
+  expect(first.text).toMatch(/Acne is an outside party\..*Should Acne be called Acme\?/);
   expect([first, second].map(({ text }) => text.includes('Confirm the new name'))).toEqual([false, true]);
   expect((await oren.open('/')).text).toContain('Should Acne be called Acme?');
   await oren.send(`${page}/name`, { name: 'Acme' });
-  expect((await zara.open(page)).text).toContain('Acme is from outside.');
+  expect((await zara.open(page)).text).toContain('Acme is an outside party.');
   expect((await town.iva.reads('/my-page')).text).not.toContain('party-names');
 });
 

@@ -47,7 +47,7 @@ describe('an address', () => {
     const wrong = await zara.send('/my-page/contact/confirmation', { code: '0'.repeat(12) });
     expect([wrong.status, wrong.text]).toEqual([403, expect.stringContaining('This is not the code we sent you.')]);
     expect((await zara.send('/my-page/contact/confirmation', { code })).status).toBe(303);
-    expect((await zara.open('/my-page')).text).toContain(`They go to ${address}`);
+    expect((await zara.open('/my-page')).text).toContain(`We write to ${address}`);
   });
 
   test('gets a single-use sign-in link to the service’s own URL, whatever host the request names', async () => {
@@ -174,14 +174,14 @@ describe('a test letter', () => {
     expect(lettersTo(address).at(-1)).toContain('Test email from Rivermouth');
     server.answers.set(address, '550 5.7.1 relaying denied');
     const refused = await zara.send('/my-page/test-letter');
-    expect([refused.status, refused.text]).toEqual([409, expect.stringContaining('It said: 550 5.7.1')]);
+    expect([refused.status, refused.text]).toEqual([409, expect.stringContaining('The server replied: 550 5.7.1')]);
     server.answers.delete(address);
   });
 
   test('can be sent only by stewards, and only to their own address', async () => {
     const mara = await browserOf(here, (await town.member('Mara')).id);
     expect((await mara.send('/my-page/test-letter', { address: 'victim@commons.example' })).status).toBe(403);
-    expect((await mara.open('/my-page/notices')).text).not.toContain('Do letters arrive?');
+    expect((await mara.open('/my-page/notices')).text).not.toContain('Is email working?');
   });
 });
 
@@ -193,11 +193,11 @@ test('while letters go only to files, stewards are told, and others are not', as
       await browserOf(plain, town.zara.id),
       await browserOf(plain, (await town.member('Mara')).id),
     ];
-    for (const path of ['/members', '/my-page']) {
+    for (const path of ['/invitations', '/my-page']) {
       expect((await steward.open(path)).text).toContain('Emails are not being sent');
       expect((await member.open(path)).text).not.toContain('Emails are not being sent');
     }
-    expect((await zara.open('/members')).text).not.toContain('Emails are not being sent');
+    expect((await zara.open('/invitations')).text).not.toContain('Emails are not being sent');
   } finally {
     await plain.close();
   }

@@ -77,9 +77,9 @@ describe('a link for one person', () => {
 
   test('stops working once it is revoked', async () => {
     const { page, path, code } = await invites();
-    expect((await zara.send(`${page}/revocation`)).location).toBe('/members');
+    expect((await zara.send(`${page}/revocation`)).location).toBe('/invitations');
     const late = await new Browser(here.url).send(path, { name: 'Late', code });
-    expect([late.status, late.text]).toEqual([409, expect.stringContaining('not open any more')]);
+    expect([late.status, late.text]).toEqual([409, expect.stringContaining('no longer valid')]);
   });
 });
 

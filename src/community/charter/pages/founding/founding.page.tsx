@@ -4,6 +4,7 @@ import { rulesFormLabels } from '../settings.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Checkbox, Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { languageOptions, nameOfLanguage, cityOfTimeZone, timeZoneOptions } from '#web/kit/locales.ts';
@@ -21,10 +22,9 @@ export function NoCommunityPage({ visit, isByAccount }: { readonly visit: Visit;
   const { founding } = visit.words;
   return (
     <>
-      <h1>
+      <Headline detail={founding.whoBegins}>
         <b>{founding.nothing}</b>
-      </h1>
-      <p class="big">{founding.whoBegins}</p>
+      </Headline>
       {isByAccount ? (
         <p class="soft">{founding.eachStart}</p>
       ) : (
@@ -73,24 +73,16 @@ export function FoundingFormPage({ visit, timeZone }: FormProps) {
   };
   return (
     <div class="slim">
-      <h1>
+      <Headline detail={founding.yours}>
         <b>{founding.start}</b>
-      </h1>
-      <p class="big">{founding.yours}</p>
+      </Headline>
       <ErrorSummary
         visit={visit}
         labels={Object.assign({}, labels, ...PRESETS.map((form) => rulesFormLabels(visit, form)))}
       />
       <PostForm action="/founding">
         <Field visit={visit} name="name" label={labels.name} publicWhen="always" required />
-        <Field
-          visit={visit}
-          name="founderName"
-          label={labels.founderName}
-          autocomplete="name"
-
-          required
-        />
+        <Field visit={visit} name="founderName" label={labels.founderName} autocomplete="name" required />
         <Field
           visit={visit}
           name="charterText"
@@ -198,13 +190,13 @@ export function FoundingCompletePage({ visit, founders }: { readonly visit: Visi
   });
   return (
     <div class="slim">
-      <h1>
+      <Headline>
         {all} <b>{begun}</b>
-      </h1>
+      </Headline>
       <ProgressSteps steps={founding.steps} done={2} />
       <p class="acts">
         <ButtonLink href="/">{founding.nextSteps}</ButtonLink>
-        <ButtonLink variant="secondary" href="/members">
+        <ButtonLink variant="secondary" href="/invitations">
           {founding.inviteAll}
         </ButtonLink>
       </p>
@@ -228,13 +220,13 @@ export function FoundingProgressPage({
   const [needs, founders] = founding.needs({ name, missing });
   return (
     <div class="slim" data-live="page">
-      <h1>
+      <Headline>
         {needs} <b>{founders}</b>
-      </h1>
+      </Headline>
       <ErrorSummary visit={visit} />
       {shown.isFounder && !hasAgreed && (
         <Section class="yours" title={founding.youToo}>
-          <UserText>“{charterText}”</UserText>
+          <UserText>{visit.words.people.said({ text: charterText })}</UserText>
           <p>
             <a href="/charter">{founding.readRules}</a>
           </p>
@@ -249,7 +241,7 @@ export function FoundingProgressPage({
       )}
       {!shown.isFounder && (
         <>
-          <UserText class="big">“{charterText}”</UserText>
+          <UserText class="big">{visit.words.people.said({ text: charterText })}</UserText>
           <p class="soft">{founding.visitor}</p>
         </>
       )}

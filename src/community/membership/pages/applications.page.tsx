@@ -1,0 +1,112 @@
+// The part of the members page where stewards admit or refuse applicants.
+import type { MemberShown } from '#community';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
+import type { Visit } from '#web/visit.ts';
+
+/** A poster can bring in dozens of applications. The ones after these are folded away. */
+const APPLICATIONS_SHOWN = 5;
+
+interface Props {
+  readonly visit: Visit;
+  readonly applicants: readonly MemberShown[];
+}
+
+/** One application, with a steward's forms to admit or refuse the applicant. */
+function ApplicationItem({
+  visit,
+  person: { person, appliedAt },
+}: {
+  readonly visit: Visit;
+  readonly person: MemberShown;
+}) {
+  const { members } = visit.words.joining;
+  const name = visit.name(person);
+  const isRefused = visit.refused !== undefined && visit.params['person'] === person;
+  const typed = isRefused ? visit.refused?.typed.get('reasons') : undefined;
+  const hasNamesake = isRefused && visit.refused?.rejection.name === 'NamedAsRegistered';
+  return (
+    <li>
+      <h3>{name}</h3>
+      <p class="soft">{members.since({ when: appliedAt === null ? '' : visit.formatDayAndTime(appliedAt) })}</p>
+      {isRefused && <ErrorSummary visit={visit} labels={{ reasons: members.reasons }} />}
+      <PostForm action={`/members/${person}/admission`}>
+        <label class="tick-box">
+          <input type="checkbox" name="roles[]" value="keeper" />
+          {members.asKeeper}
+        </label>
+        {hasNamesake && (
+          <label class="tick-box">
+            <input type="checkbox" name="member" value="new" required />
+            {members.another({ name })}
+          </label>
+        )}
+        <button class="btn">{members.admit({ name })}</button>
+      </PostForm>
+      <details open={typed !== undefined}>
+        <summary>{members.refuse}</summary>
+        <PostForm action={`/members/${person}/refusal`}>
+          <label class="field" for={`reasons-${person}`}>
+            {members.reasons}
+          </label>
+          <span class="hint">{members.reasonsHint}</span>
+          <textarea class="f" id={`reasons-${person}`} name="reasons" rows={3} required>
+            {typed}
+          </textarea>
+          <div class="acts">
+            <button class="btn line">{members.refuse}</button>
+          </div>
+        </PostForm>
+      </details>
+    </li>
+  );
+}
+
+function AdmitSeveralForm({ visit, applicants }: Props) {
+  const { several } = visit.words.joining.members;
+  // If the form was rejected, we no longer know which boxes were ticked. Untick them all, so that nobody is admitted by
+  // accident.
+  const isTicked = !visit.refused;
+  return (
+    <details>
+      <summary>{several.title}</summary>
+      <p>{several.how}</p>
+      <PostForm action="/members/admissions">
+        {applicants.map(({ person }) => (
+          <label class="tick-box">
+            <input type="checkbox" name="persons[]" value={person} checked={isTicked} />
+            {visit.name(person)}
+          </label>
+        ))}
+        <div class="acts">
+          <button class="btn">{several.admit}</button>
+        </div>
+      </PostForm>
+    </details>
+  );
+}
+
+const ApplicationList = ({ visit, applicants }: Props) => (
+  <ul class="applicants">
+    {applicants.map((person) => (
+      <ApplicationItem visit={visit} person={person} />
+    ))}
+  </ul>
+);
+
+export function ApplicationsSection({ visit, applicants }: Props) {
+  const { joining, register } = visit.words;
+  const rest = applicants.slice(APPLICATIONS_SHOWN);
+  return (
+    <Section class="yours" title={joining.members.letIn}>
+      {applicants.length > 1 && <AdmitSeveralForm visit={visit} applicants={applicants} />}
+      <ApplicationList visit={visit} applicants={applicants.slice(0, APPLICATIONS_SHOWN)} />
+      {rest.length > 0 && (
+        <details open={visit.refused !== undefined}>
+          <summary>{register.moreNames({ count: visit.say.number(rest.length) })}</summary>
+          <ApplicationList visit={visit} applicants={rest} />
+        </details>
+      )}
+    </Section>
+  );
+}
