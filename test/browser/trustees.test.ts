@@ -33,6 +33,7 @@ inBrowser('trustees', (browser) => {
     const sent: string[] = [];
     page.on('request', (request) => sent.push(request.postData() ?? ''));
     await page.goto(zara.url + proposal);
+    await page.locator('main .more > summary').click();
     await page.getByRole('link', { name: 'Become a trustee' }).click();
     expect(await page.getByRole('button', { name: 'Offer my key' }).isDisabled()).toBe(true);
     const [download] = await Promise.all([

@@ -68,7 +68,7 @@ export const delegationRejections = defineRejections({
   DelegationOff: [
     409,
     'the charter does not allow votes to be delegated',
-    'Cast your own ballot, or propose changing the rules.',
+    'Cast your own ballot, or propose changing the charter.',
   ],
   NoSuchTopic: [422, 'the charter does not list this topic', 'Choose one that it lists, or leave the topic out.'],
   OwnDelegate: [422, 'you cannot delegate your vote to yourself', 'Choose another member, or cast your own ballot.'],

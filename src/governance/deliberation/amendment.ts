@@ -45,14 +45,18 @@ export const amendmentEvents = describeEvents<AmendmentEvent>({
 });
 
 const amendmentRejections = defineRejections({
-  NoSuchAmendment: [404, 'this proposal has no such amendment', 'Check the link, or look for it in the list.'],
+  NoSuchAmendment: [404, 'this proposal has no such suggested change', 'Check the link, or look for it in the list.'],
   AmendmentOutdated: [
     409,
-    'the text has changed since this amendment was written',
+    'the text has changed since this change was suggested',
     'Read the current text to see whether the change is still needed.',
   ],
-  AmendmentSettled: [409, 'this amendment has already been answered or withdrawn', 'Reload to see where things stand.'],
-  NotTheAmender: [403, 'only the person who suggested this amendment can withdraw it', 'Get in touch with them.'],
+  AmendmentSettled: [
+    409,
+    'this suggestion has already been answered or withdrawn',
+    'Reload to see where things stand.',
+  ],
+  NotTheAmender: [403, 'only the person who suggested this change can withdraw it', 'Get in touch with them.'],
 });
 
 export type Amendment =

@@ -48,7 +48,7 @@ const contributionRejections = defineRejections({
   ],
   TooManyAmendments: [
     409,
-    'you have reached the limit of ten amendments to this text',
+    'you have reached the limit of ten suggested changes to this text',
     'Withdrawn ones count too. Write a comment, or wait until the text is revised.',
   ],
 });

@@ -42,8 +42,8 @@ export const sponsorEvents = describeEvents<SponsorEvent>({
 });
 
 const sponsorRejections = defineRejections({
-  SponsoredAlready: [409, 'you already sponsor this text', 'You do not need to do anything else.'],
-  NoSponsorship: [409, 'you are not a sponsor of the current text', 'There is nothing to withdraw.'],
+  SponsoredAlready: [409, 'you already support this text', 'You do not need to do anything else.'],
+  NoSponsorship: [409, 'you have not supported the current text', 'There is nothing to withdraw.'],
 });
 
 export interface Sponsors {

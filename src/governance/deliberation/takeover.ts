@@ -16,9 +16,9 @@ const takeoverRejections = defineRejections({
   ProposerIsMember: [
     409,
     'you cannot take over this proposal while its proposer is still a member',
-    'Suggest an amendment, or write your own proposal.',
+    'Suggest a change, or write your own proposal.',
   ],
-  SponsorsFirst: [409, 'for the first week, only its sponsors can take over this proposal', 'Try again after that.'],
+  SponsorsFirst: [409, 'for the first week, only its supporters can take over this proposal', 'Try again after that.'],
 });
 
 interface Context {

@@ -35,7 +35,7 @@ export const moderation = {
     submit: 'Hide it',
   },
   appeal: {
-    title: 'Appeal against the hiding',
+    title: 'Appeal to have your comment shown',
     fields: { statement: { label: 'Why should your comment be shown?', hint: 'Stewards and auditors can read this.' } },
     consequence: 'Another steward decides. You can only appeal once.',
     submit: 'Send my appeal',

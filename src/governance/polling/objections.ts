@@ -98,12 +98,12 @@ export const objectionRejections = defineRejections({
   NoObjections: [
     409,
     'the charter sets no period for objections to the roll',
-    'You can freeze the proposal without this step.',
+    'You can call the vote without this step.',
   ],
   RollLiesOpen: [
     409,
     'the roll has already been opened for inspection',
-    'Reopening it would wipe out the objections. Freeze the proposal once they have been dealt with.',
+    'Reopening it would wipe out the objections. Call the vote once they have been dealt with.',
   ],
   RollNotLaidOpen: [
     409,
@@ -113,7 +113,7 @@ export const objectionRejections = defineRejections({
   ObjectionsOpen: [
     409,
     'objections to the roll can still be made, or have yet to be decided',
-    'Wait until that is over before freezing the proposal.',
+    'Wait until that is over before calling the vote.',
   ],
   ObjectedAlready: [
     409,

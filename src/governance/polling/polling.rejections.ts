@@ -5,7 +5,7 @@ export const pollingRejections = defineRejections({
   NoPaperVote: [
     409,
     'this vote does not take paper ballots',
-    'No time was set aside to count them when the proposal was frozen. Ask members to vote online.',
+    'No time was set aside to count them when the vote was called. Ask members to vote online.',
   ],
   OfficerIsParty: [
     422,

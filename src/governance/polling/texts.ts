@@ -74,7 +74,7 @@ const desk = {
   elsewhere: message<{ station: string }>('Has already voted at {station}. Do not hand out a paper.'),
   'not-on-roll': 'Not on the roll for this vote. Do not hand out a paper.',
   officer: 'An officer can be marked only by two other officers, or can vote online instead.',
-  latest: 'Latest marks',
+  latest: 'Recently marked',
 };
 
 const batches = {
@@ -193,7 +193,7 @@ const roll = {
       finding: { label: 'Your finding', options: { upheld: 'Uphold it, and correct the roll', rejected: 'Reject it' } },
       reason: { label: 'Your reason', hint: 'Members can read this.' },
     },
-    consequence: 'The objection is decided once two stewards have found the same.',
+    consequence: 'The objection is decided once two stewards agree.',
     submit: 'Record my finding',
   },
 };
@@ -201,11 +201,10 @@ const roll = {
 const provisional = {
   title: 'Provisional ballots',
   how: 'If you think you should be on the roll, you can vote provisionally. Your ballot counts if two stewards agree with you.',
-  notForYou:
-    'You cannot cast one here. They are for people missing from the roll, while a vote that takes them is open.',
+  notForYou: 'You cannot cast one here. They are for people missing from the roll, and only while the vote is open.',
   link: 'Cast a provisional ballot',
   change: 'Change my provisional ballot',
-  claims: message<{ count: string }>('See who claims a vote ({count})'),
+  claims: message<{ count: string }>('See who has asked to vote ({count})'),
   grounds: 'Why should you be on the roll?',
   groundsHint: 'Stewards read this. They cannot see your choice while they decide.',
   submit: 'Cast my provisional ballot',
@@ -220,7 +219,7 @@ const provisional = {
 const trustees = {
   title: 'Trustees',
   optional:
-    'This vote will be sealed. If at least three members become trustees, it can be sealed so that only they can open it together. Otherwise the service opens it at the close.',
+    'This vote will be sealed. If at least three members become trustees, it can be sealed so that only they can open it together. Otherwise Biolithic opens it at the close.',
   required: message<{ count: string }>(
     'This vote will be sealed, and only its trustees can open it together. It needs at least {count} of them before it can be called.',
   ),

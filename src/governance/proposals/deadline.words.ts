@@ -22,36 +22,42 @@ export interface Deadline {
 
 /** A summary and a description for each kind of deadline. Some take one detail to show besides the title. */
 const wordsIn = translatable('deadlines', {
-  opens: pair('Reading ends, vote opens', 'Until then there is time to read; from then on ballots are taken.'),
+  opens: pair('Reading ends, vote opens', 'Members can vote from this time.'),
   closes: pair<{ outcome: string | undefined }>(
     'Vote closes',
-    '{hasOutcome, select, true {The outcome: {outcome}.} other {Ballots are taken until then.}}',
+    '{hasOutcome, select, true {The outcome: {outcome}.} other {Members can vote until this time.}}',
   ),
   'latest-close': pair(
-    'Latest close, if it turns late',
-    'A swing shortly before the close extends the vote to this, once.',
+    'Vote closes, if extended',
+    'If the result changes shortly before the deadline, the vote stays open until this time.',
   ),
-  'unsealing-ends': pair('Sealed ballots are opened', 'Until then its trustees release their keys.'),
-  'canvass-ends': pair('Canvass ends', 'Until then papers are counted, and claims to a place on the roll decided.'),
-  'contest-ends': pair('Contest ends', 'Until then the vote can be disputed, and enactment waits.'),
-  'veto-ends': pair('Veto window ends', 'Until then guardians may stop what has passed.'),
-  'timelock-ends': pair('Timelock ends', 'What has passed is enacted then.'),
-  ballot: pair('Your ballot is awaited', 'You have not voted yet.'),
+  'unsealing-ends': pair('Sealed ballots are opened', 'The trustees must release their keys by this time.'),
+  'canvass-ends': pair('Counting ends', 'Paper and provisional ballots must be counted by this time.'),
+  'contest-ends': pair(
+    'Deadline for disputes',
+    'The vote can be disputed until this time, and does not take effect before.',
+  ),
+  'veto-ends': pair('Deadline for a veto', 'Guardians can veto the decision until this time.'),
+  'timelock-ends': pair('Waiting period ends', 'The decision takes effect at this time.'),
+  ballot: pair('Waiting for your vote', 'You have not voted yet.'),
   'protocol-ends': pair<{ protocol?: string | undefined }>(
     'Protocol ends',
-    '{protocol} binds nobody from then on, unless it is renewed by a vote.',
+    '{protocol} stops applying, unless a vote renews it.',
   ),
-  session: pair<{ place?: string | undefined }>('Session', '{place}'),
-  emergency: pair<{ place?: string | undefined }>('Emergency session', '{place}'),
+  session: pair<{ place?: string | undefined }>('Meeting', '{place}'),
+  emergency: pair<{ place?: string | undefined }>('Emergency meeting', '{place}'),
   'barrier-ends': pair<{ until: string | undefined }>(
     'Barrier ends',
-    '{hasUntil, select, true {Decided in an emergency: if an ordinary vote ratifies it until then, it holds until {until}.} other {By itself, unless a vote decides otherwise.}}',
+    '{hasUntil, select, true {This was an emergency decision. If an ordinary vote ratifies it in time, it lasts until {until}.} other {It ends automatically, unless a vote decides otherwise.}}',
   ),
   'rally-ends': pair<{ until: string | undefined }>(
-    'Rally ends',
-    '{hasUntil, select, true {Decided in an emergency: if an ordinary vote ratifies it until then, it holds until {until}.} other {By itself, unless a vote decides otherwise.}}',
+    'Call for help ends',
+    '{hasUntil, select, true {This was an emergency decision. If an ordinary vote ratifies it in time, it lasts until {until}.} other {It ends automatically, unless a vote decides otherwise.}}',
   ),
-  'offer-lapses': pair<{ lot?: string | undefined }>('Offer lapses', 'Lot {lot} waits to be accepted or declined.'),
+  'offer-lapses': pair<{ lot?: string | undefined }>(
+    'Offer lapses',
+    'Lot {lot} is waiting to be accepted or declined.',
+  ),
 });
 
 type DeadlineKind = keyof ReturnType<typeof wordsIn>;

@@ -7,7 +7,7 @@ import type { ProposalState } from './machine.ts';
 export const proposalRejections = defineRejections({
   DecisionsArePrivate: [
     403,
-    'this community keeps its proposals, votes and sessions to members',
+    'only members can read this community’s proposals, votes and minutes',
     'If you are a member, sign in.',
   ],
   MembersOnly: [
@@ -44,8 +44,8 @@ export const proposalRejections = defineRejections({
   ],
   NeedsRebase: [
     409,
-    'the part of the charter this proposal affects has changed since it was written',
-    'The proposer needs to update the text first.',
+    'another decision has changed the same protocol or charter setting',
+    'The proposer needs to rewrite this proposal first.',
   ],
   NoSuchCharterRevision: [422, 'this revision of the charter does not exist yet', 'Base your text on the current one.'],
   CharterRevisionRequired: [
@@ -82,11 +82,11 @@ export const proposalRejections = defineRejections({
     'there is nothing left to carry out',
     'The service handles this automatically, so you do not need to do anything.',
   ],
-  RulesUnchanged: [422, 'these rules are the same as the current ones', 'Change at least one of them.'],
+  RulesUnchanged: [422, 'these settings are the same as the current ones', 'Change at least one of them.'],
   NoLongerWithdrawable: [
     409,
     'this proposal can no longer be withdrawn',
-    'It has been frozen for a vote or is already closed. Open it to see where it stands.',
+    'The vote has been called, or the proposal is already closed. Open it to see where it stands.',
   ],
   NotOnesOwn: [
     409,
@@ -109,7 +109,7 @@ export const proposalRejections = defineRejections({
     'it is too early for this',
     'A waiting period or an earlier step has to finish first. Try again after that.',
   ],
-  RollNotSealed: [409, 'the roll for this vote is not final yet', 'Try again shortly after the proposal is frozen.'],
+  RollNotSealed: [409, 'the roll for this vote is not final yet', 'Try again shortly after the vote is called.'],
 });
 
 /** Runs `decide` if the proposal exists and is in one of the given phases; otherwise refuses. */

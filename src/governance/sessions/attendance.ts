@@ -11,14 +11,14 @@ const presenceRejections = defineRejections({
   PresentAlready: [409, 'you have already checked in', 'You do not need to do anything else.'],
   CameTooOften: [
     409,
-    'you have reached the limit of 100 check-ins for this session',
+    'you have reached the limit of 100 check-ins for this meeting',
     'You can still follow it without checking in.',
   ],
   NotPresent: [409, 'you are not checked in', 'There is no need to check out.'],
   OwnCheckInOnly: [
     409,
-    'at an emergency session, members must check in themselves',
-    'Being present there gives them a vote. Ask them to open the session’s page.',
+    'at an emergency meeting, members must check in themselves',
+    'Being present there gives them a vote. Ask them to open the meeting’s page.',
   ],
   NoVoteHere: [422, 'this person is not a member', 'Only members are recorded as present.'],
 });

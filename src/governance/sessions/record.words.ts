@@ -6,8 +6,8 @@ import type { MinutedEvent } from './minutes.ts';
 export const paperWordsIn = translatable('papers', {
   agenda: 'Agenda',
   minutes: 'Minutes',
-  session: 'Session',
-  emergency: 'Emergency session',
+  session: 'Meeting',
+  emergency: 'Emergency meeting',
   why: 'Why',
   /** A proposal that the reader may not see. */
   unseen: 'A proposal that is not public yet',
@@ -23,14 +23,12 @@ export const paperWordsIn = translatable('papers', {
   closed: 'Closed',
   stillOpen: 'It is still open.',
   presence: 'Present',
-  present: message<{ count: number }>(
-    '{count, plural, =1 {1 person was present} other {{count} persons were present}}',
-  ),
+  present: message<{ count: number }>('{count, plural, =1 {1 person was present} other {{count} people were present}}'),
   tellers: 'Tellers',
-  noted: 'What came of it',
+  noted: 'Outcome',
   handled: 'Handled',
-  emptyAgenda: 'Nothing is on it yet.',
-  emptyMinutes: 'Nothing was on it.',
+  emptyAgenda: 'Nothing is on the agenda yet.',
+  emptyMinutes: 'Nothing was on the agenda.',
   nothing: 'Nothing was decided.',
   outcome: {
     passed: 'passed',
@@ -51,26 +49,26 @@ export const paperWordsIn = translatable('papers', {
   done: {
     ProposalAdmitted: message('Admitted'),
     ProposalFrozen: message<{ isEmergency: boolean }>(
-      '{isEmergency, select, true {Put to the vote of those present} other {Text fixed, vote set}}',
+      '{isEmergency, select, true {Put to the vote of those present} other {Vote called}}',
     ),
     ProposalReturned: message<{
       reason: 'TooFewPresent' | 'NotOpenedInTime' | 'NotPassed' | 'NotCounted';
       present?: number | undefined;
       eligible?: number | undefined;
     }>(
-      '{reason, select, TooFewPresent {Not voted on: {present} of {eligible} were present, too few} NotOpenedInTime {Not voted on: it was not opened in time} NotCounted {Back in deliberation: no show of hands was counted} other {Back in deliberation}}',
+      '{reason, select, TooFewPresent {Not voted on: only {present} of {eligible} were present} NotOpenedInTime {Not voted on: it was not opened in time} NotCounted {Back in discussion: no show of hands was counted} other {Back in discussion}}',
     ),
     VotingExtended: message<{ reason: 'LateSwing' | 'Outage' }>(
-      '{reason, select, Outage {The vote goes on, as people could not vote for a time} other {The vote goes on, as it turned shortly before its close}}',
+      '{reason, select, Outage {Vote extended, because people could not vote for a while} other {Vote extended, because the result changed shortly before the deadline}}',
     ),
     ProposalCertified: message<{ outcome: string; counts: string; roll: number }>(
       'Result: {outcome} ({counts}; {roll} on the roll)',
     ),
     ProposalEnacted: message('Enacted'),
-    EnactmentFailed: message<{ cause: string }>('Passed, and could not be carried out: {cause}'),
-    ProposalSuperseded: message('Passed, and nothing was left to be done'),
-    ProposalExpired: message('Given up: it was not enacted in time'),
-    ProposalNeedsRebase: message('Passed, and needs another text: what it changes had changed'),
+    EnactmentFailed: message<{ cause: string }>('Passed, but could not be carried out: {cause}'),
+    ProposalSuperseded: message('Passed, but another decision had already settled it'),
+    ProposalExpired: message('Expired: it did not take effect in time'),
+    ProposalNeedsRebase: message('Passed, but must be rewritten: another decision overtook it'),
   } satisfies Record<MinutedEvent['type'], unknown>,
 });
 

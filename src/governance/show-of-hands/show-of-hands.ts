@@ -20,22 +20,22 @@ export const meetingRejections = defineRejections({
   NoShowOfHands: [
     409,
     'the charter does not let a show of hands decide',
-    'Put the proposal to an online vote, or propose changing the rules.',
+    'Put the proposal to an online vote, or propose changing the charter.',
   ],
   NotForShowOfHands: [
     422,
     'a show of hands cannot decide this proposal',
-    'It can only decide an open yes-or-no vote that leaves the charter’s rules as they are. Put this one to an online vote.',
+    'It can only decide an open yes-or-no vote that leaves the charter as it is. Put this one to an online vote.',
   ],
   NotOnSessionAgenda: [
     409,
-    'the proposal is not on the agenda of this ordinary session',
+    'the proposal is not on the agenda of this ordinary meeting',
     'Put it on the agenda first.',
   ],
   SessionTooSoon: [
     422,
-    'the session begins too soon to decide this',
-    'Members need three days’ notice of a show of hands, and the charter’s reading time. Choose a later session.',
+    'the meeting begins too soon to decide this',
+    'Members need three days’ notice of a show of hands, and the charter’s reading time. Choose a later meeting.',
   ],
   NoHandsAwaited: [409, 'this proposal is not waiting for a show of hands', 'Open it to see where it stands.'],
   NotATeller: [403, 'you are not a teller for this proposal', 'Its page says who is. Stewards name the tellers.'],

@@ -58,13 +58,13 @@ export const ballotRejections = defineRejections({
   NotOnRoll: [
     403,
     'this voter is not on the roll for this vote',
-    'It lists the members who were eligible when the proposal was frozen, and in an emergency only those present. ' +
+    'It lists the members who were eligible when the vote was called, and in an emergency only those present. ' +
       'If this seems wrong, ask a steward.',
   ],
   VotesOnPaper: [
     403,
     'you cannot vote online this time',
-    'Your account was not yet confirmed when the proposal was frozen. Ask a steward whether this vote takes paper ballots.',
+    'Your account was not yet confirmed when the vote was called. Ask a steward whether this vote takes paper ballots.',
   ],
   VotesInOwnName: [403, 'you cannot vote on behalf of a party', 'Cast your ballot in your own name.'],
   SameChoice: [

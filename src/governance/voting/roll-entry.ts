@@ -9,7 +9,7 @@ import { readFrozenProposal, type RollSealQuery } from './roll-seal.ts';
 const rollEntryRejections = defineRejections({
   RollDiffers: [
     409,
-    'the roll in the log does not match the one sealed before the vote',
+    'the roll in the record does not match the one sealed before the vote',
     'No proof can be given. Tell an auditor and whoever runs the service.',
   ],
 });

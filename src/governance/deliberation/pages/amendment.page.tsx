@@ -5,7 +5,6 @@ import {
   type AmendmentShown,
   type GovernanceTables,
   type Measure,
-  type AllowedProposalActions,
   type ProposalRow,
   type RevisionRow,
 } from '#governance';
@@ -47,13 +46,12 @@ interface AmendmentListProps {
   readonly visit: Visit;
   readonly row: ProposalRow;
   readonly amendments: readonly AmendmentShown[];
-  readonly possible: AllowedProposalActions;
   /** The cursor for the next page. */
   readonly next?: string | undefined;
 }
 
 /** The list of amendments on a proposal's page, with their authors and states. */
-export function AmendmentsSection({ visit, row, amendments, possible, next }: AmendmentListProps) {
+export function AmendmentsSection({ visit, row, amendments, next }: AmendmentListProps) {
   const {
     words: {
       decisions: { amendments: words },
@@ -63,24 +61,22 @@ export function AmendmentsSection({ visit, row, amendments, possible, next }: Am
     say,
   } = visit;
   const at = `/proposals/${row.key}/amendments`;
-  if (amendments.length === 0 && (!possible.amend || isPast)) return null;
+  if (amendments.length === 0) return null;
   return (
     <Section id="amendments" title={words.title}>
-      {amendments.length > 0 && (
-        <ul class="news">
-          {amendments.map((one) => (
-            <li>
-              <a href={visit.to(`${at}/${one.key}`)}>
-                {words.by({ name: visit.name(one.author), day: say.day(one.proposedAt) })}
-              </a>
-              <span>{describeAmendmentState(visit, one, visit.name(row.proposer))}</span>
-              {one.state === 'open' && row.proposer === viewer.person && !isPast && (
-                <span class="wait">{words.yours}</span>
-              )}
-            </li>
-          ))}
-        </ul>
-      )}
+      <ul class="news">
+        {amendments.map((one) => (
+          <li>
+            <a href={visit.to(`${at}/${one.key}`)}>
+              {words.by({ name: visit.name(one.author), day: say.day(one.proposedAt) })}
+            </a>
+            <span>{describeAmendmentState(visit, one, visit.name(row.proposer))}</span>
+            {one.state === 'open' && row.proposer === viewer.person && !isPast && (
+              <span class="wait">{words.yours}</span>
+            )}
+          </li>
+        ))}
+      </ul>
       <Pager
         visit={visit}
         next={next}
@@ -89,11 +85,6 @@ export function AmendmentsSection({ visit, row, amendments, possible, next }: Am
         anchor="amendments"
         class="foot"
       />
-      {possible.amend && !isPast && (
-        <p class="foot">
-          <a href={at}>{words.suggest}</a>
-        </p>
-      )}
     </Section>
   );
 }

@@ -8,7 +8,7 @@ import {
   commentsView,
   type CommentsRead,
 } from '#governance';
-import { notFound, Views, type Html } from '#http';
+import { notFound, SeeOther, Views, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -56,6 +56,13 @@ export class CommentPages {
     private readonly comments: CommentReader,
     private readonly pages: Pages,
   ) {}
+
+  /** The comments are part of the proposal's page. */
+  @Page('')
+  async all(@Visiting() visit: Visit): Promise<SeeOther> {
+    const { href } = await loadProposalSubject(visit);
+    return new SeeOther(`${visit.to(href)}#comments`);
+  }
 
   @Page(':comment')
   async one(@Visiting() visit: Visit): Promise<Html> {

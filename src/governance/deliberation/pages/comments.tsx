@@ -32,7 +32,6 @@ export function CommentsSection({ visit, seen: { row, comments, moreComments, po
   if (comments.length === 0 && !mayComment) return null;
   return (
     <Section id="comments" title={decisions.comments}>
-      {comments.length === 0 && <p class="soft">{decisions.noComments}</p>}
       <ol class="talk">
         {groupIntoThreads(comments).map((one) => (
           <li id={`c-${one.key}`}>

@@ -3,8 +3,9 @@ import type { ComponentChildren } from 'preact';
 import type { AllowedProposalActions, ProposalRow } from '#governance';
 import type { Visit } from '#web/visit.ts';
 import { renderStationsSection } from './papers/on-proposal.page.tsx';
+import { mayAddStation, newStationPath } from './papers/stations.page.tsx';
 import { renderRollInspection, renderProvisionalBallots } from './roll/on-proposal.page.tsx';
-import { renderTrusteesSection } from '../../privacy/pages/on-proposal.page.tsx';
+import { renderFirstTrusteeLink, renderTrusteesSection } from '../../privacy/pages/on-proposal.page.tsx';
 
 export async function renderPollingSections(
   visit: Visit,
@@ -18,3 +19,9 @@ export async function renderPollingSections(
     renderStationsSection(visit, row),
   ]);
 }
+
+/** The links that start a procedure which most votes do without. */
+export const listPollingLinks = async (visit: Visit, row: ProposalRow): Promise<ComponentChildren[]> => [
+  mayAddStation(visit, row) && <a href={newStationPath(row)}>{visit.words.polling.stations.add.title}</a>,
+  await renderFirstTrusteeLink(visit, row),
+];

@@ -8,13 +8,25 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { loadOfferedKeys, makeKeyPath, releaseKeyPath, loadVoteTrustees, willBeSealed } from './keys.ts';
 
+/** How many trustees the charter requires for a sealed vote on this proposal. */
+export const requiredTrustees = ({ community }: Visit, { kind }: ProposalRow): number =>
+  kind === 'change-rules' ? 0 : (community?.rules.privacy ?? USUAL_PRIVACY).trustees;
+
+/** Where the charter requires no trustees, this link is all that shows of them until somebody has offered a key. */
+export async function renderFirstTrusteeLink(visit: Visit, row: ProposalRow) {
+  const mayOffer = row.state === 'deliberation' && visit.viewer.member && !visit.isPast && willBeSealed(visit, row);
+  if (!mayOffer || requiredTrustees(visit, row) > 0 || (await loadOfferedKeys(visit, row)).length > 0) return null;
+  return <a href={makeKeyPath(row.key)}>{visit.words.polling.trustees.make.title}</a>;
+}
+
 async function renderKeyOffers(visit: Visit, row: ProposalRow) {
-  const { viewer, community, say } = visit;
-  if (!community || !maySee(viewer, ['community']) || !willBeSealed(visit, row)) return null;
+  const { viewer, say } = visit;
+  if (!maySee(viewer, ['community']) || !willBeSealed(visit, row)) return null;
   const words = visit.words.polling.trustees;
   const offered = (await loadOfferedKeys(visit, row)).map(({ trustee }) => trustee);
   const hasKey = offered.includes(viewer.person ?? '');
-  const required = row.kind === 'change-rules' ? 0 : (community.rules.privacy ?? USUAL_PRIVACY).trustees;
+  const required = requiredTrustees(visit, row);
+  if (required === 0 && offered.length === 0) return null;
   return (
     <Section class="procedure" title={words.title}>
       <p>{required === 0 ? words.optional : words.required({ count: say.number(required + 1) })}</p>

@@ -1,22 +1,47 @@
+// The tabs Open and Decided, and the list of all proposals.
+import type { ComponentChildren } from 'preact';
 import type { Outcome } from '#community';
 import {
   certifiedCountsOf,
   isVotingOpen,
-  listProposals,
   type Certificate,
   type GovernanceTables,
   type ProposalRow,
-  type SessionRow,
 } from '#governance';
 import type { Page } from '#runtime';
 import { seesAllDecisions } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { SearchForm } from '#web/kit/find.tsx';
+import { SearchForm, searchQueryOf } from '#web/kit/find.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { Badge, List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Board, Group, BoardEntry } from './board.ts';
-import { describeDisputeStatus, describeVoteOpening, describeProposalState } from './state.ts';
+import { optionTitleLookup } from '../../voting/pages/count.ts';
+import { findDecidingVote, type Board, type BoardEntry, type DecidedEntry, type Group } from './board.ts';
+import { describeDisputeStatus, describeVoteOpening, describeProposalState, proposalStageOf } from './state.ts';
+
+const describeProposer = (visit: Visit, { proposer, draftedAt }: ProposalRow): string =>
+  `${visit.words.decisions.by({ name: visit.name(proposer) })}, ${visit.say.day(draftedAt)}.`;
+
+/** The figures or the winner of a certified vote, and whether it is disputed. */
+function describeResult(visit: Visit, row: ProposalRow): string {
+  const { say } = visit;
+  const { decisions } = visit.words;
+  const { state, outcome, elected } = row;
+  const counts = certifiedCountsOf(row.certificate as Certificate);
+  return [
+    state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[outcome as Outcome],
+    'yes' in counts
+      ? `${decisions.counted({ yes: say.number(counts.yes), no: say.number(counts.no) })}.`
+      : elected !== null && decisions.winner({ title: optionTitleLookup(visit, row)(elected) }),
+    describeDisputeStatus(visit, row),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
 
 /**
  * Summarises a proposal's status in one line. With `tables`, the line also says whether what the proposal enacted is
@@ -24,24 +49,12 @@ import { describeDisputeStatus, describeVoteOpening, describeProposalState } fro
  */
 export function describeProposalStatus(visit: Visit, row: ProposalRow, tables?: GovernanceTables): string {
   const { decisions } = visit.words;
-  const { say } = visit;
-  const { state, closesAt, outcome, certificate } = row;
+  const { state, closesAt, certificate } = row;
   const stateSentence = `${describeProposalState(visit, row, tables)}.`;
   if (isVotingOpen(row) && closesAt !== null)
     return `${state === 'voting' ? '' : `${stateSentence} `}${decisions.until({ when: visit.formatDeadline(closesAt) })}`;
   if (state === 'frozen') return describeVoteOpening(visit, row);
-  if (certificate === null)
-    return `${stateSentence} ${decisions.by({ name: visit.name(row.proposer) })}, ${say.day(row.draftedAt)}.`;
-  const counts = certifiedCountsOf(certificate as Certificate);
-  return [
-    stateSentence,
-    state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[outcome as Outcome],
-    'yes' in counts &&
-      `${decisions.counted({ yes: say.number(counts.yes), no: say.number(counts.no), abstain: say.number(counts.abstain) })}.`,
-    describeDisputeStatus(visit, row),
-  ]
-    .filter(Boolean)
-    .join(' ');
+  return `${stateSentence} ${certificate === null ? describeProposer(visit, row) : describeResult(visit, row)}`.trim();
 }
 
 interface BoardContext {
@@ -49,131 +62,182 @@ interface BoardContext {
   readonly tables: GovernanceTables;
 }
 
-function ProposalList({ visit, tables, rows }: BoardContext & { readonly rows: readonly BoardEntry[] }) {
+/** States that their group's heading already names. */
+const NAMED_BY_GROUP = ['draft', 'submitted', 'deliberation'];
+
+function OpenItem({ visit, row, isAwaited }: BoardEntry & { readonly visit: Visit }) {
+  const { vote } = visit.words.decisions;
+  const href = visit.to(`/proposals/${row.key}`);
+  const detail = NAMED_BY_GROUP.includes(row.state) ? describeProposer(visit, row) : describeProposalStatus(visit, row);
   return (
-    <ul class="news">
-      {rows.map(({ row, isAwaited }) => (
-        <li>
-          <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
-          <span>{describeProposalStatus(visit, row, tables)}</span>
-          {isAwaited && <span class="wait">{visit.words.decisions.yourVoteMissing}</span>}
-        </li>
-      ))}
-    </ul>
+    <ListItem title={row.title} href={href} detail={detail}>
+      {isAwaited && !visit.isPast && (
+        <ButtonLink variant="secondary" href={href}>
+          {vote}
+          <span class="unseen">: {row.title}</span>
+        </ButtonLink>
+      )}
+    </ListItem>
   );
 }
 
-function SearchResults({ visit, tables, found: { rows, next } }: BoardContext & { readonly found: Page<ProposalRow> }) {
-  const {
-    words: { decisions },
-    query,
-  } = visit;
-  const { search = '' } = query;
+function DecidedItem({ visit, tables, row, decidedAt }: BoardContext & DecidedEntry) {
+  const { state: states, fate } = visit.words.decisions;
+  const state = describeProposalState(visit, row, tables);
+  const stage = proposalStageOf(tables, row);
+  const badge =
+    stage === 'done' ? (
+      <Badge tone="good">{state === fate.inForce ? state : states.passed}</Badge>
+    ) : (
+      row.state === 'failed' && <Badge>{state}</Badge>
+    );
+  // Other states take more words than a badge has room for.
+  const detail = `${visit.say.day(decidedAt)}. ${badge ? '' : `${state}. `}${describeResult(visit, row)}`;
+  return (
+    <ListItem title={row.title} href={visit.to(`/proposals/${row.key}`)} detail={detail}>
+      {badge}
+    </ListItem>
+  );
+}
+
+interface BoardHeadlineProps extends BoardContext {
+  readonly detail?: string | false;
+  readonly children: ComponentChildren;
+}
+
+function BoardHeadline({ visit, tables, detail, children }: BoardHeadlineProps) {
+  const { viewer, community, isPast } = visit;
+  const { decisions, frame } = visit.words;
+  if (!seesAllDecisions(viewer))
+    return (
+      <Headline
+        actions={viewer.person === undefined && <ButtonLink href={visit.signInPath}>{frame.signIn}</ButtonLink>}
+      >
+        {decisions.arePrivate}
+      </Headline>
+    );
+  const canPropose = viewer.member && !isPast;
+  const hasAny = tables.proposal.count(viewer.member ? {} : { shown: 'public' }) > 0;
+  const actions = (
+    <>
+      {canPropose && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>}
+      <More visit={visit}>
+        {canPropose && community?.rules.delegation?.allowed && <a href="/delegations">{decisions.delegating.link}</a>}
+        {hasAny && !visit.query['all'] && <a href={visit.to('/proposals?all=1')}>{decisions.all}</a>}
+        {hasAny && <SpreadsheetLink visit={visit} list="/proposals" filters={['search']} />}
+      </More>
+    </>
+  );
+  return (
+    <Headline detail={hasAny ? detail : decisions.none} actions={(canPropose || hasAny) && actions}>
+      {children}
+    </Headline>
+  );
+}
+
+const GROUP_ORDER: readonly Group[] = ['open', 'called', 'counting', 'toAdmit', 'talked', 'drafts'];
+
+export function OpenPage({ visit, tables, board }: BoardContext & { readonly board: Board }) {
+  const { decisions } = visit.words;
+  const { headline } = decisions;
+  const detail = board.talked.length > 0 && headline.discussed({ count: board.talked.length });
   return (
     <>
-      <h2>{search === '' ? decisions.all : decisions.found({ count: rows.length, search })}</h2>
-      {rows.length > 0 && (
-        <ProposalList visit={visit} tables={tables} rows={rows.map((row) => ({ row, isAwaited: false }))} />
+      <BoardHeadline visit={visit} tables={tables} detail={detail}>
+        <b>{headline.open({ count: board.open.length })}</b>
+      </BoardHeadline>
+      {GROUP_ORDER.filter((group) => board[group].length > 0).map((group) => (
+        <Section title={decisions[group]}>
+          <List>
+            {board[group].map((entry) => (
+              <OpenItem visit={visit} {...entry} />
+            ))}
+          </List>
+        </Section>
+      ))}
+    </>
+  );
+}
+
+export function DecidedPage({ visit, tables, decided }: BoardContext & { readonly decided: Page<DecidedEntry> }) {
+  const { decisions } = visit.words;
+  const { say } = visit;
+  const count = tables.milestone.count({ what: 'vote-decided' });
+  const [first, rest] = decisions.headline.decided({ count, formatted: say.number(count) });
+  return (
+    <>
+      <BoardHeadline visit={visit} tables={tables}>
+        <b>{first}</b> {rest}
+      </BoardHeadline>
+      {decided.rows.length > 0 && (
+        <>
+          <SearchForm visit={visit} label={decisions.search} />
+          <section>
+            <List>
+              {decided.rows.map((entry) => (
+                <DecidedItem visit={visit} tables={tables} {...entry} />
+              ))}
+            </List>
+          </section>
+        </>
       )}
       <Pager
         visit={visit}
-        next={next}
-        path="/proposals"
-        query={{ search: search || undefined }}
+        next={decided.next}
+        query={{ show: 'decided' }}
         param="after"
         label={decisions.more}
-        class="foot"
+        button
       />
     </>
   );
 }
 
-const GROUP_ORDER: readonly Group[] = [
-  'open',
-  'called',
-  'toAdmit',
-  'talked',
-  'drafts',
-  'counting',
-  'waiting',
-  'decided',
-];
-
-interface BoardPageProps extends BoardContext {
-  readonly board: Board;
-  readonly found: Page<ProposalRow> | undefined;
-  /** The session in progress, or else the next one. */
-  readonly session: SessionRow | undefined;
-}
-
-export function BoardPage({ visit, tables, board, found, session }: BoardPageProps) {
-  const {
-    words: { decisions, sessions },
-  } = visit;
-  const canPropose = visit.viewer.member && !visit.isPast;
-  const { headline } = decisions;
-  const seesAll = seesAllDecisions(visit.viewer);
-  const isEmpty = listProposals(tables, visit.viewer, { limit: 1 }).rows.length === 0;
+/** All proposals in any state, or those that match a search. */
+export function FoundPage({
+  visit,
+  tables,
+  found: { rows, next },
+}: BoardContext & { readonly found: Page<ProposalRow> }) {
+  const { decisions } = visit.words;
+  const search = searchQueryOf(visit);
   return (
     <>
-      {seesAll ? (
-        <h1>
-          <b>{headline.open({ count: board.open.length })}</b>{' '}
-          {board.talked.length > 0 && headline.discussed({ count: board.talked.length })}
-        </h1>
-      ) : (
-        <h1>{decisions.arePrivate}</h1>
-      )}
-      {seesAll && isEmpty && <p class="big">{decisions.none}</p>}
-      {!seesAll && visit.viewer.person === undefined && (
-        <div class="acts">
-          <ButtonLink href={visit.signInPath}>{visit.words.frame.signIn}</ButtonLink>
-        </div>
-      )}
-      {canPropose && (
-        <div class="acts">
-          <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>
-        </div>
-      )}
-      <p class="foot">
-        <a href={visit.to('/protocols')}>{decisions.inForce}</a>
-        <a href={visit.to('/charter')}>{decisions.charter}</a>
-        {seesAll && <a href={visit.to('/sessions')}>{sessions.title}</a>}
-        {canPropose && <a href="/delegations">{decisions.delegating.title}</a>}
-      </p>
-      {!isEmpty && <SearchForm visit={visit} label={decisions.search} />}
-      {session && (
-        <p class="lead">
-          <a href={visit.to(`/sessions/${session.key}`)}>
-            {sessions.nextOne({
-              title: session.title,
-              when: visit.formatDayAndTime(session.beginsAt),
-              isOpen: session.state === 'open',
+      <BoardHeadline visit={visit} tables={tables}>
+        <b>{search === '' ? decisions.all : decisions.found({ count: rows.length, search })}</b>
+      </BoardHeadline>
+      <SearchForm visit={visit} label={decisions.search} />
+      {rows.length > 0 && (
+        <section>
+          <List>
+            {rows.map((row) => {
+              const vote = findDecidingVote(tables, row);
+              return vote ? (
+                <DecidedItem visit={visit} tables={tables} row={row} decidedAt={vote.at} />
+              ) : (
+                <ListItem
+                  title={row.title}
+                  href={visit.to(`/proposals/${row.key}`)}
+                  detail={describeProposalStatus(visit, row)}
+                />
+              );
             })}
-          </a>
+          </List>
+        </section>
+      )}
+      {rows.length === 0 && search !== '' && (
+        <p>
+          <a href={visit.to(`/search?q=${encodeURIComponent(search)}`)}>{decisions.searchEverything}</a>
         </p>
       )}
-      <div class="board">
-        {found ? (
-          <SearchResults visit={visit} tables={tables} found={found} />
-        ) : (
-          GROUP_ORDER.map(
-            (group) =>
-              board[group].length > 0 && (
-                <>
-                  <h2>{decisions[group]}</h2>
-                  <ProposalList visit={visit} tables={tables} rows={board[group]} />
-                </>
-              ),
-          )
-        )}
-        {!found && !isEmpty && (
-          <p class="foot">
-            <a href={visit.to('/proposals?all=1')}>{decisions.all}</a>
-          </p>
-        )}
-        {!isEmpty && <SpreadsheetLink visit={visit} list="/proposals" filters={['search']} />}
-      </div>
+      <Pager
+        visit={visit}
+        next={next}
+        query={search ? { search } : { all: 1 }}
+        param="after"
+        label={decisions.more}
+        button
+      />
     </>
   );
 }

@@ -1,10 +1,11 @@
-// Builds the proposals board, which groups proposals by what people can do with them now. Pure.
+// Builds the lists of proposals: the open ones, grouped by what people can do with them now, and the decided ones. Pure.
 import { admissionsOf } from '#community';
-import { maySee } from '#kernel';
+import { maySee, seesAllDecisions, type Instant } from '#kernel';
 import { matchesSearch } from '#engine/kernel/search';
 import type { Page } from '#runtime';
 import {
   awaitsBallot,
+  findVisibleProposal,
   listProposals,
   newestVisibleProposals,
   type GovernanceTables,
@@ -20,7 +21,7 @@ export interface BoardEntry {
   readonly isAwaited: boolean;
 }
 
-export type Group = 'open' | 'called' | 'talked' | 'toAdmit' | 'drafts' | 'counting' | 'waiting' | 'decided';
+export type Group = 'open' | 'called' | 'talked' | 'toAdmit' | 'drafts' | 'counting';
 
 const STATES_BY_GROUP: Readonly<Record<Group, readonly ProposalState[]>> = {
   open: ['voting', 'override-voting'],
@@ -29,11 +30,8 @@ const STATES_BY_GROUP: Readonly<Record<Group, readonly ProposalState[]>> = {
   counting: ['polls-closed', 'canvass', 'voting-closed', 'unsealing'],
   talked: ['deliberation', 'needs-rebase'],
   toAdmit: ['submitted'],
-  waiting: ['contestable', 'timelocked', 'vetoed', 'passed'],
-  decided: ['enacted', 'failed', 'enactment-failed', 'veto-upheld', 'annulled'],
 };
 const MAX_PER_GROUP = 20;
-const MAX_DECIDED = 8;
 
 export type Board = Readonly<Record<Group, readonly BoardEntry[]>>;
 
@@ -42,10 +40,9 @@ export function buildProposalBoard({ viewer, people }: Visit, tables: Governance
   const isAwaited = (row: ProposalRow): boolean =>
     viewer.person !== undefined && awaitsBallot(tables, row, viewer.person, admissions);
   const listGroupEntries = (of: Group): readonly BoardEntry[] => {
-    const most = of === 'decided' ? MAX_DECIDED : MAX_PER_GROUP;
-    const newest = { order: 'newest', limit: most } as const;
+    const newest = { order: 'newest', limit: MAX_PER_GROUP } as const;
     const rows = STATES_BY_GROUP[of].flatMap((state) => {
-      if (of !== 'drafts') return newestVisibleProposals(tables, viewer, state, most);
+      if (of !== 'drafts') return newestVisibleProposals(tables, viewer, state, MAX_PER_GROUP);
       return viewer.member
         ? tables.proposal.find({ where: { proposer: viewer.person ?? '', state }, ...newest }).rows
         : [];
@@ -55,7 +52,7 @@ export function buildProposalBoard({ viewer, people }: Visit, tables: Governance
       of === 'open'
         ? listed.toSorted((a, b) => ((a.row.closesAt ?? '') < (b.row.closesAt ?? '') ? -1 : 1))
         : listed.toSorted((a, b) => b.row.since - a.row.since);
-    return sorted.slice(0, most);
+    return sorted.slice(0, MAX_PER_GROUP);
   };
   return {
     open: listGroupEntries('open'),
@@ -64,12 +61,42 @@ export function buildProposalBoard({ viewer, people }: Visit, tables: Governance
     drafts: listGroupEntries('drafts'),
     counting: listGroupEntries('counting'),
     toAdmit: listGroupEntries('toAdmit'),
-    waiting: listGroupEntries('waiting'),
-    decided: listGroupEntries('decided'),
   };
 }
 
-const PAGE_SIZE = 30;
+const PAGE_SIZE = 20;
+
+export interface DecidedEntry {
+  readonly row: ProposalRow;
+  readonly decidedAt: Instant;
+}
+
+/** The latest certified vote on a proposal, unless the proposal has gone back to discussion since. */
+export function findDecidingVote({ milestone }: GovernanceTables, { key, certificate }: ProposalRow) {
+  if (certificate === null) return undefined;
+  return milestone.list({ where: { about: key }, order: 'newest' }).rows.find(({ what }) => what === 'vote-decided');
+}
+
+/** A page of the proposals that were voted on, the latest decision first. */
+export function listDecided({ viewer, query: { after } }: Visit, tables: GovernanceTables): Page<DecidedEntry> {
+  const page = { ...(after && { after }), limit: PAGE_SIZE };
+  // Paging through all votes would tell an outsider how many private ones there are.
+  if (!seesAllDecisions(viewer)) {
+    const own = listProposals(tables, viewer, page);
+    const rows = own.rows.flatMap((row) => {
+      const vote = findDecidingVote(tables, row);
+      return vote ? [{ row, decidedAt: vote.at }] : [];
+    });
+    return { ...own, rows };
+  }
+  const votes = tables.milestone.list({ ...page, where: { what: 'vote-decided' }, order: 'newest' });
+  const rows = votes.rows.flatMap(({ about, since, at }) => {
+    const row = findVisibleProposal(tables, viewer, about);
+    return row && findDecidingVote(tables, row)?.since === since ? [{ row, decidedAt: at }] : [];
+  });
+  return { ...votes, rows };
+}
+
 const KINDS_ABOUT_PEOPLE = ['grant-role', 'recall-role', 'expel-member'];
 
 /** The search index holds no personal names, so this searches the displayed titles of recent proposals about people. */
@@ -80,11 +107,11 @@ function searchByPersonName({ viewer }: Visit, { proposal }: GovernanceTables, s
   return rows.filter(({ kind, title }) => KINDS_ABOUT_PEOPLE.includes(kind) && fits(title));
 }
 
-/** Returns the page of proposals that the query string asks for, or undefined if the board should be shown instead. */
+/** Returns the page of proposals that the query string asks for, or undefined if it asks for a tab's own list. */
 export function searchProposals(visit: Visit, tables: GovernanceTables): Page<ProposalRow> | undefined {
   const { after, all } = visit.query;
   const search = searchQueryOf(visit);
-  if (!search && !after && !all) return undefined;
+  if (!search && !all) return undefined;
   const page = listProposals(tables, visit.viewer, {
     ...(search && { search }),
     ...(after && { after }),

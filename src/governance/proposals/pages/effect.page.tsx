@@ -7,12 +7,11 @@ import type { Visit } from '#web/visit.ts';
 import type { OptionShown } from './effect.ts';
 import type { ProposalProps } from './proposal.ts';
 
-function ElectionOptionList({ visit, options }: { readonly visit: Visit; readonly options: readonly OptionShown[] }) {
+function ElectionOptionList({ options }: { readonly options: readonly OptionShown[] }) {
   return (
     <ol class="news">
-      {options.map(({ title, prose, says, isChosen }) => (
+      {options.map(({ title, prose, says }) => (
         <li>
-          {isChosen && <span class="wait">{visit.words.decisions.chosen}</span>}
           <b>{title}</b>
           {prose !== undefined && <UserText>{prose}</UserText>}
           {says.map((text) => (
@@ -63,7 +62,7 @@ export function ProposalEffect({ visit, seen: { row, effect, stage } }: Proposal
       {inForce !== undefined && sentences.some(hasNewText) && (
         <p class="soft">{decisions.markedNew({ title: inForce })}</p>
       )}
-      {options.length > 0 && <ElectionOptionList visit={visit} options={options} />}
+      {options.length > 0 && <ElectionOptionList options={options} />}
       {rules.length > 0 && (
         <RuleChangeList visit={visit} rules={rules} isAhead={stage === 'undecided' || stage === 'waiting'} />
       )}

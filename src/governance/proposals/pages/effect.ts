@@ -21,7 +21,6 @@ export interface OptionShown {
   /** The option's description. Undefined if it would only repeat the title. */
   readonly prose: string | undefined;
   readonly says: readonly string[];
-  readonly isChosen: boolean;
 }
 
 export interface Effect {
@@ -77,10 +76,10 @@ export function describeProposalEffect(visit: Visit, tables: GovernanceTables, r
   const measure = row.measure as Measure;
   const requires = requirementsOf(visit, tables, row);
   if (isElection(measure)) {
-    const options = measure.options.map((one) => ({
-      ...describeOption(visit, one, tables),
-      isChosen: one.option === row.elected,
-    }));
+    // Once an option has won, the others change nothing.
+    const options = measure.options
+      .filter(({ option }) => row.elected === null || row.state === 'needs-rebase' || option === row.elected)
+      .map((one) => describeOption(visit, one, tables));
     return { sentences: [], rules: [], options, inForce: undefined, requires };
   }
   const isAhead = ['undecided', 'waiting'].includes(proposalStageOf(tables, row));

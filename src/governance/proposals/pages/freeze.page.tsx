@@ -1,24 +1,26 @@
 // The form on a proposal's page that calls the vote and shows when voting would open and close.
-import { USUAL_PRIVACY, type Rules } from '#community';
 import { after } from '#kernel';
 import { formatDuration } from '#web/kit/clause.ts';
 import { Field, FieldGroup, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { requiredTrustees } from '../../privacy/pages/on-proposal.page.tsx';
 import type { ProposalProps } from './proposal.ts';
 import { isAboutReader } from './state.ts';
 
 /** Two trustees are needed to open the ballots, and the third is a spare. */
 const FEWEST_TRUSTEES = 3;
 
-function TrusteeChoice({ visit, seen: { row, keys = [] }, rules }: ProposalProps & { readonly rules: Rules }) {
+function TrusteeChoice({ visit, seen: { row, keys = [] } }: ProposalProps) {
   const { calling } = visit.words.decisions;
-  const required = row.kind === 'change-rules' ? 0 : (rules.privacy ?? USUAL_PRIVACY).trustees;
+  const required = requiredTrustees(visit, row);
+  const sealed = <input type="hidden" name="sealed:boolean" value="true" />;
+  if (required === 0 && keys.length === 0) return sealed;
   const least = Math.max(FEWEST_TRUSTEES, required + 1);
   const hint = [calling.trusteesHint({ minimum: least }), ...(required === 0 ? [calling.serviceOpens] : [])].join(' ');
   const isTicked = (key: string): boolean => visit.refused?.typed.has(`trustees.${key}`) ?? keys.length >= least;
   return (
     <FieldGroup visit={visit} name="trustees" label={calling.trustees} hint={hint}>
-      <input type="hidden" name="sealed:boolean" value="true" />
+      {sealed}
       {keys.length === 0 && <p>{calling.noKeys}</p>}
       {keys.map(({ key, trustee }) => (
         <label class="tick-box option">
@@ -74,7 +76,7 @@ export function CallVoteForm({ visit, seen }: ProposalProps) {
           <a href="#amendments">{decisions.unanswered}</a>
         </p>
       )}
-      {keys && <TrusteeChoice visit={visit} seen={seen} rules={rules} />}
+      {keys && <TrusteeChoice visit={visit} seen={seen} />}
       {mayChoose && (
         <details open={Boolean(visit.refused?.typed.get('lastDay'))}>
           <summary>{calling.longer}</summary>

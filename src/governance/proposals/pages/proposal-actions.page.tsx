@@ -148,16 +148,6 @@ export function ProposalActions(props: ProposalProps) {
           <TakeOverOffer {...props} />
         </>
       )}
-      {(possible.revise || possible.withdraw) && (
-        <div class="acts">
-          {possible.revise && (
-            <ButtonLink variant="secondary" href={`${at}/revisions`}>
-              {decisions.revise}
-            </ButtonLink>
-          )}
-          {possible.withdraw && <a href={`${at}/withdrawal`}>{decisions.withdraw}</a>}
-        </div>
-      )}
     </>
   );
 }

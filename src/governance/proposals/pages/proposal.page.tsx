@@ -5,8 +5,10 @@ import { AdoptedFromNote } from '#chronicle/adoption/pages/origin.tsx';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
 import { isolate } from '#messages';
 import { VetoesSection } from '../../enactment/pages/vetoes.page.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
-import { RollBarWithCounts } from '#web/kit/roll.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { DatedStepList } from '#web/kit/steps.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -18,10 +20,47 @@ import { ProposalEffect } from './effect.page.tsx';
 import { writtenProseOf } from './effect.ts';
 import type { ProposalProps as Props } from './proposal.ts';
 import { ProposalActions } from './proposal-actions.page.tsx';
+import { VoteFigures } from './standing.page.tsx';
 import { VoterLinks } from '../../voting/pages/voters.page.tsx';
 import { wouldPublishDecisions } from '#community/charter/pages/changes.ts';
 
-function ProposalHeader({ visit, seen: { row, headline, stage, state, explanation } }: Props) {
+/** The page's one button, unless the next step is a form of its own, and the rare actions. */
+function ProposalButtons({ visit, seen: { row, possible, rareLinks } }: Props) {
+  const { decisions } = visit.words;
+  const at = `/proposals/${row.key}`;
+  const isCertified = row.certificate !== null;
+  const isPresent = !visit.isPast;
+  return (
+    <>
+      {isCertified && (
+        <ButtonLink variant="secondary" href={visit.to(`${at}/recount`)}>
+          {decisions.count.title}
+        </ButtonLink>
+      )}
+      {isPresent && possible.revise && (
+        <ButtonLink variant="secondary" href={`${at}/revisions`}>
+          {decisions.revise}
+        </ButtonLink>
+      )}
+      {isPresent && possible.amend && (
+        <ButtonLink variant="secondary" href={`${at}/amendments`}>
+          {decisions.amendments.suggest}
+        </ButtonLink>
+      )}
+      <More visit={visit}>
+        {VoterLinks({ visit, row })}
+        {rareLinks}
+        {isPresent && possible.withdraw && <a href={`${at}/withdrawal`}>{decisions.withdraw}</a>}
+        {isCertified && QuoteThisButton({ visit, kind: 'vote', subject: row.key })}
+        {isCertified && <CaseFileLink visit={visit} kind="vote" id={row.key} />}
+      </More>
+    </>
+  );
+}
+
+function ProposalHeader(props: Props) {
+  const { visit } = props;
+  const { row, headline, stage, state, explanation, possible } = props.seen;
   const { decisions } = visit.words;
   const prose = writtenProseOf(visit, row);
   // Once the vote is over, its result is the headline.
@@ -43,16 +82,21 @@ function ProposalHeader({ visit, seen: { row, headline, stage, state, explanatio
           ];
   return (
     <>
-      <a class="back" href="/proposals">
-        {decisions.back}
-      </a>
+      {possible.vote && (
+        <a class="back" href="/proposals">
+          {decisions.back}
+        </a>
+      )}
       {above !== undefined && <p class="when">{above}</p>}
-      <h1>{heading}</h1>
+      {/* On a phone, nothing may push the ballot off the first screen. */}
+      <Headline
+        detail={`${decisions.by({ name: visit.name(row.proposer) })}, ${visit.say.day(row.draftedAt)}`}
+        actions={!possible.vote && <ProposalButtons {...props} />}
+      >
+        {heading}
+      </Headline>
       {explanation !== '' && <UserText class="explanation">{explanation}</UserText>}
       {prose !== undefined && <UserText class="big">{prose}</UserText>}
-      <p class="soft">
-        {decisions.by({ name: visit.name(row.proposer) })}, {visit.say.day(row.draftedAt)}
-      </p>
       <AdoptedFromNote visit={visit} origin={originOfMeasure(row.measure as Measure)} />
     </>
   );
@@ -61,37 +105,16 @@ function ProposalHeader({ visit, seen: { row, headline, stage, state, explanatio
 /** Shows the count. It is collapsed while the vote is open, so that voters do not simply follow the majority. */
 function VoteStandingSection({ visit, seen: { row, standing } }: Props) {
   const { decisions } = visit.words;
-  const summary = (
-    <>
-      {standing?.count && <RollBarWithCounts visit={visit} vote={standing.count} />}
-      {standing?.sentences.map((text) => (
-        <p>{text}</p>
-      ))}
-    </>
-  );
-  const voters = VoterLinks({ visit, row });
-  if (row.certificate !== null)
-    return (
-      <Section title={decisions.protocols.how}>
-        {summary}
-        <p class="foot">
-          <a href={visit.to(`/proposals/${row.key}/recount`)}>{decisions.count.title}</a>
-          {voters}
-        </p>
-      </Section>
-    );
+  if (!standing) return null;
+  const figures = <VoteFigures visit={visit} standing={standing} />;
+  if (row.certificate !== null) return <Section title={decisions.protocols.how}>{figures}</Section>;
   return (
-    <>
-      {standing && (
-        <section class="fold">
-          <details>
-            <summary>{decisions.stands}</summary>
-            {summary}
-          </details>
-        </section>
-      )}
-      {voters && <p class="foot voter-links">{voters}</p>}
-    </>
+    <section class="fold">
+      <details>
+        <summary>{decisions.stands}</summary>
+        {figures}
+      </details>
+    </section>
   );
 }
 
@@ -105,11 +128,10 @@ export function ProposalPage({ visit, seen }: Props) {
     <>
       <ProposalHeader visit={visit} seen={seen} />
       {['undecided', 'waiting'].includes(seen.stage) && wouldPublishDecisions(visit, seen.row.measure as Measure) && (
-        <p class="bad">
+        <p class="explanation">
           <b>{visit.words.charter.publishesPast}</b>
         </p>
       )}
-      {seen.row.certificate !== null && <QuoteThisButton visit={visit} kind="vote" subject={seen.row.key} />}
       <ErrorSummary
         visit={visit}
         labels={{
@@ -126,16 +148,11 @@ export function ProposalPage({ visit, seen }: Props) {
           <ProposalActions visit={visit} seen={seen} />
           {seen.procedures}
           <VetoesSection visit={visit} row={seen.row} />
+          {seen.possible.vote && <ProposalButtons visit={visit} seen={seen} />}
         </div>
         <div>
           <ProposalEffect visit={visit} seen={seen} />
-          <AmendmentsSection
-            visit={visit}
-            row={seen.row}
-            possible={seen.possible}
-            amendments={seen.amendments}
-            next={seen.moreAmendments}
-          />
+          <AmendmentsSection visit={visit} row={seen.row} amendments={seen.amendments} next={seen.moreAmendments} />
           <CommentsSection visit={visit} seen={seen} />
         </div>
         <Section class="then-next" title={decisions.next}>
@@ -143,7 +160,6 @@ export function ProposalPage({ visit, seen }: Props) {
           {waitingNote !== undefined && <p class="soft">{waitingNote}</p>}
         </Section>
       </div>
-      {seen.row.certificate !== null && <CaseFileLink visit={visit} kind="vote" id={seen.row.key} />}
     </>
   );
 }

@@ -7,7 +7,6 @@ import {
   currentVoteKey,
   type AmendmentShown,
   type Certificate,
-  type ChooseOne,
   type CommentShown,
   type ElectionCounts,
   type GovernanceTables,
@@ -16,11 +15,11 @@ import {
   type InterimTally,
   type VoteOutlook,
 } from '#governance';
-import { isolate } from '#messages';
 import type { RollTally } from '#web/kit/roll.tsx';
 import type { Step } from '#web/kit/steps.tsx';
 import { describeTurningPoint } from '#web/kit/turning.ts';
 import type { Visit } from '#web/visit.ts';
+import { countRankedAbove, optionTitleLookup } from '../../voting/pages/count.ts';
 import type { Effect } from './effect.ts';
 import type { ProposalStage } from './state.ts';
 
@@ -28,6 +27,14 @@ export interface VoteStanding {
   readonly count: RollTally | undefined;
   /** The result, or the outlook while the vote is open, in a sentence or two. */
   readonly sentences: readonly string[];
+  /** In a vote between options, how each one did, from first to last. */
+  readonly places?: readonly OptionPlace[];
+}
+
+interface OptionPlace {
+  readonly title: string;
+  readonly figures: string | undefined;
+  readonly isChosen: boolean;
 }
 
 interface ProposalPageData {
@@ -53,6 +60,8 @@ interface ProposalPageData {
   readonly moreAmendments: string | undefined;
   /** True if the roll must be inspected before the vote can be called. */
   readonly awaitsInspection: boolean;
+  /** Links to procedures that few votes use, for the page's More. */
+  readonly rareLinks: readonly ComponentChildren[];
   /** Sections that other features add to the page: meetings, paper votes, trustees. */
   readonly procedures: ComponentChildren;
 }
@@ -67,29 +76,49 @@ const quorumOfProposal = ({ rule, rollSize }: ProposalRow): number =>
 
 const VOTING_STATES = ['voting', 'override-voting'];
 
-/** Says which option won and why, and how the others did. */
-function describeElectionResult(
-  { words: { decisions }, say }: Visit,
-  row: ProposalRow,
-  { election, ballots }: ElectionCounts,
-): string[] {
-  const titles = new Map((row.measure as ChooseOne).options.map(({ option, title }) => [option, title]));
-  const titleOf = (code: string): string => titles.get(code) ?? decisions.statusQuo;
-  const { elected } = election;
-  const chosen =
+/** How many voters ticked each option, or how each ranked option did against the first. */
+function listOptionPlaces(visit: Visit, row: ProposalRow, { election, ballots }: ElectionCounts): OptionPlace[] {
+  const { say } = visit;
+  const { figures } = visit.words.decisions;
+  const titleOf = optionTitleLookup(visit, row);
+  const placeOf = (code: string, text?: string): OptionPlace => ({
+    title: titleOf(code),
+    figures: text,
+    isChosen: code === election.elected,
+  });
+  if (election.method === 'approval')
+    return election.approvals
+      .map((count, i) => ({ count, code: election.options[i] as string }))
+      .toSorted((a, b) => b.count - a.count)
+      .map(({ count, code }) =>
+        placeOf(code, figures.approval({ votes: say.number(count), total: say.number(ballots) })),
+      );
+  const order = election.order.flat();
+  const first = election.elected ?? (order[0] as string);
+  const rankedAbove = (a: string, b: string): string => say.number(countRankedAbove(election, a, b));
+  return [
+    placeOf(first),
+    ...order
+      .filter((code) => code !== first)
+      .map((code) =>
+        placeOf(
+          code,
+          figures.ranked({ first: titleOf(first), votes: rankedAbove(code, first), against: rankedAbove(first, code) }),
+        ),
+      ),
+  ];
+}
+
+/** Says which option won and why, and how many took part. */
+function describeElectionResult(visit: Visit, row: ProposalRow, { election, ballots }: ElectionCounts): string[] {
+  const { decisions } = visit.words;
+  const { elected, method } = election;
+  return [
     elected === undefined
       ? decisions.outcome[row.outcome as Outcome]
-      : decisions.elected[election.method]({ title: titleOf(elected) });
-  if (election.method === 'ranked')
-    return [
-      chosen,
-      decisions.order({ titles: election.order.map((group) => say.list(group.map(titleOf))).join(' · ') }),
-      decisions.marked({ count: say.number(ballots) }),
-    ];
-  const approvals = election.options
-    .slice(0, election.approvals.length)
-    .map((code, i) => `${isolate(titleOf(code))}: ${say.number(election.approvals[i] as number)}`);
-  return [chosen, approvals.join(' · '), decisions.marked({ count: say.number(ballots) })];
+      : decisions.elected[method]({ title: optionTitleLookup(visit, row)(elected) }),
+    decisions.marked({ count: visit.say.number(ballots) }),
+  ];
 }
 
 /**
@@ -116,15 +145,13 @@ export function describeVoteStanding(
       sentences: voided ?? [decisions.outcome[row.outcome as Outcome]],
     };
   }
-  if (certificate)
+  if (certificate && 'election' in certificate)
     return {
       count: undefined,
-      sentences:
-        voided ??
-        ('election' in certificate
-          ? describeElectionResult(visit, row, certificate)
-          : [decisions.outcome[row.outcome as Outcome]]),
+      places: listOptionPlaces(visit, row, certificate),
+      sentences: voided ?? describeElectionResult(visit, row, certificate),
     };
+  if (certificate) return { count: undefined, sentences: voided ?? [decisions.outcome[row.outcome as Outcome]] };
   if (!VOTING_STATES.includes(row.state) || !(viewer.member || viewer.roles.includes('auditor'))) return undefined;
   const tally = tables.tally.get(currentVoteKey(row));
   if (row.privacy !== 'open' || isElectionVote(row))

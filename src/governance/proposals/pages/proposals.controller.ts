@@ -1,7 +1,7 @@
 // Serves the proposals board, a proposal's page with its ballot and comments, and the ballot receipt.
 import { Controller } from '@nestjs/common';
-import { admissionsOf, type Privacy } from '#community';
-import { maySee, seesAllDecisions } from '#kernel';
+import { admissionsOf } from '#community';
+import { maySee } from '#kernel';
 import {
   listAmendments,
   amendmentsView,
@@ -12,11 +12,8 @@ import {
   readProposalTimeline,
   ownBallotOf,
   proposalActionsFor,
-  privacyOf,
   findVisibleProposal,
   protocolStatusView,
-  upcomingSessions,
-  sessionsView,
   SPONSORABLE,
   sponsorsView,
   type GovernanceTables,
@@ -32,9 +29,9 @@ import { renderProposalDisputes } from '../../disputes/pages/on-proposal.page.ts
 import type { Mark } from '#web/frame/core.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
-import { renderPollingSections } from '../../polling/pages/on-proposal.page.tsx';
+import { listPollingLinks, renderPollingSections } from '../../polling/pages/on-proposal.page.tsx';
 import { awaitsInspection } from '../../polling/pages/roll/open-roll.ts';
-import { loadOfferedKeys } from '../../privacy/pages/keys.ts';
+import { loadOfferedKeys, willBeSealed } from '../../privacy/pages/keys.ts';
 import { renderEarlyCloseOffer } from '../../sessions/pages/early-close.page.tsx';
 import { renderWaysToDecide } from '../../sessions/pages/on-proposal.page.tsx';
 import { Histories } from '#history/record/pages/histories.ts';
@@ -43,23 +40,18 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import { Lookups } from '#web/today/lookups.ts';
 import type { Visit } from '#web/visit.ts';
 import { toCastBallot, FilledBallot } from '../../voting/pages/ballot.form.ts';
-import { buildProposalBoard, searchProposals } from './board.ts';
-import { BoardPage } from './board.page.tsx';
+import { buildProposalBoard, listDecided, searchProposals } from './board.ts';
+import { DecidedPage, FoundPage, OpenPage } from './board.page.tsx';
 import { CommentReader } from '../../deliberation/pages/comments.controller.ts';
 import { describeProposalEffect, proposalHeadlineOf } from './effect.ts';
 import { FilledFreeze, toFreezeProposal } from './freeze.form.ts';
 import { describeVoteStanding } from './proposal.ts';
 import { ProposalPage } from './proposal.page.tsx';
 import { ReceiptPage } from '../../voting/pages/receipt.page.tsx';
-import { explainProposalStatus, proposalStageOf, describeProposalState } from './state.ts';
+import { explainProposalStatus, proposalStageOf, proposalTabOf, describeProposalState } from './state.ts';
 import { listUpcomingSteps, listPastSteps } from './timeline.ts';
 
 const proposalIdOf = ({ params }: Visit): string => params['proposal'] ?? '';
-
-function willBeSealed({ community }: Visit, { title, prose, measure, privacy }: Found): boolean {
-  const text = { title, prose, measure: measure as Measure, ...(privacy !== null && { privacy: privacy as Privacy }) };
-  return privacyOf(text, community?.rules ?? {}) === 'sealed';
-}
 
 @Controller('proposals')
 export class ProposalPages {
@@ -76,16 +68,17 @@ export class ProposalPages {
   @Page('')
   async board(@Visiting() visit: Visit): Promise<Html> {
     const tables = await visit.read(protocolStatusView);
+    const found = searchProposals(visit, tables);
+    const isDecided = found !== undefined || visit.query['show'] === 'decided';
     return this.pages.show(visit, {
       title: visit.words.decisions.title,
+      tab: isDecided ? 'decided' : 'open',
       marks: this.protocolTimelineMarks(tables),
-      main: BoardPage({
-        visit,
-        board: buildProposalBoard(visit, tables),
-        tables,
-        found: searchProposals(visit, tables),
-        session: seesAllDecisions(visit.viewer) ? upcomingSessions(await visit.read(sessionsView))[0] : undefined,
-      }),
+      main: found
+        ? FoundPage({ visit, tables, found })
+        : isDecided
+          ? DecidedPage({ visit, tables, decided: listDecided(visit, tables) })
+          : OpenPage({ visit, tables, board: buildProposalBoard(visit, tables) }),
     });
   }
 
@@ -130,6 +123,7 @@ export class ProposalPages {
       moreAmendments: amendments.next,
       sponsors: await this.loadCurrentSponsors(visit, row),
       awaitsInspection: await awaitsInspection(visit, row),
+      rareLinks: await listPollingLinks(visit, row),
       procedures: [
         await renderProposalDisputes(visit, row),
         await renderWaysToDecide(visit, row, possible),
@@ -138,6 +132,7 @@ export class ProposalPages {
     };
     return this.pages.show(visit, {
       title: row.title,
+      tab: proposalTabOf(row),
       alone: possible.vote,
       ...(row.privacy === 'sealed' ? { scripts: ['ballot'] } : {}),
       marks: this.proposalTimelineMarks(visit, row),

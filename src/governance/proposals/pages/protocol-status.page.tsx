@@ -2,6 +2,7 @@
 // the protocol's page.
 import type { Clause } from '#community';
 import type { GovernanceTables, SuspendedClause } from '#governance';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -63,23 +64,24 @@ export function ProtocolStatus(props: Props) {
   );
 }
 
+/** Takes the place of `RecentRefusalsSection` while there is nothing to list. */
+export function NoRefusalsNote(props: Props) {
+  const refused = summariseRefusals(props);
+  return refused?.rows.length === 0 ? <p class="soft">{refused.count}</p> : null;
+}
+
 export function RecentRefusalsSection(props: Props) {
   const { visit } = props;
   const refused = summariseRefusals(props);
-  if (!refused) return null;
+  if (!refused || refused.rows.length === 0) return null;
   return (
     <Section title={visit.words.decisions.protocols.refusals}>
       <p>{refused.count}</p>
-      {refused.rows.length > 0 && (
-        <ul class="news">
-          {refused.rows.slice(0, MAX_REFUSALS_LISTED).map(({ at, href, inWords }) => (
-            <li>
-              <a href={visit.to(href)}>{inWords()}</a>
-              <span>{visit.formatDayAndTime(at)}</span>
-            </li>
-          ))}
-        </ul>
-      )}
+      <List>
+        {refused.rows.slice(0, MAX_REFUSALS_LISTED).map(({ at, href, inWords }) => (
+          <ListItem title={inWords()} href={visit.to(href)} detail={visit.formatDayAndTime(at)} />
+        ))}
+      </List>
     </Section>
   );
 }

@@ -7,15 +7,22 @@ import { seesAllDecisions } from '#kernel';
 import { SuspensionsSection } from '../../suspensions/pages/suspensions.page.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
-import { RollBarWithCounts } from '#web/kit/roll.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { VoteStanding } from './proposal.ts';
-import { RecentRefusalsSection, describeProtocolStatus, type ProtocolRow } from './protocol-status.page.tsx';
+import {
+  NoRefusalsNote,
+  RecentRefusalsSection,
+  describeProtocolStatus,
+  type ProtocolRow,
+} from './protocol-status.page.tsx';
 import type { RecentRefusals } from './recent-refusals.ts';
-import { VoterLinks } from '../../voting/pages/voters.page.tsx';
+import { VoteFigures } from './standing.page.tsx';
 
 interface ProtocolPageData {
   /** undefined if the protocol is no longer in force. */
@@ -41,11 +48,10 @@ export const describeProtocolEnd = ({ words, say }: Visit, { ending, endedAt }: 
     ? ''
     : words.decisions.protocols[ending === 'repealed' ? 'repealed' : 'ended']({ day: say.day(endedAt) });
 
-function ProtocolClauses({ visit, seen: { row, text } }: Props) {
-  const { protocols, effect, changing, forms, nothingElse } = visit.words.decisions;
+function ProtocolClauses({ visit, seen: { row, text, refusals } }: Props) {
+  const { protocols, effect, nothingElse } = visit.words.decisions;
   const clauses = text.clauses as readonly Clause[];
   const suspended = (row?.suspended ?? []) as readonly SuspendedClause[];
-  const at = `/protocols/${text.protocol}`;
   return (
     <Section title={row ? protocols.says : effect.over}>
       {clauses.length === 0 && <p class="big">{nothingElse}</p>}
@@ -58,18 +64,7 @@ function ProtocolClauses({ visit, seen: { row, text } }: Props) {
           </p>
         );
       })}
-      {row && visit.viewer.member && !visit.isPast && (
-        <div class="acts">
-          {row.until !== null && <ButtonLink href={`${at}/renewal`}>{forms.renew.title}</ButtonLink>}
-          <ButtonLink variant={row.until === null ? 'primary' : 'secondary'} href={`${at}/change`}>
-            {changing.change.link}
-          </ButtonLink>
-          <a href={`${at}/end`}>{changing.end.link}</a>
-        </div>
-      )}
-      <p class="foot">
-        <a href={visit.to(sharePath(text.protocol))}>{visit.words.adoption.share.link}</a>
-      </p>
+      {row && <NoRefusalsNote visit={visit} row={row} refusals={refusals} />}
     </Section>
   );
 }
@@ -79,17 +74,15 @@ function EarlierVersions({ visit, seen: { earlier } }: Props) {
   if (earlier.length === 0) return null;
   return (
     <Section title={visit.words.decisions.protocols.history}>
-      <ul class="news">
+      <List>
         {earlier.toReversed().map(({ title, from, enactedAt, endedAt }) => (
-          <li>
-            <a href={`${visit.path}?asOf=${from}`}>{title}</a>
-            <span>
-              {say.day(enactedAt)}
-              {endedAt !== null && ` – ${say.day(endedAt)}`}
-            </span>
-          </li>
+          <ListItem
+            title={title}
+            href={`${visit.path}?asOf=${from}`}
+            detail={endedAt === null ? say.day(enactedAt) : `${say.day(enactedAt)} – ${say.day(endedAt)}`}
+          />
         ))}
-      </ul>
+      </List>
     </Section>
   );
 }
@@ -99,16 +92,29 @@ function EnactingVote({ visit, seen: { vote, standing } }: Props) {
   const { protocols, count } = visit.words.decisions;
   return (
     <Section title={protocols.vote}>
-      {standing?.count && <RollBarWithCounts visit={visit} vote={standing.count} />}
-      {standing?.sentences.map((text) => (
-        <p>{text}</p>
-      ))}
+      {standing && <VoteFigures visit={visit} standing={standing} />}
       <p class="foot">
         <a href={visit.to(`/proposals/${vote.key}`)}>{vote.title}</a>
         {vote.certificate !== null && <a href={visit.to(`/proposals/${vote.key}/recount`)}>{count.title}</a>}
-        <VoterLinks visit={visit} row={vote} />
       </p>
     </Section>
+  );
+}
+
+function ProtocolButtons({ visit, seen: { row, text } }: Props) {
+  const { changing, forms } = visit.words.decisions;
+  const at = `/protocols/${text.protocol}`;
+  const canPropose = row !== undefined && visit.viewer.member && !visit.isPast;
+  return (
+    <>
+      {canPropose && <ButtonLink href={`${at}/change`}>{changing.change.link}</ButtonLink>}
+      <More visit={visit}>
+        {canPropose && row.until !== null && <a href={`${at}/renewal`}>{forms.renew.title}</a>}
+        {canPropose && <a href={`${at}/end`}>{changing.end.link}</a>}
+        <a href={visit.to(sharePath(text.protocol))}>{visit.words.adoption.share.link}</a>
+        {row && <QuoteThisButton visit={visit} kind="protocol" subject={text.protocol} />}
+      </More>
+    </>
   );
 }
 
@@ -118,10 +124,12 @@ export function ProtocolPage(props: Props) {
   const { protocols } = visit.words.decisions;
   return (
     <>
-      <p class="when">{row ? describeProtocolStatus(visit, row) : describeProtocolEnd(visit, text)}</p>
-      <h1>
+      <Headline
+        detail={row ? describeProtocolStatus(visit, row) : describeProtocolEnd(visit, text)}
+        actions={<ProtocolButtons {...props} />}
+      >
         <b>{text.title}</b>
-      </h1>
+      </Headline>
       {!row && (
         <p class="big">
           <b>{protocols.gone}</b>{' '}
@@ -131,7 +139,6 @@ export function ProtocolPage(props: Props) {
         </p>
       )}
       <UserText class="quote">“{text.prose}”</UserText>
-      {row && <QuoteThisButton visit={visit} kind="protocol" subject={text.protocol} />}
       <AdoptedFromNote visit={visit} origin={seen.origin} />
       <div class="two">
         <div>

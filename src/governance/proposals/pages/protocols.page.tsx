@@ -5,7 +5,10 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
-import { UserText } from '#web/kit/written.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
 import { ProtocolStatus, type ProtocolRow } from './protocol-status.page.tsx';
 import { describeProtocolEnd } from './protocol.page.tsx';
@@ -23,60 +26,65 @@ interface Props {
 }
 
 export function ProtocolsPage({ visit, rows, refusals, former, resolutions }: Props) {
-  const { protocols, propose, charter } = visit.words.decisions;
+  const { protocols, propose } = visit.words.decisions;
   const [first, rest] = protocols.headline({ count: rows.length });
+  const canPropose = visit.viewer.member && !visit.isPast;
+  const actions = (
+    <>
+      {canPropose && <ButtonLink href="/proposals/new">{propose}</ButtonLink>}
+      <More visit={visit}>
+        {canPropose && <a href="/adoption">{visit.words.adoption.title}</a>}
+        {rows.length > 0 && <SpreadsheetLink visit={visit} list="/protocols" />}
+      </More>
+    </>
+  );
   return (
     <>
-      <h1>
+      <Headline detail={protocols.about} actions={(canPropose || rows.length > 0) && actions}>
         <b>{first}</b> {rest}
-      </h1>
-      {rows.length === 0 && <p class="big">{protocols.none}</p>}
-      <div class="acts">
-        {visit.viewer.member && !visit.isPast && <ButtonLink href="/proposals/new">{propose}</ButtonLink>}
-        {visit.viewer.member && !visit.isPast && <a href="/adoption">{visit.words.adoption.title}</a>}
-        <a href={visit.to('/charter')}>{charter}</a>
-      </div>
-      <div class="lead">
-        {rows.map((row) => (
-          <section>
-            <h2>
-              <a href={visit.to(`/protocols/${row.key}`)}>{row.title}</a>
-            </h2>
-            {(row.clauses as readonly Clause[]).length === 0 && <UserText class="big">{row.prose}</UserText>}
-            {(row.clauses as readonly Clause[]).map((clause) => (
-              <p class="big">{clauseInWords(visit, clause)}</p>
-            ))}
-            <ProtocolStatus visit={visit} row={row} refusals={refusals} />
-          </section>
-        ))}
-        {rows.length > 0 && <SpreadsheetLink visit={visit} list="/protocols" />}
-      </div>
-      {resolutions.length > 0 && (
-        <Section title={protocols.resolutions}>
-          <p class="soft">{protocols.notEnforced}</p>
-          <ul class="news">
-            {resolutions.map(({ key, title, prose, adoptedAt }) => (
-              <li>
-                <a href={visit.to(`/proposals/${key}`)}>{title}</a>
-                <span>{prose}</span>
-                <span>{visit.say.day(adoptedAt)}</span>
-              </li>
-            ))}
-          </ul>
-          <SpreadsheetLink visit={visit} list="/resolutions" />
+      </Headline>
+      {rows.map((row) => (
+        <Section class="in-force" title={<a href={visit.to(`/protocols/${row.key}`)}>{row.title}</a>}>
+          {(row.clauses as readonly Clause[]).length === 0 && <p>{shortenToExcerpt(row.prose)}</p>}
+          {(row.clauses as readonly Clause[]).map((clause) => (
+            <p>{clauseInWords(visit, clause)}</p>
+          ))}
+          <ProtocolStatus visit={visit} row={row} refusals={refusals} />
         </Section>
+      ))}
+      {resolutions.length > 0 && (
+        <section class="fold" id="resolutions">
+          <details>
+            <summary>{protocols.resolutions}</summary>
+            <p class="soft">{protocols.notEnforced}</p>
+            <List>
+              {resolutions.map(({ key, title, prose, adoptedAt }) => (
+                <ListItem
+                  title={title}
+                  href={visit.to(`/proposals/${key}`)}
+                  detail={`${visit.say.day(adoptedAt)}. ${shortenToExcerpt(prose)}`}
+                />
+              ))}
+            </List>
+            <SpreadsheetLink visit={visit} list="/resolutions" />
+          </details>
+        </section>
       )}
       {former.length > 0 && (
-        <Section title={protocols.former}>
-          <ul class="news">
-            {former.map((text) => (
-              <li>
-                <a href={visit.to(`/protocols/${text.protocol}`)}>{text.title}</a>
-                <span>{describeProtocolEnd(visit, text)}</span>
-              </li>
-            ))}
-          </ul>
-        </Section>
+        <section class="fold">
+          <details>
+            <summary>{protocols.former}</summary>
+            <List>
+              {former.map((text) => (
+                <ListItem
+                  title={text.title}
+                  href={visit.to(`/protocols/${text.protocol}`)}
+                  detail={describeProtocolEnd(visit, text)}
+                />
+              ))}
+            </List>
+          </details>
+        </section>
       )}
     </>
   );

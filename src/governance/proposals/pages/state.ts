@@ -73,6 +73,10 @@ export function proposalStageOf(tables: GovernanceTables, row: ProposalRow): Pro
   return fate === 'replaced' || fate === 'repealed' || fate === 'ended' ? 'over' : 'done';
 }
 
+/** The tab that lists the proposal. */
+export const proposalTabOf = ({ certificate, state }: ProposalRow): 'open' | 'decided' =>
+  certificate !== null || DROPPED_STATES.includes(state as ProposalState) ? 'decided' : 'open';
+
 /**
  * A short label for the proposal's state. Without `tables`, it does not say whether an enacted proposal is still in
  * force.

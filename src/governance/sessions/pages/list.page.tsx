@@ -3,6 +3,10 @@ import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeRunningSince } from './session.page.tsx';
 
@@ -25,26 +29,24 @@ function describeSessionStatus(visit: Visit, row: SessionRow): string {
   if (state === 'open') return `${describeRunningSince(visit, row)}. ${place}`;
   if (state === 'convened') return `${say.moment(beginsAt)}. ${place}`;
   if (state === 'closed') return `${say.day(closedAt ?? beginsAt)}. ${place}`;
-  return `${sessions.state[state as 'called-off' | 'never-opened']}. ${calledOffBecause ?? say.day(beginsAt)}`;
+  return `${say.day(beginsAt)}. ${sessions.state[state as 'called-off' | 'never-opened']}. ${calledOffBecause ?? ''}`;
 }
 
 function SessionList({ visit, rows }: { readonly visit: Visit; readonly rows: readonly SessionRow[] }) {
   const { minutes } = visit.words.sessions;
   return (
-    <ul class="news">
+    <List>
       {rows.map((row) => (
-        <li>
-          <a href={visit.to(`/sessions/${row.key}`)}>{row.title}</a>
-          <span>{describeSessionStatus(visit, row)}</span>
+        <ListItem title={row.title} href={visit.to(`/sessions/${row.key}`)} detail={describeSessionStatus(visit, row)}>
           {row.state === 'closed' && (
-            <a class="minor" href={visit.to(`/sessions/${row.key}/minutes`)}>
+            <a href={visit.to(`/sessions/${row.key}/minutes`)}>
               {minutes.title}
               <span class="unseen">: {row.title}</span>
             </a>
           )}
-        </li>
+        </ListItem>
       ))}
-    </ul>
+    </List>
   );
 }
 
@@ -56,7 +58,7 @@ export function SessionsPage({
   readonly listed: SessionsListed;
 }) {
   const {
-    words: { sessions, decisions },
+    words: { sessions },
     isPast,
   } = visit;
   const { headline } = sessions;
@@ -66,37 +68,33 @@ export function SessionsPage({
     : next.state === 'open'
       ? headline.running
       : headline.next({ when: visit.formatDayAndTime(next.beginsAt) });
+  const mayCall = canCall && !isPast;
+  const hasAny = ahead.length + over.rows.length > 0;
+  const actions = (
+    <>
+      {mayCall && <ButtonLink href="/sessions/new">{sessions.call}</ButtonLink>}
+      <More visit={visit}>{hasAny && <SpreadsheetLink visit={visit} list="/sessions" />}</More>
+    </>
+  );
   return (
     <>
-      <a class="back" href={visit.to('/proposals')}>
-        {decisions.back}
-      </a>
-      <h1>
+      <Headline
+        detail={!mayCall && !next && sessions.callers({ names: callers })}
+        actions={(mayCall || hasAny) && actions}
+      >
         {first} <b>{rest}</b>
-      </h1>
-      {canCall && !isPast ? (
-        <p class="acts">
-          <ButtonLink href="/sessions/new">{sessions.call}</ButtonLink>
-        </p>
-      ) : (
-        !next && <p class="big">{sessions.callers({ names: callers })}</p>
+      </Headline>
+      {ahead.length > 0 && (
+        <Section title={sessions.ahead}>
+          <SessionList visit={visit} rows={ahead} />
+        </Section>
       )}
-      <div class="board">
-        {ahead.length > 0 && (
-          <>
-            <h2>{sessions.ahead}</h2>
-            <SessionList visit={visit} rows={ahead} />
-          </>
-        )}
-        {over.rows.length > 0 && (
-          <>
-            <h2>{sessions.over}</h2>
-            <SessionList visit={visit} rows={over.rows} />
-          </>
-        )}
-        <Pager visit={visit} next={over.next} path="/sessions" param="after" label={sessions.older} class="foot" />
-        {ahead.length + over.rows.length > 0 && <SpreadsheetLink visit={visit} list="/sessions" />}
-      </div>
+      {over.rows.length > 0 && (
+        <Section title={sessions.over}>
+          <SessionList visit={visit} rows={over.rows} />
+        </Section>
+      )}
+      <Pager visit={visit} next={over.next} path="/sessions" param="after" label={sessions.older} button />
     </>
   );
 }

@@ -2,6 +2,7 @@ import { describeMinutedEvent, tellersIn, type Entry, type Minutes, type Session
 import { compareNames } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { PrintedKeyAndCheckpoint, type KeyAndCheckpoint } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import type { Visit } from '#web/visit.ts';
 import { PaperFoot, PaperHead, PrintButton } from './paper.tsx';
@@ -147,12 +148,16 @@ export function MinutesPage({ visit, seen: { row, minutes, agenda, besides, addr
   return (
     <div class="paper">
       <PaperHead visit={visit} what={sessions.minutes.title} />
-      <a class="back" href={visit.to('/sessions')}>
-        {sessions.back}
-      </a>
-      <h1>
+      <Headline
+        actions={
+          <>
+            {minutes && <PrintButton visit={visit} />}
+            <a href={visit.to(`/sessions/${row.key}`)}>{sessions.seeAgenda}</a>
+          </>
+        }
+      >
         {sessions.minutes.of} <b>{row.title}</b>
-      </h1>
+      </Headline>
       {!minutes ? (
         <p class="big">{sessions.minutes.none}</p>
       ) : (
@@ -180,9 +185,6 @@ export function MinutesPage({ visit, seen: { row, minutes, agenda, besides, addr
             <AttendeesSection visit={visit} present={minutes.present} />
           </div>
           {minutes.closed && <SignatureLines visit={visit} />}
-          <p class="acts no-print">
-            <PrintButton visit={visit} /> <a href={visit.to(`/sessions/${row.key}`)}>{sessions.seeAgenda}</a>
-          </p>
         </>
       )}
       <PrintedKeyAndCheckpoint visit={visit} seal={seal} />

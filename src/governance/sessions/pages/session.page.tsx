@@ -11,6 +11,8 @@ import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AgendaItemOnPage } from './agenda.ts';
 import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
@@ -67,13 +69,29 @@ function SessionHeader({ visit, seen }: Props) {
   const end = announcedEndOf(row);
   return (
     <>
-      <a class="back" href={visit.to('/sessions')}>
-        {sessions.back}
-      </a>
-      <p class="when">{sessions.kind[row.kind as SessionKind]}</p>
-      <h1>
+      <Headline
+        detail={`${sessions.kind[row.kind as SessionKind]} · ${sessions.calledBy({ name: visit.name(row.convenedBy), day: say.day(row.convenedAt) })}`}
+        actions={
+          <>
+            {(row.state === 'open' || row.state === 'closed') && (
+              <ButtonLink variant={row.state === 'closed' ? 'primary' : 'secondary'} href={visit.to(`${at}/minutes`)}>
+                {sessions.minutes.read}
+              </ButtonLink>
+            )}
+            {row.state === 'convened' && (
+              <ButtonLink variant="secondary" href={`${at}/calendar`}>
+                {sessions.calendar}
+              </ButtonLink>
+            )}
+            <More visit={visit}>
+              {possible.revise && !visit.isPast && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
+              <PrintButton visit={visit} />
+            </More>
+          </>
+        }
+      >
         <b>{row.title}</b>
-      </h1>
+      </Headline>
       <p class="big">
         {say.full(row.beginsAt)}
         <br />
@@ -88,14 +106,6 @@ function SessionHeader({ visit, seen }: Props) {
         </p>
       )}
       {row.reasons !== null && <UserText>{row.reasons}</UserText>}
-      <p class="soft">{sessions.calledBy({ name: visit.name(row.convenedBy), day: say.day(row.convenedAt) })}</p>
-      <p class="foot no-print">
-        {(row.state === 'open' || row.state === 'closed') && (
-          <a href={visit.to(`${at}/minutes`)}>{sessions.minutes.read}</a>
-        )}
-        {row.state === 'convened' && <a href={`${at}/calendar`}>{sessions.calendar}</a>}
-        {possible.revise && !visit.isPast && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
-      </p>
     </>
   );
 }
@@ -320,14 +330,13 @@ export function SessionPage({ visit, seen }: Props) {
               ))}
             </ol>
           )}
-          <p class="acts no-print">
-            {possible.close && !isPast && (
+          {possible.close && !isPast && (
+            <p class="acts no-print">
               <ButtonLink variant="secondary" href={`/sessions/${seen.row.key}/close`}>
                 {sessions.close.act}
               </ButtonLink>
-            )}
-            <PrintButton visit={visit} />
-          </p>
+            </p>
+          )}
         </Section>
       </div>
       <PaperFoot visit={visit} address={address} />

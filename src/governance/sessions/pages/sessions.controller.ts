@@ -70,7 +70,7 @@ export class SessionPages {
     const listed = {
       ahead: query['after'] === undefined ? upcomingSessions(tables) : [],
       over: pastSessions(tables, query['after']),
-      callers: say.list(stewards),
+      callers: say.list(stewards, 'disjunction'),
       canCall: community !== undefined && sessionKindsCallableBy(viewer, community.rules).length > 0,
     };
     return this.pages.show(visit, {

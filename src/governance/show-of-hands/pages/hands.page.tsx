@@ -7,6 +7,7 @@ import {
   type ProposalRow,
   type SessionRow,
 } from '#governance';
+import { seesAllDecisions } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -120,7 +121,8 @@ export async function renderPendingShowOfHands(visit: Visit, row: ProposalRow) {
   return (
     <Section class={tasksForShowOfHands(visit, seen).length > 0 ? 'yours hands' : 'hands'} title={hands.title}>
       <p>
-        <a href={visit.to(`/sessions/${key}`)}>{title}</a>, {visit.formatDayAndTime(beginsAt)}, {place}
+        {seesAllDecisions(visit.viewer) ? <a href={visit.to(`/sessions/${key}`)}>{title}</a> : title},{' '}
+        {visit.formatDayAndTime(beginsAt)}, {place}
       </p>
       <p>{hands.noBallots}</p>
       <HandsProgress visit={visit} seen={seen} />

@@ -8,6 +8,7 @@ import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CountPage } from './count.page.tsx';
 import { describeVoteStanding } from '../../proposals/pages/proposal.ts';
+import { proposalTabOf } from '../../proposals/pages/state.ts';
 
 @Controller('proposals/:proposal/recount')
 export class CountPages {
@@ -44,6 +45,7 @@ export class CountPages {
     };
     return this.pages.show(visit, {
       title: visit.words.decisions.count.title,
+      tab: proposalTabOf(row),
       main: CountPage(seen),
     });
   }

@@ -182,15 +182,20 @@ export interface Pair {
 /** Only this many top-ranked options are compared head to head on the page. */
 export const MAX_OPTIONS_COMPARED = 8;
 
+type Ranking = Extract<Election, { readonly method: 'ranked' }>;
+
+/** How many voters ranked option `a` above option `b`. */
+export const countRankedAbove = ({ options, pairwise }: Ranking, a: string, b: string): number =>
+  pairwise[options.indexOf(a)]?.[options.indexOf(b)] ?? 0;
+
 /** Lists the head-to-head comparisons in order of the result, starting with the winner against each other option. */
-export function compareOptionPairs(election: Extract<Election, { readonly method: 'ranked' }>): readonly Pair[] {
-  const { order, options, pairwise } = election;
-  const placed = order.flat().slice(0, MAX_OPTIONS_COMPARED);
-  const countRankedAbove = (a: string, b: string): number => pairwise[options.indexOf(a)]?.[options.indexOf(b)] ?? 0;
+export function compareOptionPairs(election: Ranking): readonly Pair[] {
+  const placed = election.order.flat().slice(0, MAX_OPTIONS_COMPARED);
+  const above = (a: string, b: string): number => countRankedAbove(election, a, b);
   return placed.flatMap((a, i) =>
     placed.slice(i + 1).map((b) => {
-      const [ahead, behind] = countRankedAbove(a, b) >= countRankedAbove(b, a) ? [a, b] : [b, a];
-      return { ahead, behind, votes: countRankedAbove(ahead, behind), against: countRankedAbove(behind, ahead) };
+      const [ahead, behind] = above(a, b) >= above(b, a) ? [a, b] : [b, a];
+      return { ahead, behind, votes: above(ahead, behind), against: above(behind, ahead) };
     }),
   );
 }
@@ -199,10 +204,7 @@ export function compareOptionPairs(election: Extract<Election, { readonly method
  * True if the winner lost a head-to-head comparison. The preferences then form a cycle, and the strongest ones decide
  * the result.
  */
-export const hasPreferenceCycle = (
-  { order: [first = []] }: Pick<Extract<Election, { readonly method: 'ranked' }>, 'order'>,
-  pairs: readonly Pair[],
-): boolean =>
+export const hasPreferenceCycle = ({ order: [first = []] }: Pick<Ranking, 'order'>, pairs: readonly Pair[]): boolean =>
   pairs.some(
     ({ ahead, behind, votes, against }) => votes > against && first.includes(behind) && !first.includes(ahead),
   );

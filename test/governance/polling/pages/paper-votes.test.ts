@@ -88,7 +88,7 @@ afterAll(() => town.close());
 describe('a polling station', () => {
   test('is offered to stewards, with only those who may serve as officers', async () => {
     expect((await at.zara.open(ferry)).html).toContain(`href="${ferry}/new-station"`);
-    expect(await read(at.asta, ferry)).toContain('Stewards can add one');
+    expect(await read(at.asta, ferry)).not.toMatch(/polling station/i);
     expect(await read(at.asta, `${ferry}/new-station`)).toContain('Only a steward can do this');
     expect(await read(at.zara, `${ferry}/new-station`)).toContain(
       'cannot serve. Asta Bela Iva João Reis Late A second',

@@ -200,6 +200,11 @@ describe('a comment', () => {
     return { at, comment: `${at}/comments/${body.id}` };
   }
 
+  test('is read on the page of its proposal', async () => {
+    const { at } = await commented();
+    expect((await visitor.open(`${at}/comments`)).location).toBe(`${at}#comments`);
+  });
+
   test('is edited, and then withdrawn, by its author', async () => {
     const { at, comment } = await commented();
     expect((await browsers.mara.open(at)).html).toContain(`href="${comment}/edit"`);
@@ -254,7 +259,7 @@ test('a generated title names the member to members alone, even if it was stored
   expect((await anybody.reads('/proposals?search=mara')).text).not.toContain('keeper');
 });
 
-test('an election names its candidates to members, and marks who was chosen', async () => {
+test('an election names its candidates to members, shows the figures, and lists only the winner as a change', async () => {
   const title = 'A member becomes a guardian';
   const options = Object.entries({ first: mara, second: town.iva }).map(([option, { id: person }]) => ({
     option,
@@ -264,7 +269,11 @@ test('an election names its candidates to members, and marks who was chosen', as
   }));
   const at = await voting({ measure: { kind: 'choose-one', method: 'ranked', tie: 'lot', options } });
   await decided(at, 'first>second');
-  expect((await browsers.mara.open(at)).text).toContain('Chosen Mara becomes a guardian Iva becomes a guardian');
+  const { text } = await browsers.mara.open(at);
+  expect(text).toMatch(
+    /Mara becomes a guardian Chosen Iva becomes a guardian 0 ranked it above “Mara.*”, and [1-9] below/,
+  );
+  expect(text).toContain('What it changes Mara becomes a guardian Timeline');
   expect((await visitor.open(at)).html).not.toMatch(/\b(Mara|Iva)\b/);
 });
 
@@ -321,7 +330,11 @@ describe('a protocol', () => {
     const repeal = await voting({ measure: { kind: 'repeal-protocol', protocol: 'copper-stays' }, writtenAgainst });
     expect((await visitor.open(repeal)).text).toContain(`“${title}” is repealed`);
     await decided(repeal, 'yes');
-    for (const path of [adoption, '/proposals']) expect((await visitor.open(path)).text).toContain(`${title} Repealed`);
+    expect((await visitor.open(adoption)).text).toContain(`${title} Repealed`);
+    const { text: list, html } = await visitor.open('/proposals?show=decided');
+    expect(list).toMatch(new RegExp(`${title} \\d+ March\\. Repealed\\. \\d yes`));
+    expect(html.indexOf(`href="${repeal}"`)).toBeLessThan(html.indexOf(`href="${adoption}"`));
+    expect((await visitor.open('/proposals')).html).not.toContain(`href="${adoption}"`);
     expect((await visitor.open('/protocols')).text).toMatch(/No protocol is in force\..* Copper is ours Repealed on/);
     expect((await visitor.open(PROTOCOL)).html).toContain(`href="${repeal}"`);
   });

@@ -132,7 +132,7 @@ describe('the state of the vote', () => {
     );
     expect(describeVoteStanding(reader({ viewer: member }), tables, row)).toEqual({
       count: undefined,
-      sentences: [expect.stringMatching(/^So far 1 voted themselves\. So many let somebody else/)],
+      sentences: [expect.stringMatching(/^Ballots so far: 1\. There are so many delegated votes/)],
     });
   });
 });
@@ -148,13 +148,13 @@ describe('what comes next', () => {
   });
 
   test('includes the wait after a narrow result', () => {
-    expect(ahead(frozenWith({ close: { days: 2 } })).at(-1)?.text).toContain('A close result first waits 2 days');
+    expect(ahead(frozenWith({ close: { days: 2 } })).at(-1)?.text).toContain('If the result is close, it waits 2 days');
   });
 
   test('includes a timelock', () => {
     expect(ahead(frozenWith({ timelock: { days: 5 } })).at(-1)).toMatchObject({
       at: after(CLOSES, { days: 5 }),
-      text: 'If it has passed, it takes effect then at the earliest.',
+      text: 'If it passes, this is the earliest that it can take effect.',
     });
   });
 
@@ -165,7 +165,7 @@ describe('what comes next', () => {
       data: { proposal: P, until, outcome: 'passed' },
     });
     expect(explainProposalStatus(reader({ now: CLOSES }), row, [])).toMatch(
-      /^Just a few different ballots could have changed the result, so it has to wait\. The vote can be disputed until /,
+      /^The result was close, so there is a waiting period before it takes effect\. The vote can be disputed until /,
     );
   });
 });
@@ -183,16 +183,16 @@ describe('a proposal’s status', () => {
   ])('follows its protocol: %s', (state, later) => {
     const { tables, row } = seen(...inForce, ...later);
     expect(describeProposalState(reader(), row, tables)).toBe(state);
-    expect(describeProposalStatus(reader(), row, tables)).toBe(`${state}. 5 yes, 1 no, 0 abstained.`);
+    expect(describeProposalStatus(reader(), row, tables)).toBe(`${state}. 5 yes, 1 no.`);
     expect(proposalHeadlineOf(reader(), tables, row)).toBeUndefined();
   });
 
   test('is never "in force" for a statement', () => {
     const statement = drafted(undefined, 1, { ...text, measure: { kind: 'resolution' } });
     const { tables, row } = seen(statement, ...passed.slice(1), concluded);
-    expect(describeProposalState(reader(), row, tables)).toBe('Adopted as a statement');
+    expect(describeProposalState(reader(), row, tables)).toBe('Adopted as a resolution');
     expect(describeProposalEffect(reader(), tables, row).sentences).toEqual([
-      'This is only a statement. Nothing will be enforced.',
+      'This is a resolution, so Biolithic does not enforce it.',
     ]);
   });
 
@@ -202,7 +202,7 @@ describe('a proposal’s status', () => {
       type: 'ProposalContestable',
       data: { proposal: P, until, outcome: 'NoQuorum' },
     });
-    const counted = 'Failed. Too few people voted. 1 yes, 0 no, 0 abstained.';
+    const counted = 'Failed. Too few people voted. 1 yes, 0 no.';
     expect(proposalHeadlineOf(reader(), tables, row)).toBeUndefined();
     expect(describeProposalStatus(reader({ now: CLOSES }), row, tables)).toContain(
       `${counted} The vote can be disputed until`,

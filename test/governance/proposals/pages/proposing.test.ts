@@ -61,11 +61,11 @@ const partyNamed = async (name: string): Promise<string> => {
 describe('a community with nothing in it', () => {
   test('is asked what it wants to decide, and told what it does not have yet', async () => {
     const { text, html } = await member.open('/proposals/new');
-    expect(text).toMatch(/What do you want to decide\? Keep a material here.*Give somebody a role.*Make a statement/);
+    expect(text).toMatch(/What do you want to decide\? Keep a material here.*Give somebody a role.*Adopt a resolution/);
     expect(html).toContain('href="/charter">Change how we decide');
-    expect(text).toContain('Lift a barrier No barrier is raised.');
+    expect(text).not.toContain('Lift a barrier');
     const none = await member.open('/proposals/new?kind=ratify-suspension');
-    expect(none.text).toContain('No rule is suspended.');
+    expect(none.text).toContain('No clause is suspended.');
     expect(none.html).not.toContain('action="/proposals"');
   });
 
@@ -93,7 +93,7 @@ describe('a community with nothing in it', () => {
         { kind: 'untouchable', id: 'kept-here', materials: ['copper'], parties: 'all-external', exceptions: [] },
       ],
     });
-    expect((await steward.open(sent.location as string)).text).toContain('there is nothing to try this on yet');
+    expect((await steward.open(sent.location as string)).text).toContain('there is nothing to test this against');
   });
 
   test('adds a material and a party on the way, ticks them, and keeps what was typed', async () => {
@@ -319,23 +319,35 @@ describe('a choice between options', () => {
     });
   });
 
-  test('elects one of several candidates, and stores none of their names', async () => {
-    const candidates = [mara.id, town.iva.id].flatMap((person, n) => [
-      [`options.${n}.person`, person],
-      [`options.${n}.role`, 'auditor'],
-    ]);
-    const { proposal } = await proposed(await form('kind=election'), { ...WORDS, ...Object.fromEntries(candidates) });
+  test('elects one of several candidates, asks for the role once, and stores none of their names', async () => {
+    const page = await send(await form('kind=election'), {}, 'Add a candidate');
+    expect(page.text.match(/Which role\?/g)).toHaveLength(1);
+    const { proposal } = await proposed(page, {
+      ...WORDS,
+      role: 'auditor',
+      'options.0.person': mara.id,
+      'options.1.person': town.zara.id,
+      'options.2.person': town.iva.id,
+    });
     const { body, text } = await town.zara.reads(`/proposals/${proposal}/revisions/2`);
     expect(body.measure.options[0].measure).toEqual({ kind: 'grant-role', person: mara.id, role: 'auditor' });
     expect(text).not.toMatch(/mara/i);
   });
 
-  test('refuses the same candidate twice, and keeps what was typed', async () => {
-    const twice = [0, 1].flatMap((n) => [
-      [`options.${n}.person`, mara.id],
-      [`options.${n}.role`, 'auditor'],
+  test('changes the role for all candidates when an election is rewritten', async () => {
+    const candidates = { 'options.0.person': mara.id, 'options.1.person': town.zara.id };
+    const { proposal } = await proposed(await form('kind=election'), { ...WORDS, ...candidates, role: 'auditor' });
+    const path = `/proposals/${proposal}/revisions`;
+    expect(fieldsOn((await steward.open(path)).html, path)).toMatchObject({ ...candidates, role: 'auditor' });
+    const { measure } = await revised(proposal, { role: 'arbiter' });
+    expect(measure.options).toMatchObject([
+      { title: 'A member becomes an arbiter', measure: { person: mara.id, role: 'arbiter' } },
+      { title: 'A member becomes an arbiter', measure: { person: town.zara.id, role: 'arbiter' } },
     ]);
-    const typed = { ...WORDS, ...Object.fromEntries(twice) };
+  });
+
+  test('refuses the same candidate twice, and keeps what was typed', async () => {
+    const typed = { ...WORDS, role: 'auditor', 'options.0.person': mara.id, 'options.1.person': mara.id };
     const { status, text, html } = await send(await form('kind=election'), typed);
     expect([status, text]).toEqual([400, expect.stringContaining('This person is already a candidate.')]);
     expect(fieldsOn(html, '/proposals')).toMatchObject(typed);
@@ -376,11 +388,11 @@ describe('a draft', () => {
     expect((await stored(await steward.send(path, others))).requires).toEqual([]);
   });
 
-  test('of a statement says that nothing will be enforced, takes a privacy and a topic, and can become a protocol', async () => {
+  test('of a resolution says that nothing will be enforced, takes a privacy and a topic, and can become a protocol', async () => {
     const page = await form('kind=resolution');
-    expect(page.text).toContain('nothing will be enforced');
+    expect(page.text).toContain('Biolithic does not enforce it');
     const { proposal } = await proposed(page, { ...WORDS, privacy: 'secret', topic: 'water' });
-    expect((await steward.open(`/proposals/${proposal}/preview`)).text).toContain('nothing will be enforced');
+    expect((await steward.open(`/proposals/${proposal}/preview`)).text).toContain('Biolithic does not enforce it');
     const path = `/proposals/${proposal}/revisions`;
     const other = await send(await steward.open(path), {}, 'Keep a material here', path);
     expect(await stored(await send(other, { 'clauses.0.materials.glass': 'true' }, undefined, path))).toMatchObject({

@@ -40,7 +40,7 @@ describe('a proposal with several rules', () => {
     });
     const fewer = await (atMara as Browser).send('/proposals', {
       ...fieldsOn(html, '/proposals'),
-      edit: editOn(html, 'Remove this rule'),
+      edit: editOn(html, 'Remove this clause'),
     });
     expect(fieldsOn(fewer.html, '/proposals')).toMatchObject({ 'clauses.1.kind': 'dwell' });
     expect(fewer.text).not.toContain('Who from outside');
@@ -83,7 +83,7 @@ describe('a proposal with several rules', () => {
       'Nobody hands over glass alone: another keeper has to confirm it.',
       'Whoever holds or gets glass reports every 7 days: What is left.',
       'It ends by itself on 31 December.',
-      'there is nothing to try this on yet',
+      'there is nothing to test this against',
     ])
       expect(text).toContain(said);
   });
@@ -189,7 +189,7 @@ test('a text made outdated by another vote is rewritten, with the text in force 
   ]);
   expect((await (atNils as Browser).open('/')).html).toContain(`href="${at}/rebase"`);
   const { text, html } = await (atNils as Browser).open(`${at}/rebase`);
-  expect(text).toContain('A vote has changed what this is about');
+  expect(text).toContain('Another decision has overtaken this proposal');
   expect(html).toMatch(/<ins>glass<\/ins>/);
   const sent = await (atNils as Browser).send(`${at}/rebase`, {
     ...fieldsOn(html, `${at}/rebase`),

@@ -51,10 +51,10 @@ describe('an ordinary session', () => {
 
   test('is called by stewards, and the page says so when none is scheduled', async () => {
     expect((await (member as Browser).open('/sessions')).text).toMatch(
-      /No session is scheduled\. .*Zara.* can call one\./,
+      /No meeting is scheduled\. .*Zara.* can call one\./,
     );
-    expect((await (passer as Browser).open('/sessions')).text).toContain('Stewards call sessions.');
-    expect((await (member as Browser).open('/sessions/new')).text).toContain('Stewards call sessions.');
+    expect((await (passer as Browser).open('/sessions')).text).toContain('Stewards call meetings.');
+    expect((await (member as Browser).open('/sessions/new')).text).toContain('Stewards call meetings.');
     expect((await (steward as Browser).open('/sessions/new')).text).toContain(
       'You can call it for any time within a year',
     );
@@ -101,12 +101,12 @@ describe('an ordinary session', () => {
       'Add it to your calendar',
     ])
       expect(text).toContain(shown);
-    for (const hidden of ['I am here', 'Open the session', 'Call it off', 'Change the agenda'])
+    for (const hidden of ['I am here', 'Open the meeting', 'Call it off', 'Change the agenda'])
       expect(text).not.toContain(hidden);
-    expect((await (passer as Browser).open('/proposals')).text).toContain('Next session: Spring council');
+    expect((await (passer as Browser).open('/sessions')).text).toContain('Coming up Spring council');
     const calendar = (await (passer as Browser).open(`${at}/calendar`)).html.replaceAll('\r\n ', '');
     expect(calendar.match(/^(SUMMARY|URL).*/gm)).toEqual([
-      'SUMMARY:Session: Spring council',
+      'SUMMARY:Meeting: Spring council',
       expect.stringContaining(at),
     ]);
     const end = town.in({ days: 3, hours: 10 });
@@ -143,13 +143,13 @@ describe('an ordinary session', () => {
     const { text } = await (passer as Browser).open(at);
     expect(text).toContain('1 person has checked in.');
     expect(text).toContain('Soup Oren brings it.');
-    expect(text).not.toContain('Write down what came of it');
+    expect(text).not.toContain('Note the outcome');
   });
 
   test('has its minutes once it is closed, with names for members alone', async () => {
     expect((await (member as Browser).open(`${at}/minutes`)).text).toContain('These are the minutes so far.');
-    expect((await (steward as Browser).open(at)).text).toMatch(/Oren brings it\..* Close the session/);
-    expect((await (steward as Browser).open(`${at}/close`)).text).toContain('Yes, close the session');
+    expect((await (steward as Browser).open(at)).text).toMatch(/Oren brings it\..* Close the meeting/);
+    expect((await (steward as Browser).open(`${at}/close`)).text).toContain('Yes, close the meeting');
     expect((await (steward as Browser).send(`${at}/close`)).location).toBe(`${at}/minutes`);
     const [own, others] = [
       await (member as Browser).open(`${at}/minutes`),
@@ -159,8 +159,8 @@ describe('an ordinary session', () => {
     expect(others.text).toContain('One member was there.');
     expect(others.text).not.toContain('Mara');
     expect(others.text).toMatch(/public key biolithic\/\S+ Checkpoint at entry (\d+) biolithic\/\S+ \1 /);
-    expect(others.text).toMatch(/Minutes taken by .*\/minutes, as of entry \d+ of the log/);
-    expect((await (passer as Browser).open('/sessions')).text).toMatch(/Before Spring council .* Minutes/);
+    expect(others.text).toMatch(/Minutes taken by .*\/minutes, as of entry \d+ in the record/);
+    expect((await (passer as Browser).open('/sessions')).text).toMatch(/Past meetings Spring council .* Minutes/);
     expect((await (steward as Browser).open(at)).html).not.toContain('<form method="post"');
   });
 });
@@ -168,7 +168,7 @@ describe('an ordinary session', () => {
 describe('an emergency session', () => {
   test('says what the rules are before it is called, and offers what it can decide', async () => {
     expect((await (steward as Browser).open('/sessions/new?kind=emergency')).text).toContain(
-      'There is no proposal that an emergency session could decide',
+      'There is no proposal that an emergency meeting could decide',
     );
     const barrier = await proposed('Nothing leaves the gate', {
       kind: 'raise-barrier',
@@ -178,8 +178,8 @@ describe('an emergency session', () => {
     });
     const { text, html } = await (steward as Browser).open('/sessions/new?kind=emergency');
     for (const rule of [
-      'there must be 30 minutes',
-      'at least 1/2 of all members have to be there',
+      'Members need 30 minutes of notice',
+      'at least 1/2 of all members must attend',
       'ends after 14 days unless an ordinary vote ratifies it',
     ])
       expect(text).toContain(rule);
@@ -195,7 +195,7 @@ describe('an emergency session', () => {
     expect((await (steward as Browser).open(at)).text).not.toMatch(/\d\d:\d\d – /);
     expect((await (steward as Browser).open(`${at}/calendar`)).html).not.toContain('DTEND');
     expect((await (steward as Browser).open('/sessions/new?kind=emergency')).text).toContain(
-      'Another emergency session is called or under way.',
+      'Another emergency session is planned or under way.',
     );
     await town.passes({ minutes: 30 });
     await (steward as Browser).send(`${at}/opening`);
@@ -235,7 +235,7 @@ describe('an emergency session', () => {
     await chair.send(`${at}/votes`, { proposal: rally });
     await town.passes({ minutes: 16 });
     const { text } = await chair.open(at);
-    expect(text).toContain('It did not pass at this session.');
+    expect(text).toContain('It did not pass at this meeting.');
     expect(text).not.toContain('Put it to the vote');
   });
 });

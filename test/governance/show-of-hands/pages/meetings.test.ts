@@ -127,8 +127,8 @@ describe('a show of hands', () => {
   test('needs a session with three days’ notice', async () => {
     expect((await zara.open(at)).html).toContain(`/sessions/new?kind=ordinary&amp;proposal=${idOf(at)}`);
     const soon = await convened(at, 2);
-    expect((await zara.open(soon)).text).toContain('It is too late to call a show of hands for this session.');
-    expect((await calls(at, soon)).text).toContain('The session begins too soon to decide this.');
+    expect((await zara.open(soon)).text).toContain('It is too late to call a show of hands for this meeting.');
+    expect((await calls(at, soon)).text).toContain('The meeting begins too soon to decide this.');
     await zara.send(`${soon}/cancellation`, { reason: 'Too soon.' });
   });
 
@@ -173,7 +173,7 @@ describe('a show of hands', () => {
   test('is mentioned before the session is closed without it', async () => {
     const { text } = await zara.open(`${session}/close`);
     expect(text).toContain('“A footbridge” has not been decided.');
-    expect(text).toContain('Nothing has been written down about “Soup”.');
+    expect(text).toContain('No outcome has been noted for “Soup”.');
   });
 
   test('decides once both tellers enter the same count, and can be disputed even if it is unanimous', async () => {

@@ -35,12 +35,12 @@ describe('a closed vote', () => {
   test('is counted again for members, step by step', async () => {
     const { text } = await (await browserOf(town.service, town.zara.id)).open(path);
     for (const said of [
-      'We have counted again: it is right.',
+      'We have counted again: the result is correct.',
       '3 members were on the roll',
       '3 votes count.',
       'A bench 2 2',
       'A tree 1 1',
-      '“A bench” was chosen',
+      '“A bench” won',
     ])
       expect(text).toContain(said);
   });
@@ -81,7 +81,7 @@ test('a recount that differs from the announced result says so, with the figure 
     agrees: false,
   };
   const html = renderToString(CountPage({ visit: reader(), row, certificate, recount, standing: undefined }));
-  expect(html).toContain('it is not what was announced.');
+  expect(html).toContain('the result differs from the announced one.');
   expect(html).toContain('<td class="n">5</td><td class="n"><b class="differs">4</b></td>');
 });
 

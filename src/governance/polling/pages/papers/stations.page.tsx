@@ -18,7 +18,7 @@ interface Props {
 export const formatNameList = (visit: Visit, people: readonly string[]): string =>
   visit.say.list(people.map((one) => visit.name(one)));
 
-const isSteward = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.roles.includes('steward');
+export const isSteward = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.roles.includes('steward');
 
 /** What is happening at the stations, and until when. */
 export function describePollingPhase(visit: Visit, row: ProposalRow): string {
@@ -60,15 +60,14 @@ export function StationList({ visit, row, stations }: Props) {
   );
 }
 
-/** The reader's next step, if there is one: go to their station, add one, or end the count. */
+/** The reader's next step, if there is one: go to their station, or end the count. */
 export function StationActions({ visit, row, stations }: Props) {
   const words = visit.words.polling.stations;
   const phase = pollingPhaseOf(row);
   const mine = phase === 'voting' || phase === 'counting' ? stations.filter(({ isMine }) => isMine) : [];
   const isCounted = phase === 'counting' && stations.every(({ marked, papers, drawn }) => marked === papers && !drawn);
   const mayClose = isCounted && (mine.length > 0 || isSteward(visit));
-  const mayAdd = takesNewStations(row) && isSteward(visit);
-  if (mine.length === 0 && !mayClose && !mayAdd) return null;
+  if (mine.length === 0 && !mayClose) return null;
   return (
     <div class="acts">
       {mayClose && <ButtonLink href={`/proposals/${row.key}/canvass/closure`}>{words.close.title}</ButtonLink>}
@@ -78,14 +77,14 @@ export function StationActions({ visit, row, stations }: Props) {
             {phase === 'voting' ? words.markAt({ station: name }) : words.countAt({ station: name })}
           </ButtonLink>
         ))}
-      {mayAdd && (
-        <ButtonLink variant="secondary" href={`/proposals/${row.key}/new-station`}>
-          {words.add.title}
-        </ButtonLink>
-      )}
     </div>
   );
 }
+
+export const mayAddStation = (visit: Visit, row: ProposalRow): boolean =>
+  row.meeting === null && takesNewStations(row) && isSteward(visit);
+
+export const newStationPath = ({ key }: ProposalRow): string => `/proposals/${key}/new-station`;
 
 function ProposedStationSection({
   visit,
@@ -137,6 +136,13 @@ export function StationsPage(props: Props & { readonly of: Subject; readonly pro
       {stations.length + proposed.length === 0 && <p>{words.none}</p>}
       {takesNewStations(row) && !isSteward(visit) && <p class="soft">{words.whoAdds}</p>}
       <StationActions {...props} />
+      {mayAddStation(visit, row) && (
+        <div class="acts">
+          <ButtonLink variant="secondary" href={newStationPath(row)}>
+            {words.add.title}
+          </ButtonLink>
+        </div>
+      )}
     </div>
   );
 }

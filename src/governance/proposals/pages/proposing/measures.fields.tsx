@@ -26,6 +26,15 @@ function officeInput(sheet: Sheet, standing: EditMode): Input<Office> {
   return { ...inputIncludingOffice(), show: (at, before) => inputIncludingOffice(before).show(at) };
 }
 
+export const officeAndTermInputs = (sheet: Sheet, standing: EditMode) => ({
+  role: standing === 'settled' ? lockedInput(officeInput(sheet, standing)) : officeInput(sheet, standing),
+  until: lastDayInput(sheet, {
+    label: sheet.words.measures.term,
+    hint: sheet.words.measures.untilAVote,
+    isOptional: true,
+  }),
+});
+
 function barrierInput(sheet: Sheet): Input<MeasureOfKind<'raise-barrier'>> {
   const { measures: words, clauses: rules } = sheet.words;
   const scope = groupInput<BarrierScope>(
@@ -48,8 +57,6 @@ function barrierInput(sheet: Sheet): Input<MeasureOfKind<'raise-barrier'>> {
 export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<SingleMeasure> {
   const { measures: words } = sheet.words;
   const until = lastDayInput(sheet, { label: words.lastDay });
-  const optionalEndDateInput = (label: string) =>
-    lastDayInput(sheet, { label, hint: words.untilAVote, isOptional: true });
   const lockIfSettled = <T,>(input: Input<T>): Input<T> => (standing === 'settled' ? lockedInput(input) : input);
 
   /**
@@ -74,14 +81,14 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
   const partyKinds = PARTY_KINDS.map((kind) => [kind, words.partyKind[kind]] as const);
   return inputByKind<SingleMeasure>(sheet, sheet.words.question.join(' '), {
     'adopt-protocol': () =>
-      groupInput(sheet, { clauses: clauseListInput(sheet), until: optionalEndDateInput(words.lastDay) }),
+      groupInput(sheet, {
+        clauses: clauseListInput(sheet),
+        until: lastDayInput(sheet, { label: words.lastDay, hint: words.untilAVote, isOptional: true }),
+      }),
     'repeal-protocol': inputWithSubject('repeal-protocol'),
     // Rule changes are written on the charter's page. This form leaves them unchanged.
     'change-rules': () => groupInput(sheet, {}),
-    'grant-role': inputWithSubject('grant-role', {
-      role: lockIfSettled(officeInput(sheet, standing)),
-      until: optionalEndDateInput(words.term),
-    }),
+    'grant-role': inputWithSubject('grant-role', officeAndTermInputs(sheet, standing)),
     'recall-role': inputWithSubject('recall-role'),
     'expel-member': inputWithSubject('expel-member'),
     'register-party': () =>

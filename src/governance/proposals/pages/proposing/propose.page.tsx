@@ -1,6 +1,7 @@
 // The pages for a new proposal. The writer first chooses what to decide, then fills in the form.
 import type { Measure } from '#governance';
 import { AdoptionOffer, ModelLinks } from '#chronicle/adoption/pages/offer.tsx';
+import { isElectionSheet } from './election.fields.tsx';
 import type { Sheet } from './fields/sheet.ts';
 import { startingPointPath, measureKindOfStart, STARTING_POINTS, type StartingPoint } from './starts.tsx';
 import { whyNothingToPropose } from './subjects.fields.tsx';
@@ -12,16 +13,17 @@ const hasNoProtocol = ({ choices }: Sheet): boolean => choices.governance.protoc
 function StartingPointList({ sheet, starts }: { readonly sheet: Sheet; readonly starts: readonly StartingPoint[] }) {
   return (
     <ul class="news">
-      {starts.map((start) => {
-        const [name, hint] = sheet.words.starts[start];
-        const lack = whyNothingToPropose(sheet, measureKindOfStart(start));
-        return (
-          <li>
-            {lack ? <b class="soft">{name}</b> : <a href={startingPointPath(start)}>{name}</a>}
-            <span>{lack ?? hint}</span>
-          </li>
-        );
-      })}
+      {starts
+        .filter((start) => !whyNothingToPropose(sheet, measureKindOfStart(start)))
+        .map((start) => {
+          const [name, hint] = sheet.words.starts[start];
+          return (
+            <li>
+              <a href={startingPointPath(start)}>{name}</a>
+              <span>{hint}</span>
+            </li>
+          );
+        })}
     </ul>
   );
 }
@@ -64,7 +66,7 @@ export function ChooseProposalKindPage({ sheet }: { readonly sheet: Sheet }) {
 function inferStartingPoint(sheet: Sheet): StartingPoint | undefined {
   const kind = sheet.get('kind');
   if (sheet.get('clauses.0.kind') === 'untouchable' && sheet.keysUnder('clauses').length === 1) return 'keep';
-  if (kind === 'choose-one' && sheet.get('options.0.kind') === 'grant-role') return 'election';
+  if (isElectionSheet(sheet)) return 'election';
   return Object.hasOwn(sheet.words.starts, kind) ? (kind as StartingPoint) : undefined;
 }
 

@@ -3,6 +3,7 @@
 import { MEASURE_KINDS, type Measure } from '#governance';
 import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
 import { CLAUSE_KINDS } from './clauses.fields.tsx';
+import { ELECTION } from './election.fields.tsx';
 import { EditButton } from './fields/groups.tsx';
 import { fieldPath, type Entry, type Sheet } from './fields/sheet.ts';
 import { whyNothingToPropose } from './subjects.fields.tsx';
@@ -11,9 +12,9 @@ import { whyNothingToPropose } from './subjects.fields.tsx';
 export type StartingPoint = Measure['kind'] | 'keep' | 'election';
 
 export const STARTING_POINTS = {
-  common: ['keep', 'grant-role', 'resolution', 'choose-one', 'change-rules'],
+  common: ['keep', 'grant-role', 'election', 'resolution', 'choose-one', 'change-rules'],
   materials: ['adopt-protocol', 'repeal-protocol', 'raise-barrier', 'lift-barrier'],
-  people: ['election', 'recall-role', 'expel-member'],
+  people: ['recall-role', 'expel-member'],
   parties: ['register-party', 'ally-party', 'expel-party'],
   emergencies: ['mandate-rally', 'ratify-emergency', 'ratify-suspension', 'repeat-hold'],
 } as const satisfies Readonly<Record<string, readonly StartingPoint[]>>;
@@ -31,7 +32,8 @@ function initialFieldsOf(start: StartingPoint): readonly Entry[] {
   if (start === 'keep') return [kind, ['clauses.0.kind', 'untouchable']];
   if (measureKindOfStart(start) !== 'choose-one') return [kind];
   const option = start === 'election' ? 'grant-role' : 'resolution';
-  return [kind, ['options.0.kind', option], ['options.1.kind', option]];
+  const options: Entry[] = [kind, ['options.0.kind', option], ['options.1.kind', option]];
+  return start === 'election' ? [...options, [ELECTION, 'true']] : options;
 }
 
 const PRESELECTED = ['person', 'role', 'party', 'protocol', 'clause', 'barrier', 'decision', 'hold'];

@@ -14,6 +14,7 @@ import {
 } from '#governance';
 import { humaniseCode } from '#web/kit/clause.ts';
 import { slugify } from '#web/kit/slugify.ts';
+import { candidatesInput, isElectionSheet, isForOneRole } from './election.fields.tsx';
 import { EditButton, groupInput, listInput, TitledFieldset } from './fields/groups.tsx';
 import { requirementsInput } from './fields/named.tsx';
 import { fieldPath, type Entry, type Input, type Sheet } from './fields/sheet.ts';
@@ -46,7 +47,10 @@ function wordingInput(sheet: Sheet, at: string): Input<Wording> {
       ? textInput(sheet, { label: isOptional ? words.whyAlone : words.why, hint: words.whyHint, publicWhen }, 50_000, 4)
       : textInput(sheet, { label: words.options.details, isOptional: true, publicWhen }, 50_000, 2);
   const isHidden = isOptional && sheet.isBlank(fieldPath(at, 'title'));
-  return groupInput(sheet, { title: isHidden ? { ...title, show: () => null } : title, prose });
+  const shownTitle = isHidden ? { ...title, show: () => null } : title;
+  return at !== '' && isElectionSheet(sheet)
+    ? groupInput(sheet, { title: shownTitle }, { label: words.candidates.about, inputs: { prose } })
+    : groupInput(sheet, { title: shownTitle, prose });
 }
 
 /** Derives a new protocol's code from its title, never reusing an earlier protocol's code. */
@@ -115,16 +119,23 @@ function isDuplicateCandidate(sheet: Sheet, at: string): boolean {
   );
 }
 
-function chooseOneInput(sheet: Sheet): Input<ChooseOne> {
+function optionInput(sheet: Sheet, measure: Input<SingleMeasure>): Input<Option> {
+  const one = measureWithWordingInput(sheet, measure) as Input<Option>;
+  return {
+    ...one,
+    read: (at, before) =>
+      isDuplicateCandidate(sheet, at)
+        ? sheet.addError(fieldPath(at, 'person'), sheet.words.subjects.member.label, 'candidateTwice')
+        : one.read(at, before),
+  };
+}
+
+function optionsInput(sheet: Sheet): Input<readonly Option[]> {
   const words = sheet.words.options;
-  const one = measureWithWordingInput<SingleMeasure>(sheet, singleMeasureInput(sheet, 'option')) as Input<Option>;
-  const all = listInput<Option>(sheet, {
+  const one = optionInput(sheet, singleMeasureInput(sheet, 'option'));
+  return listInput<Option>(sheet, {
     item: {
       ...one,
-      read: (at, before) =>
-        isDuplicateCandidate(sheet, at)
-          ? sheet.addError(fieldPath(at, 'person'), sheet.words.subjects.member.label, 'candidateTwice')
-          : one.read(at, before),
       show: (at, before) => (
         <>
           {sheet.get(fieldPath(at, 'kind')) === 'resolution' && <p class="hint">{words.wordsOnly}</p>}
@@ -166,6 +177,11 @@ function chooseOneInput(sheet: Sheet): Input<ChooseOne> {
       );
     },
   });
+}
+
+function chooseOneInput(sheet: Sheet, isElection: boolean): Input<ChooseOne> {
+  const words = sheet.words.options;
+  const all = isElection ? candidatesInput(sheet, (measure) => optionInput(sheet, measure)) : optionsInput(sheet);
   const methods = ELECTION_METHODS.map((method) => [method, ...words.method[method]] as const);
   const ties = ELECTION_TIES.map((tie) => [tie, words.tie[tie]] as const);
   return groupInput(sheet, {
@@ -176,13 +192,15 @@ function chooseOneInput(sheet: Sheet): Input<ChooseOne> {
 }
 
 function anyMeasureInput(sheet: Sheet, standing: EditMode): Input<Measure> {
-  const [single, several] = [singleMeasureInput(sheet, standing), chooseOneInput(sheet)];
+  const [single, several] = [singleMeasureInput(sheet, standing), chooseOneInput(sheet, isElectionSheet(sheet))];
   const isChoice = sheet.get('kind') === 'choose-one';
   const asChoice = (before?: Measure) => (before?.kind === 'choose-one' ? before : undefined);
   const asSingle = (before?: Measure) => (before?.kind === 'choose-one' ? undefined : before);
   return {
     fill: (measure, at) =>
-      measure.kind === 'choose-one' ? [['kind', measure.kind], ...several.fill(measure, at)] : single.fill(measure, at),
+      measure.kind === 'choose-one'
+        ? [['kind', measure.kind], ...chooseOneInput(sheet, isForOneRole(measure)).fill(measure, at)]
+        : single.fill(measure, at),
     read: (at, before) =>
       isChoice
         ? { ...(several.read(at, asChoice(before)) as ChooseOne), kind: 'choose-one' }
