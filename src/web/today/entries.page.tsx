@@ -8,7 +8,7 @@ import type { Entry } from './entries.ts';
 const MOST_UNFOLDED = 4;
 
 export const Fold = ({ label, children }: { readonly label: string; readonly children: ComponentChildren }) => (
-  <details class="rest">
+  <details class="folded">
     <summary>{label}</summary>
     {children}
   </details>

@@ -33,12 +33,14 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
   const { toDos, notes, news, lately, comingUp } = shown;
   const founding = foundingProgressOf(visit.people);
   const checklist = renderChecklist(visit, steps, toDos.length === 0);
-  const isIdle = !founding && visit.viewer.member && toDos.length === 0 && !checklist;
-  const action = isIdle && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>;
+  const sentence = founding
+    ? describeFounding(visit, founding)
+    : checklist && toDos.length === 0 && today.guide.headline({ community: visit.community?.name ?? '' });
+  const isIdle = !sentence && visit.viewer.member && toDos.length === 0;
   return (
     <>
-      <Headline actions={action}>
-        {founding ? <Phrase of={describeFounding(visit, founding)} /> : <Greeting visit={visit} count={toDos.length} />}
+      <Headline actions={isIdle && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>}>
+        {sentence ? <Phrase of={sentence} /> : <Greeting visit={visit} count={toDos.length} />}
       </Headline>
       <ErrorSummary visit={visit} labels={{}} />
       <Columns

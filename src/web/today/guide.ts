@@ -49,7 +49,7 @@ export function nextSteps(visit: Visit, governance: GovernanceTables, custody: C
     {
       step: 'invite',
       isDone: people.member.count({ status: 'member' }) > community.founders.length,
-      href: '/members',
+      href: '/invitations',
       ...by('steward'),
     },
   ];

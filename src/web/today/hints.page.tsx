@@ -14,13 +14,11 @@ function renderHint(visit: Visit, hint: HintName, title: string, content: Compon
   if (isHidden(visit, hint)) return null;
   return (
     <section class="tip">
-      <div>
-        <h2 id={hint}>{title}</h2>
-        <ActionButton action={`/today/hints/${hint}/end`} variant="link" aria-describedby={hint}>
-          {visit.words.today.hide}
-        </ActionButton>
-      </div>
+      <h2 id={hint}>{title}</h2>
       {content}
+      <ActionButton action={`/today/hints/${hint}/end`} variant="link" aria-describedby={hint}>
+        {visit.words.today.hide}
+      </ActionButton>
     </section>
   );
 }
@@ -78,7 +76,7 @@ export function renderNoEmailHint(visit: Visit) {
     'no-email',
     post.nowhere,
     <p>
-      {post.so} {post.operator} <a href="/my-page/notices#test">{post.try}</a>
+      {post.so} <a href="/my-page/notices#test">{post.try}</a>
     </p>,
   );
 }

@@ -10,16 +10,13 @@ import { Columns } from './columns.page.tsx';
 import { renderEntries } from './entries.page.tsx';
 import type { Entry } from './entries.ts';
 import type { OutsideShown } from './outside.ts';
-import type { PublicShown } from './public-dashboard.ts';
 import { Greeting, ToDoList } from './to-do.page.tsx';
 import type { ToDo } from './to-do.ts';
-import { renderProtocolsInForce } from './visitors.page.tsx';
 
 interface Props {
   readonly visit: Visit;
   readonly toDos: readonly ToDo[];
   readonly own: OutsideShown;
-  readonly inForce: PublicShown['inForce'];
 }
 
 function requestEntries(visit: Visit, { asked }: OutsideShown): Entry[] {
@@ -40,7 +37,7 @@ const refusalEntries = (visit: Visit, { refused }: OutsideShown): Entry[] =>
     detail: [because && visit.words.today.refusedBy({ rule: because }), visit.say.day(at)].filter(Boolean).join(' · '),
   }));
 
-export function Outside({ visit, toDos, own, inForce }: Props) {
+export function Outside({ visit, toDos, own }: Props) {
   const { today, custody } = visit.words;
   const parties = visit.say.list(own.parties.map((party) => visit.name(party)));
   const actions: ComponentChildren[] = [
@@ -56,9 +53,10 @@ export function Outside({ visit, toDos, own, inForce }: Props) {
     )),
   ];
   const allRefusals = <a href={visit.to('/refused-requests')}>{today.allRefusals}</a>;
+  const protocols = <a href={visit.to('/protocols')}>{today.welcome.protocols}</a>;
   return (
     <>
-      <Headline actions={actions.some(Boolean) && actions}>
+      <Headline detail={protocols} actions={actions.some(Boolean) && actions}>
         {toDos.length > 0 ? (
           <Greeting visit={visit} count={toDos.length} />
         ) : (
@@ -70,10 +68,7 @@ export function Outside({ visit, toDos, own, inForce }: Props) {
           toDos.length > 0 && <ToDoList visit={visit} toDos={toDos} />,
           renderEntries(visit, today.asked({ parties }), requestEntries(visit, own)),
         ]}
-        side={[
-          renderEntries(visit, today.refusedYou, refusalEntries(visit, own), allRefusals),
-          renderProtocolsInForce(visit, inForce),
-        ]}
+        side={[renderEntries(visit, today.refusedYou, refusalEntries(visit, own), allRefusals)]}
       />
     </>
   );

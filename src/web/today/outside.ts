@@ -38,7 +38,7 @@ export interface OutsideShown {
   readonly refused: readonly RefusedShown[];
 }
 
-const MOST = 4;
+const MOST = 3;
 
 const newestFirst = <R extends { readonly at: Instant }>(rows: readonly R[]): R[] =>
   rows.toSorted((a, b) => (a.at < b.at ? 1 : -1)).slice(0, MOST);

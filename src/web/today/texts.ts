@@ -141,7 +141,6 @@ export const today = {
   sabotage: 'Sabotage',
   situation,
   waits,
-  dashboard: 'Dashboard',
   greeting: sentence<{ name: string; count: number }>(
     '{name}, {count, plural, =0 {<b>nothing</b> is} =1 {<b>one thing</b> is} other {<b><spelled>{count}</spelled> things</b> are}} waiting for you.',
   ),
@@ -163,6 +162,7 @@ export const today = {
   closes: message<{ when: string }>('Until {when}'),
   guide: {
     title: 'Next steps',
+    headline: sentence<{ community: string }>('Here is how to get <b>{community}</b> started.'),
     done: 'Done',
     underWay: 'See the proposal',
     needs: { keeper: 'A keeper does this.', steward: 'A steward does this.' },

@@ -40,9 +40,7 @@ function renderDetails(visit: Visit, { subject, task, others, report }: ToDo, no
     describeDeadline(visit, task),
     notes?.get(subject),
     ...others.map(({ title, href }) => (href === task.href ? title : <a href={href}>{title}</a>)),
-    report && task.kind !== 'sabotage' && (
-      <a href={`/sabotage/${report.sabotage}`}>{today.witnesses({ missing: report.needed - report.corroborations })}</a>
-    ),
+    report && task.kind !== 'sabotage' && today.witnesses({ missing: report.needed - report.corroborations }),
   ].filter(Boolean);
   return (
     <>
@@ -87,7 +85,7 @@ export function ToDoList({ toDos, ...of }: Props) {
   const areVotes = folded.every(({ task }) => task.kind === 'ballots');
   return (
     <>
-      <section class="to-do yours">
+      <section class="yours to-do">
         <Rows {...of} toDos={urgent} isUrgent />
       </section>
       {rows.length > 0 && (

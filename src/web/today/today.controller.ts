@@ -61,11 +61,12 @@ export class TodayPages {
   @Page('dashboard')
   async dashboard(@Visiting() visit: Visit): Promise<Html> {
     if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
+    const { today, frame } = visit.words;
     const of = { visit, isWall: isWall(visit) };
     const main = isInside(visit)
       ? Dashboard({ ...of, shown: await loadDashboard(visit, this.lookups, of.isWall) })
       : PublicDashboard({ ...of, shown: await loadPublicDashboard(visit) });
-    return this.show(visit, visit.words.today[visit.path === '/' ? 'title' : 'dashboard'], main);
+    return this.show(visit, visit.path === '/' ? today.title : frame.tabs.dashboard, main);
   }
 
   @Form('today/sabotage/:sabotage/saw-nothing', 'today')
@@ -122,7 +123,6 @@ export class TodayPages {
     return Outside({
       visit,
       toDos: joinTasks(tasks, []),
-      inForce: listInForce(governance),
       own: outsidePage(visit, custody, defence, materials, (by) => findRuleLink(governance, by)?.title),
     });
   }

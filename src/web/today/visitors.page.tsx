@@ -21,7 +21,7 @@ interface Props {
   readonly stories: ComponentChildren;
 }
 
-export function renderProtocolsInForce(visit: Visit, inForce: PublicShown['inForce']) {
+function renderProtocolsInForce(visit: Visit, inForce: PublicShown['inForce']) {
   const { today, people } = visit.words;
   const entries = inForce.map(({ protocol, title, prose }): Entry => {
     const href = `/protocols/${protocol}`;

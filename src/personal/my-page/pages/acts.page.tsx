@@ -24,10 +24,15 @@ function ActSubjectLink({ visit, status, stream }: Omit<Props, 'acts'> & { reado
   const { viewer, people } = visit;
   const id = FIRST_ID.exec(stream)?.[0];
   if (id === undefined || id === viewer.person) return null;
+  const link = (path: string, title: string) => (
+    <>
+      : <a href={visit.to(`${path}/${id}`)}>{title}</a>
+    </>
+  );
   const proposal = findVisibleProposal(status, viewer, id);
-  if (proposal) return <a href={visit.to(`/proposals/${id}`)}>{proposal.title}</a>;
-  if (people.party.get(id)) return <a href={visit.to(`/parties/${id}`)}>{visit.name(id)}</a>;
-  return viewer.member && people.member.get(id) ? <a href={visit.to(`/members/${id}`)}>{visit.name(id)}</a> : null;
+  if (proposal) return link('/proposals', proposal.title);
+  if (people.party.get(id)) return link('/parties', visit.name(id));
+  return viewer.member && people.member.get(id) ? link('/members', visit.name(id)) : null;
 }
 
 function ActList({ visit, acts, status }: Props) {
@@ -40,15 +45,10 @@ function ActList({ visit, acts, status }: Props) {
             <>
               {actName(visit.words, what)}
               {onBehalfOf !== null && ` ${mine.inNameOf({ party: visit.name(onBehalfOf) })}`}
-            </>
-          }
-          detail={
-            <>
-              {visit.formatDayAndTime(at)}
-              {by !== visit.viewer.person && `, ${mine.byOperator}`}{' '}
               <ActSubjectLink visit={visit} status={status} stream={stream} />
             </>
           }
+          detail={`${visit.formatDayAndTime(at)}${by === visit.viewer.person ? '' : `, ${mine.byOperator}`}`}
         />
       ))}
     </List>

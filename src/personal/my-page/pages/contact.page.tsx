@@ -141,24 +141,26 @@ function NoticePreferencesForm({ visit, notices: { off, optional, language } }: 
         value={language ?? visit.say.language}
         options={LANGUAGES.map((code) => [code, nameOfLanguage(code)] as const)}
       />
-      {letters.groups.map(([title, kinds]) => (
-        <fieldset class="group">
-          <legend>{title}</legend>
-          {kinds
-            .filter((kind) => (optional as readonly string[]).includes(kind))
-            .map((kind) => (
-              <label class="tick-box">
-                <input
-                  type="checkbox"
-                  name="wanted[]"
-                  value={kind}
-                  checked={!(off as readonly string[]).includes(kind)}
-                />
-                {letters.of[kind]}
-              </label>
-            ))}
-        </fieldset>
-      ))}
+      <div class="apart">
+        {letters.groups.map(([title, kinds]) => (
+          <details>
+            <summary>{title}</summary>
+            {kinds
+              .filter((kind) => (optional as readonly string[]).includes(kind))
+              .map((kind) => (
+                <label class="tick-box">
+                  <input
+                    type="checkbox"
+                    name="wanted[]"
+                    value={kind}
+                    checked={!(off as readonly string[]).includes(kind)}
+                  />
+                  {letters.of[kind]}
+                </label>
+              ))}
+          </details>
+        ))}
+      </div>
       <div class="acts">
         <button class="btn">{letters.save}</button>
       </div>
@@ -186,10 +188,6 @@ export function EmailSettingsPage({
       </Headline>
       <ErrorSummary visit={visit} labels={{ address: visit.words.signIn.address, code: letters.code }} />
       <div class="two">
-        <Section title={letters.which}>
-          {visit.isPast ? <p>{letters.notThen}</p> : <NoticePreferencesForm visit={visit} notices={notices} />}
-          <p class="quiet apart">{letters.always}</p>
-        </Section>
         {!visit.isPast && (
           <div>
             {noEmail && <NoEmailWarning visit={visit} />}
@@ -215,6 +213,10 @@ export function EmailSettingsPage({
             )}
           </div>
         )}
+        <Section title={letters.which}>
+          {visit.isPast ? <p>{letters.notThen}</p> : <NoticePreferencesForm visit={visit} notices={notices} />}
+          <p class="quiet apart">{letters.always}</p>
+        </Section>
       </div>
     </>
   );

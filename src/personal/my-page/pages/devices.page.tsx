@@ -1,10 +1,14 @@
 // The browsers that the reader is signed in on, and how to sign in on another.
 import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { Fold } from '#web/today/entries.page.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ListedDevice } from './my-page-data.ts';
+
+const MOST_UNFOLDED = 2;
 
 export interface DevicesProps {
   readonly visit: Visit;
@@ -23,30 +27,36 @@ export function SignedInDevicesSection({ visit, devices, isOnlyWayIn }: DevicesP
       {mine.signOut}
     </ActionButton>
   );
+  const here = devices.find(({ isThis }) => isThis);
+  const others = devices.filter(({ isThis }) => !isThis);
+  const renderOther = ({ signIn, device, since }: ListedDevice) => (
+    <ListItem title={device ?? mine.browser} detail={mine.since({ when: visit.formatDayAndTime(since) })}>
+      <ActionButton
+        action={`/my-page/devices/${signIn}/end`}
+        variant="link"
+        aria-label={mine.endOf({ device: device ?? mine.browser })}
+      >
+        {mine.end}
+      </ActionButton>
+    </ListItem>
+  );
+  const folded = others.slice(MOST_UNFOLDED);
   return (
     <Section id="devices" title={mine.devices}>
-      <ul class="devices">
-        {devices.map(({ signIn, device, since, isThis }) => (
-          <li>
-            <span>
-              <b>{device ?? mine.browser}</b>
-              {isThis ? mine.thisOne : mine.since({ when: visit.formatDayAndTime(since) })}
-            </span>
-            {isThis ? (
-              !isOnlyWayIn && signOut
-            ) : (
-              <ActionButton
-                action={`/my-page/devices/${signIn}/end`}
-                variant="link"
-                aria-label={mine.endOf({ device: device ?? mine.browser })}
-              >
-                {mine.end}
-              </ActionButton>
-            )}
-          </li>
-        ))}
-      </ul>
-      {devices.filter(({ isThis }) => !isThis).length > 1 && (
+      <List>
+        {here && (
+          <ListItem title={here.device ?? mine.browser} detail={mine.thisOne}>
+            {!isOnlyWayIn && signOut}
+          </ListItem>
+        )}
+        {others.slice(0, MOST_UNFOLDED).map(renderOther)}
+      </List>
+      {folded.length > 0 && (
+        <Fold label={visit.words.today.more({ count: folded.length })}>
+          <List>{folded.map(renderOther)}</List>
+        </Fold>
+      )}
+      {others.length > 1 && (
         <ActionButton action="/my-page/devices/end" variant="link">
           {mine.endOthers}
         </ActionButton>
@@ -54,7 +64,7 @@ export function SignedInDevicesSection({ visit, devices, isOnlyWayIn }: DevicesP
       <p class="apart">
         <a href="/my-page/next-device">{mine.nextDevice}</a>
       </p>
-      {isOnlyWayIn && devices[0]?.isThis && (
+      {isOnlyWayIn && here && (
         <details class="apart">
           <summary>{mine.leaveDevice}</summary>
           <p>{mine.onlyWayIn}</p>

@@ -93,6 +93,7 @@ export class MyPages {
         status,
         isOnlyWayIn: devices.length === 1 && !this.issuer && !(isPosted && contact.state === 'in-use'),
         contact,
+        noEmail: shouldWarnOfNoMail(this.post.means, viewer) && !visit.isPast,
         needsNewCode: needsNewCode(this.log, viewer.person, contact, visit.now),
         devices: listOwnDevices(devices, visit.signedInBy),
         push: { tables: alerts, publicKey: publicPushKey(this.secrets.key(PUSH_KEY)) },

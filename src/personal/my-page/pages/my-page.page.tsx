@@ -27,6 +27,8 @@ interface MyPageProps extends DevicesProps {
   readonly isPosted: boolean;
   /** True if the confirmation code for a new address has expired or was never emailed. */
   readonly needsNewCode: boolean;
+  /** Whether to warn a steward that the service cannot send email. */
+  readonly noEmail: boolean;
   /** For applicants: who will admit them, and when they can first vote. */
   readonly steps: readonly Step[];
   /** Used to look up the titles of proposals. */
@@ -134,11 +136,17 @@ function ContactSection({
   contact,
   isPosted,
   needsNewCode,
-}: Pick<MyPageProps, 'visit' | 'contact' | 'isPosted' | 'needsNewCode'>) {
-  const { mine } = visit.words.joining;
+  noEmail,
+}: Pick<MyPageProps, 'visit' | 'contact' | 'isPosted' | 'needsNewCode' | 'noEmail'>) {
+  const { mine, post } = visit.words.joining;
   const { state, address, awaiting } = contact;
   return (
     <Section id="letters" title={mine.letters}>
+      {noEmail && (
+        <p>
+          <a href="/my-page/notices">{post.nowhere}</a>
+        </p>
+      )}
       {state === 'in-use' && (
         <p>
           {mine.goTo} <b>{address}</b>
@@ -175,7 +183,7 @@ function RepresentedPartiesSection({
         {parties.map(({ party, name, scope, until }) => (
           <ListItem
             title={name}
-            href={visit.to(party === visit.community?.community ? '/lots' : `/parties/${party}`)}
+            href={visit.to(`/parties/${party}`)}
             detail={[
               visit.say.list(scope.map((one) => mine.scopes[one])),
               until !== null && `, ${mine.until({ day: visit.say.end.day(until) })}`,
@@ -236,10 +244,13 @@ export function MyPage({
   steps,
   isPosted,
   needsNewCode,
+  noEmail,
   status,
   isOnlyWayIn,
 }: MyPageProps) {
   const { joining } = visit.words;
+  // A keeper acts for the community by their role, which the headline names.
+  const parties = mine.parties.filter(({ party }) => party !== visit.community?.community);
   const { subscription } = visit.words.alerts.devices;
   return (
     <>
@@ -264,11 +275,17 @@ export function MyPage({
             </Section>
           )}
           {visit.viewer.member && !visit.isPast && <AlertDevicesSection visit={visit} push={push} browsers={devices} />}
-          <ContactSection visit={visit} contact={contact} isPosted={isPosted} needsNewCode={needsNewCode} />
+          <ContactSection
+            visit={visit}
+            contact={contact}
+            isPosted={isPosted}
+            needsNewCode={needsNewCode}
+            noEmail={noEmail}
+          />
         </div>
         <div>
           {!visit.isPast && <SignedInDevicesSection visit={visit} devices={devices} isOnlyWayIn={isOnlyWayIn} />}
-          {mine.parties.length > 0 && <RepresentedPartiesSection visit={visit} parties={mine.parties} />}
+          {parties.length > 0 && <RepresentedPartiesSection visit={visit} parties={parties} />}
           {mine.delegations.length > 0 && (
             <DelegationsSection visit={visit} delegations={mine.delegations} status={status} />
           )}
