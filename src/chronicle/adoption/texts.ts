@@ -20,12 +20,12 @@ export const adoption = {
     numbered: 'Some parties are numbered instead of named. Whoever adopts the protocol chooses their own.',
     seeVote: 'See the debate and the vote',
     effect: 'What it has done',
-    noRefusals: 'It has not had to refuse any outside attempt to get material.',
+    noRefusals: 'It has not had to refuse anything yet.',
     deniedOffers: message<{ count: number; formatted: string }>(
-      'It has stopped {formatted} {count, plural, =1 {sale or offer} other {sales or offers}}.',
+      'It has blocked {formatted} {count, plural, =1 {offer} other {offers}}.',
     ),
     refused: message<{ count: number; attempts: string; partyCount: number; parties: string }>(
-      'It has refused {attempts} {count, plural, =1 {attempt} other {attempts}} to get material, by {parties} {partyCount, plural, =1 {party} other {parties}}.',
+      'It has refused {attempts} {count, plural, =1 {siphon attempt} other {siphon attempts}} by {parties} {partyCount, plural, =1 {party} other {parties}}.',
     ),
     totalsPrivate: 'This community does not publish totals, so the protocol’s effect is not shown.',
     makePublic: 'Propose changing that in the charter',
@@ -37,14 +37,14 @@ export const adoption = {
     download: 'Download the file',
   },
   offer: {
-    title: 'Borrow a good rule',
+    title: 'Borrow a good protocol',
     hint: 'Start from another town’s protocol, or from a model.',
     another: 'Or adopt another town’s protocol',
     instead: 'Or start from a model:',
   },
   models: { title: 'Start from a model' },
   start: {
-    lead: 'Take a rule that works elsewhere and make it ours. It applies only once we have voted for it.',
+    lead: 'Start from a protocol that works elsewhere. It applies only once we have voted for it.',
     another: 'From another town',
     address: 'Address of the protocol',
     addressHint: 'Open the protocol on the other town’s site, and copy the address of that page.',
@@ -58,7 +58,7 @@ export const adoption = {
     wasteCode: message<{ code: string }>('Waste code {code}'),
     add: message<{ material: string }>('Add “{material}” to our catalogue'),
     leaveOut: 'Leave it out',
-    parties: 'Who takes their place here?',
+    parties: 'Which of our parties take their place?',
     partiesHint: 'The protocol names these parties of the other town.',
     noneYet: {
       facility: 'We have no facility yet. A steward can register one.',
@@ -68,7 +68,7 @@ export const adoption = {
     next: 'Next you see our version and anything that was left out. You can still change it there.',
   },
   adapt: {
-    protocol: 'Make it ours: open a clause to change its materials or exceptions, and say why we need it.',
+    protocol: 'Open a clause to change its materials or exceptions, and say why we need it.',
     model: 'This model covers all materials. To choose only some, or to make exceptions, open its clause.',
   },
   leftOut: {

@@ -14,8 +14,8 @@ export const MOST_VOTES = 500;
 export const MOST_MEDIA = 3 * 1024 ** 3;
 
 export const documentaryRejections = defineRejections({
-  NoSuchDocumentary: [404, 'this documentary could not be found', 'It may have been withdrawn. Look in the list.'],
-  DocumentaryEmpty: [422, 'a documentary needs a story or a period', 'Choose a story, or give a first and a last day.'],
+  NoSuchDocumentary: [404, 'this report could not be found', 'It may have been withdrawn. Look in the list.'],
+  DocumentaryEmpty: [422, 'a report needs a story or a period', 'Choose a story, or give a first and a last day.'],
   PeriodUnclear: [
     422,
     'a period needs a first day, and a last day that is not before it',
@@ -24,9 +24,9 @@ export const documentaryRejections = defineRejections({
   ChapterNotPublished: [409, 'one of these stories is not published', 'Publish it first, or leave it out.'],
   DocumentaryTooLarge: [
     422,
-    'this documentary has more than 3 GiB of pictures, sound and film',
+    'this report has more than 3 GiB of pictures, sound and film',
     'Ask its author to split it in two.',
   ],
   PeriodTooLong: [422, `this period has more than ${MOST_VOTES} votes`, 'Ask the author to choose a shorter one.'],
-  TooManyDownloads: [429, 'too many documentaries are being downloaded right now', 'Try again in a minute.'],
+  TooManyDownloads: [429, 'too many reports are being downloaded right now', 'Try again in a minute.'],
 });

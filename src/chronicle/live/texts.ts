@@ -6,23 +6,21 @@ export const live = {
   title: 'Live',
   page: 'Live page',
   incident: 'An incident',
-  about: 'Tell the public what is happening, line by line, with photos and with a delay if you need one.',
+  about: 'Tell the public what is happening in short posts and photos, with a delay if you need one.',
   read: 'Read the live page',
   states: { starting: 'This page is about to start.', on: 'Live now', ended: 'This live page has ended.' },
-  behind: message<{ count: number }>('You see everything {count, plural, =1 {1 minute} other {{count} minutes}} late.'),
+  behind: message<{ count: number }>('This page is delayed by {count, plural, =1 {1 minute} other {{count} minutes}}.'),
   list: {
     none: 'Nothing is live at the moment.',
     earlier: 'Earlier live pages',
     all: 'All live pages',
-    how: 'A live page is opened from the page of a gathering or an incident.',
+    how: 'To open a live page, go to a gathering or an incident.',
   },
   figures: {
     refusals: message<{ count: number }>(
-      '{count, plural, =1 {request for material refused} other {requests for material refused}}',
+      '{count, plural, =1 {siphon attempt refused} other {siphon attempts refused}}',
     ),
-    deniedOffers: message<{ count: number }>(
-      '{count, plural, =1 {sale or offer refused} other {sales or offers refused}}',
-    ),
+    deniedOffers: message<{ count: number }>('{count, plural, =1 {offer blocked} other {offers blocked}}'),
     takenIn: 'taken in',
     helpers: message<{ count: number }>('{count, plural, =1 {person came to help} other {people came to help}}'),
     since: message<{ when: string }>(
@@ -31,9 +29,9 @@ export const live = {
   },
   lines: 'What is happening',
   noLines: 'Nothing has been posted yet.',
-  older: 'Older lines',
-  latest: 'Back to the latest lines',
-  fresh: { one: 'Show 1 new line', many: 'Show # new lines', other: 'Show what has changed' },
+  older: 'Older posts',
+  latest: 'Back to the latest posts',
+  fresh: { one: 'Show 1 new post', many: 'Show # new posts', other: 'Show what has changed' },
   desk: {
     title: 'Write on the live page',
     asPublic: 'See what the public sees',
@@ -57,24 +55,23 @@ export const live = {
     },
     delayMinutes: {
       label: 'Delay in minutes',
-      hint: 'The public sees the sentence, figures, lines and photos this much later. Enter 0 for no delay. If your totals are public, the Totals page is not delayed.',
+      hint: 'The public sees the sentence, figures, posts and photos this much later. Enter 0 for no delay. If your totals are public, the Totals page is not delayed.',
     },
   },
   open: {
     title: 'Open a live page',
     consequence:
-      'Everybody can read it, also without an account. It shows nothing of an incident but what you write, and totals only if the charter makes them public.',
+      'Anybody can read it, even without an account. It reveals only what you write about an incident. It shows totals only if the charter makes them public.',
     submit: 'Open the live page',
   },
   change: {
     title: 'Change the sentence or the delay',
-    consequence: 'A new delay also applies to lines that are waiting. A shorter one can make them public at once.',
+    consequence: 'A new delay also applies to posts that are waiting. A shorter one can make them public at once.',
     submit: 'Save the changes',
   },
   end: {
-    question: 'Is it over?',
     title: 'End the live page',
-    consequence: 'The page stays public, and its figures stop counting. Lines that are waiting still appear.',
+    consequence: 'The page stays public, and its figures stop counting. Posts that are waiting still appear.',
     submit: 'End the live page',
   },
   ...liveEvents,

@@ -16,7 +16,7 @@ export const mediaRejections = defineRejections({
   PicturesNotPublic: [
     403,
     'the charter does not allow publishing pictures, sound or film',
-    'Any member can propose a change to the rule on what may be public.',
+    'Any member can propose changing the charter setting for what may be public.',
   ],
   MediumNotSupported: [
     415,

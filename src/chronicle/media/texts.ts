@@ -12,12 +12,12 @@ export const media = {
     'Chroniclers write here, or stewards while there is no chronicler. Ask {names}.',
   ),
   notAllowed: 'The charter does not allow publishing pictures, sound or film.',
-  seeRule: 'See the rule',
+  seeRule: 'See the charter setting',
   file: 'Picture, sound or film',
   fileHint:
-    'The position that a phone notes in the file is removed. A drone or action camera may also record its route, which stays in the film. Do not show where material is stored.',
+    'The location that a phone saves in the file is removed. A drone or action camera may also record its route, which stays in the film. Do not show where material is stored.',
   photo: 'Photo',
-  photoHint: 'Its position is removed. Do not show where material is stored.',
+  photoHint: 'Its location is removed. Do not show where material is stored.',
   addPhoto: 'Add a photo',
   describe: {
     title: 'Change the description',
@@ -25,7 +25,7 @@ export const media = {
       description: { label: 'What is seen or heard?', hint: 'For people who cannot see or hear it.' },
       consent: {
         label: 'Did the people in it agree?',
-        hint: 'Tell them first: anybody can copy what is published, and copies cannot be recalled. You get a link for them, with which they can withdraw it from this site.',
+        hint: 'Tell them first: anybody can copy what is published, and copies cannot be recalled. You will get a link that lets them withdraw it from this site.',
         options: { agreed: 'Yes, I told them, and they all agreed', nobody: 'Nobody can be recognised' },
       },
     },
@@ -33,7 +33,7 @@ export const media = {
     submit: 'Save',
   },
   handOver: {
-    title: 'Link to withdraw',
+    title: 'Withdrawal link',
     agreed: 'Give this link to everybody who is shown or heard.',
     nobody: 'You recorded that nobody can be recognised. If somebody objects, give them this link.',
     how: 'They need no account. Anybody with the link can delete the file, so do not post it in public.',
@@ -48,7 +48,7 @@ export const media = {
     consequence: 'Withdrawing deletes it from every page of this site, for good.',
     copies: 'Copies that others have already made cannot be recalled.',
     submit: 'Withdraw it',
-    done: 'It is withdrawn',
+    done: 'It has been withdrawn',
     deleted: message<{ community: string }>('The file is deleted. {community} no longer shows it, even on past pages.'),
   },
   ...mediaEvents,

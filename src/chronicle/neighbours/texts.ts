@@ -4,16 +4,16 @@ import { neighboursEvents } from './event.texts.ts';
 
 export const neighbours = {
   title: 'Neighbours',
-  about: 'The communities we follow in the Biolithic Network. We are a witness to their records.',
+  headline: message<{ count: number }>(
+    'We follow {count, plural, =1 {one neighbour} other {<spelled>{count}</spelled> neighbours}}.',
+  ),
+  about:
+    'Neighbours are other communities that use Biolithic. We show their news, and check that their records are never rewritten.',
   none: 'We have no neighbours yet.',
   communities: 'Communities',
-  rules: {
-    title: 'Their latest rules',
-    none: 'No neighbour has a protocol in force yet.',
-    adopt: 'Adopt it here',
-    whoCan: 'Any member can propose adopting one of these rules here.',
-  },
-  stories: { title: 'Their latest stories', none: 'We have found no stories yet. We check every hour.' },
+  calls: { title: 'Their calls for help', on: message<{ place: string; until: string }>('{place}, until {until}') },
+  rules: { title: 'Their latest protocols', adopt: 'Adopt it here' },
+  stories: { title: 'Their latest stories' },
   standing: {
     intact: 'We have found no changes to its past records.',
     unchecked: 'We have not checked its record yet.',
@@ -59,12 +59,11 @@ export const neighbours = {
     hint: 'They must use Biolithic too. A link to any of their pages will do.',
     consequence: 'Everybody can see our neighbours, and what we find in their records.',
     submit: 'Add the neighbour',
-    whoCan: 'Stewards can add and remove neighbours.',
   },
   remove: {
     title: 'Remove this neighbour',
     fields: {},
-    consequence: 'We stop showing its news and checking its record. What we have witnessed stays on record.',
+    consequence: 'We stop showing its news and checking its record. What we have already found stays in our record.',
     submit: 'Remove the neighbour',
   },
   ...neighboursEvents,

@@ -9,7 +9,7 @@ export const storyRejections = defineRejections({
   TotalsNotPublic: [
     403,
     'the charter does not make totals or refusals public',
-    'Any member can propose a change to the rule on what may be public.',
+    'Any member can propose changing the charter setting for what may be public.',
   ],
   NothingToQuote: [
     422,

@@ -10,6 +10,7 @@ export const stories = {
   share: 'Share this story',
   copied: 'Link copied',
   list: {
+    headline: 'What we did, in our own words.',
     about: 'Highlighted figures come straight from our record, and you can check each one.',
     all: 'All stories',
     drafts: 'Drafts',
@@ -29,10 +30,10 @@ export const stories = {
     chosen: message<{ title: string }>('“{title}” was chosen'),
     inForceSince: message<{ day: string }>('In force since {day}.'),
     refusals: message<{ count: number; formatted: string }>(
-      '{count, plural, =1 {1 refused request} other {{formatted} refused requests}}',
+      '{count, plural, =1 {1 siphon attempt} other {{formatted} siphon attempts}}',
     ),
     deniedOffers: message<{ count: number; formatted: string }>(
-      '{count, plural, =1 {1 refused sale or offer} other {{formatted} refused sales or offers}}',
+      '{count, plural, =1 {1 blocked offer} other {{formatted} blocked offers}}',
     ),
     asked: message<{ party: string | null; day: string }>(
       '{hasParty, select, true {{party}} other {Somebody}} asked for this on {day}.',
@@ -50,7 +51,7 @@ export const stories = {
     withheld: 'The community has since decided not to make such figures public.',
     withheldFigure: '(figure not public)',
     open: 'Open it as it was then',
-    openRule: 'Open the rule as it was then',
+    openRule: 'Open the protocol as it was then',
     openNow: 'Open it as it is now',
   },
   since: {
@@ -74,8 +75,8 @@ export const stories = {
       made: 'Made',
       handedOut: 'Passed to outside parties',
       inStock: 'In stock',
-      refusals: 'Refused requests',
-      deniedOffers: 'Refused sales and offers',
+      refusals: 'Siphon attempts',
+      deniedOffers: 'Blocked offers',
     },
   },
   quoting: {
@@ -99,7 +100,7 @@ export const stories = {
     },
     markdown: 'Leave an empty line between paragraphs. You can use **bold**, # headings and - lists.',
     quoteLater: 'Once you have saved it, you can add pictures, and quotes from the record.',
-    markers: 'Put a number in the text where its figure or picture belongs. Those you leave out are shown too.',
+    markers: 'Put each number where its quote or picture belongs in the text. Any that you leave out are still shown.',
     insert: message<{ marker: string }>('Insert {marker}'),
     claim: 'Answer an outside claim',
     claimHint: 'The claim appears at the top, beside what you quote from the record.',
@@ -108,7 +109,7 @@ export const stories = {
     noNames: 'The charter does not allow naming outside parties, so leave their names out.',
     save: 'Save and preview',
     restored: 'You had unsaved changes on this device. They are back in the form.',
-    dropRestored: 'Drop these changes',
+    dropRestored: 'Discard these changes',
   },
   draft: {
     saved: message<{ when: string }>('Draft, saved {when}.'),
@@ -116,10 +117,11 @@ export const stories = {
     ofCorrection: 'Readers see the published version until you publish a correction.',
     edit: 'Edit the text',
     items: 'Quotes and pictures',
-    howToQuote: 'To quote from the record, open a vote, protocol, total or refusal and choose “Quote this”.',
+    howToQuote:
+      'To quote from the record, open a vote, protocol, total or refusal and choose “Quote this” under “More”.',
     votes: 'Votes',
     protocols: 'Protocols',
-    refusals: 'Refusals',
+    refusals: 'Siphon attempts',
     remove: 'Remove',
     unavailable: 'A picture or recording that can no longer be shown',
     addMedium: 'Add a picture, sound or film',
@@ -127,9 +129,9 @@ export const stories = {
   },
   publishing: {
     title: 'Publish the story',
-    fields: { byline: { label: 'Author’s name', hint: 'Leave it empty to name nobody.' } },
+    fields: { byline: { label: 'Author’s name', hint: 'Leave it empty to publish without a name.' } },
     consequence:
-      'Everybody can read the story at once, also without an account. You can correct it later, but you cannot take the text back.',
+      'Anybody can read the story straight away, even without an account. You can correct it later, but you cannot take the text back.',
     submit: 'Publish now',
   },
   correcting: {

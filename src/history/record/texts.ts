@@ -27,7 +27,6 @@ export const record = {
   headline: 'What has happened, newest first.',
   intro: 'You see only the entries that you may read.',
   forVisitors: 'These are the public entries. Members see more after signing in.',
-  cases: 'Cases',
   historyOf: sentence<{ name: string }>('History of <b>{name}</b>'),
   itsPage: 'Open its page',
   thisMatter: 'One subject',

@@ -19,6 +19,7 @@ import { ModelProtocolList } from './offer.tsx';
 import { AdoptedFromNote } from './origin.tsx';
 import { mayAddMaterials, type Question, type Questions } from './questions.ts';
 import { UPLOAD } from './read-protocol-file.ts';
+import { Headline } from '#web/kit/headline.tsx';
 
 export const mayAdopt = ({ viewer, isPast }: Visit): boolean => viewer.member && !isPast;
 
@@ -57,16 +58,10 @@ function ProtocolImportForms({ visit }: { readonly visit: Visit }) {
 }
 
 export function StartPage({ visit }: { readonly visit: Visit }) {
-  const { adoption, decisions } = visit.words;
+  const { adoption } = visit.words;
   return (
     <>
-      <a class="back" href={visit.to('/protocols')}>
-        {decisions.protocols.title}
-      </a>
-      <h1>
-        <b>{adoption.title}</b>
-      </h1>
-      <p class="big">{adoption.start.lead}</p>
+      <Headline detail={adoption.start.lead}>{adoption.title}</Headline>
       <ErrorSummary visit={visit} />
       <div class="two">
         <Section title={adoption.start.another}>

@@ -60,7 +60,7 @@ function HowToAdopt({ visit, file: { source } }: Props) {
   const words = visit.words.adoption.share;
   return (
     <Section title={words.adopt}>
-      <p>{words.how({ page: visit.words.decisions.protocols.title, link: visit.words.adoption.title })}</p>
+      <p>{words.how({ page: visit.words.frame.tabs.rules, link: visit.words.adoption.title })}</p>
       <Field visit={visit} name="address" label={words.address} value={visit.to(source.address ?? '')} readOnly />
       <div class="acts">
         <ButtonLink href={visit.to(`/protocols/${source.protocol}/file`)} download>

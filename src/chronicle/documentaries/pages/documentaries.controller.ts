@@ -1,6 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { listDocumentaries, documentariesView } from '../index.ts';
 import { SeeOther, type Html } from '#http';
+import { Histories } from '#history/record/pages/histories.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import { Visit } from '#web/visit.ts';
@@ -11,6 +12,7 @@ import { OnlineReportPage } from './report.page.tsx';
 @Controller('documentaries')
 export class DocumentaryPages {
   constructor(
+    private readonly histories: Histories,
     private readonly pages: Pages,
     private readonly documentaries: Documentaries,
   ) {}
@@ -28,7 +30,12 @@ export class DocumentaryPages {
   @Page(':documentary')
   async one(@Visiting() visit: Visit): Promise<Html> {
     const shown = await this.documentaries.loadFromPath(visit);
-    return this.pages.show(visit, { title: shown.documentary.title, main: DocumentaryPage(shown) });
+    const { key, title } = shown.documentary;
+    return this.pages.show(visit, {
+      title,
+      ...(visit.viewer.member && { replay: await this.histories.loadReplayControls(visit, key) }),
+      main: DocumentaryPage(shown),
+    });
   }
 
   @Page(':documentary/report')

@@ -1,4 +1,5 @@
 // The list of documentaries, and a documentary's first page.
+import type { ComponentChildren } from 'preact';
 import type { DocumentaryRow } from '../index.ts';
 import { mayWrite } from '../../media/index.ts';
 import type { Page } from '#runtime';
@@ -11,6 +12,9 @@ import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import { CopyableText } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatDateWithYear, formatReportPeriod } from './report.ts';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -52,19 +56,22 @@ export function TableOfContents({
   );
 }
 
-export function DocumentaryIntroduction({ visit, documentary }: Omit<Props, 'chapters'>) {
+export function DocumentaryIntroduction(props: Omit<Props, 'chapters'> & { readonly actions?: ComponentChildren }) {
+  const { visit, documentary, actions } = props;
   const { title, introduction, publishedAt, changedAt } = documentary;
   const { published, changed } = visit.words.documentaries;
+  const dates = (
+    <>
+      {published({ day: formatDateWithYear(visit.say, publishedAt) })}{' '}
+      {changedAt && changed({ day: formatDateWithYear(visit.say, changedAt) })}
+    </>
+  );
   return (
     <>
-      <h1>
+      <Headline detail={dates} actions={actions}>
         <b>{title}</b>
-      </h1>
+      </Headline>
       {introduction !== null && <UserText class="big introduction">{introduction}</UserText>}
-      <p class="soft">
-        {published({ day: formatDateWithYear(visit.say, publishedAt) })}{' '}
-        {changedAt && changed({ day: formatDateWithYear(visit.say, changedAt) })}
-      </p>
     </>
   );
 }
@@ -81,46 +88,36 @@ export function VerificationInstructions({ visit: { words, community } }: Pick<P
 
 export function DocumentaryPage(props: Props) {
   const { visit, documentary } = props;
-  const { title, download, change, withdraw } = visit.words.documentaries;
+  const { download, change, withdraw } = visit.words.documentaries;
   const path = `/documentaries/${documentary.key}`;
   const links: Links = { chapter: ({ key }) => visit.to(`/stories/${key}`), report: visit.to(`${path}/report`) };
+  const writes = mayWrite(visit) && !visit.isPast;
+  const actions = (
+    <>
+      <ButtonLink href={visit.to(`${path}/zip`)} rel="nofollow">
+        {download.button}
+      </ButtonLink>
+      <More visit={visit}>
+        {writes && <a href={`${path}/change`}>{change.title}</a>}
+        {writes && <a href={`${path}/withdrawal`}>{withdraw.title}</a>}
+      </More>
+    </>
+  );
   return (
-    <div>
-      <p class="when">
-        <a href={visit.to('/documentaries')}>{title}</a>
-      </p>
-      <DocumentaryIntroduction {...props} />
-      <div class="two">
-        <TableOfContents {...props} links={links} />
-        <div>
-          <Section title={download.title}>
-            <p>{download.how}</p>
-            <div class="acts">
-              <ButtonLink href={visit.to(`${path}/zip`)} rel="nofollow">
-                {download.button}
-              </ButtonLink>
-            </div>
-          </Section>
-          <Section title={download.check}>
-            <p>{download.signed}</p>
-            <VerificationInstructions visit={visit} />
-            <p>
-              <a href="/verify">{download.key}</a>
-            </p>
-          </Section>
-          <div class="foot">
-            {mayWrite(visit) && !visit.isPast && (
-              <>
-                <a href={`${path}/change`}>{change.title}</a>
-                <a href={`${path}/withdrawal`}>{withdraw.title}</a>
-              </>
-            )}
-            {visit.viewer.member && (
-              <a href={visit.to(`/record?about=${documentary.key}`)}>{visit.words.record.history}</a>
-            )}
-          </div>
-        </div>
-      </div>
+    <div class="chronicle">
+      <DocumentaryIntroduction {...props} actions={actions} />
+      <TableOfContents {...props} links={links} />
+      <section class="fold">
+        <details>
+          <summary>{download.check}</summary>
+          <p>{download.how}</p>
+          <p>{download.signed}</p>
+          <VerificationInstructions visit={visit} />
+          <p>
+            <a href="/verify">{download.key}</a>
+          </p>
+        </details>
+      </section>
     </div>
   );
 }
@@ -131,31 +128,30 @@ export function DocumentaryListPage({ visit, page }: { readonly visit: Visit; re
     [stories.length > 0 && words.chapterCount({ count: stories.length }), period && formatReportPeriod(visit, period)]
       .filter(Boolean)
       .join(' · ');
+  const writes = mayWrite(visit) && !visit.isPast;
   return (
-    <div class="slim">
-      <h1>
-        <b>{words.title}</b>
-      </h1>
-      <p class="big">{words.purpose}</p>
-      {mayWrite(visit) && !visit.isPast ? (
-        <div class="acts">
-          <ButtonLink href="/documentaries/new">{words.publish.title}</ButtonLink>
-        </div>
-      ) : (
-        <WhoMayPublishNote visit={visit} />
+    <div class="chronicle">
+      <Headline
+        detail={words.purpose}
+        actions={writes && <ButtonLink href="/documentaries/new">{words.publish.title}</ButtonLink>}
+      >
+        {page.rows.length === 0 ? words.none : words.headline}
+      </Headline>
+      {page.rows.length > 0 && (
+        <section>
+          <List>
+            {page.rows.map((row) => (
+              <ListItem
+                title={row.title}
+                href={visit.to(`/documentaries/${row.key}`)}
+                detail={summariseContents(row)}
+              />
+            ))}
+          </List>
+          <Pager visit={visit} next={page.next} path="/documentaries" class="acts" button />
+        </section>
       )}
-      <section class="lead">
-        {page.rows.length === 0 && <p class="soft">{words.none}</p>}
-        <ul class="news">
-          {page.rows.map((row) => (
-            <li>
-              <a href={visit.to(`/documentaries/${row.key}`)}>{row.title}</a>
-              <span>{summariseContents(row)}</span>
-            </li>
-          ))}
-        </ul>
-        <Pager visit={visit} next={page.next} path="/documentaries" inline button />
-      </section>
+      <WhoMayPublishNote visit={visit} />
     </div>
   );
 }

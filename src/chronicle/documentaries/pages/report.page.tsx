@@ -2,19 +2,31 @@
 import type { DocumentaryRow } from '../index.ts';
 import { MASSES, TOTALS, type Totals } from '../../stories/index.ts';
 import { sortByName } from '#web/kit/order.ts';
-import { formatExactFigure, formatTotalLabel } from '../../stories/pages/wording.ts';
+import { formatExactFigure, formatRoundedFigure, formatTotalLabel } from '../../stories/pages/wording.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatDateWithYear, formatReportPeriod, type Report } from './report.ts';
+import { Headline } from '#web/kit/headline.tsx';
+import type { Instant } from '#kernel';
+import { LOCALES } from '#messages';
 
 interface Props {
   readonly visit: Visit;
   readonly report: Report;
   /** Turns a path on the service into the URL to link to. */
   readonly link: (path: string) => string;
+  /** The site rounds figures and folds long lists. The download shows everything, with exact figures in its table. */
+  readonly isOnline?: boolean;
 }
 
-function MaterialTotalsTable({ visit, totals }: { readonly visit: Visit; readonly totals: Totals }) {
+type TotalsProps = Pick<Props, 'visit' | 'isOnline'> & { readonly totals: Totals };
+
+const MOST_UNFOLDED_VOTES = 8;
+
+const formatMonth = ({ say }: Visit, at: Instant): string =>
+  new Date(at).toLocaleDateString(LOCALES[say.language], { month: 'long', year: 'numeric', timeZone: say.timeZone });
+
+function MaterialTotalsTable({ visit, totals, isOnline = false }: TotalsProps) {
   const rows = [...sortByName(totals.materials), { ...totals, name: visit.words.stories.totals.all }];
   return (
     <table class="report-table">
@@ -34,7 +46,7 @@ function MaterialTotalsTable({ visit, totals }: { readonly visit: Visit; readonl
             <th scope="row">{row.name}</th>
             {MASSES.map((mass) => (
               <td class="n" data-label={formatTotalLabel(visit, mass, null)}>
-                {formatExactFigure(visit, row[mass])}
+                {(isOnline ? formatRoundedFigure : formatExactFigure)(visit, row[mass])}
               </td>
             ))}
           </tr>
@@ -44,8 +56,8 @@ function MaterialTotalsTable({ visit, totals }: { readonly visit: Visit; readonl
   );
 }
 
-function TonnageSummary({ visit, totals }: { readonly visit: Visit; readonly totals: Totals }) {
-  const { noTonnage, byWeight } = visit.words.documentaries.report;
+function TonnageSummary({ visit, totals, isOnline = false }: TotalsProps) {
+  const { noTonnage, byWeight, byMaterial } = visit.words.documentaries.report;
   const hasMaterials = totals.materials.length > 0;
   return (
     <>
@@ -53,28 +65,31 @@ function TonnageSummary({ visit, totals }: { readonly visit: Visit; readonly tot
         {TOTALS.map((total) => (
           <div>
             <dt>{formatTotalLabel(visit, total, null)}</dt>
-            <dd class="figure">{formatExactFigure(visit, totals[total])}</dd>
+            <dd class="figure">{formatRoundedFigure(visit, totals[total])}</dd>
           </div>
         ))}
       </dl>
-      {hasMaterials && <MaterialTotalsTable visit={visit} totals={totals} />}
+      {hasMaterials && (
+        <details open={!isOnline}>
+          <summary>{byMaterial}</summary>
+          <MaterialTotalsTable visit={visit} totals={totals} isOnline={isOnline} />
+        </details>
+      )}
       <p class="quote small">{hasMaterials ? byWeight : noTonnage}</p>
     </>
   );
 }
 
-export function ReportPage({ visit, report, link }: Props) {
+export function ReportPage({ visit, report, link, isOnline = false }: Props) {
   const { report: words } = visit.words.documentaries;
+  const { votes = [] } = report;
   return (
     <div class="report">
-      <h1>
-        <b>{words.title}</b>
-      </h1>
-      <p class="big">{formatReportPeriod(visit, report.period)}</p>
+      <Headline detail={formatReportPeriod(visit, report.period)}>{words.title}</Headline>
       {!report.isOver && <p class="soft">{words.soFar({ day: formatDateWithYear(visit.say, visit.now) })}</p>}
       <Section class="lead" title={words.tonnage}>
         {report.totals ? (
-          <TonnageSummary visit={visit} totals={report.totals} />
+          <TonnageSummary visit={visit} totals={report.totals} isOnline={isOnline} />
         ) : (
           <p>
             {words.withheld}{' '}
@@ -85,17 +100,22 @@ export function ReportPage({ visit, report, link }: Props) {
       <Section title={words.decisions}>
         {!report.votes && <p>{visit.words.decisions.arePrivate}</p>}
         {report.votes?.length === 0 && <p class="soft">{words.noVotes}</p>}
-        <ul class="news">
-          {report.votes?.map(({ proposal, at, title, result, fate }) => (
-            <li>
-              <span class="small">{formatDateWithYear(visit.say, at)}</span>
-              <a href={link(`/proposals/${proposal}`)}>{title}</a>
-              <p>
-                {result} {fate}
-              </p>
-            </li>
-          ))}
-        </ul>
+        {[...Map.groupBy(votes, ({ at }) => formatMonth(visit, at))].map(([month, ofMonth]) => (
+          <details open={!isOnline || votes.length <= MOST_UNFOLDED_VOTES}>
+            <summary>{words.month({ month, count: ofMonth.length })}</summary>
+            <ul class="news">
+              {ofMonth.map(({ proposal, at, title, result, fate }) => (
+                <li>
+                  <span class="small">{formatDateWithYear(visit.say, at)}</span>
+                  <a href={link(`/proposals/${proposal}`)}>{title}</a>
+                  <p>
+                    {result} {fate}
+                  </p>
+                </li>
+              ))}
+            </ul>
+          </details>
+        ))}
       </Section>
     </div>
   );
@@ -112,7 +132,7 @@ export function OnlineReportPage({
       <p class="when">
         <a href={visit.to(`/documentaries/${documentary.key}`)}>{documentary.title}</a>
       </p>
-      <ReportPage visit={visit} report={report} link={(path) => visit.to(path)} />
+      <ReportPage visit={visit} report={report} link={(path) => visit.to(path)} isOnline />
     </>
   );
 }

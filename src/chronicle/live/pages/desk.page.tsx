@@ -14,6 +14,8 @@ import type { Visit } from '#web/visit.ts';
 import type { UndelayedPage } from './live.forms.ts';
 import { LiveLinesByDay } from './live.page.tsx';
 import { livePath, newLivePagePath } from './paths.ts';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -51,30 +53,17 @@ function LineActions({ visit, page, line }: Props & { readonly line: LiveLine })
   );
 }
 
-function PageControls({ visit, page: { key, occasion, isOn, sentence } }: Props) {
-  const { end, desk } = visit.words.live;
-  if (!isOn)
-    return (
-      <Section title={visit.words.live.states.ended}>
-        <p class="acts">
-          <ButtonLink variant="secondary" href={newLivePagePath(occasion, key)}>
-            {desk.again}
-          </ButtonLink>
-        </p>
-      </Section>
-    );
+function PageActions({ visit, page: { key, occasion, isOn } }: Props) {
+  const { end, desk, change } = visit.words.live;
+  const isWritable = isOn && !visit.isPast;
   return (
     <>
-      <Section class="share" title={desk.share}>
-        <ShareableLink visit={visit} url={visit.origin + livePath(key)} label={desk.code} subject={sentence} />
-      </Section>
-      <Section title={end.question}>
-        <p class="acts">
-          <ButtonLink variant="secondary" href={`${livePath(key)}/end`}>
-            {end.title}
-          </ButtonLink>
-        </p>
-      </Section>
+      {!isOn && !visit.isPast && <ButtonLink href={newLivePagePath(occasion, key)}>{desk.again}</ButtonLink>}
+      <More visit={visit}>
+        <a href={visit.to(livePath(key))}>{desk.asPublic}</a>
+        {isWritable && <a href={`${livePath(key)}/change`}>{change.title}</a>}
+        {isWritable && <a href={`${livePath(key)}/end`}>{end.title}</a>}
+      </More>
     </>
   );
 }
@@ -84,17 +73,9 @@ export function LiveWriterPage({ visit, page, lines }: Props & { readonly lines:
   const isWritable = page.isOn && !visit.isPast;
   return (
     <div class="live-desk">
-      <p class="when">
-        <a href={visit.to('/live')}>{words.title}</a> · <a href={visit.to(livePath(page.key))}>{words.desk.asPublic}</a>
-      </p>
-      <h1>
+      <Headline detail={!page.isOn && words.states.ended} actions={<PageActions visit={visit} page={page} />}>
         <b>{page.sentence}</b>
-      </h1>
-      {isWritable && (
-        <p class="foot">
-          <a href={`${livePath(page.key)}/change`}>{words.change.title}</a>
-        </p>
-      )}
+      </Headline>
       <ErrorSummary visit={visit} labels={{ text: words.desk.text, ...mediumFieldLabels(visit) }} />
       <div class="two">
         <div>
@@ -110,7 +91,18 @@ export function LiveWriterPage({ visit, page, lines }: Props & { readonly lines:
             <Pager visit={visit} next={lines.next} label={visit.words.live.older} class="acts" button />
           </Section>
         </div>
-        <div>{!visit.isPast && <PageControls visit={visit} page={page} />}</div>
+        <div>
+          {isWritable && (
+            <Section class="share" title={words.desk.share}>
+              <ShareableLink
+                visit={visit}
+                url={visit.origin + livePath(page.key)}
+                label={words.desk.code}
+                subject={page.sentence}
+              />
+            </Section>
+          )}
+        </div>
       </div>
     </div>
   );

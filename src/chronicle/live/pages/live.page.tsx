@@ -4,7 +4,6 @@ import { isPositive } from '#kernel';
 import type { LiveFigures } from '../index.ts';
 import type { LiveLine, LiveReport } from '../live.service.ts';
 import { mayWrite } from '../../media/index.ts';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -45,7 +44,7 @@ function LiveFiguresPanel({ visit, figures }: { readonly visit: Visit; readonly 
       <ul>
         {isPositive(takenIn) && (
           <li>
-            <b>{formatExactQuantity(visit, takenIn)}</b> {words.takenIn}
+            <b>{visit.formatQuantity(takenIn)}</b> {words.takenIn}
           </li>
         )}
         {helpers > 0 && (

@@ -4,11 +4,11 @@ import { gatheringsView } from '#defence/gatherings';
 import { after } from '#kernel';
 import { liveView, type LiveOccasion } from '../index.ts';
 import { mayWrite } from '../../media/index.ts';
-import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { liveWriterPath, livePath, newLivePagePath } from './paths.ts';
+import { List, ListItem } from '#web/kit/list.tsx';
 
 interface Occasion {
   readonly occasion: LiveOccasion;
@@ -25,25 +25,17 @@ export async function renderLivePageSection(
   const words = visit.words.live;
   const row = (await visit.read(liveView)).page.get(page);
   const writes = mayWrite(visit) && !visit.isPast;
-  if (!row && !(isAhead && visit.viewer.member && !visit.isPast)) return null;
+  if (!row && !(isAhead && writes)) return null;
   return (
     <Section class="no-print" title={words.page}>
       {!row && <p>{words.about}</p>}
-      {!row && !writes && <WhoMayPublishNote visit={visit} />}
       <p class="acts">
         {writes && (
-          <ButtonLink
-            variant={row?.isOn ? 'primary' : 'secondary'}
-            href={row ? liveWriterPath(page) : newLivePagePath(occasion, page)}
-          >
+          <ButtonLink variant="secondary" href={row ? liveWriterPath(page) : newLivePagePath(occasion, page)}>
             {row ? words.desk.title : words.open.title}
           </ButtonLink>
         )}
-        {row && (
-          <a class={writes ? undefined : 'btn'} href={visit.to(livePath(page))}>
-            {words.read}
-          </a>
-        )}
+        {row && <a href={visit.to(livePath(page))}>{words.read}</a>}
       </p>
     </Section>
   );
@@ -65,14 +57,11 @@ export async function renderRunningLivePages(visit: Visit): Promise<VNode | null
   const { gathering } = await visit.read(gatheringsView);
   return (
     <Section title={words.states.on}>
-      <p class="acts">
+      <List>
         {running.map(({ key }) => (
-          <ButtonLink href={visit.to(livePath(key))}>{gathering.get(key)?.title ?? words.incident}</ButtonLink>
+          <ListItem title={gathering.get(key)?.title ?? words.incident} href={visit.to(livePath(key))} />
         ))}
-      </p>
-      <p class="foot">
-        <a href={visit.to('/live')}>{words.list.all}</a>
-      </p>
+      </List>
     </Section>
   );
 }

@@ -1,8 +1,9 @@
 // The page of one neighbour: its key, its last checkpoint, and the evidence if it rewrote its history.
-import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { mayChooseNeighbours } from '../index.ts';
 import { HistoryChangedWarning, hostOf, NeighbourStatus, NeighbourLink, type NeighbourProps } from './parts.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 
 const SignedNote = ({ label, text }: { readonly label: string; readonly text: string }) => (
   <details>
@@ -13,20 +14,26 @@ const SignedNote = ({ label, text }: { readonly label: string; readonly text: st
 
 export function NeighbourPage({ visit, neighbour }: NeighbourProps) {
   const { key, name, isListed, publicKey, checkpoint, keptAt, conflicts } = neighbour;
-  const { title, witness, remove } = visit.words.neighbours;
+  const { witness, remove } = visit.words.neighbours;
+  const mayRemove = isListed && mayChooseNeighbours(visit.viewer) && !visit.isPast;
   return (
-    <div class="slim neighbours">
-      <p class="when">
-        <a href={visit.to('/neighbours')}>{title}</a>
-      </p>
-      <h1>
+    <div class="chronicle neighbours">
+      <Headline
+        detail={
+          <NeighbourLink neighbour={neighbour} path="/">
+            {hostOf(neighbour)}
+          </NeighbourLink>
+        }
+        actions={
+          mayRemove && (
+            <More visit={visit}>
+              <a href={`/neighbours/${key}/removal`}>{remove.title}</a>
+            </More>
+          )
+        }
+      >
         <b>{name}</b>
-      </h1>
-      <p>
-        <NeighbourLink neighbour={neighbour} path="/">
-          {hostOf(neighbour)}
-        </NeighbourLink>
-      </p>
+      </Headline>
       <p class="big">{isListed ? <NeighbourStatus visit={visit} neighbour={neighbour} /> : witness.removed}</p>
       {conflicts.map((conflict) => (
         <HistoryChangedWarning visit={visit} neighbour={neighbour} conflict={conflict}>
@@ -46,13 +53,6 @@ export function NeighbourPage({ visit, neighbour }: NeighbourProps) {
         <p class="soft">{witness.compare}</p>
         <pre>{publicKey}</pre>
       </Section>
-      {isListed && mayChooseNeighbours(visit.viewer) && !visit.isPast && (
-        <p class="acts">
-          <ButtonLink variant="secondary" href={`/neighbours/${key}/removal`}>
-            {remove.title}
-          </ButtonLink>
-        </p>
-      )}
     </div>
   );
 }

@@ -1,12 +1,15 @@
-// The page that lists all neighbours' rallies, rules and stories.
+// The page that lists all neighbours' calls for help, protocols and stories.
 import type { ComponentChildren } from 'preact';
 import { msOf } from '#kernel';
-import { mayChooseNeighbours, type Headline, type NeighbourDetails } from '../index.ts';
+import { mayChooseNeighbours, type Headline as NewsItem, type NeighbourDetails } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { HistoryChangedWarning, hostOf, findRecentHistoryConflict, NeighbourStatus, NeighbourLink } from './parts.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+
+const MOST_HEADLINES = 10;
 
 interface Props {
   readonly visit: Visit;
@@ -14,13 +17,13 @@ interface Props {
 }
 
 function NeighbourRalliesSection({ visit, neighbours }: Props) {
-  const { rallies } = visit.words.guardians;
+  const { calls } = visit.words.neighbours;
   const running = neighbours
     .flatMap((neighbour) => neighbour.rallies.map((rally) => ({ neighbour, ...rally })))
     .filter(({ until }) => visit.now < until)
     .toSorted((a, b) => msOf(a.until) - msOf(b.until));
   return running.length === 0 ? null : (
-    <Section title={rallies.title}>
+    <Section title={calls.title}>
       <ul class="news">
         {running.map(({ neighbour, title, place, until }) => (
           <li>
@@ -28,7 +31,7 @@ function NeighbourRalliesSection({ visit, neighbours }: Props) {
               {title}
             </NeighbourLink>
             <span>
-              {neighbour.name} · {rallies.on({ place, until: visit.formatDeadline(until) })}
+              {neighbour.name} · {calls.on({ place, until: visit.formatDeadline(until) })}
             </span>
           </li>
         ))}
@@ -40,15 +43,16 @@ function NeighbourRalliesSection({ visit, neighbours }: Props) {
 interface HeadlinesProps extends Props {
   readonly kind: 'rules' | 'stories';
   readonly pathOf: (id: string) => `/${string}`;
-  readonly action?: (neighbour: NeighbourDetails, headline: Headline) => ComponentChildren;
-  readonly children?: ComponentChildren;
+  readonly action?: (neighbour: NeighbourDetails, headline: NewsItem) => ComponentChildren;
 }
 
-function NeighbourHeadlinesSection({ visit, neighbours, kind, pathOf, action, children }: HeadlinesProps) {
-  const { title, none } = visit.words.neighbours[kind];
+function NeighbourHeadlinesSection({ visit, neighbours, kind, pathOf, action }: HeadlinesProps) {
+  const { title } = visit.words.neighbours[kind];
   const all = neighbours
     .flatMap((neighbour) => neighbour[kind].map((headline) => ({ neighbour, headline })))
-    .toSorted((a, b) => msOf(b.headline.at) - msOf(a.headline.at));
+    .toSorted((a, b) => msOf(b.headline.at) - msOf(a.headline.at))
+    .slice(0, MOST_HEADLINES);
+  if (all.length === 0) return null;
   return (
     <Section title={title}>
       <ul class="news headlines">
@@ -66,15 +70,14 @@ function NeighbourHeadlinesSection({ visit, neighbours, kind, pathOf, action, ch
           </li>
         ))}
       </ul>
-      {all.length === 0 ? <p class="soft">{none}</p> : children}
     </Section>
   );
 }
 
 function NeighbourProtocolsSection(props: Props) {
   const { viewer, isPast, words } = props.visit;
-  const { adopt, whoCan } = words.neighbours.rules;
-  const renderAdoptButton = ({ address }: NeighbourDetails, { id, title }: Headline) => (
+  const { adopt } = words.neighbours.rules;
+  const renderAdoptButton = ({ address }: NeighbourDetails, { id, title }: NewsItem) => (
     <ButtonLink
       variant="secondary"
       href={`/adoption?address=${encodeURIComponent(`${address}/protocols/${id}`)}`}
@@ -89,13 +92,12 @@ function NeighbourProtocolsSection(props: Props) {
       kind="rules"
       pathOf={(id) => `/protocols/${id}/share`}
       {...(viewer.member && !isPast && { action: renderAdoptButton })}
-    >
-      {!viewer.member && <p class="soft">{whoCan}</p>}
-    </NeighbourHeadlinesSection>
+    />
   );
 }
 
 function NeighbourListSection({ visit, neighbours }: Props) {
+  if (neighbours.length === 0) return null;
   return (
     <Section title={visit.words.neighbours.communities}>
       <ul class="news">
@@ -112,8 +114,8 @@ function NeighbourListSection({ visit, neighbours }: Props) {
 }
 
 function AddNeighbourForm({ visit }: Pick<Props, 'visit'>) {
-  const { title, label, hint, consequence, submit, whoCan } = visit.words.neighbours.add;
-  if (!mayChooseNeighbours(visit.viewer) || visit.isPast) return <p class="soft">{whoCan}</p>;
+  const { title, label, hint, consequence, submit } = visit.words.neighbours.add;
+  if (!mayChooseNeighbours(visit.viewer) || visit.isPast) return null;
   return (
     <Section title={title}>
       <PostForm action="/neighbours">
@@ -138,29 +140,11 @@ function AddNeighbourForm({ visit }: Pick<Props, 'visit'>) {
 
 export function NeighboursPage(props: Props) {
   const { visit, neighbours } = props;
-  const { title, about, none, look, add } = visit.words.neighbours;
-  const head = (
-    <>
-      <h1>
-        <b>{title}</b>
-      </h1>
-      <p class="big">{about}</p>
-      <ErrorSummary visit={visit} labels={{ address: add.label }} />
-    </>
-  );
-  if (neighbours.length === 0)
-    return (
-      <div class="slim neighbours">
-        {head}
-        <p>{none}</p>
-        <div class="lead">
-          <AddNeighbourForm visit={visit} />
-        </div>
-      </div>
-    );
+  const { headline, about, none, look, add } = visit.words.neighbours;
   return (
-    <div class="neighbours">
-      {head}
+    <div class="chronicle neighbours">
+      <Headline detail={about}>{neighbours.length === 0 ? none : headline({ count: neighbours.length })}</Headline>
+      <ErrorSummary visit={visit} labels={{ address: add.label }} />
       {neighbours.map((neighbour) => {
         const conflict = findRecentHistoryConflict(visit, neighbour);
         return (
@@ -173,17 +157,11 @@ export function NeighboursPage(props: Props) {
           )
         );
       })}
-      <div class="two">
-        <div>
-          <NeighbourRalliesSection {...props} />
-          <NeighbourProtocolsSection {...props} />
-          <NeighbourHeadlinesSection {...props} kind="stories" pathOf={(id) => `/stories/${id}`} />
-        </div>
-        <div>
-          <NeighbourListSection {...props} />
-          <AddNeighbourForm visit={visit} />
-        </div>
-      </div>
+      <NeighbourRalliesSection {...props} />
+      <NeighbourListSection {...props} />
+      <NeighbourProtocolsSection {...props} />
+      <NeighbourHeadlinesSection {...props} kind="stories" pathOf={(id) => `/stories/${id}`} />
+      <AddNeighbourForm visit={visit} />
     </div>
   );
 }

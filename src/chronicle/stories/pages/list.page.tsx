@@ -1,4 +1,4 @@
-// The list of stories, with links to the community's other public pages.
+// The list of stories, with the drafts and what is live now.
 import type { ComponentChildren, VNode } from 'preact';
 import { mayWrite } from '../../media/index.ts';
 import { listPublishedStories, storiesView, type PublishedStory, type StoryDraft } from '../index.ts';
@@ -8,6 +8,9 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatByline } from './story.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 
 export const FEED_PATH = '/stories.atom';
 const MOST_ON_TODAY = 3;
@@ -50,53 +53,49 @@ interface Props {
   readonly next: string | undefined;
   readonly drafts: readonly StoryDraft[];
   readonly seesTotals: boolean;
+  readonly hasLivePages: boolean;
   readonly live: ComponentChildren;
 }
 
-export function StoryListPage({ visit, stories, next, drafts, seesTotals, live }: Props) {
+export function StoryListPage({ visit, stories, next, drafts, seesTotals, hasLivePages, live }: Props) {
   const { words } = visit;
-  const { title, list, editing, totals } = words.stories;
-  return (
-    <div class="slim">
-      <h1>
-        <b>{title}</b>
-      </h1>
-      <p class="quote">{list.about}</p>
-      {!visit.isPast &&
-        (mayWrite(visit) ? (
-          <p class="acts">
-            <ButtonLink href="/stories/new">{editing.new}</ButtonLink>
-          </p>
-        ) : (
-          visit.viewer.member && <WhoMayPublishNote visit={visit} />
-        ))}
-      <p class="foot">
-        <a href={visit.to('/live')}>{words.live.list.all}</a>
-        <a href={visit.to('/documentaries')}>{words.documentaries.title}</a>
+  const { list, editing, totals } = words.stories;
+  const actions = (
+    <>
+      {mayWrite(visit) && !visit.isPast && <ButtonLink href="/stories/new">{editing.new}</ButtonLink>}
+      <More visit={visit}>
+        {hasLivePages && <a href={visit.to('/live')}>{words.live.list.all}</a>}
         {seesTotals && <a href={visit.to('/totals')}>{totals.title}</a>}
-        <a href={visit.to('/neighbours')}>{words.neighbours.title}</a>
-        <a href={FEED_PATH}>{list.feed}</a>
-      </p>
-      <div class="lead">
-        {live}
-        {drafts.length > 0 && (
-          <Section title={list.drafts}>
-            <ul class="news">
-              {drafts.map((draft) => (
-                <li>
-                  <a href={visit.to(`/stories/${draft.key}/draft`)}>{draft.title}</a>
-                  <span>{list.saved({ when: visit.formatDayAndTime(draft.savedAt) })}</span>
-                </li>
-              ))}
-            </ul>
-          </Section>
-        )}
-        <Section title={list.published}>
-          {stories.length === 0 && <p class="soft">{list.none}</p>}
-          <StoryList visit={visit} stories={stories} />
+        {stories.length > 0 && <a href={FEED_PATH}>{list.feed}</a>}
+      </More>
+    </>
+  );
+  return (
+    <div class="chronicle">
+      <Headline detail={list.about} actions={actions}>
+        {stories.length === 0 ? list.none : list.headline}
+      </Headline>
+      {live}
+      {drafts.length > 0 && (
+        <Section title={list.drafts}>
+          <List>
+            {drafts.map((draft) => (
+              <ListItem
+                title={draft.title}
+                href={visit.to(`/stories/${draft.key}/draft`)}
+                detail={list.saved({ when: visit.formatDayAndTime(draft.savedAt) })}
+              />
+            ))}
+          </List>
         </Section>
-      </div>
-      <Pager visit={visit} next={next} path="/stories" inline button />
+      )}
+      {stories.length > 0 && (
+        <Section title={list.published}>
+          <StoryList visit={visit} stories={stories} />
+          <Pager visit={visit} next={next} path="/stories" class="acts" button />
+        </Section>
+      )}
+      <WhoMayPublishNote visit={visit} />
     </div>
   );
 }

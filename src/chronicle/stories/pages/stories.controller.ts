@@ -11,6 +11,7 @@ import {
   type PublishedStory,
 } from '../index.ts';
 import { StoryResolver } from '../story-resolver.service.ts';
+import { liveView } from '../../live/index.ts';
 import { renderRunningLivePages } from '../../live/pages/section.tsx';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
@@ -22,7 +23,8 @@ import { StoryPage } from './story.page.tsx';
 import { firstParagraphOf, renderStoryBody, summariseStory } from './story.tsx';
 import { TotalsPage } from './totals.page.tsx';
 
-const PAGE_SIZE = 20;
+const STORIES_PER_PAGE = 10;
+const STORIES_IN_FEED = 20;
 
 @Controller()
 export class StoryPages {
@@ -37,13 +39,17 @@ export class StoryPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query, words } = visit;
     const tables = await visit.read(storiesView);
-    const { rows, next } = listPublishedStories(tables, { limit: PAGE_SIZE, after: query['cursor'] || undefined });
+    const { rows, next } = listPublishedStories(tables, {
+      limit: STORIES_PER_PAGE,
+      after: query['cursor'] || undefined,
+    });
     const main = StoryListPage({
       visit,
       stories: await this.addSummaries(visit, rows),
       next,
       drafts: listStoryDrafts(tables, viewer),
       seesTotals: maySee(viewer, ['community']) || (await this.teller.readPublicityRules()).totals,
+      hasLivePages: (await visit.read(liveView)).page.list({ limit: 1 }).rows.length > 0,
       live: await renderRunningLivePages(visit),
     });
     return this.pages.show(visit, { title: words.stories.title, feed: FEED_PATH, main });
@@ -72,10 +78,10 @@ export class StoryPages {
 
   @Get('stories.atom')
   @Public()
-  @Describes('Published stories as a feed', `In Atom format: the latest ${PAGE_SIZE}, with their corrections.`)
+  @Describes('Published stories as a feed', `In Atom format: the latest ${STORIES_IN_FEED}, with their corrections.`)
   @Answers({ type: 'string' }, 'one', { mediaType: 'application/atom+xml' })
   async feed(@Reading() _: Reading, @Visiting() visit: Visit) {
-    const { rows } = listPublishedStories(await visit.read(storiesView), { limit: PAGE_SIZE });
+    const { rows } = listPublishedStories(await visit.read(storiesView), { limit: STORIES_IN_FEED });
     return answer(
       visit.position,
       await renderAtomFeed(visit, this.site.url, await this.addSummaries(visit, rows)),

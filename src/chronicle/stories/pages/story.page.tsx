@@ -12,13 +12,14 @@ import { MediumFields, mediumFieldLabels } from '../../media/pages/fields.tsx';
 import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import { listDraftItems } from './editor.page.tsx';
 import { formatCitationMarker } from './markdown.tsx';
+import { More } from '#web/kit/more.tsx';
 
 export function StoryPage({ visit, id, url, body }: { visit: Visit; id: string; url: string; body: VNode }) {
-  const { list, share, copied, editing } = visit.words.stories;
+  const { share, copied, editing } = visit.words.stories;
   return (
     <>
       {body}
-      <p class="acts no-print">
+      <div class="acts no-print">
         <ButtonLink
           variant="secondary"
           href={`mailto:?body=${encodeURIComponent(url)}`}
@@ -27,13 +28,10 @@ export function StoryPage({ visit, id, url, body }: { visit: Visit; id: string; 
         >
           {share}
         </ButtonLink>
-        {mayWrite(visit) && !visit.isPast && (
-          <ButtonLink variant="secondary" href={`/stories/${id}/edit`}>
-            {editing.correct}
-          </ButtonLink>
-        )}
-        <a href={visit.to('/stories')}>{list.all}</a>
-      </p>
+        <More visit={visit}>
+          {mayWrite(visit) && !visit.isPast && <a href={`/stories/${id}/edit`}>{editing.correct}</a>}
+        </More>
+      </div>
     </>
   );
 }
@@ -73,7 +71,7 @@ function DraftItemsSection({ visit, draft }: Props) {
         <a href="/proposals">{words.votes}</a>
         <a href="/protocols">{words.protocols}</a>
         <a href="/totals">{totals.title}</a>
-        <a href="/defence#refused">{words.refusals}</a>
+        <a href="/refused-requests">{words.refusals}</a>
       </p>
     </Section>
   );
@@ -114,15 +112,18 @@ export function DraftPage(props: Props) {
           {isPublished ? words.ofCorrection : words.notPublic}
         </p>
         {writes ? (
-          <p class="acts">
+          <div class="acts">
             {hasChanges && draft.text !== '' && (
               <ButtonLink href={`${at}/${path}?since=${draft.since}`}>{publish}</ButtonLink>
             )}
             <ButtonLink variant="secondary" href={`${at}/edit`}>
               {words.edit}
             </ButtonLink>
-            <a href="#media">{words.addMedium}</a>
-          </p>
+            <More visit={visit}>
+              <a href="#media">{words.addMedium}</a>
+              {hasChanges && <a href={`${at}/discarding`}>{discarding.title}</a>}
+            </More>
+          </div>
         ) : (
           <WhoMayPublishNote visit={visit} />
         )}
@@ -134,7 +135,6 @@ export function DraftPage(props: Props) {
           <AddMediumSection {...props} />
         </div>
       )}
-      {writes && hasChanges && <a href={`${at}/discarding`}>{discarding.title}</a>}
     </>
   );
 }

@@ -5,7 +5,8 @@ import { sortByName } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { quoteThisPath } from './quote-this.tsx';
-import { formatExactFigure, formatTotalLabel } from './wording.ts';
+import { formatRoundedFigure, formatTotalLabel } from './wording.ts';
+import { Headline } from '#web/kit/headline.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -32,7 +33,7 @@ function TotalsList({ visit, totals, isPublic, of }: Props & { readonly of?: Mat
       {rows.map(([total, figure]) => (
         <div>
           <dt>{formatTotalLabel(visit, total, null)}</dt>
-          <dd class="figure">{formatExactFigure(visit, figure)}</dd>
+          <dd class="figure">{formatRoundedFigure(visit, figure)}</dd>
           {canQuote && <dd class="no-print">{renderQuoteLink(total)}</dd>}
         </div>
       ))}
@@ -42,16 +43,10 @@ function TotalsList({ visit, totals, isPublic, of }: Props & { readonly of?: Mat
 
 export function TotalsPage(props: Props) {
   const { visit, totals, isPublic } = props;
-  const { title, totals: words } = visit.words.stories;
+  const words = visit.words.stories.totals;
   return (
     <>
-      <p class="when">
-        <a href={visit.to('/stories')}>{title}</a>
-      </p>
-      <h1>
-        <b>{words.title}</b>
-      </h1>
-      <p class="quote">{words.about}</p>
+      <Headline detail={words.about}>{words.title}</Headline>
       {!isPublic && (
         <p>
           {words.notPublic} <a href="/charter#publicity">{visit.words.media.seeRule}</a>

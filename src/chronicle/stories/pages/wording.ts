@@ -11,6 +11,9 @@ import type { Visit } from '#web/visit.ts';
 export const formatExactFigure = (visit: Visit, figure: Quantity | number): string =>
   typeof figure === 'number' ? visit.say.number(figure) : formatExactQuantity(visit, figure);
 
+export const formatRoundedFigure = (visit: Visit, figure: Quantity | number): string =>
+  typeof figure === 'number' ? visit.say.number(figure) : visit.formatQuantity(figure);
+
 export const describeMaterialAmount = (visit: Visit, quantity: Quantity, materialName: string): string =>
   visit.words.materials.of({
     amount: formatExactQuantity(visit, quantity),

@@ -2,7 +2,6 @@
 import { findPublishedStory, findStoryDraft, storiesView } from '#chronicle/stories';
 import { documentariesView } from '#chronicle/documentaries';
 import { containersView, materialCustodyView, maySeePlace } from '#custody';
-import { containerById } from '#custody/containers/containers.queries.ts';
 import { callsView } from '#defence/calls-for-help';
 import { defenceLogView, findSabotageReport } from '#defence/defence-log';
 import { gatheringsView } from '#defence/gatherings';
@@ -44,10 +43,14 @@ export async function loadThings(visit: Visit) {
   return {
     barrier: (id) => thingAt(`/barriers/${id}`, mandates.barrier.get(id)?.title),
     call: (id) => thingAt(`/calls-for-help/${id}`, maySee(viewer, ['community']) && calls.call.get(id)?.title),
-    container: (id) => thingAt(`/containers/${id}`, containerById(containers, viewer, id)?.name),
     documentary: (id) => thingAt(`/documentaries/${id}`, documentaries.documentary.get(id)?.title),
     gathering: (id) => thingAt(`/gatherings/${id}`, gatherings.gathering.get(id)?.title),
     session: (id) => thingAt(`/sessions/${id}`, maySee(viewer, [{ decision: id }]) && sessions.session.get(id)?.title),
+    container(id) {
+      const row = containers.container.get(id);
+      const isVisible = row && maySee(viewer, ['community', { party: row.custodian }, { party: row.offeredTo ?? '' }]);
+      return thingAt(`/containers/${id}`, isVisible && row.name);
+    },
     incident(id) {
       const row = incidentById(incidents, viewer, id);
       return thingAt(`/incidents/${id}`, row && incidentTitle(visit, row));

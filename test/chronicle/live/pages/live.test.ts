@@ -155,7 +155,7 @@ describe('a live page', () => {
     expect((await visit(path)).text).toContain('412.5 kg taken in');
   });
 
-  test('counts a denied offer apart from refused requests', async () => {
+  test('counts a denied offer apart from siphon attempts', async () => {
     const silk = await town.material();
     const lot = await town.lot(silk, 5);
     await town.enacts('silk-stays', [{ kind: 'untouchable', id: 'silk', materials: [silk], parties: 'all-external' }]);

@@ -97,8 +97,8 @@ test('a steward answers a claim with quotes, and readers see what has changed si
   for (const said of [
     'By Z. O., ',
     'A newspaper says “Nobody was refused.” The record shows',
-    'We voted: 3 for, 0 against . We count 1 refused request .',
-    'Since then: It now stands at 2 refused requests.',
+    'We voted: 3 for, 0 against . We count 1 siphon attempt .',
+    'Since then: It now stands at 2 siphon attempts.',
     '312.5 kg of silk Meridian asked for this on',
   ])
     expect(text).toContain(said);

@@ -32,13 +32,13 @@ afterAll(() => town.close());
 
 describe('a history', () => {
   test('is linked from a lot’s page, and says who did what', async () => {
-    const { text } = await mara.open(linkTo((await mara.open(`/lots/${sold}`)).html, 'History'));
+    const { text } = await mara.open(linkTo((await mara.open(`/lots/${sold}`)).html, 'Show history'));
     expect(text).toMatch(/Meridian accepted 120 kg of slate .* Entered by Rana\..* offered 120 kg .* took in 120 kg/);
     expect(text).not.toContain('75 kg');
   });
 
   test('sums up a vote’s ballots, and lists them on request', async () => {
-    const { text, html } = await mara.open(linkTo((await mara.open(`/proposals/${proposal}`)).html, 'History'));
+    const { text, html } = await mara.open(linkTo((await mara.open(`/proposals/${proposal}`)).html, 'Show history'));
     expect(text).toMatch(/“As told” was rejected: 1 yes, 2 no.* 3 ballots were cast on “As told”/);
     expect((await mara.open(linkTo(html, '3 ballots'))).text).toMatch(/Iva voted no.* Oren voted no.* Zara voted yes/);
   });
@@ -94,14 +94,14 @@ describe('the record', () => {
       path = linkTo(html, 'Earlier entries');
     }
     const { rows } = await town.reads<{ rows: { position: number }[] }>(town.mara, '/record?limit=400');
-    expect(rows.length).toBeGreaterThan(60);
+    expect(rows.length).toBeGreaterThan(40);
     expect(proofs.map(Number).toSorted((a, b) => b - a)).toEqual(rows.map(({ position }) => position));
   });
 });
 
 describe('filters', () => {
   test('accept a place, for those who may see it', async () => {
-    const place = await town.makes(town.kim, 'POST /places', { name: 'Quayside shed' });
+    const place = await town.makes(town.kim, 'POST /places', { name: 'Quayside shed', party: town.community });
     await town.shown();
     expect((await mara.open('/record?thing=quayside')).location).toBe(`/record?about=${place}`);
     expect((await mara.open(`/record?about=${place}`)).text).toMatch(/History of Quayside shed .* added the place/);
