@@ -23,6 +23,8 @@ export interface BenchOptions {
   readonly part: string | undefined;
   /** Connection string of a real EventStoreDB, where one is given. */
   readonly eventStoreDb: string | undefined;
+  /** The directory of another checkout, already built, to compare with. */
+  readonly baseline: string | undefined;
 }
 
 export type Emit = (figure: Figure) => void;

@@ -39,6 +39,7 @@ export interface HistorySize {
   readonly sealedName: string;
   /** Where the charter differs from the founding rules. */
   readonly rules?: Partial<typeof FOUNDING_RULES>;
+  readonly hasOutsider?: boolean;
 }
 
 /** The same ids in every run. */
@@ -215,6 +216,26 @@ export function seeded(seed: number): () => number {
 
 export const lotOf = (n: number): string => idOf('lot', n);
 
+function registered(lot: string, n: number, owner: string, custodian: string): Chapter {
+  const quantity = { amount: String((n % 900) + 100), unit: 'KGM' } as const;
+  return chapter(lotStream(lot), custodian, [
+    {
+      type: 'LotRegistered',
+      data: {
+        lot,
+        material: material(n),
+        quantity,
+        method: 'weighed',
+        owner,
+        custodian,
+        location: `yard ${n % 12}`,
+        provenance: 'collected',
+        model: 'segregated',
+      },
+    },
+  ]);
+}
+
 /** Offers that wait for an answer at any time. */
 const WAITING = 100;
 
@@ -244,23 +265,7 @@ class Stock {
     const n = this.lots.length;
     const custodian = this.holder();
     this.lots.push({ n, custodian, events: 1, offered: false });
-    const quantity = { amount: String((n % 900) + 100), unit: 'KGM' } as const;
-    return chapter(lotStream(lotOf(n)), custodian, [
-      {
-        type: 'LotRegistered',
-        data: {
-          lot: lotOf(n),
-          material: material(n),
-          quantity,
-          method: 'weighed',
-          owner: COMMUNITY,
-          custodian,
-          location: `yard ${n % 12}`,
-          provenance: 'collected',
-          model: 'segregated',
-        },
-      },
-    ]);
+    return registered(lotOf(n), n, COMMUNITY, custodian);
   }
 
   /** An offer, and the acceptance of an earlier one. */
@@ -346,6 +351,18 @@ function* season(n: number, members: number, stock: Stock, sealedName: string): 
   yield* attack(n, members, sealedName);
 }
 
+/** Somebody who is not a member, and so sees only the few lots that they own. Their number follows the members'. */
+function* outsider({ members, sealedName }: HistorySize): Generator<Chapter> {
+  const [person, invitation] = [memberOf(members), idOf('invitation', members)];
+  yield chapter(personStream(person), person, [
+    { type: 'PersonLinked', data: { person, purpose: 'member', invitation, name: sealedName, again: false } },
+  ]);
+  yield chapter(memberStream(person), person, [{ type: 'MembershipApplied', data: { person, invitation } }]);
+  for (let n = 0; n < 3; n += 1) yield registered(outsidersLot(n), n, person, person);
+}
+
+export const outsidersLot = (n: number): string => idOf('own lot', n);
+
 /** Appends in log order. */
 export function* historyOf(size: HistorySize): Generator<Chapter> {
   const { members, open, events, sealedName } = size;
@@ -361,6 +378,7 @@ export function* historyOf(size: HistorySize): Generator<Chapter> {
     yield* counted([
       chapter(proposalStream(openProposal(n)), memberOf(1), opened(openProposal(n), members, FAR, size.rules?.canvass)),
     ]);
+  if (size.hasOutsider) yield* counted(outsider(size));
   const stock = new Stock(members);
   for (let n = 0; written < events; n += 1) yield* counted(season(n, members, stock, sealedName));
 }

@@ -1,12 +1,13 @@
 // What pages cost the service beside the JSON reads that tell the same, and with a million events behind them against a thousand. CPU of the service's
 // process for each showing, compression of the page included, as browsers ask for it.
+// `pages/cost`, `pages/search` and `pages/phone` run one part. With `--baseline`, the slow phone also loads that build's pages.
 import { findChromium, startChromium } from '../support/chromium.ts';
 import { compared, interleaved, median, stated, type Bench, type Emit } from './harness.ts';
-import { lotOf, memberOf, openProposal } from './history.ts';
-import { filledStore, load, servingSecondsOf, startProduct, Voters, type Running } from './product.ts';
+import { lotOf, memberOf, openProposal, outsidersLot } from './history.ts';
+import { copyOf, filledStore, load, servingSecondsOf, startProduct, Voters, type Running } from './product.ts';
 import { readableAfter } from './slow-phone.ts';
 
-const SIZE = { members: 100, open: 10 };
+const SIZE = { members: 100, open: 10, hasOutsider: true };
 /** So many members vote on each open proposal; the reader is none of them. */
 const VOTING = 60;
 const READER = VOTING;
@@ -23,7 +24,7 @@ interface Shown {
 const PROPOSAL = openProposal(0);
 const PROPOSAL_PAGE: Asked = [`/proposals/${PROPOSAL}`, `/proposals/${PROPOSAL}/ballot`];
 const PROPOSAL_READ: Asked = [`/proposals/${PROPOSAL}`, `"yes":${(VOTING * 2) / 3}`];
-const LOTS_PAGE: Asked = ['/lots', '<th scope="row"><a href="/lots/'];
+const LOTS_PAGE: Asked = ['/lots', 'Material 2'];
 const LOTS_READS: readonly Asked[] = [
   ['/lots?limit=25', lotOf(0)],
   ['/balances', 'material-0'],
@@ -32,8 +33,8 @@ const EMPTY = '"rows":[]';
 
 const PAGES: Readonly<Record<'today' | 'proposal' | 'proposal-whole' | 'proposals' | 'lots' | 'lots-whole', Shown>> = {
   today: {
-    // Only who is signed in is greeted.
-    page: ['/', 'class="greets"'],
+    // Only who is signed in has a page of their own.
+    page: ['/', 'href="/my-page"'],
     reads: [
       ['/community', '"Bench"'],
       ['/my-page', memberOf(READER)],
@@ -77,7 +78,8 @@ class Reader {
     this.cookie = cookie;
   }
 
-  static async of(service: Running, token: string): Promise<Reader> {
+  static async of(service: Running, data: string, n: number): Promise<Reader> {
+    const token = (await Voters.of(data, n + 1)).token(n);
     const headers = {
       authorization: `Bearer ${token}`,
       'idempotency-key': 'sign-in',
@@ -86,7 +88,7 @@ class Reader {
     const response = await fetch(`http://127.0.0.1:${service.port}/sign-ins`, {
       method: 'POST',
       headers,
-      body: JSON.stringify({ person: memberOf(READER) }),
+      body: JSON.stringify({ person: memberOf(n) }),
     });
     const [cookie] = response.headers.getSetCookie();
     if (cookie === undefined) throw new Error(`not signed in: ${response.status} ${await response.text()}`);
@@ -103,7 +105,7 @@ class Reader {
     }
   }
 
-  private async ask([path, has]: Asked, accept: string): Promise<void> {
+  async ask([path, has]: Asked, accept: string): Promise<void> {
     const response = await fetch(`http://127.0.0.1:${this.service.port}${path}`, {
       headers: { accept, 'accept-encoding': 'br', cookie: this.cookie },
       redirect: 'manual',
@@ -115,78 +117,160 @@ class Reader {
   }
 }
 
-async function started(events: number): Promise<{ readonly service: Running; readonly reader: Reader }> {
-  const data = await filledStore({ ...SIZE, events });
-  const service = await startProduct(data);
-  await load(service.port, (await Voters.of(data, VOTING)).next(VOTING * SIZE.open), 200);
-  return { service, reader: await Reader.of(service, (await Voters.of(data, READER + 1)).token(READER)) };
+interface Site {
+  readonly service: Running;
+  readonly events: number;
+  readonly reader: Reader;
+  readonly outsider: Reader;
 }
 
-async function onSlowPhone(service: Running, { cookie }: Reader, rounds: number, emit: Emit): Promise<void> {
+async function started(data: string, events: number, root?: string): Promise<Site> {
+  const service = await startProduct(data, root === undefined ? {} : { root });
+  await load(service.port, (await Voters.of(data, VOTING)).next(VOTING * SIZE.open), 200);
+  const [reader, outsider] = [await Reader.of(service, data, READER), await Reader.of(service, data, SIZE.members)];
+  return { service, events, reader, outsider };
+}
+
+interface Run {
+  readonly rounds: number;
+  /** Seconds of CPU for each measurement. */
+  readonly enough: number;
+  /** The large log's size, in words. */
+  readonly size: string;
+  readonly emit: Emit;
+}
+
+async function compareCosts(few: Site, many: Site, { rounds, enough, size, emit }: Run): Promise<void> {
+  for (const [name, { page, reads }] of Object.entries(PAGES)) {
+    const html =
+      ({ reader }: Site) =>
+      () =>
+        reader.costOf([page], 'text/html', enough);
+    const json =
+      ({ reader }: Site) =>
+      () =>
+        reader.costOf(reads, 'application/json', enough);
+    const contenders = { few: html(few), fewRead: json(few), many: html(many), manyRead: json(many) };
+    // A first round, not counted: compilers warm up, and what is remembered between two visits is found out.
+    await interleaved(1, contenders);
+    const cost = await interleaved(rounds, contenders);
+    const unit = 'ms CPU';
+    const against = reads.length === 1 ? 'the same as JSON' : `the same as JSON, by ${reads.length} reads`;
+    emit(
+      compared({
+        name: `pages/${name}-1k`,
+        unit,
+        ours: cost.few,
+        theirs: cost.fewRead,
+        against,
+        bound: ['at most', 2],
+      }),
+    );
+    emit(
+      compared({
+        name: `pages/${name}-${size}`,
+        unit,
+        ours: cost.many,
+        theirs: cost.manyRead,
+        against,
+        bound: ['at most', 2],
+      }),
+    );
+    emit(
+      compared({
+        name: `pages/${name}-growth`,
+        unit,
+        ours: cost.many,
+        theirs: cost.few,
+        against: `the same with 1k events behind it; here ${size}`,
+        bound: ['at most', 1.2],
+      }),
+    );
+  }
+}
+
+const searchFor = (words: string, has: string): Asked => [`/search?q=${encodeURIComponent(words)}`, has];
+const EVERY_PROPOSAL = searchFor('the decision to keep', '<b>Keep</b>');
+
+/** Every proposal contains "keep", and every lot "collected" and "yard". */
+const SEARCHES: Readonly<Record<string, (site: Site) => readonly [Reader, Asked]>> = {
+  'every-proposal': ({ reader }) => [reader, EVERY_PROPOSAL],
+  'every-lot': ({ reader }) => [reader, searchFor('collected yard', '<b>collected</b>')],
+  'who-holds': ({ reader }) => [reader, searchFor('who holds material 7', 'Held by Somebody')],
+  'lot-number': ({ reader }) => [reader, searchFor(lotOf(0).slice(0, 8), `/lots/${lotOf(0)}`)],
+  nothing: ({ reader }) => [reader, searchFor('zeppelin', 'Nothing was found')],
+  past: ({ reader, events }) => [reader, [`/search?q=collected&asOf=${events / 2}`, '<b>collected</b>']],
+  'outsider-lots': ({ outsider }) => [outsider, searchFor('collected', `/lots/${outsidersLot(0)}`)],
+  'outsider-proposals': ({ outsider }) => [outsider, EVERY_PROPOSAL],
+};
+
+async function compareSearches(few: Site, many: Site, { rounds, enough, size, emit }: Run): Promise<void> {
+  for (const [name, searchOn] of Object.entries(SEARCHES)) {
+    const costOn = (site: Site) => () => {
+      const [reader, asked] = searchOn(site);
+      return reader.costOf([asked], 'text/html', enough);
+    };
+    const contenders = { ours: costOn(many), theirs: costOn(few) };
+    await interleaved(1, contenders);
+    const cost = await interleaved(rounds, contenders);
+    const against = `the same with 10k events behind it; here ${size}`;
+    emit(compared({ name: `pages/search-${name}-growth`, unit: 'ms CPU', ...cost, against, bound: ['at most', 1.5] }));
+  }
+}
+
+async function onSlowPhone(ours: Site, baseline: Site | undefined, { rounds, emit }: Run): Promise<void> {
   const chromium = findChromium();
   if (chromium === undefined) return console.error('Install Chromium to measure pages on a slow phone.');
   const browser = await startChromium(chromium);
   for (const name of ['today', 'proposal', 'lots'] as const) {
-    const url = `http://127.0.0.1:${service.port}${PAGES[name].page[0]}`;
-    const { waits } = await interleaved(rounds, { waits: () => readableAfter(browser, url, cookie) });
-    emit(stated(`pages/${name}-readable-on-slow-phone`, 'ms', median(waits), rounds, ['at most', 1_500]));
+    const { page } = PAGES[name];
+    const waitOn =
+      ({ service, reader }: Site) =>
+      async () => {
+        await reader.ask(page, 'text/html');
+        return readableAfter(browser, `http://127.0.0.1:${service.port}${page[0]}`, reader.cookie);
+      };
+    const contenders = { ours: waitOn(ours), theirs: baseline ? waitOn(baseline) : () => Number.NaN };
+    await interleaved(1, contenders);
+    // The difference between two builds is small beside the noise, so this needs more rounds.
+    const waits = await interleaved(rounds * 3, contenders);
+    const figure = `pages/${name}-readable-on-slow-phone`;
+    emit(stated(figure, 'ms', median(waits.ours), waits.ours.length, ['at most', 1_500]));
+    if (baseline)
+      emit(
+        compared({
+          name: `${figure}-against-baseline`,
+          unit: 'ms',
+          ...waits,
+          against: 'the baseline build',
+          bound: ['at most', 1],
+        }),
+      );
   }
   await browser.close();
 }
 
 export const bench: Bench = {
   name: 'pages',
-  async run({ quick }, emit) {
-    const [rounds, enough] = quick ? [3, 0.5] : [7, 1];
-    const [few, many] = [await started(1_000), await started(quick ? 100_000 : 1_000_000)];
-    const size = quick ? '100k' : '1M';
-    for (const [name, { page, reads }] of Object.entries(PAGES)) {
-      const html =
-        ({ reader }: typeof few) =>
-        () =>
-          reader.costOf([page], 'text/html', enough);
-      const json =
-        ({ reader }: typeof few) =>
-        () =>
-          reader.costOf(reads, 'application/json', enough);
-      const contenders = { few: html(few), fewRead: json(few), many: html(many), manyRead: json(many) };
-      // A first round, not counted: compilers warm up, and what is remembered between two visits is found out.
-      await interleaved(1, contenders);
-      const cost = await interleaved(rounds, contenders);
-      const unit = 'ms CPU';
-      const against = reads.length === 1 ? 'the same as JSON' : `the same as JSON, by ${reads.length} reads`;
-      emit(
-        compared({
-          name: `pages/${name}-1k`,
-          unit,
-          ours: cost.few,
-          theirs: cost.fewRead,
-          against,
-          bound: ['at most', 2],
-        }),
-      );
-      emit(
-        compared({
-          name: `pages/${name}-${size}`,
-          unit,
-          ours: cost.many,
-          theirs: cost.manyRead,
-          against,
-          bound: ['at most', 2],
-        }),
-      );
-      emit(
-        compared({
-          name: `pages/${name}-growth`,
-          unit,
-          ours: cost.many,
-          theirs: cost.few,
-          against: `the same with 1k events behind it; here ${size}`,
-          bound: ['at most', 1.2],
-        }),
-      );
+  async run({ quick, part, baseline }, emit) {
+    const run = quick ? { rounds: 3, enough: 0.5, size: '100k', emit } : { rounds: 7, enough: 1, size: '1M', emit };
+    const events = quick ? 100_000 : 1_000_000;
+    const isAsked = (name: string): boolean => part?.split(',').includes(name) ?? true;
+    const data = await filledStore({ ...SIZE, events });
+    const copy = isAsked('phone') && baseline !== undefined ? copyOf(data) : undefined;
+    const many = await started(data, events);
+    for (const [name, fewer, compare] of [
+      ['cost', 1_000, compareCosts],
+      ['search', 10_000, compareSearches],
+    ] as const) {
+      if (!isAsked(name)) continue;
+      const few = await started(await filledStore({ ...SIZE, events: fewer }), fewer);
+      await compare(few, many, run);
+      await few.service.stop();
     }
-    await onSlowPhone(many.service, many.reader, rounds, emit);
-    for (const { service } of [few, many]) await service.stop();
+    const older = copy === undefined ? undefined : await started(copy, events, baseline);
+    if (isAsked('phone')) await onSlowPhone(many, older, run);
+    await older?.service.stop();
+    await many.service.stop();
   },
 };

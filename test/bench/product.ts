@@ -133,8 +133,11 @@ export async function listening(child: ChildProcess, pattern: RegExp): Promise<n
   throw new Error('the process ended before it listened');
 }
 
-/** The built service on a store. It has no rate limit, unless it is to keep the one that it ships with. */
-export async function startProduct(data: string, { isRateLimited = false } = {}): Promise<Running> {
+/**
+ * The built service on a store. It has no rate limit, unless it is to keep the one that it ships with.
+ * `root` is the checkout to run, if it is not this one.
+ */
+export async function startProduct(data: string, { isRateLimited = false, root = ROOT } = {}): Promise<Running> {
   const began = performance.now();
   const flags = [
     '--data',
@@ -145,7 +148,7 @@ export async function startProduct(data: string, { isRateLimited = false } = {})
     'silent',
     ...(isRateLimited ? [] : ['--rate-limit', '0']),
   ];
-  const child = spawn(join(ROOT, 'bin/biolithic'), ['start', ...flags], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(join(root, 'bin/biolithic'), ['start', ...flags], { stdio: ['ignore', 'pipe', 'inherit'] });
   const port = await listening(child, /listens on http:\/\/127\.0\.0\.1:(\d+)/);
   await untilReady(`http://127.0.0.1:${port}`, 600_000);
   return running(child, port, performance.now() - began);

@@ -1,4 +1,4 @@
-// `npm run bench [-- NAME …] [-- --quick]`: runs the benchmarks and prints one JSON line per figure.
+// `npm run bench [-- NAME …] [-- --quick] [-- --baseline DIRECTORY]`: runs the benchmarks and prints one JSON line per figure.
 import { parseArgs } from 'node:util';
 import type { Bench } from './harness.ts';
 
@@ -23,7 +23,7 @@ const benches: Record<string, () => Promise<{ bench: Bench }>> = {
 const onlyWhenNamed = ['peers'];
 
 const { values, positionals } = parseArgs({
-  options: { quick: { type: 'boolean', default: false } },
+  options: { quick: { type: 'boolean', default: false }, baseline: { type: 'string' } },
   allowPositionals: true,
 });
 const unknown = positionals.filter((name) => !Object.hasOwn(benches, name.replace(/\/.*/, '')));
@@ -37,7 +37,8 @@ for (const asked of positionals.length > 0
   : Object.keys(benches).filter((one) => !onlyWhenNamed.includes(one))) {
   const [name = '', part] = asked.split('/');
   const { bench } = await benches[name]!();
-  await bench.run({ quick: values.quick, part, eventStoreDb: process.env['BIOLITHIC_TEST_EVENTSTOREDB'] }, (figure) =>
+  const eventStoreDb = process.env['BIOLITHIC_TEST_EVENTSTOREDB'];
+  await bench.run({ quick: values.quick, part, eventStoreDb, baseline: values.baseline }, (figure) =>
     console.log(JSON.stringify(figure)),
   );
 }
