@@ -1,6 +1,6 @@
 // Finds protocols in force and proposals.
 import { findPeopleMatching } from '#community/membership/pages/finder.ts';
-import type { Clause } from '#community';
+import { admissionsOf, isEligibleForNewRolls, type Clause } from '#community';
 import {
   findVisibleProposal,
   isVotingOpen,
@@ -35,7 +35,8 @@ async function listOwnProposals(visit: Visit, tables: GovernanceTables, wanted: 
   const about = listProposalsAbout(tables, [person, ...parties], wanted.limit);
   const former = visit.people.member.get(person);
   if (!former?.admittedAt) return about;
-  const whenLeaving = await visit.atPosition(former.since).read(protocolStatusView);
+  const hasLeft = !isEligibleForNewRolls(admissionsOf(visit.people, person));
+  const whenLeaving = await visit.atPosition(hasLeft ? former.since : visit.position).read(protocolStatusView);
   return [...about, ...whenLeaving.proposal.find({ ...wanted, where: { shown: 'public' } }).rows.map(({ key }) => key)];
 }
 
