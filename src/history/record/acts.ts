@@ -118,7 +118,7 @@ function findLargerAct(act: Act, acts: readonly Act[]): Act | undefined {
     (sequence.of?.includes(type) ?? true) &&
     Math.abs(time - step.time) <= LONGEST_GAP_MS &&
     JSON.stringify(data).includes(JSON.stringify(id));
-  const candidates = acts.filter((other) => other !== act && other.main.some(fits));
+  const candidates = acts.filter((other) => other !== act && [...other.main, ...other.steps].some(fits));
   return candidates.findLast(({ main }) => main[0].position < step.position) ?? candidates[0];
 }
 

@@ -61,6 +61,9 @@ export function StartPage({ visit }: { readonly visit: Visit }) {
   const { adoption } = visit.words;
   return (
     <>
+      <a class="back" href={visit.to('/protocols')}>
+        {visit.words.frame.tabs.rules}
+      </a>
       <Headline detail={adoption.start.lead}>{adoption.title}</Headline>
       <ErrorSummary visit={visit} />
       <div class="two">

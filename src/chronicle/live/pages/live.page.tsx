@@ -121,7 +121,9 @@ export function LivePage({ visit, report }: { readonly visit: Visit; readonly re
       </p>
       {mayWrite(visit) && !visit.isPast && (
         <p class="acts no-print">
-          <ButtonLink href={liveWriterPath(key)}>{words.desk.title}</ButtonLink>
+          <ButtonLink variant={state === 'ended' ? 'secondary' : 'primary'} href={liveWriterPath(key)}>
+            {words.desk.title}
+          </ButtonLink>
         </p>
       )}
       {figures && <LiveFiguresPanel visit={visit} figures={figures} />}

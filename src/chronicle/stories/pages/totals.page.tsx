@@ -5,7 +5,7 @@ import { sortByName } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { quoteThisPath } from './quote-this.tsx';
-import { formatRoundedFigure, formatTotalLabel } from './wording.ts';
+import { formatExactFigure, formatRoundedFigure, formatTotalLabel } from './wording.ts';
 import { Headline } from '#web/kit/headline.tsx';
 
 interface Props {
@@ -33,7 +33,9 @@ function TotalsList({ visit, totals, isPublic, of }: Props & { readonly of?: Mat
       {rows.map(([total, figure]) => (
         <div>
           <dt>{formatTotalLabel(visit, total, null)}</dt>
-          <dd class="figure">{formatRoundedFigure(visit, figure)}</dd>
+          <dd class="figure" title={formatExactFigure(visit, figure)}>
+            {formatRoundedFigure(visit, figure)}
+          </dd>
           {canQuote && <dd class="no-print">{renderQuoteLink(total)}</dd>}
         </div>
       ))}

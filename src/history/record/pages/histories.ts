@@ -34,9 +34,9 @@ export interface HistoryLines {
   readonly before?: number | undefined;
 }
 
-const LINES_PER_PAGE = 20;
-/** An act has up to three entries on average, so this usually fills a page. */
-const ENTRIES_PER_PAGE = 3 * LINES_PER_PAGE;
+const LINES_PER_PAGE = 15;
+/** Enough to fill a page even if most of its acts have several entries. */
+const ENTRIES_PER_PAGE = 4 * LINES_PER_PAGE;
 
 export const recordPath = (query: Readonly<Record<string, string | number | undefined>>): string => {
   const given = Object.entries(defined(query)).map(([name, value]): [string, string] => [name, String(value)]);
@@ -57,13 +57,16 @@ function describeBallotRun(visit: Visit, things: RecordNames, about: string | un
 
 const entriesOf = ({ main, steps }: Act): Recorded[] => [...main, ...steps].toSorted((a, b) => a.position - b.position);
 
-function describeAct(act: Act, tell: DescribeEvent, timeAt: (position: number) => number): Line {
+function describeAct(visit: Visit, act: Act, tell: DescribeEvent, timeAt: (position: number) => number): Line {
   const [event] = act.main;
   const entries = entriesOf(act);
+  // The first sentence already says who acted.
+  const signature = ` ${visit.words.record.enteredBy({ name: visit.name(event.actor) })}`;
+  const rest = act.main.slice(1).flatMap((one) => [' ', ...tell(one).filter((part) => part !== signature)]);
   return {
     position: entries.findLast(({ commandId }) => commandId === event.commandId)?.position ?? event.position,
     time: event.time,
-    sentence: act.main.flatMap((one) => (one === event ? tell(one) : [' ', ...tell(one)])),
+    sentence: [...tell(event), ...rest],
     event,
     timing: timingOf(event, (at) => instantOf(timeAt(at))),
     ...(entries.length > 1 && { entries: entries.map((one) => ({ position: one.position, sentence: tell(one) })) }),
@@ -102,7 +105,7 @@ export class Histories {
     const [tell, things] = [await createEventDescriber(visit), await RecordNames.of(visit)];
     const timeAt = createPositionTimeLookup(this.log);
     const lines: Line[] = [
-      ...acts.filter(({ main }) => isOnPage(main[0])).map((act) => describeAct(act, tell, timeAt)),
+      ...acts.filter(({ main }) => isOnPage(main[0])).map((act) => describeAct(visit, act, tell, timeAt)),
       ...page.runs.filter(isOnPage).map((run) => ({
         position: run.position,
         time: timeAt(run.position),

@@ -94,7 +94,7 @@ describe('a protocol for other towns', () => {
     const text = { title: 'Publish', prose: 'Show what we do.', measure, writtenAgainst: charterRevision };
     await passes(`/proposals/${await town.makes(town.mara, 'POST /proposals', text)}`, 30);
     const page = await visitor.open('/protocols/glass-stays/share');
-    expect(page.text).toMatch(/except Northern Smelter.*Facility 1.*refused 1 attempt to get material, by 1 party/);
+    expect(page.text).toMatch(/except Northern Smelter.*Facility 1.*refused 1 siphon attempt by 1 party/);
     const file = await visitor.open('/protocols/glass-stays/file');
     expect(JSON.parse(file.html)).toMatchObject({ record: { effect: { refused: 1, parties: 1 } } });
     for (const secret of ['Loom', town.loom, 'East yard']) expect(page.html + file.html).not.toContain(secret);

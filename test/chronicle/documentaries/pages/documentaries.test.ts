@@ -71,7 +71,7 @@ test('a steward ticks published stories and numbers them, and a mistake keeps wh
 
   path = (await zara.send('/documentaries/new', { ...typed, ...YEAR })).location as string;
   expect((await visitor.open('/documentaries')).text).toContain('2 chapters · 1 January 2147 to 31 December 2147');
-  expect((await visitor.open(path)).text).toMatch(/<b>funders<\/b>.*1 <script>.*2 The copper stays.*Download the/);
+  expect((await visitor.open(path)).text).toMatch(/Download the.*<b>funders<\/b>.*1 <script>.*2 The copper stays/);
   expect((await visitor.open(path)).text).toMatch(/How to check a copy.*biolithic verify documentary PATH --key KEY/);
 });
 
@@ -79,7 +79,7 @@ test('the report has the decisions and tonnage of its period, and of no other', 
   const { text } = await visitor.open(`${path}/report`);
   expect(text).toContain('The period is not over.');
   expect(text).toContain('3 yes, 0 no and 0 abstaining, with 6 on the roll. It passed. Status: In force.');
-  expect(text).toMatch(/Taken in 1,200 kg .* Refused requests 1 Refused sales and offers 0/);
+  expect(text).toMatch(/Taken in 1,200 kg .* Siphon attempts 1 Blocked offers 0/);
   expect(text).toContain('Copper 1,200 kg 0 kg 0 kg 1,200 kg');
 
   const between = await visitor.open(`${await publishes({ from: '2147-03-02', to: '2147-03-03' })}/report`);

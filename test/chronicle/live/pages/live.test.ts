@@ -70,7 +70,7 @@ describe('a live page', () => {
     const done = await zara.send(opening, { sentence: 'Kettles <b>first</b>.', delayMinutes: '0' });
     expect(done.location).toBe(`${path}/write`);
 
-    expect((await zara.send(`${path}/lines`, { text: ' ' })).text).toContain('The line is empty');
+    expect((await zara.send(`${path}/lines`, { text: ' ' })).text).toContain('The post is empty');
     const tooLong = await zara.send(`${path}/lines`, { text: 'word '.repeat(300) });
     expect([tooLong.status, tooLong.text]).toEqual([400, expect.stringContaining('word word word')]);
     await zara.send(`${path}/lines`, { text: 'Soup is <i>ready</i>.' });
@@ -108,7 +108,7 @@ describe('a live page', () => {
     expect(await allSeenBy(town.zara, page)).toContain('Liquorice');
 
     await passes({ minutes: 2 });
-    expect((await visit(path)).text).toContain('Marzipan is coming. Live now You see everything 10 minutes late.');
+    expect((await visit(path)).text).toContain('Marzipan is coming. Live now This page is delayed by 10 minutes.');
     expect(await allSeenBy(NOBODY, page)).not.toMatch(/Liquorice|nougat/);
     expect(await statusOf(medium)).toBe(404);
 
@@ -152,7 +152,7 @@ describe('a live page', () => {
     await town.lot(glass, 7);
     await passes({ minutes: 10 });
     expect(await takenIn()).toEqual(kg('412.5'));
-    expect((await visit(path)).text).toContain('412.5 kg taken in');
+    expect((await visit(path)).text).toContain('413 kg taken in');
   });
 
   test('counts a denied offer apart from siphon attempts', async () => {
@@ -161,7 +161,7 @@ describe('a live page', () => {
     await town.enacts('silk-stays', [{ kind: 'untouchable', id: 'silk', materials: [silk], parties: 'all-external' }]);
     const { path } = await opened(0);
     await town.tries(town.kim, `POST /lots/${lot}/offers`, { to: town.meridian, passes: 'custody' });
-    expect((await visit(path)).text).toContain('1 sale or offer refused');
+    expect((await visit(path)).text).toContain('1 offer blocked');
     expect(await town.reads(NOBODY, path)).toMatchObject({ figures: { refusals: 0, deniedOffers: 1 } });
   });
 

@@ -114,7 +114,7 @@ test('somebody without an account withdraws a picture from every story, and from
   const link = await linkOf(medium);
   expect((await visitor.open(link)).text).toContain('Copies that others have already made cannot be recalled.');
   expect((await visitor.send(link)).location).toBe(link);
-  expect((await visitor.open(link)).text).toContain('It is withdrawn');
+  expect((await visitor.open(link)).text).toContain('It has been withdrawn');
 
   expect(isStored(medium)).toBe(false);
   expect((await fileOf(medium, { 'if-none-match': `"${medium}"`, ...as(town.zara) })).status).toBe(410);

@@ -58,7 +58,7 @@ test('a steward adds a neighbour by a link to any of its pages, and everybody se
   const { location } = await zara.send('/neighbours', { address: ` ${quay.url}/stories/barges?from=mail ` });
   expect(location).toBe('/neighbours');
   const { text, html } = await visitor.open('/neighbours');
-  expect(text).toContain('Hold the gate North Quay · Come to North Gate');
+  expect(text).toContain('Hold the gate North Quay · North Gate');
   expect(text).toContain('We have found no changes to its past records.');
   expect(text).toContain('Any member can propose adopting');
   expect(text).toContain('Stewards can add and remove neighbours.');
@@ -106,7 +106,7 @@ test('a neighbour that sends nonsense keeps its last news until it makes sense a
   expect(text).toContain('We have not been able to read its answers since');
   expect(text).toContain('Copper stays');
   quay.bulletin = { name: 'New Quay', rules: [], stories: [], rallies: [] };
-  expect(await visited()).toContain('No neighbour has a protocol in force yet.');
+  expect(await visited()).toMatch(/Communities New Quay(?!.*Their latest protocols)/);
   expect((await visitor.open('/record')).text).toContain('Our neighbour North Quay answered again.');
 });
 

@@ -102,11 +102,11 @@ test('a steward answers a claim with quotes, and readers see what has changed si
     '312.5 kg of silk Meridian asked for this on',
   ])
     expect(text).toContain(said);
-  expect(html).toContain('<meta property="og:description" content="We voted: 3 for, 0 against. We count 1 refused');
+  expect(html).toContain('<meta property="og:description" content="We voted: 3 for, 0 against. We count 1 siphon');
   const links = [...html.matchAll(/href="([^"]+)">Open (?:it|the rule) as it was then/g)].map(([, href]) => href ?? '');
   const opened = await Promise.all(links.map((href) => visitor.open(href)));
   expect(opened.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
-  expect(opened.at(-1)?.text).toContain('Refused requests 1');
+  expect(opened.at(-1)?.text).toContain('Siphon attempts 1');
   expect((await visitor.open('/')).text).toContain('Our answer');
 
   const everything = [await allPublicAbout(path), ...opened.map((page) => page.html)].join();
@@ -133,10 +133,10 @@ test('a denied offer is quoted and counted apart from requests, without its lot,
     { kind: 'refusal', subject },
     { kind: 'total', subject: 'deniedOffers' },
   );
-  expect((await visitor.open(path)).text).toMatch(/We count 1 refused sale or offer.*It was refused under/);
+  expect((await visitor.open(path)).text).toMatch(/We count 1 blocked offer.*It was refused under/);
   expect(await town.reads(ANYBODY, '/totals')).toMatchObject({ refusals: before.refusals, deniedOffers: 1 });
-  expect((await visitor.open('/totals')).text).toContain('Refused sales and offers 1');
-  expect((await visitor.open('/protocols/silk-stays/share')).text).toContain('It has stopped 1 sale or offer.');
+  expect((await visitor.open('/totals')).text).toContain('Blocked offers 1');
+  expect((await visitor.open('/protocols/silk-stays/share')).text).toContain('It has blocked 1 offer.');
   const everything = await allPublicAbout(path);
   for (const secret of ['East yard', /\bIva\b/, lot]) expect(everything).not.toMatch(secret);
 });
@@ -251,7 +251,8 @@ test('on a random history, a quoted total equals the books as of its moment', as
 
     const { html } = await visitor.open(path);
     const shown = /<p class="figure">([\d,.]+ kg)/.exec(html)?.[1];
-    expect((await visitor.open(linkOn(html, 'Open it as it was then'))).text).toContain(`Taken in ${shown}`);
+    const totals = await visitor.open(linkOn(html, 'Open it as it was then'));
+    expect(totals.html).toContain(`Taken in</dt><dd class="figure" title="${shown}"`);
   }
 });
 
@@ -324,7 +325,7 @@ test.each([
   '/stories/new',
   '/gatherings/new',
   '/materials/new',
-  '/parties',
+  '/parties/new',
   '/neighbours',
   '/sessions/new',
   '/proposals/new?kind=resolution',
