@@ -26,6 +26,7 @@ inBrowser('a container', (browser) => {
     const kim = await signedIn(town.kim);
     const press = (name: string, page = kim) => page.getByRole('button', { name, exact: true }).click();
     await kim.goto(`${town.service.url}/lots/${glass}`);
+    await kim.locator('.headline .more summary').click();
     await kim.getByRole('link', { name: 'Pack', exact: true }).click();
     await kim.getByLabel('80 kg of copper').check();
     await shows(kim, 'Lots to pack');
@@ -46,7 +47,7 @@ inBrowser('a container', (browser) => {
 
     const mara = await signedIn(town.mara);
     await mara.getByText('one thing is waiting').waitFor();
-    await mara.goto(`${town.service.url}/lots`);
+    await mara.goto(`${town.service.url}/transfers`);
     expect(await mara.getByText('An offer to').allInnerTexts()).toEqual(['An offer to you: Pallet 12']);
     await mara.goto(`${town.service.url}/lots/${glass}`);
     await mara.getByRole('link', { name: 'Answer' }).click();

@@ -31,6 +31,7 @@ inBrowser('correcting an entry', (browser) => {
   test('12,500,000 kg become 12.5 in a few taps', async () => {
     const lot = await town.lot(await town.material(), 12_500_000, { owner: town.mara.id });
     const kim = await opens(town.kim, `/lots/${lot}`);
+    await kim.locator('.headline .more summary').click();
     await follows(kim, 'Correct an entry');
     await kim.getByLabel('The right amount').fill('12.5');
     await sees(kim, '12,500,000 kg');
@@ -57,17 +58,18 @@ inBrowser('correcting an entry', (browser) => {
     const lot = await town.lot(await town.material(), 100);
     await town.does(town.kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(80) });
     const kim = await opens(town.kim, `/lots/${lot}`);
+    await kim.locator('.headline .more summary').click();
     await follows(kim, 'Correct an entry');
     await sees(kim, 'Which entry is wrong?');
     await follows(kim, /^Intake/);
     await kim.getByLabel('The right amount').fill('10');
     await presses(kim, 'Correct the amount');
-    await sees(kim, 'Later acts stand in the way');
+    await sees(kim, 'Later entries stand in the way');
     expect(await kim.getByLabel('The right amount').inputValue()).toBe('10');
     await follows(kim, 'Use: 80 kg');
     await kim.getByText('This never happened').click();
     await kim.getByLabel('Why should it be struck out?').fill('Wrong lot');
     await presses(kim, 'Strike it out');
-    await sees(kim, 'The books are corrected.');
+    await sees(kim, 'The books have been corrected.');
   });
 });

@@ -34,7 +34,7 @@ inBrowser('a count of stock', (browser) => {
     await shows(kim, 'Nothing has been counted yet.');
     await kim.getByRole('button', { name: 'Open the count sheet' }).click();
     await shows(kim, 'how much is there?');
-    expect(await kim.locator('main').innerHTML()).not.toMatch(/437\.5|tonnes|magnets/);
+    expect(await kim.locator('main').innerHTML()).not.toMatch(/8,43[78]|magnets/);
 
     await kim.getByLabel('glass').fill('7,650');
     await kim.getByLabel('copper').fill('a lot');

@@ -35,6 +35,8 @@ inBrowser('handing over', (browser) => {
   test('part of a heap arrives short and wet, and the giver responds to the difference', async () => {
     await town.does(town.mara, 'POST /places', { name: 'Workshop', party: town.mara.id });
     const kim = await opens(town.kim, `/lots/${await town.lot(await town.material('PET flakes'), 20_000)}`);
+    await kim.locator('.headline .more summary').click();
+    await follow(kim, 'Hand it over');
     await kim.getByLabel('To whom?').selectOption({ label: 'Mara' });
     await kim.getByLabel('Amount to hand over').fill('123,000');
     await lends(kim);
@@ -65,7 +67,7 @@ inBrowser('handing over', (browser) => {
     await shows(mara, 'Workshop');
 
     await kim.goto(town.service.url);
-    await kim.locator('a[href$="/arrival"]').click();
+    await follow(kim, 'It is 900 kg short.');
     await kim.locator('.evidence img').nth(1).waitFor();
     await shows(kim, 'It is 900 kg short.');
     await kim.getByLabel('What do you know about it?').fill('It was all there.');
@@ -86,10 +88,10 @@ inBrowser('handing over', (browser) => {
     await rana.getByLabel('What do you want it for?').fill('Tiles');
     await shows(rana, 'on behalf of Meridian');
     await press(rana, 'Ask for it');
-    await rana.getByRole('heading', { name: '2.5 tonnes of cullet' }).waitFor();
+    await rana.getByRole('heading', { name: '2.5 t of cullet' }).waitFor();
 
     const kim = await opens(town.kim, '/');
-    await kim.getByText('2.5 tonnes of cullet').waitFor();
+    await kim.getByText('2.5 t of cullet').first().waitFor();
     await kim.goto(rana.url());
     await shows(kim, 'Choose a lot');
     // A lot that is too small goes whole, and the request stays open.

@@ -14,6 +14,10 @@ inBrowser('heaps', (browser) => {
 
   const open = (path: string) => page.goto(town.service.url + path);
   const follow = (name: string) => page.getByRole('link', { name, exact: true }).click();
+  async function chooses(name: string): Promise<void> {
+    await page.locator('.headline .more summary').click();
+    await follow(name);
+  }
   const press = (name: string) => page.getByRole('button', { name }).click();
 
   async function shows(text: string): Promise<void> {
@@ -33,25 +37,26 @@ inBrowser('heaps', (browser) => {
     const heap = await keeperWithHeap();
     await open('/lots');
     await follow('Places');
+    await page.getByText('Add a place').click();
     await page.getByLabel('What is it called?').fill('Bay 7');
     await press('Add it');
     await shows('Bay 7');
     await open(`${heap}/change/move`);
     await page.getByLabel('Where to?').selectOption('Bay 7');
     await press('Move it');
-    await follow('Split, merge or move');
+    await chooses('Split, merge or move');
     await page.getByLabel('Amount').fill('200,5');
     await press('Split it off');
     await shows('Split off from another lot');
-    await follow('Split, merge or move');
+    await chooses('Split, merge or move');
     await follow('Merge');
     await press('Merge them');
     await shows('Tick at least one.');
     await page.getByLabel('999.5 kg').check();
     await press('Merge them');
-    await shows('From several loads.');
+    await shows('Source: several loads.');
     await open(heap);
-    await shows('1.2 tonnes of glass · Bay 7');
+    await shows('1,200 kg of glass · Bay 7');
     await open('/places');
     await follow('Bay 7');
     await shows('in 1 lot');
@@ -63,7 +68,7 @@ inBrowser('heaps', (browser) => {
   test('a disposal asks for its code, and a theft shows on the defence page and can be recovered', async () => {
     const heap = await keeperWithHeap();
     await open(heap);
-    await follow('Used, lost or found');
+    await chooses('Used, lost or found');
     await follow('Disposed of');
     await page.getByLabel('Amount').fill('50');
     await press('Record it');
@@ -71,18 +76,18 @@ inBrowser('heaps', (browser) => {
     await page.getByLabel('Recovery or disposal code').selectOption('R5');
     await press('Record it');
     await page.getByText('−50 kg').waitFor();
-    await follow('Used, lost or found');
+    await chooses('Used, lost or found');
     await follow('Taken');
     await page.getByLabel('Amount').fill('80');
     await page.getByLabel('What happened?').fill('The fence was cut overnight');
     await press('Report it');
     await shows('Missing: 80 kg');
     await open(heap);
-    await follow('Taken without right');
+    await follow('Taken without permission');
     await open('/defence');
     await shows('Material was taken this week.');
     await follow('80 kg of glass');
-    await follow('Record what came back');
+    await chooses('Record what came back');
     await press('Record it');
     await page.getByRole('heading', { name: '80 kg of glass, held and owned' }).waitFor();
     await shows('Recovered');
@@ -102,8 +107,8 @@ inBrowser('heaps', (browser) => {
     const early = await split();
     await town.does(town.kim, `POST /lots/${heap}/merges`, { lots: [load] });
     await split();
-    expect(await page.getByText('From several loads.').count()).toBe(1);
+    expect(await page.getByText('Source: several loads.').count()).toBe(1);
     await page.goto(early);
-    expect(await page.getByText('From several loads.').count()).toBe(0);
+    expect(await page.getByText('Source: several loads.').count()).toBe(0);
   });
 });

@@ -17,7 +17,7 @@ const follow = (page: Page, name: string) => page.getByRole('main').getByRole('l
 const press = (page: Page, name: string) => page.getByRole('button', { name }).click();
 const entry = (page: Page, list: string, hasText: string) =>
   page.getByRole('list', { name: list, exact: true }).getByRole('listitem').filter({ hasText });
-const waiting = (page: Page, text: string) => entry(page, 'Waiting in this phone', text);
+const waiting = (page: Page, text: string) => entry(page, 'Waiting on this phone', text);
 /** Spares the wait for the phone's next attempt. */
 const wake = (page: Page) => page.evaluate('dispatchEvent(new Event("online"))');
 
@@ -236,8 +236,8 @@ inBrowser('the yard', (browser) => {
     const page = await openAs(town.kim, await browser.page(PHONE, CUT));
     network.cut();
     for (const [amount, shown] of [
-      ['4,000', 'Meridian asked for 11 tonnes'],
-      ['7,000', 'Still to send: 7 tonnes'],
+      ['4,000', 'Meridian asked for 11 t'],
+      ['7,000', 'Still to send: 7 t'],
     ] as const) {
       await page.goto(`${network.url}/yard/hand-over?lot=${lot}`);
       await page.getByLabel('How much goes?').fill(amount);

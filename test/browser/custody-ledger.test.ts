@@ -35,10 +35,12 @@ inBrowser('the ledger', (browser) => {
     await follow('Where it came from and went', 'First load: Harbour');
     await follow('2 more: 15 kg', 'out of 10 kg · District 1');
     await open('/lots');
-    await follow('Does it add up?', 'Everything that came in is accounted for.');
-    await follow('Movements', '−500 kg');
+    await follow('Books', 'everything that came in is accounted for.');
+    await page.getByText('Glass').click();
+    await page.getByText('Accounted for', { exact: true }).waitFor();
+    await follow('See the movements', '−10 kg');
     await open('/lots');
-    await page.getByText('Other pages').click();
+    await page.locator('.headline .more summary').click();
     await follow('Print labels', 'A sheet has 21 labels');
     expect(await page.getByRole('img', { name: /^Lot / }).count()).toBe(21);
     const printed = await page.pdf({ preferCSSPageSize: true });

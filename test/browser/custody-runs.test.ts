@@ -33,10 +33,11 @@ inBrowser('a Bioloom', (browser) => {
 
   async function describeLoom(kim: Page): Promise<void> {
     await kim.goto(`${town.service.url}/facilities`);
-    await shows(kim, 'No details yet');
+    await shows(kim, 'One facility holds');
     await follow(kim, 'Loom');
+    await kim.locator('.headline .more summary').click();
     await follow(kim, 'Edit details');
-    await kim.getByLabel('How much fits').fill('1,000');
+    await kim.getByLabel('Capacity').fill('1,000');
     await kim.getByLabel('Pellets').check();
     await shows(kim, 'Closing is final');
     await press(kim, 'Save');
@@ -77,7 +78,7 @@ inBrowser('a Bioloom', (browser) => {
     await kim.getByText('A correction needs a second person').waitFor();
 
     const lee = await signedIn(town.lee);
-    await follow(lee, 'Look at the run');
+    await follow(lee, 'Review the run');
     await shows(lee, 'Silk: 28 kg → 280 kg');
     await press(lee, 'Confirm it');
     await lee.getByLabel('What explains the difference?').fill('The pellets were wet.');

@@ -29,7 +29,7 @@ export const correctionRejections = defineRejections({
   ],
   CorrectionBlocked: [
     409,
-    'later acts stand in the way of this correction',
+    'later entries stand in the way of this correction',
     'Correct or undo them first, then try again.',
   ],
   NoSuchCorrection: [404, 'this correction could not be found', 'Check the link, or look for it on the lot’s page.'],

@@ -24,7 +24,7 @@ export const counts = {
       'Enter what was there on {when}, or 0 if a lot was gone. Lots you leave blank stay as they are.',
     ),
     heap: 'Heap of several loads',
-    empty: 'You look after no lots at this place.',
+    empty: 'You do not look after any lots at this place.',
     act: 'Record the count',
     next: message<{ sheet: number }>('Record and go on to sheet {sheet}'),
     number: message<{ sheet: number; sheets: number }>('Sheet {sheet} of {sheets}.'),
@@ -41,7 +41,7 @@ export const counts = {
     yes: 'Yes, keep the counted amount',
     no: 'No, add to the counted amount',
   },
-  refusedFor: message<{ lot: string }>('{lot} is the reason.'),
+  refusedFor: message<{ lot: string }>('This concerns {lot}.'),
   result: sentence<{ place: string; differing: number }>(
     '{differing, plural, =0 {{place}: <b>the count matches the books.</b>} other {{place}: <b>{differing, plural, =1 {1 lot differs} other {{differing} lots differ}}</b> from the books.}}',
   ),

@@ -28,7 +28,7 @@ export const handoverRejections = defineRejections({
   ],
   NotTheGiver: [
     403,
-    'only the giver of the load, or someone acting for them, can answer for a difference',
+    'only the giver of the load, or someone acting for them, can explain a difference',
     'Ask them to answer.',
   ],
   NotYourArrival: [403, 'only the receiver of a load can add photos, once it is accepted', 'Ask them to add yours.'],

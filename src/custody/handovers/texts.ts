@@ -1,16 +1,42 @@
 // Texts for handing over loads.
-import { message } from '#messages';
+import { message, sentence, type Link } from '#messages';
 import { handoversEvents } from './event.texts.ts';
 
 export const handovers = {
   back: 'Back to the lot',
   ...handoversEvents,
+  overview: {
+    title: 'Handovers',
+    heading: sentence<{ count: number }>(
+      '{count, plural, =0 {<b>No offer</b> is} =1 {<b>One offer</b> is} other {<b><capital><spelled>{count}</spelled></capital> offers</b> are}} waiting to be accepted.',
+    ),
+    how: 'A lot changes hands when its holder offers it and the recipient accepts.',
+    route: message<{ giver: string; receiver: string; day: string }>('From {giver} to {receiver}, {day}'),
+    yours: 'Waiting for you',
+    olderOffers: 'Older offers',
+    blocked: 'Blocked offers',
+    blockedWhy: 'Our own sales and handovers that were refused, and why.',
+    blockedBy: sentence<{ link: Link; title: string }>('Blocked by <link>{title}</link>'),
+    allBlocked: 'All blocked offers',
+    settled: 'Handovers and sales',
+    /** Prices are not recorded, so a sale cannot be told from a gift. */
+    outcomes: {
+      sold: 'Sold or given',
+      newOwner: 'New owner',
+      declined: 'Declined',
+      withdrawn: 'Withdrawn',
+      lapsed: 'Lapsed',
+    },
+    older: 'Older handovers',
+  },
   offer: {
     another: message<{ amount: string; receiver: string }>(
-      'You have already offered {amount} to {receiver}. Is this another load? Then send the form again.',
+      'You have already offered {amount} to {receiver}. If this is another load, send the form again.',
     ),
     amount: 'Amount to hand over',
-    amountHint: message<{ amount: string }>('Leave empty for all {amount}. A part gets its own label.'),
+    amountHint: message<{ amount: string }>(
+      'Leave this empty for the whole lot ({amount}). A part gets its own label.',
+    ),
     part: 'Offer a part',
     staysOpen: 'If you send less, the request stays open.',
     afterwards: 'Is this the last load for the request?',
@@ -27,7 +53,7 @@ export const handovers = {
     refused: 'Refused',
     missing: 'Missing',
     extra: 'Extra',
-    open: message<{ giver: string }>('{giver} has to answer for the difference.'),
+    open: message<{ giver: string }>('{giver} has to explain the difference.'),
     tolerated: message<{ percent: number }>('The difference is within {percent}%, so it needs no answer.'),
   },
   arrival: {
@@ -52,7 +78,7 @@ export const handovers = {
   record: {
     photo: { open: 'Add a photo', label: 'A photo of the load', act: 'Add to the handover' },
     received: message<{ receiver: string; material: string }>('{receiver} received {material}.'),
-    answer: 'Answer for the difference',
+    answer: 'Explain the difference',
     booksStay:
       'Your answer goes on record. Either way, the books keep the amount that arrived. If that amount is wrong, a keeper can correct it.',
     explanation: 'What do you know about it?',
@@ -69,7 +95,7 @@ export const handovers = {
   ended: {
     title: 'Earlier offers',
     declined: message<{ receiver: string }>('{receiver} declined an offer.'),
-    withdrawn: message<{ receiver: string }>('An offer to {receiver} was taken back.'),
+    withdrawn: message<{ receiver: string }>('An offer to {receiver} was withdrawn.'),
     lapsed: message<{ receiver: string }>('An offer to {receiver} lapsed.'),
   },
   loads: {
@@ -85,6 +111,6 @@ export const handovers = {
     lead: 'Tell us what you need. A keeper will look for a lot that fits.',
     representativesOnly: 'Requests are made by representatives of registered parties. A steward can appoint you.',
     choose: 'Choose a lot. You can then offer all of it or a part.',
-    noLot: 'You have no free lot of this material. The request can wait until some comes in.',
+    noLot: 'You have no available lot of this material. The request can wait until some comes in.',
   },
 };

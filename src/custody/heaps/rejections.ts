@@ -25,7 +25,7 @@ export const heapRejections = defineRejections({
   ],
   MoreThanWasTaken: [
     422,
-    'that is more than is missing',
+    'that is more than went missing',
     'Enter no more than is missing, and record the rest as found.',
   ],
   PlaceIsInOtherHands: [

@@ -1,5 +1,5 @@
 // Texts for splitting, merging and writing off lots.
-import { message } from '#messages';
+import { message, sentence } from '#messages';
 import { heapsEvents } from './event.texts.ts';
 
 export const heaps = {
@@ -45,7 +45,7 @@ export const heaps = {
     },
     taken: {
       name: 'Taken',
-      title: 'Report what was taken without right',
+      title: 'Report material taken without permission',
       act: 'Report it',
       note: 'It still belongs to its owner. Members will see your report on the Defence page.',
     },
@@ -75,14 +75,14 @@ export const heaps = {
   choose: 'Choose',
   older: 'Older entries',
   nothingToMerge: 'No other available lot has the same material, owner, holder and chain-of-custody model.',
-  notPossible: 'You cannot do this with the lot as things stand. Its page shows who holds it and what you can do.',
+  notPossible: 'You cannot do this with the lot at the moment. Its page shows who holds it and what you can do.',
   successor: 'Where it ended up',
   successorEmpty: 'That lot is now empty too. Its page says why.',
   thefts: {
-    title: 'Taken without right',
+    title: 'Taken without permission',
     none: 'Nothing has been reported as taken.',
     thisWeek: 'Material was taken this week.',
-    takenOn: message<{ day: string }>('Taken without right on {day}.'),
+    takenOn: message<{ day: string }>('Taken without permission on {day}.'),
     missing: message<{ amount: string; owner: string }>('Missing: {amount}, still owned by {owner}.'),
     recovered: 'All of it was recovered.',
   },
@@ -90,12 +90,14 @@ export const heaps = {
     other: 'A new place…',
     newName: 'Name of the place',
     title: 'Places',
-    heading: 'Where material is kept',
-    none: 'There are no places yet.',
+    heading: sentence<{ count: number }>(
+      '{count, plural, =0 {There are no places yet.} other {Material is kept in <b><spelled>{count}</spelled> {count, plural, =1 {place} other {places}}</b>.}}',
+    ),
+    more: 'More places',
     empty: 'Nothing is kept here. To bring a lot here, open its page and move it.',
     add: 'Add a place',
     name: 'What is it called?',
-    nameHint: 'East yard, bay 2 …',
+    nameHint: 'For example: East yard, bay 2',
     party: 'Whose place is it?',
     act: 'Add it',
   },

@@ -10,7 +10,7 @@ export const intake = {
   howMuch: 'How much?',
   somebody: 'somebody',
   membersOnly:
-    'The yard is for members. Entries waiting in this phone are sent when their keeper signs in and opens it.',
+    'The yard is for members. Entries waiting on this phone are sent when their keeper signs in and opens it.',
   presentOnly: 'Entries can only be made in the present.',
   of: message<{ amount: string; material: string }>('{amount} of {material}'),
   did: {
@@ -33,10 +33,10 @@ export const intake = {
     elsewhere: 'Somewhere else…',
     itsName: 'What is it called?',
     publicName: 'This will be public.',
-    noMaterial: 'The catalogue has no material yet. Ask a keeper or a steward to add one.',
+    noMaterial: 'The catalogue has no materials yet. Ask a keeper or a steward to add one.',
     otherMaterial: 'A new material…',
     notCovered: message<{ names: string }>(
-      'Protocols protect {names}. Their rules will not cover a new material, so do not add the same thing under another name.',
+      'Protocols protect {names}. They will not cover a new material, so do not add the same thing under another name.',
     ),
     materialName: 'Name of the material',
     wasteCode: 'Waste code, if it is waste (optional)',
@@ -90,7 +90,7 @@ export const intake = {
     to: 'To whom?',
     choose: 'Choose',
     allGoes: 'All of it goes.',
-    tooMuch: 'The books have less than that.',
+    tooMuch: 'That is more than the books show.',
     stays: message<{ amount: string }>('{amount} will stay.'),
     earlier: 'It left earlier',
     when: 'When did it leave?',
@@ -153,7 +153,7 @@ export const intake = {
     atMost: message<{ amount: string }>('Enter {amount} or less.'),
   },
   entries: {
-    waiting: 'Waiting in this phone',
+    waiting: 'Waiting on this phone',
     recorded: 'Recorded',
     openMatters: 'Refused, and recorded as open matters',
     sent: 'No answer yet. It will not count twice.',
@@ -180,13 +180,13 @@ export const intake = {
       'This browser may delete entries that are not recorded yet. Safari does so after seven days without a visit. Send them soon, then add the yard to your home screen and work from there.',
     keepOpen: 'Keep this page open: this browser cannot reopen it without a network.',
     signedOut: message<{ name: string }>('{name} is no longer signed in.'),
-    kept: 'The entries stay in this phone. They are sent when the same person signs in again and opens the yard.',
+    kept: 'The entries stay on this phone. They are sent when the same person signs in again and opens the yard.',
     goOn: 'Continue',
   },
   tares: {
     title: 'Empty weights',
     lead: 'Choose one when you take in a load, and its weight is subtracted.',
-    none: 'None has been recorded yet.',
+    none: 'None have been recorded yet.',
     name: 'Container or vehicle',
     nameHint: 'Use the same name again to replace its weight.',
     mass: 'Empty weight',
@@ -195,7 +195,7 @@ export const intake = {
   },
   matters: {
     title: 'Open matters',
-    none: 'Nothing is open. If material moves and its entry is refused, it shows here.',
+    none: 'Nothing is open. If material moves and its entry is refused, it appears here.',
     waiting: message<{ count: number }>(
       '{count, plural, =1 {One entry was} other {{count} entries were}} refused after the material had moved.',
     ),

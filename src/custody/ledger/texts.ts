@@ -15,7 +15,7 @@ export const ledger = {
     disposed: 'Disposed of',
     given: 'To other owners',
     lost: 'Lost',
-    taken: 'Taken without right',
+    taken: 'Taken without permission',
     'run-loss': 'Lost in processing',
     corrected: 'Corrected',
     'handed-over': 'Handed over',
@@ -60,13 +60,12 @@ export const ledger = {
     back: 'Back to the overview',
   },
   books: {
-    title: 'Does it add up?',
-    yes: sentence('<b>Yes.</b> Everything that came in is accounted for.'),
-    no: sentence('<b>No.</b> The entries and the stock disagree. Tell whoever runs this service.'),
+    title: 'Books',
+    yes: sentence('<b>The books add up:</b> everything that came in is accounted for.'),
+    no: sentence('<b>The books do not add up,</b> so please tell whoever runs this service.'),
     none: sentence('<b>There is nothing to add up yet.</b>'),
-    how:
-      'For each material and owner, what came in must equal what is in stock plus what went out, including corrections. ' +
-      'This checks the books. Only a count shows what is really in the yard.',
+    how: 'What came in must equal what is in stock plus what went out. Only a count shows what is really in the yard.',
+    movements: 'See the movements',
     own: 'You see only what you own or have owned.',
     incoming: 'Came in',
     accounted: 'Accounted for',

@@ -1,18 +1,19 @@
 // Texts for the reports that reporting clauses require.
-import { message } from '#messages';
+import { message, sentence } from '#messages';
 import { reportsEvents } from './event.texts.ts';
 
 export const reports = {
   ...reportsEvents,
-  title: 'Reports',
-  lead: 'Some rules ask whoever holds a material to report on it regularly.',
+  title: 'Holders’ reports',
+  heading: sentence<{ count: number }>(
+    '{count, plural, =0 {<b>No report</b> is} =1 {<b>One report</b> is} other {<b><capital><spelled>{count}</spelled></capital> reports</b> are}} due.',
+  ),
+  lead: 'Some protocols require whoever holds a material to report on it regularly.',
   dueTitle: 'Reports due',
   filedTitle: 'Reports filed',
-  noneDue: 'No report is due.',
-  noneFiled: 'No report has been filed yet.',
   owes: message<{ party: string; rule: string }>('{party} owes a report under “{rule}”.'),
   due: message<{ when: string }>('Due: {when}'),
-  overdue: message<{ when: string }>('Overdue. It was due: {when}'),
+  overdue: message<{ when: string }>('Overdue since {when}'),
   whoFiles: 'The holder or their representative files it. If they have no account, a keeper does.',
   filedBy: message<{ who: string; when: string; isLate: boolean }>(
     'Filed {isLate, select, true {late } other {}}by {who} on {when}',

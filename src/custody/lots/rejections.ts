@@ -27,7 +27,7 @@ export const custodyRejections = defineRejections({
   ],
   NotTheOwner: [
     403,
-    'you cannot give this lot away, because it belongs to someone else',
+    'you cannot sell this lot or give it away, because it belongs to someone else',
     'Offer custody only, or return it to its owner.',
   ],
   NotTheRecipient: [
@@ -72,11 +72,11 @@ export const custodyRejections = defineRejections({
   ],
   MayNotConfirm: [
     403,
-    'only a member in good standing can confirm a transfer',
+    'only a member in good standing can confirm a handover',
     'Ask one who has the role the clause requires.',
   ],
   OwnOffer: [403, 'you made this offer, so you cannot also confirm it', 'Ask another member.'],
-  ConfirmedAlready: [409, 'you have already confirmed this transfer', 'You do not need to do anything else.'],
+  ConfirmedAlready: [409, 'you have already confirmed this handover', 'You do not need to do anything else.'],
   MayNotRequest: [
     403,
     'you are not currently authorised to handle requests for this party',

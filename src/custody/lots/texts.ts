@@ -1,5 +1,6 @@
 // Texts for lots, offers and requests.
 import { message, sentence, type Link } from '#messages';
+import { refused } from '../enforcement/texts.ts';
 import { materialsEvents } from './event.texts.ts';
 
 export const materials = {
@@ -23,12 +24,17 @@ export const materials = {
     heldOutside: message<{ amount: string }>('Outside parties hold {amount} of it.'),
     ownedOutside: message<{ amount: string }>('Not included: {amount} that outside parties own.'),
     ownedBy: message<{ name: string }>('owned by {name}'),
+    heldAndOwnedBy: message<{ name: string }>('Held and owned by {name}'),
     holds: {
-      us: message('All of us hold '),
+      us: message('The community holds '),
       you: message('You hold '),
       other: message<{ name: string }>('{name} holds '),
     },
-    owns: { us: message('All of us own '), you: message('You own '), other: message<{ name: string }>('{name} owns ') },
+    owns: {
+      us: message('The community owns '),
+      you: message('You own '),
+      other: message<{ name: string }>('{name} owns '),
+    },
     weighed: sentence<{ who: string; sum: string; lots: string; others: string | undefined }>(
       '{who}<b>{sum}</b> in {lots}{hasOthers, select, true {, and {others} with no recorded weight} other {}}.',
     ),
@@ -38,33 +44,26 @@ export const materials = {
     found: message<{ search: string }>('Showing matches for “{search}”.'),
     none: 'Nothing matches.',
     all: 'Show everything',
-    empty: 'There is nothing here yet.',
-    emptyWhy: 'A keeper takes in the first lot. Then this page says what there is, where it is from and who has it.',
+    empty: 'Nothing is in stock yet.',
+    emptyWhy: 'Once a keeper takes in the first load, this page shows what we have and who holds it.',
     ownEmpty: 'You are not holding anything, and nothing is on its way to you.',
     ownEmptyWhy: 'Ask for a material and an amount, and a keeper will look for a lot that fits.',
-    closed: 'Only members see what we have, and where it is.',
-    closedWhy: 'Everybody can see which materials we reclaim.',
-    otherPages: 'Other pages',
+    closed: 'Only members can see what we have and where it is.',
+    closedWhy: 'Anybody can see which materials we reclaim.',
     catalogue: 'All materials',
-    requests: 'Requests',
-    search: 'Search',
-    searchHint: 'Number, material or place',
+    takeIn: 'Take in a load',
+    search: 'Find a lot',
+    searchHint: 'Lot number, material or place',
     material: 'Material',
     holder: 'Held by',
     owner: 'Owned by',
     any: 'Any',
     anybody: 'Anybody',
     find: 'Find',
-    sums: 'What there is',
-    notWeighed: 'Not weighed',
-    list: 'Lot by lot',
-    newest: 'The last one taken in comes first.',
-    lot: 'Lot',
-    from: 'Where from',
-    since: 'Since',
-    /** On a phone, a table row reads as a sentence: `Held by … since …, from …`. */
-    rowSince: 'since',
-    rowFrom: ', from',
+    filter: 'Filter by material, holder or owner',
+    apply: 'Filter',
+    sums: 'By material',
+    list: 'Lots and who holds them',
     offered: message<{ receiver: string }>('on offer to {receiver}'),
     next: 'Older lots',
   },
@@ -74,7 +73,7 @@ export const materials = {
     request: message<{ party: string; goods: string }>('{party} is asking for {goods}'),
     second: message<{ goods: string }>('A second keeper has to confirm: {goods}'),
     answer: 'Answer',
-    confirm: 'Look at it',
+    confirm: 'Review',
   },
 
   /** A lot's page: what the lot is, who owns it and where it has been. */
@@ -90,10 +89,10 @@ export const materials = {
     }>(
       '{isOwner, select, true {{goods}, <b>held and owned by {holder}</b>} other {{goods}, <b>{isCarried, select, true {on its way with} other {held by}} {holder}</b> and owned by {owner}}}',
     ),
-    from: message<{ source: string }>('From {source}.'),
+    from: message<{ source: string }>('Source: {source}.'),
     found: {
       'identity-preserved': message<{ method: 'weighed' | 'counted' | 'estimated'; day: string }>(
-        '{method, select, weighed {Weighed} counted {Counted} other {Estimated}} on {day}, and kept as it came.',
+        '{method, select, weighed {Weighed} counted {Counted} other {Estimated}} on {day}, and kept unmixed.',
       ),
       segregated: message<{ method: 'weighed' | 'counted' | 'estimated'; day: string }>(
         '{method, select, weighed {Weighed} counted {Counted} other {Estimated}} on {day}, and kept apart from other materials.',
@@ -117,18 +116,18 @@ export const materials = {
       made: message<{ day: string }>('Made on {day}.'),
       found: message<{ day: string }>('Found on {day}.'),
     },
-    notYet: 'This lot was not here yet.',
-    first: 'Go to when it came in',
+    notYet: 'This lot had not arrived yet.',
+    first: 'Go to its arrival',
   },
 
   hands: {
-    title: 'In whose hands',
-    untilNow: message<{ length: string }>('{length}, until now'),
-    untilThen: message<{ length: string }>('{length}, until then'),
-    just: 'from this moment on',
+    title: 'Who has held it',
+    untilNow: message<{ length: string }>('{length} so far'),
+    untilThen: message<{ length: string }>('{length} by then'),
+    just: 'since just now',
     short: message<{ length: string }>('for {length}'),
     owned: {
-      always: message<{ owner: string; ownerIsYou: boolean }>('Owned by {owner}, from the first day'),
+      always: message<{ owner: string; ownerIsYou: boolean }>('Owned by {owner} from the start'),
       first: message<{ owner: string; ownerIsYou: boolean }>('Owned by {owner}'),
       next: message<{ earlier: string; owner: string; ownerIsYou: boolean; since: string; isLast: boolean }>(
         '{earlier}, {isLast, select, true {and } other {}}since {since} by {owner}',
@@ -139,15 +138,13 @@ export const materials = {
   },
 
   rules: {
-    title: 'What is forbidden',
-    none: 'Nothing.',
-    free: message<{ material: string }>('No rule in force says anything about {material}.'),
+    title: 'Restrictions',
     saysSo: sentence<{ link: Link; title: string; since: string; until?: string | undefined }>(
-      '<link>{title}</link> says so, since {since}{hasUntil, select, true { and until {until}} other {}}.',
+      '<link>{title}</link> has been in force since {since}{hasUntil, select, true { and ends on {until}} other {}}.',
     ),
-    barrier: message<{ title: string; until: string }>('“{title}”: until {until} a barrier keeps it in our hands.'),
+    barrier: message<{ title: string; until: string }>('The barrier “{title}” keeps it here until {until}.'),
     suspended: sentence<{ link: Link; title: string }>(
-      'Guardians have suspended a part of <link>{title}</link> about it.',
+      'Guardians have suspended a clause of <link>{title}</link> that covers it.',
     ),
     vote: message<{ title: string }>('Waiting for your vote: {title}'),
   },
@@ -183,8 +180,8 @@ export const materials = {
 
   label: {
     title: 'Label',
-    code: 'Code that opens this page',
-    print: 'Print this page: only the label will be printed.',
+    code: 'QR code that opens this page',
+    print: 'If you print this page, only the label is printed.',
   },
 
   changed: {
@@ -195,7 +192,7 @@ export const materials = {
     ),
     merged: message<{ number: string }>('It was merged into lot {number}.'),
     amount: message<{ amount: string }>('It now contains {amount}.'),
-    place: message<{ place: string }>('Its place now: {place}.'),
+    place: message<{ place: string }>('Its place is now {place}.'),
     binds: message<{ title: string }>('“{title}” came into force.'),
     binding: message<{ title: string }>('“{title}” no longer applies to it.'),
   },
@@ -216,14 +213,14 @@ export const materials = {
       '{is, select, us {It is offered to all of us} you {It is offered to you} other {It is offered to {name}}}',
     ),
     terms: message<{ giver: string; isGiven: boolean; owner: string; ownerIsYou: boolean }>(
-      '{isGiven, select, true {{giver} gives it away, to hold and to own.} other {{giver} hands it over to hold. It still belongs to {owner}.}}',
+      '{isGiven, select, true {It comes from {giver}, and ownership passes with it.} other {It comes from {giver}, and still belongs to {owner}.}}',
     ),
     until: message<{ when: string }>('The offer stands until {when}.'),
     second: message<{ role: string }>(
-      'Nobody passes this on alone: another {role} has to confirm it on this page before it can be accepted.',
+      'Another {role} has to confirm the offer on this page before it can be accepted.',
     ),
     place: 'Where will it be kept?',
-    placeHint: message<{ place: string }>('Until now: {place}'),
+    placeHint: message<{ place: string }>('Currently: {place}'),
     placeIsShown: message<{ outsiders: string }>('The place is shown to {outsiders}.'),
     accept: 'Accept',
     decline: 'Decline',
@@ -232,7 +229,7 @@ export const materials = {
   confirm: {
     title: 'Can you confirm this?',
     text: message<{ giver: string; receiver: string }>(
-      '{giver} wants to hand it to {receiver}. Nobody passes this on alone, so somebody else has to look at it first.',
+      '{giver} wants to hand it to {receiver}. A second person has to check the handover first.',
     ),
     act: 'Confirm',
   },
@@ -241,39 +238,39 @@ export const materials = {
     title: 'On offer',
     text: message<{ giver: string; receiver: string; since: string }>('{giver} offered it to {receiver} on {since}.'),
     confirmed: message<{ who: string }>('Confirmed by {who}.'),
-    withdraw: 'Take the offer back',
+    withdraw: 'Withdraw the offer',
   },
 
   offer: {
     title: 'Hand it over',
     as: message<{ is: 'us' | 'you' | 'other'; name: string }>(
-      '{is, select, us {All of us hold it, and you are a keeper.} you {You hold it.} other {You act for {name}, which holds it.}}',
+      '{is, select, us {The community holds it, and you act as its keeper.} you {You hold it.} other {You act for {name}, which holds it.}}',
     ),
     inTrust: message<{ who: string }>(
       'It is being kept for {who}, whose membership is suspended. Nobody can hand it over until that is decided.',
     ),
     to: 'To whom?',
     choose: 'Choose',
-    ours: 'Ours',
+    ours: 'Our community',
     store: 'All of us',
     newFacility: 'A new facility…',
     newParty: 'A new outside party…',
-    newName: 'Its name',
+    newName: 'Name',
     carriers: 'Carriers',
-    outside: 'From outside',
+    outside: 'Outside parties',
     members: 'Members',
     closed: message<{ title: string }>('“{title}” forbids it'),
     name: 'Name of a member',
-    nameHint: 'There are too many to list. Search, then choose above.',
+    nameHint: 'There are too many to list. Search first, then choose below.',
     find: 'Search',
-    passes: 'What do they get?',
-    custody: message<{ owner: string; ownerIsYou: boolean }>('They hold it. It still belongs to {owner}'),
-    ownership: 'They hold it and own it',
+    passes: 'Will they own it?',
+    custody: message<{ owner: string; ownerIsYou: boolean }>('No, they only hold it. It still belongs to {owner}'),
+    ownership: 'Yes, they hold it and own it',
     purpose: 'What is it for?',
     custodyOnly: 'Its owner stays the same. Only the owner can sell it or give it away.',
     noPurpose: 'Nothing in particular',
     expires: 'How long do they have to answer?',
-    never: 'As long as they like',
+    never: 'No deadline',
     until: message<{ when: string }>('Until {when}'),
     act: 'Offer it',
     note: 'It stays where it is until they accept.',
@@ -286,7 +283,7 @@ export const materials = {
     taken: 'It is offered to somebody else at the moment.',
     since: message<{ day: string }>('since {day}'),
     offer: message<{ party: string }>('Offer it to {party}'),
-    decline: 'Refuse',
+    decline: 'Decline',
   },
 
   ask: {
@@ -306,48 +303,7 @@ export const materials = {
     act: 'Give it up',
   },
 
-  /** Explains why a protocol refused an action, and what the user can do next. */
-  refused: {
-    title: {
-      untouchable: 'It stays here',
-      'certified-keeper': 'Somebody else has to take it over',
-      'two-person': 'Somebody else has to confirm it first',
-      dwell: 'Something else has to leave first',
-      allocation: 'The shares do not allow this',
-      'barrier-response': 'It is closed for now',
-      reporting: 'A report is missing',
-    },
-    barrier: 'A barrier keeps it here',
-    rule: message<{ title: string }>('The rule: {title}'),
-    decided: message<{ day: string }>('Decided by vote on {day}.'),
-    vote: 'See the vote',
-    check: 'Check the count',
-    now: 'What you can do now',
-    several: 'More than one rule is in the way, so you may need more than one of these steps.',
-    /** The reader may be the giver, the recipient or a keeper, so these do not assume which. */
-    remedies: {
-      'offer-inside': 'It can be offered inside the community.',
-      'other-recipient': 'It can be offered to somebody else whom the rule allows.',
-      'other-holder': 'Its owner and its holder must be parties that the rule allows, such as the community.',
-      'custody-only': 'The recipient may hold it, as long as its owner stays the same.',
-      'name-purpose':
-        'It can be given for one of the purposes in the rule. Start from the lot’s page, and choose one under “What is it for?”',
-      'smaller-amount': 'A smaller amount would still be allowed.',
-      'wait-for-quota': 'Wait until earlier handovers no longer count towards the quota.',
-      'wait-for-yield': 'Wait until more comes in. The share grows with it.',
-      'actor-with-role': 'Ask somebody who has that role to do this. To act for the community, they must be a keeper.',
-      'recipient-with-role': 'It can be offered to a member who has that role.',
-      'second-person':
-        'Ask somebody with that role to confirm the offer on the lot’s page. It cannot be whoever offers or accepts it.',
-      'pass-on-overdue': 'Whoever is to hold it must first pass on what they have kept for too long.',
-      'file-report': 'Whoever is to hold it must first file their report.',
-      'wait-for-lockout': 'Wait until this party is no longer shut out.',
-      'wait-for-barrier': 'Wait until the barrier is over.',
-    },
-    proposeChange: 'If you think the rule is wrong, any member can propose a change.',
-    proposeLifting: 'Any member can propose lifting the barrier.',
-    seen: 'Members can see that you asked.',
-  },
+  refused,
 
   requests: {
     title: 'Requests',
@@ -360,17 +316,18 @@ export const materials = {
     closed: 'Only members and the people who made a request can see it.',
     none: 'Nobody has asked for anything yet.',
     ownNone: 'You have not asked for anything yet.',
-    asked: 'What was asked for',
-    barred: 'Refused by a rule',
-    barredWhy: 'These never got to anybody: a rule in force forbids them.',
+    asked: 'Requests',
+    attempts: 'Siphon attempts',
+    /** The same list, for the party that asked. */
+    barred: 'Refused automatically',
+    barredWhy: 'A protocol or a barrier refused these requests automatically.',
     row: message<{ party: string; goods: string }>('{party}: {goods}'),
-    by: message<{ rules: string }>('by {rules}'),
-    more: 'Older ones',
-    all: 'All requests',
+    by: message<{ rules: string }>('Refused under {rules}'),
+    more: 'Older requests',
   },
 
   intake: {
-    newMaterial: 'Add a material to the catalogue',
+    newMaterial: 'Add a material',
     us: 'All of us',
     me: 'Me',
     material: 'Material',
@@ -379,7 +336,7 @@ export const materials = {
     unit: 'Unit',
     name: 'What is it called?',
     wasteCode: 'Waste code, if it is waste',
-    wasteCodeHint: 'Six digits of the European list of waste, such as 15 01 07 for glass packaging.',
+    wasteCodeHint: 'Six digits from the European List of Waste, such as 15 01 07 for glass packaging.',
     enter: 'Add it',
   },
   catalogue: {
@@ -387,12 +344,12 @@ export const materials = {
     heading: sentence<{ count: number }>(
       '{count, plural, =0 {Nothing is in the catalogue yet.} other {We reclaim <b><spelled>{count}</spelled> {count, plural, =1 {material} other {materials}}</b>.}}',
     ),
-    empty: 'A keeper or a steward enters the first material. Then lots of it can be taken in.',
+    empty: 'A keeper or a steward adds the first material. After that, loads can be taken in.',
     waste: message<{ code: string }>('Waste code {code}'),
-    none: 'None here',
+    none: 'None in stock',
     sum: message<{ amounts: string; lots: string }>('{amounts} in {lots}'),
     see: 'See the lots',
-    free: 'No rule says anything about it.',
+    free: 'No protocol restricts it',
     next: 'More materials',
   },
 
@@ -409,17 +366,17 @@ export const materials = {
       open: message<{ holder: string; holderIsYou: boolean }>('Waiting for an answer from {holder}'),
       offered: message<{ holder: string }>('Offered by {holder}'),
       met: message('Handed over'),
-      declined: message<{ holder: string }>('Refused by {holder}'),
-      withdrawn: message('Taken back'),
+      declined: message<{ holder: string }>('Declined by {holder}'),
+      withdrawn: message('Withdrawn'),
       lapsed: message<{ rule?: string | undefined }>(
         '{hasRule, select, true {Lapsed when “{rule}” came into force} other {Lapsed}}',
       ),
     },
     asked: message<{ who: string }>('{who} asked for it.'),
-    story: 'What has become of it',
+    story: 'History',
     mark: 'The request',
     lot: 'See the lot',
-    withdraw: 'Take the request back',
+    withdraw: 'Withdraw the request',
     withdrawNote: 'Nothing happens to the lot.',
     answerOffer: 'Answer the offer',
   },

@@ -10,7 +10,7 @@ export const movementRejections = defineRejections({
   ],
   NotEnoughInLot: [
     422,
-    'the books have less in this lot than that',
+    'that is more than the books show for this lot',
     'Check the amount. If the books are wrong, correct them first.',
   ],
   NotInLotThen: [

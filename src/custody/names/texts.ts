@@ -8,7 +8,7 @@ export const names = {
     title: 'Correct the name',
     fields: { name: { label: 'What is the material called?' } },
     consequence:
-      'The catalogue will also show the former name. If a rule in force names this material, two stewards have to agree.',
+      'The catalogue will also show the former name. If a protocol in force names this material, two stewards have to agree.',
     submit: 'Save the name',
   },
   place: {
@@ -20,7 +20,7 @@ export const names = {
   source: {
     title: 'Correct the source',
     fields: { provenance: { label: 'Where did the load come from?' } },
-    consequence: 'Totals, traces and parts of this load will show the new source. The past stays readable.',
+    consequence: 'Totals, traces and parts of this load will show the new source. The old one stays in its history.',
     submit: 'Save the source',
   },
   formerly: message<{ former: string }>('Formerly {former}'),

@@ -9,7 +9,7 @@ export const runRejections = defineRejections({
   MayNotManageFacility: [403, 'you cannot change this facility', 'Ask a steward or one of its representatives.'],
   FacilityStateOutOfOrder: [
     409,
-    'the facility cannot go from its present state to that one',
+    'the facility cannot go from its current state to that one',
     'A facility is planned, then in use or resting, and finally closed. Choose a state that can come next.',
   ],
   FacilityNotInUse: [

@@ -1,11 +1,11 @@
 // Texts for facilities, runs and yields.
-import { message } from '#messages';
+import { message, sentence } from '#messages';
 import { runsEvents } from './event.texts.ts';
 
 export const runs = {
   older: 'Older entries',
-  membersOnly: 'Sign in as a member to see this.',
-  past: 'You are reading the past, so nothing can be changed here.',
+  membersOnly: 'Only members can see this.',
+  past: 'You are looking at an earlier moment, so nothing can be changed here.',
   madeFrom: message<{ products: string; inputs: string }>('{products} from {inputs}'),
   ...runsEvents,
   types: {
@@ -46,16 +46,17 @@ export const runs = {
     takeIn: 'Take in a load here',
     stewardsAdd: 'A steward can add a facility.',
     title: 'Facilities',
-    none: 'No facility is registered yet. A steward can add one.',
+    heading: sentence<{ count: number; mass: string }>(
+      '{count, plural, =0 {There are no facilities yet.} =1 {<b>One facility</b> holds {mass}.} other {<b><capital><spelled>{count}</spelled></capital> facilities</b> hold {mass}.}}',
+    ),
     add: 'Add a facility',
-    undescribed: 'No details yet',
     edit: 'Edit details',
     type: 'Type',
     state: 'State',
     stateHint: 'Closing is final. For a break, choose “Resting”.',
     place: 'Place',
     ownPlace: 'A new place with the same name',
-    capacity: 'How much fits',
+    capacity: 'Capacity',
     capacityHint: 'No run can be larger. Leave it empty for no limit.',
     takes: 'What it takes',
     takesHint: 'Tick nothing if it takes any material.',
@@ -63,11 +64,10 @@ export const runs = {
     takesAny: 'Takes any material.',
     save: 'Save',
     stock: 'What is here',
-    holds: message<{ mass: string }>('Holds {mass} by weight.'),
+    holds: message<{ mass: string }>('Holds {mass}.'),
     fits: message<{ mass: string }>('Its capacity is {mass}.'),
     overfull: message<{ mass: string }>('That is over its capacity of {mass}.'),
     runs: 'Runs',
-    noRuns: 'No run has been recorded here yet.',
   },
   supply: {
     title: 'Bring stock here',
@@ -75,13 +75,12 @@ export const runs = {
     act: 'Bring it here',
     fromOutside: 'Only take in a load if it is not in the books yet.',
     waiting: 'Waiting to be accepted',
-    waitingHint: 'A load can go into a run once it is accepted. Open it to accept it, or to see whom it waits for.',
+    waitingHint: 'A load can go into a run once it is accepted. Open it to accept it, or to see who has to.',
     whoAccepts: 'A keeper or the facility’s representative accepts them.',
     from: message<{ goods: string; giver: string }>('{goods} from {giver}'),
   },
   recipes: {
     title: 'Recipes',
-    none: 'None yet. Open a run that went well and keep it as a recipe.',
     allows: message<{ percent: number }>('Tolerance: {percent}%.'),
     followed: message<{ name: string }>('Recipe: {name}.'),
     use: 'Use this recipe',
@@ -120,10 +119,10 @@ export const runs = {
     outputs: 'What came out',
     losses: 'Losses',
     unexplained: 'Unexplained',
-    proposed: message<{ amounts: string }>('By the recipe: {amounts}.'),
-    review: 'Please look at this balance',
+    proposed: message<{ amounts: string }>('The recipe expects: {amounts}.'),
+    review: 'Please review this run',
     reviewed: 'Mark as reviewed',
-    history: 'Who did what',
+    history: 'History',
   },
   correction: {
     title: 'Correct this run',
@@ -142,7 +141,7 @@ export const runs = {
   waiting: {
     unusual: message<{ facility: string }>('A run at {facility} is outside its tolerance.'),
     correction: message<{ facility: string }>('A correction to a run at {facility} needs your confirmation.'),
-    act: 'Look at the run',
+    act: 'Review the run',
   },
   yields: {
     title: 'Yields',
@@ -159,7 +158,6 @@ export const runs = {
     back: 'Back in the pool',
     left: 'Still to claim',
     deliveries: 'Deliveries',
-    noDeliveries: 'No deliveries to show.',
     available: 'Available now',
     availableHint: 'Ask a keeper, or request a lot on its page.',
     claim: 'Claim from this share',

@@ -40,5 +40,4 @@ export const sales = {
   ),
   waits: message<{ receiver: string }>('The handover to {receiver} takes effect once a second person confirms it.'),
   completes: 'The other side has no account, so nobody else will check it.',
-  keepersOnly: 'Only a keeper can sell this lot or give it away.',
 };

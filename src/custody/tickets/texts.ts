@@ -130,7 +130,7 @@ export const tickets = {
   reasons: {
     changed: 'On record with another amount or material. If this file is right, correct the lot.',
     'cancelled-since': 'Cancelled here, but already on record. Strike out the lot.',
-    refused: 'Refused because rules or rights changed during recording. Upload the file again to see why.',
+    refused: 'Refused because protocols or roles changed during recording. Upload the file again to see why.',
     overtaken: 'Another file recorded a matching ticket at the same time. Upload this file again to compare them.',
     negative: 'Negative amount with no matching ticket. If it cancels a load, strike out that lot.',
     'no-load': 'A day without an amount',

@@ -8,7 +8,7 @@ import { QrCode } from '#web/kit/qr.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { possibleDestinations, visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
-import { formatBreakableLotName, describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
+import { formatLotName, describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusedLotNotice } from '../../enforcement/pages/refused-lot.tsx';
@@ -45,11 +45,11 @@ function ContainerContents(seen: ContainerPageProps) {
             <MaterialSwatch code={lot.material} />
             <div>
               <a href={visit.to(`/lots/${lot.key}`)}>{describeMaterialAmount(visit, tables, lot)}</a>
-              <span>{formatBreakableLotName(visit, lot.key)}</span>
+              <span>{formatLotName(visit, lot.key)}</span>
               {unconfirmed.includes(lot.key) && <b>{words.unconfirmed}</b>}
             </div>
             {canChangeContainer(seen) &&
-              renderUnpackButton([lot], words.unpack, `${words.unpack}: ${formatBreakableLotName(visit, lot.key)}`)}
+              renderUnpackButton([lot], words.unpack, `${words.unpack}: ${formatLotName(visit, lot.key)}`)}
           </li>
         ))}
       </ul>

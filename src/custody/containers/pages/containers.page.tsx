@@ -2,6 +2,8 @@
 import type { ContainerRow } from '../containers.queries.ts';
 import { viewerActsFor } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -18,26 +20,25 @@ export function ContainersPage({ visit, rows, next }: ContainersPageProps) {
   const { containers: words } = visit.words.custody;
   return (
     <>
-      <h1>
+      <Headline
+        detail={rows.length === 0 && words.none}
+        actions={!visit.isPast && <ButtonLink href="/containers/new">{words.pack.title}</ButtonLink>}
+      >
         <Phrase of={words.heading()} />
-      </h1>
-      {!visit.isPast && (
-        <p class="acts">
-          <ButtonLink href="/containers/new">{words.pack.title}</ButtonLink>
-        </p>
+      </Headline>
+      {rows.length > 0 && (
+        <section>
+          <List>
+            {rows.map(({ key, name, lots, location, custodian }) => (
+              <ListItem
+                title={<Phrase of={words.holds({ link: linkTo(visit.to(`/containers/${key}`)), name, count: lots })} />}
+                detail={words.stands({ place: location, holder: partyAsObject(visit, custodian) })}
+              />
+            ))}
+          </List>
+          <Pager visit={visit} next={next} path="/containers" label={words.older} />
+        </section>
       )}
-      <section class="deed">
-        {rows.length === 0 && <p>{words.none}</p>}
-        <ul class="news">
-          {rows.map(({ key, name, lots, location, custodian }) => (
-            <li>
-              <Phrase of={words.holds({ link: linkTo(visit.to(`/containers/${key}`)), name, count: lots })} />
-              <span>{words.stands({ place: location, holder: partyAsObject(visit, custodian) })}</span>
-            </li>
-          ))}
-        </ul>
-        <Pager visit={visit} next={next} path="/containers" label={words.older} />
-      </section>
     </>
   );
 }

@@ -5,7 +5,7 @@ import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatBreakableLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
+import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { placeOptions } from '../../lots/pages/place-options.ts';
 import { RefusedLotNotice } from '../../enforcement/pages/refused-lot.tsx';
@@ -93,7 +93,7 @@ export function PackPage(packing: PackPageProps) {
               <span>
                 {describeMaterialAmount(visit, tables, lot)}
                 <span class="hint">
-                  {formatBreakableLotName(visit, lot.key)}, {lot.location}
+                  {formatLotName(visit, lot.key)}, {lot.location}
                 </span>
               </span>
               <input

@@ -1,4 +1,4 @@
-// What containers add to the stock page and to a lot's page.
+// What containers add to the reader's tasks and to a lot's page.
 import { containerById } from '../containers.queries.ts';
 import { containersView } from '../index.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
@@ -7,11 +7,6 @@ import { containerOfferTasks } from './offers.ts';
 import { mayPack } from './pack.page.tsx';
 
 export const containersParts: StockParts = {
-  links: (visit) =>
-    visit.viewer.person === undefined
-      ? []
-      : [{ href: visit.to('/containers'), text: visit.words.custody.containers.title, isRare: true }],
-
   tasks: containerOfferTasks,
 
   async onLot(visit, lot) {

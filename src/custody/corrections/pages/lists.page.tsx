@@ -6,13 +6,13 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatEntryTitle, entryPath, summariseCorrection, type CorrectionPageProps } from './corrections.ts';
-import { formatBreakableLotName } from '../../lots/pages/naming.ts';
+import { formatLotName } from '../../lots/pages/naming.ts';
 
 type Corrections = CorrectionPageProps & { readonly rows: readonly CorrectionRow[] };
 
 export const BackToLot = ({ visit, lot }: { readonly visit: Visit; readonly lot: string }) => (
   <p class="when">
-    <a href={visit.to(`/lots/${lot}`)}>{formatBreakableLotName(visit, lot)}</a>
+    <a href={visit.to(`/lots/${lot}`)}>{formatLotName(visit, lot)}</a>
   </p>
 );
 

@@ -1,4 +1,4 @@
-// What corrections add to the stock page and to a lot's page.
+// What corrections add to the reader's tasks and to a lot's page.
 import { correctionsView, findCorrections, listLotEntries, mayCorrect, listUnreadCorrections } from '../index.ts';
 import { findLotUnchecked, materialCustodyView, type CustodyTables } from '#custody';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';

@@ -9,7 +9,7 @@ import { MaterialPatterns, patternFillOf, MaterialSwatch } from '#web/kit/materi
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatBreakableLotName, materialInSentence } from '../../lots/pages/naming.ts';
+import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
 import { mayConfirmCount } from './may-confirm.ts';
 
@@ -30,7 +30,7 @@ const formatLineAmount = (visit: Visit, { unit }: CountLine, amount: string): st
 
 const LotLink = ({ visit, tables, line }: CountLineProps) => (
   <a href={visit.to(`/lots/${line.lot}`)}>
-    {formatBreakableLotName(visit, line.lot)}, {materialInSentence(visit, tables, line.material)}
+    {formatLotName(visit, line.lot)}, {materialInSentence(visit, tables, line.material)}
   </a>
 );
 

@@ -1,6 +1,8 @@
 // The form that starts a stock count, and the list of earlier counts.
 import type { CountRow } from '../index.ts';
 import { Field, Select } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -38,24 +40,30 @@ export function CountsPage({ visit, places, rows, next }: Counts) {
   const { counts: words } = visit.words.custody;
   return (
     <>
-      <h1>
+      <Headline detail={rows.length === 0 && words.none}>
         <Phrase of={words.heading()} />
-      </h1>
+      </Headline>
       <div class="two">
         {!visit.isPast && <StartCountForm visit={visit} places={places} />}
-        <Section title={words.all}>
-          {rows.length === 0 && <p>{words.none}</p>}
-          <ul class="news">
-            {rows.map(({ key, location, countedBy, occurredAt, waiting }) => (
-              <li>
-                <a href={visit.to(`/counts/${key}`)}>{location}</a>
-                <span>{words.by({ who: visit.name(countedBy), when: visit.say.dayAndTime(occurredAt) })}</span>
-                {waiting > 0 && <span>{words.outcomes.waiting}</span>}
-              </li>
-            ))}
-          </ul>
-          <Pager visit={visit} next={next} path="/counts" label={words.older} />
-        </Section>
+        {rows.length > 0 && (
+          <Section title={words.all}>
+            <List>
+              {rows.map(({ key, location, countedBy, occurredAt, waiting }) => (
+                <ListItem
+                  href={visit.to(`/counts/${key}`)}
+                  title={location}
+                  detail={
+                    <>
+                      {words.by({ who: visit.name(countedBy), when: visit.say.dayAndTime(occurredAt) })}
+                      {waiting > 0 && <div class="wait">{words.outcomes.waiting}</div>}
+                    </>
+                  }
+                />
+              ))}
+            </List>
+            <Pager visit={visit} next={next} path="/counts" label={words.older} />
+          </Section>
+        )}
       </div>
     </>
   );

@@ -1,15 +1,10 @@
-// What stock counts add to the stock page and to a lot's page.
+// What stock counts add to the reader's tasks and to a lot's page.
 import { stockCountsView } from '../counts.view.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { UnconfirmedCountNotice } from './count.page.tsx';
 import { mayConfirmCount } from './may-confirm.ts';
 
 export const countsParts: StockParts = {
-  links: (visit) =>
-    visit.viewer.person === undefined
-      ? []
-      : [{ href: visit.to('/counts'), text: visit.words.custody.counts.title, isRare: !visit.viewer.member }],
-
   async tasks(visit) {
     if (!visit.viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
     const { waits, review } = visit.words.custody.counts;

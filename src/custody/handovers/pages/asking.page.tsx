@@ -14,7 +14,7 @@ import { Field, PostForm, Select } from '#web/kit/form.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { RequestForm } from '../../lots/pages/acts.page.tsx';
-import { formatLotNumber, describeMaterialAmount } from '../../lots/pages/naming.ts';
+import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { hasLoads } from '../../lots/pages/requests.ts';
@@ -89,7 +89,7 @@ export function ChooseLotForRequest({ visit, tables, request }: RequestPageProps
             <a href={`/lots/${lot.key}/handover?request=${key}`}>
               {describeMaterialAmount(visit, tables, lot)}
               <span>
-                {lot.location}, {materials.number({ number: formatLotNumber(lot.number) })}
+                {lot.location}, {formatLotName(visit, lot.key)}
               </span>
             </a>
           </li>

@@ -1,4 +1,4 @@
-// Pages and forms for offering a load, accepting it, explaining a difference and requesting material.
+// The Handovers tab, and forms for offering a load, accepting it, explaining a difference and requesting material.
 import { Controller } from '@nestjs/common';
 import { AddArrivalPhotos } from '../photos.commands.ts';
 import { ExplainDifference } from '../difference.commands.ts';
@@ -34,6 +34,8 @@ import {
 } from './handovers.form.ts';
 import { giverNameOf } from './load.tsx';
 import { OfferPage } from './offer.page.tsx';
+import { HandoversPage } from './overview.page.tsx';
+import { loadHandoversOverview } from './overview.ts';
 import { RecordPage } from './record.page.tsx';
 
 /** Loads the data that all handover pages need. Asks anonymous visitors to sign in. */
@@ -55,6 +57,13 @@ export class HandoverPages {
     private readonly pages: Pages,
     private readonly adding: InlineRegistration,
   ) {}
+
+  @Page('transfers')
+  async overview(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const main = HandoversPage(await loadHandoversOverview(visit));
+    return this.pages.show(visit, { title: visit.words.custody.handovers.overview.title, main });
+  }
 
   @Page('lots/:lot/handover')
   async offering(@Visiting() visit: Visit): Promise<Html | SeeOther> {

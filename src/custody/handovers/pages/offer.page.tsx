@@ -1,11 +1,11 @@
-// The stand-alone page for offering all or part of a lot. Used to answer a request, or to correct a rejected form.
+// The page for offering all or part of a lot, also in answer to a request.
 import { transferById, type CustodyTables, type LotRow, type RequestRow } from '#custody';
 import { commandIdOfRequest, derivedId, quantityOf } from '#kernel';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from '../../lots/pages/acts.ts';
 import { OfferLotForm } from '../../lots/pages/acts.page.tsx';
-import { formatLotNumber, describeMaterialAmount } from '../../lots/pages/naming.ts';
+import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { describeRequestedMaterial } from '../../lots/pages/requests.ts';
@@ -49,7 +49,7 @@ export function OfferPage({ visit, tables, row, acts, request, refusal }: OfferP
   return (
     <div class="handover">
       <p class="when">
-        <a href={`/lots/${row.key}`}>{materials.number({ number: formatLotNumber(row.number) })}</a>
+        <a href={`/lots/${row.key}`}>{formatLotName(visit, row.key)}</a>
       </p>
       <h1>
         <b>{describeMaterialAmount(visit, tables, row)}</b>

@@ -16,6 +16,8 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { quantityOf } from '#kernel';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import type { ArrivalPageProps } from './arrival.page.tsx';
@@ -128,11 +130,21 @@ export function RecordPage(seen: RecordPageProps) {
   const { visit, tables, transfer, refusal } = seen;
   const { record: words } = visit.words.custody.handovers;
   const load = breakDownLoad(transfer);
+  const actions = (
+    <>
+      <ButtonLink variant="secondary" href={visit.to(`/lots/${transfer.lot}`)}>
+        {words.lot}
+      </ButtonLink>
+      <More visit={visit}>
+        {transfer.state === 'accepted' && <CaseFileLink visit={visit} kind="handover" id={transfer.key} />}
+      </More>
+    </>
+  );
   return (
     <div class="handover">
-      <h1>
+      <Headline actions={actions}>
         {offerInWords(visit, tables, transfer)} <b>{differenceInWords(visit, load)}</b>
-      </h1>
+      </Headline>
       <RefusalNotice
         visit={visit}
         refusal={refusal}
@@ -154,16 +166,10 @@ export function RecordPage(seen: RecordPageProps) {
               )}
             </Section>
             {seen.cases}
-            <CaseFileLink visit={visit} kind="handover" id={transfer.key} />
           </div>
           <AddPhotoForm {...seen} />
         </>
       )}
-      <p>
-        <ButtonLink variant="secondary" href={visit.to(`/lots/${transfer.lot}`)}>
-          {words.lot}
-        </ButtonLink>
-      </p>
     </div>
   );
 }

@@ -1,4 +1,4 @@
-// What handovers add to the stock page and to a lot's page.
+// What handovers add to the reader's tasks and to a lot's page.
 import { materialCustodyView, listUnexplainedDifferences, offersAwaitingConfirmation } from '#custody';
 import { protocolStatusView } from '#governance';
 import type { Task } from '#personal/my-page';
@@ -6,7 +6,6 @@ import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { materialInSentence, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
-import { mayRequestMaterial } from './ask-link.tsx';
 import { renderEndedOffers } from './ended.page.tsx';
 import { differenceInWords, breakDownLoad } from './load.tsx';
 
@@ -53,11 +52,12 @@ async function differenceExplanationTasks(visit: Visit): Promise<Task[]> {
     });
 }
 
+export const handoverTasks = async (visit: Visit): Promise<Task[]> => [
+  ...(await offerConfirmationTasks(visit)),
+  ...(await differenceExplanationTasks(visit)),
+];
+
 export const handoversParts: StockParts = {
-  links: (visit) =>
-    mayRequestMaterial(visit) ? [{ href: '/requests/new', text: visit.words.custody.handovers.asking.title }] : [],
-
   onLot: (visit, lot, tables) => ({ section: renderEndedOffers(visit, lot, tables) }),
-
-  tasks: async (visit) => [...(await offerConfirmationTasks(visit)), ...(await differenceExplanationTasks(visit))],
+  tasks: handoverTasks,
 };

@@ -6,15 +6,19 @@ import { viewerActsFor, type CustodyTables } from '#custody';
 import { AlarmLinks } from '#defence/incidents/pages/links.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
-import { MaterialPatterns } from '#web/kit/material.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { sortByName } from '#web/kit/order.ts';
+import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
-import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditCatalogue } from '../../lots/pages/inline-registration.ts';
 import { partyRelativeToReader } from '../../lots/pages/naming.ts';
-import { LotTable, StockTotals, type StockPageProps } from '../../lots/pages/stock.page.tsx';
+import { StockAndLots, type StockPageProps } from '../../lots/pages/stock.page.tsx';
 import { visiblePlaces } from './possible-changes.ts';
+import { paginate } from '../../ledger/pages/links.tsx';
+import { isKeeper } from '../../sales/pages/sale-options.ts';
 
 /** The parties that the reader can add a place for. */
 function placeOwnerOptions(visit: Visit): readonly (readonly [id: string, name: string])[] {
@@ -34,21 +38,26 @@ function placeOwnerOptions(visit: Visit): readonly (readonly [id: string, name: 
   );
 }
 
-function AddPlaceForm({ visit }: { readonly visit: Visit }) {
+function AddPlaceForm({ visit, isFirst }: { readonly visit: Visit; readonly isFirst: boolean }) {
   const { places } = visit.words.custody.heaps;
   const hosts = placeOwnerOptions(visit);
   return visit.isPast || hosts.length === 0 ? null : (
-    <Section id="add" title={places.add}>
-      <PostForm action="/places">
-        <Field visit={visit} name="name" label={places.name} hint={places.nameHint} required autocomplete="off" />
-        <Select visit={visit} name="party" label={places.party} options={hosts} />
-        <div class="acts">
-          <button class="btn">{places.act}</button>
-        </div>
-      </PostForm>
-    </Section>
+    <section class="fold">
+      <details open={isFirst || visit.refused !== undefined}>
+        <summary>{places.add}</summary>
+        <PostForm id="add" action="/places">
+          <Field visit={visit} name="name" label={places.name} hint={places.nameHint} required autocomplete="off" />
+          <Select visit={visit} name="party" label={places.party} options={hosts} />
+          <div class="acts">
+            <button class="btn">{places.act}</button>
+          </div>
+        </PostForm>
+      </details>
+    </section>
   );
 }
+
+const PLACES_PER_PAGE = 20;
 
 /**
  * The list of places counts at most this many lots per place, to stay fast. A place's own page shows the exact number.
@@ -65,85 +74,74 @@ function formatLotCount({ words: { materials }, say }: Visit, lots: Iterator<unk
 }
 
 export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly tables: CustodyTables }) {
-  const {
-    words: {
-      custody: {
-        heaps: { places },
-      },
-    },
-    viewer,
-  } = visit;
-  const rows = visiblePlaces(visit, tables);
+  const { viewer, words } = visit;
+  const { places } = words.custody.heaps;
+  const all = visiblePlaces(visit, tables);
+  const { rows, next } = paginate(visit, all, PLACES_PER_PAGE);
+  const counts = !visit.isPast && isKeeper(visit);
+  const describePlace = ({ key, name, party }: PlaceRow): string =>
+    [
+      viewer.member && formatLotCount(visit, lotsAt(tables, { key, name })),
+      visit.name(party) !== name && visit.name(party),
+    ]
+      .filter(Boolean)
+      .join(' · ');
+  const actions = all.length > 0 && (
+    <>
+      {counts && <ButtonLink href="/counts">{words.custody.counts.start.title}</ButtonLink>}
+      <More visit={visit}>
+        {!counts && <a href={visit.to('/counts')}>{words.custody.counts.title}</a>}
+        {viewer.member && <a href={visit.to('/network')}>{words.network.onTheMap}</a>}
+      </More>
+    </>
+  );
   return (
     <>
-      <h1>
-        <b>{places.heading}</b>
-      </h1>
+      <Headline actions={actions}>
+        <Phrase of={places.heading({ count: all.length })} />
+      </Headline>
       <ErrorSummary visit={visit} labels={{ name: places.name, party: places.party }} />
       <div class="two">
-        <Section title={places.title}>
-          {rows.length === 0 && <p class="soft">{places.none}</p>}
-          <ul class="news">
-            {rows.map(({ key, name, party }) => (
-              <li>
-                <a href={visit.to(`/places/${key}`)}>{name}</a>
-                <span>
-                  {visit.name(party)}
-                  {viewer.member && ` · ${formatLotCount(visit, lotsAt(tables, { key, name }))}`}
-                </span>
-              </li>
-            ))}
-          </ul>
-          {viewer.member && (
-            <p class="foot">
-              <a href={visit.to('/network')}>{visit.words.network.onTheMap}</a>
-            </p>
-          )}
-        </Section>
-        <AddPlaceForm visit={visit} />
+        {rows.length > 0 && (
+          <section>
+            <List>
+              {rows.map((row) => (
+                <ListItem href={visit.to(`/places/${row.key}`)} title={row.name} detail={describePlace(row)} />
+              ))}
+            </List>
+            <Pager visit={visit} next={next} label={places.more} />
+          </section>
+        )}
+        <AddPlaceForm visit={visit} isFirst={all.length === 0} />
       </div>
     </>
   );
 }
 
-export function PlacePage(
-  seen: Pick<StockPageProps, 'visit' | 'tables' | 'asked' | 'stock' | 'rows' | 'next'> & { readonly place: PlaceRow },
-) {
+export function PlacePage(seen: StockPageProps & { readonly place: PlaceRow }) {
   const { visit, place, stock } = seen;
-  const { places } = visit.words.custody.heaps;
-  const mayCount =
-    !visit.isPast &&
-    [place.party, ...seen.rows.map(({ custodian }) => custodian)].some((id) => viewerActsFor(visit, id, 'transfers'));
-  const codes = [...stock.weighed, ...stock.unweighed].map(({ material }) => material);
+  const { heaps, counts, names } = visit.words.custody;
+  const actsFor = (party: string): boolean => !visit.isPast && viewerActsFor(visit, party, 'transfers');
+  const isStocked = stock.weighed.length + stock.unweighed.length > 0;
+  const mayCount = isStocked && [place.party, ...seen.rows.map(({ custodian }) => custodian)].some(actsFor);
+  const actions = (
+    <>
+      {mayCount && <ButtonLink href={`/counts/new?place=${place.key}`}>{counts.start.act}</ButtonLink>}
+      <More visit={visit}>
+        {visit.viewer.member && <AlarmLinks visit={visit} site={place.key} />}
+        {((!visit.isPast && mayEditCatalogue(visit)) || actsFor(place.party)) && (
+          <a href={`/places/${place.key}/name`}>{names.place.title}</a>
+        )}
+      </More>
+    </>
+  );
   return (
     <>
-      <MaterialPatterns codes={codes} />
-      <p class="when">
-        <a href={visit.to('/places')}>{places.title}</a> · {visit.name(place.party)}
-      </p>
-      <h1>
+      <p class="when">{visit.name(place.party)}</p>
+      <Headline detail={isStocked ? <Phrase of={stock.heading} /> : heaps.places.empty} actions={actions}>
         <b>{place.name}</b>
-      </h1>
-      <p class="big">{codes.length === 0 ? places.empty : <Phrase of={stock.heading} />}</p>
-      {mayCount && (
-        <p class="acts">
-          <ButtonLink variant="secondary" href={`/counts/new?place=${place.key}`}>
-            {visit.words.custody.counts.start.act}
-          </ButtonLink>
-        </p>
-      )}
-      <AlarmLinks visit={visit} site={place.key} />
-      {!visit.isPast && (mayEditCatalogue(visit) || viewerActsFor(visit, place.party, 'transfers')) && (
-        <p class="foot">
-          <a href={`/places/${place.key}/name`}>{visit.words.custody.names.place.title}</a>
-        </p>
-      )}
-      {codes.length > 0 && (
-        <div class="lead">
-          <StockTotals {...seen} />
-          <LotTable {...seen} />
-        </div>
-      )}
+      </Headline>
+      {isStocked && <StockAndLots {...seen} />}
     </>
   );
 }

@@ -1,4 +1,4 @@
-// What heaps add to the stock page and to a lot's page.
+// What heaps add to a lot's page.
 import { heapsView, isMixed, findTheftFromLot } from '../index.ts';
 import { isPositive } from '#kernel';
 import type { Visit } from '#web/visit.ts';
@@ -8,7 +8,7 @@ import { possibleChanges } from './possible-changes.ts';
 import { MergedIntoNotice } from './successor.page.tsx';
 import { TheftNotice } from './thefts.page.tsx';
 
-/** One button per group of forms, linking to the first form in the group that the reader can use. */
+/** One link per group of forms, linking to the first form in the group that the reader can use. */
 function changeLinks(
   {
     words: {
@@ -27,10 +27,6 @@ function changeLinks(
 }
 
 export const heapsParts: StockParts = {
-  links: (visit) =>
-    visit.viewer.person === undefined
-      ? []
-      : [{ href: visit.to('/places'), text: visit.words.custody.heaps.places.title, isRare: !visit.viewer.member }],
   async onLot(visit, lot, tables) {
     const heaps = await visit.read(heapsView);
     const theft = findTheftFromLot(heaps, visit.viewer, lot);

@@ -3,7 +3,6 @@ import type { TheftRow } from '../index.ts';
 import type { CustodyTables } from '#custody';
 import { isPositive } from '#kernel';
 import type { Page } from '#runtime';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -18,7 +17,7 @@ export interface TheftsPageProps {
 function describeTheftStatus(visit: Visit, { missing, owner }: TheftRow): string {
   const { thefts } = visit.words.custody.heaps;
   return isPositive(missing)
-    ? thefts.missing({ amount: formatExactQuantity(visit, missing), owner: visit.name(owner) })
+    ? thefts.missing({ amount: visit.formatQuantity(missing), owner: visit.name(owner) })
     : thefts.recovered;
 }
 

@@ -7,7 +7,7 @@ import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatLotNumber, materialInSentence } from '../../lots/pages/naming.ts';
+import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
 import { MOST_LISTED, mayManageYard } from './yard.queries.ts';
 
@@ -70,7 +70,6 @@ export function MatterPage(props: MatterPageProps & { readonly matter: MatterRow
     custody: {
       intake: { matters: words },
     },
-    materials,
     refusals,
   } = visit.words;
   const lot = matter.lot === null ? undefined : findLotUnchecked(tables, matter.lot);
@@ -90,7 +89,7 @@ export function MatterPage(props: MatterPageProps & { readonly matter: MatterRow
       <p>{refusals(matter.refusal) ?? matter.refusal}</p>
       {lot && (
         <p>
-          <a href={visit.to(`/lots/${lot.key}`)}>{materials.number({ number: formatLotNumber(lot.number) })}</a>
+          <a href={visit.to(`/lots/${lot.key}`)}>{formatLotName(visit, lot.key)}</a>
         </p>
       )}
       {matter.resolvedBy !== null && (

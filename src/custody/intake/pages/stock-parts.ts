@@ -1,4 +1,4 @@
-// What the yard adds to the stock page and to a lot's page.
+// What the yard adds to the reader's tasks and to a lot's page.
 import { yardView } from '../yard.view.ts';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';

@@ -3,23 +3,23 @@ import { ACCOUNTED, INCOMING, sumAccountTerms, type Term } from '../index.ts';
 import { maySeeBooksOf, type AccountFilter, type CheckedAccount } from '../ledger.queries.ts';
 import { add } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
-import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
+import { sortByName } from '#web/kit/order.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { buildHref, materialName, LedgerPager, paginate, type LedgerProps } from './links.tsx';
+import { inLargeUnits } from '../../lots/pages/stock.ts';
 
-const PAGE_SIZE = 30;
+const PAGE_SIZE = 20;
 
 type Books = LedgerProps & { readonly accounts: readonly CheckedAccount[] };
 
 const isUnbalanced = ({ difference }: CheckedAccount): boolean => difference !== '0';
 
-function AccountSide({
-  visit,
-  accounts,
-  title,
-  terms,
-}: Books & { readonly title: string; readonly terms: readonly Term[] }) {
+function sumSide({ visit, accounts }: Books, terms: readonly Term[]) {
   // When all owners are summed, their transfers to each other cancel out.
   const isEverybody = accounts.length > 1 && maySeeBooksOf(visit.viewer);
   const shown = isEverybody ? terms.filter((term) => term !== 'received' && term !== 'given') : terms;
@@ -27,11 +27,17 @@ function AccountSide({
     term,
     sum: accounts.map((account) => sumAccountTerms(account, [term])).reduce(add),
   }));
+  return { lines, total: lines.map(({ sum }) => sum).reduce(add) };
+}
+
+function AccountSide({ title, terms, ...books }: Books & { readonly title: string; readonly terms: readonly Term[] }) {
+  const { visit } = books;
+  const { lines, total } = sumSide(books, terms);
   return (
     <dl>
       <div>
         <dt>{title}</dt>
-        <dd class="n">{formatExactQuantity(visit, lines.map(({ sum }) => sum).reduce(add))}</dd>
+        <dd class="n">{formatExactQuantity(visit, total)}</dd>
       </div>
       {lines
         .filter(({ sum }) => sum.amount !== '0')
@@ -45,80 +51,80 @@ function AccountSide({
   );
 }
 
-/** Shows both sides of the accounts for one material and unit. */
-function AccountEquation(props: Books) {
+/** One line for a material and unit. It opens to both sides of the accounts, whose figures must be exact to add up. */
+function AccountEquation({ isByOwner, ...props }: Books & { readonly isByOwner: boolean }) {
   const { visit, custody, accounts } = props;
   const { books, ownedBy, movements } = visit.words.custody.ledger;
   const [first, another] = accounts;
   if (!first) return null;
   const { material, owner } = first;
   const isWrong = accounts.some(isUnbalanced);
+  const owners = ownedBy({ name: visit.name(owner) });
   return (
-    <section class={isWrong ? 'equation bad' : 'equation'}>
-      <header>
-        <MaterialSwatch code={material} />
-        <div>
-          <h2>{materialName(custody, material)}</h2>
-          {isWrong && <p class="err">{books.out}</p>}
-          {another ? (
-            <p>
-              <a href={buildHref(visit, '/ledger', { material })}>
-                {books.owners({ count: visit.say.number(accounts.length) })}
-              </a>
-            </p>
-          ) : (
-            <p>{ownedBy({ name: visit.name(owner) })}</p>
-          )}
-          <p>
-            <a href={buildHref(visit, '/movements', { material, party: another ? undefined : owner })}>
-              {movements.title}
-            </a>
-          </p>
-        </div>
-      </header>
-      <AccountSide {...props} title={books.incoming} terms={INCOMING} />
-      <b>{isWrong ? '≠' : '='}</b>
-      <AccountSide {...props} title={books.accounted} terms={ACCOUNTED} />
-    </section>
+    <details class="account" open={isWrong}>
+      <summary>
+        {isByOwner ? owners : materialName(custody, material)}{' '}
+        <span>{visit.formatQuantity(inLargeUnits(sumSide(props, INCOMING).total))}</span>
+      </summary>
+      {isWrong && <p class="err">{books.out}</p>}
+      <div class="equation">
+        <AccountSide {...props} title={books.incoming} terms={INCOMING} />
+        <b class={isWrong ? 'err' : undefined}>{isWrong ? '≠' : '='}</b>
+        <AccountSide {...props} title={books.accounted} terms={ACCOUNTED} />
+      </div>
+      <p class="foot">
+        {another ? (
+          <a href={buildHref(visit, '/ledger', { material })}>
+            {books.owners({ count: visit.say.number(accounts.length) })}
+          </a>
+        ) : (
+          !isByOwner && <span>{owners}</span>
+        )}
+        <a href={buildHref(visit, '/movements', { material, party: another ? undefined : owner })}>{movements.title}</a>
+      </p>
+    </details>
   );
 }
 
 export function BooksPage({ visit, custody, accounts, filter }: Books & { readonly filter: AccountFilter }) {
-  const {
-    custody: {
-      ledger: { books },
-    },
-    materials,
-  } = visit.words;
-  const faultsFirst = [...accounts.filter(isUnbalanced), ...accounts.filter((account) => !isUnbalanced(account))];
-  const groups = Map.groupBy(
-    faultsFirst,
-    ({ material, owner, unit }) => `${filter.material === undefined ? material : owner} ${unit}`,
-  );
+  const { ledger, reports } = visit.words.custody;
+  const { books } = ledger;
+  const isByOwner = filter.material !== undefined;
+  const byName = sortByName(accounts.map((one) => ({ ...one, name: materialName(custody, one.material) })));
+  const faultsFirst = [...byName.filter(isUnbalanced), ...byName.filter((account) => !isUnbalanced(account))];
+  const groups = Map.groupBy(faultsFirst, ({ material, owner, unit }) => `${isByOwner ? owner : material} ${unit}`);
   const page = paginate(visit, [...groups.values()], PAGE_SIZE);
+  const hasAccounts = accounts.length > 0;
+  const movements = buildHref(visit, '/movements', { material: filter.material, party: filter.owner });
+  const actions = (
+    <>
+      {hasAccounts && <ButtonLink href={movements}>{books.movements}</ButtonLink>}
+      <More visit={visit}>
+        {(filter.material ?? filter.owner) && <a href={visit.to('/ledger')}>{visit.words.materials.stock.all}</a>}
+        <a href={visit.to('/reports')}>{reports.title}</a>
+        {hasAccounts && <SpreadsheetLink visit={visit} list="/ledger" filters={['material', 'owner']} />}
+      </More>
+    </>
+  );
   return (
     <>
-      <MaterialPatterns codes={page.rows.flat().map(({ material }) => material)} />
-      <p class="when">{books.title}</p>
-      <h1>
-        <Phrase of={accounts.length === 0 ? books.none() : accounts.some(isUnbalanced) ? books.no() : books.yes()} />
-      </h1>
-      <p class="quote ledger-note">
-        {books.how}
-        {!maySeeBooksOf(visit.viewer) && ` ${books.own}`}
-      </p>
-      {(filter.material ?? filter.owner) && (
-        <p class="foot">
-          <a href={visit.to('/ledger')}>{materials.stock.all}</a>
-        </p>
+      <Headline detail={maySeeBooksOf(visit.viewer) ? hasAccounts && books.how : books.own} actions={actions}>
+        <Phrase of={hasAccounts ? (accounts.some(isUnbalanced) ? books.no() : books.yes()) : books.none()} />
+      </Headline>
+      {hasAccounts && (
+        <Section
+          title={
+            filter.material === undefined
+              ? books.incoming
+              : `${books.incoming}: ${materialName(custody, filter.material)}`
+          }
+        >
+          {page.rows.map((group) => (
+            <AccountEquation visit={visit} custody={custody} accounts={group} isByOwner={isByOwner} />
+          ))}
+          <LedgerPager visit={visit} page={page} />
+        </Section>
       )}
-      <div class="lead">
-        {page.rows.map((group) => (
-          <AccountEquation visit={visit} custody={custody} accounts={group} />
-        ))}
-      </div>
-      <LedgerPager visit={visit} page={page} />
-      {accounts.length > 0 && <SpreadsheetLink visit={visit} list="/ledger" filters={['material', 'owner']} />}
     </>
   );
 }

@@ -5,15 +5,17 @@ import { quantityInUnit, type EntryKind, type LedgerEntryRow, type LedgerTables 
 import { timingOfEntry, type EntryFilter } from '../ledger.queries.ts';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
-import { sortByName } from '#web/kit/order.ts';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import { describeCustodyLink, type Method } from '../../lots/pages/lot.ts';
-import { formatLotName, formatNonBreakingLotNumber, partyAsObject } from '../../lots/pages/naming.ts';
+import { formatLotName, formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 import { buildHref, materialName, LedgerPager, type LedgerProps } from './links.tsx';
+import { MaterialFilter, PartyFilter } from '../../lots/pages/stock-filters.tsx';
 
 interface EntryProps {
   readonly visit: Visit;
@@ -189,45 +191,17 @@ export function EntriesOfLot(listing: Listing & { readonly lot: string }) {
 }
 
 function MovementFilters({ visit, custody, filter }: LedgerProps & { readonly filter: EntryFilter }) {
-  const {
-    words: {
-      materials: { stock },
-      custody: { ledger },
-    },
-    people,
-    community,
-    viewer,
-  } = visit;
-  const registered = sortByName(people.party.scan()).map(({ key }) => key);
-  const parties = [
-    ...new Set([community?.community, viewer.person, ...registered, filter.party].filter((id) => id !== undefined)),
-  ];
   return (
-    <form class="statement-filters" action="/movements" role="search">
+    <form class="filters" action="/movements" role="search">
       {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
-      <div class="field">
-        <label for="material">{stock.material}</label>
-        <select class="f" id="material" name="material">
-          <option value="">{stock.any}</option>
-          {sortByName(custody.material.scan()).map(({ key, name }) => (
-            <option value={key} selected={key === filter.material}>
-              {name}
-            </option>
-          ))}
-        </select>
-      </div>
-      <div class="field">
-        <label for="party">{ledger.movements.party}</label>
-        <select class="f" id="party" name="party">
-          <option value="">{stock.anybody}</option>
-          {parties.map((id) => (
-            <option value={id} selected={id === filter.party}>
-              {partyAsObject(visit, id)}
-            </option>
-          ))}
-        </select>
-      </div>
-      <button class="btn">{stock.find}</button>
+      <MaterialFilter visit={visit} tables={custody} chosen={filter.material} />
+      <PartyFilter
+        visit={visit}
+        name="party"
+        label={visit.words.custody.ledger.movements.party}
+        chosen={filter.party}
+      />
+      <button class="btn line">{visit.words.materials.stock.apply}</button>
     </form>
   );
 }
@@ -235,8 +209,19 @@ function MovementFilters({ visit, custody, filter }: LedgerProps & { readonly fi
 export function MovementsPage(listing: Listing & { readonly filter: EntryFilter }) {
   const { visit, custody, filter, page } = listing;
   const { movements } = visit.words.custody.ledger;
-  const { lot, party } = filter;
+  const { lot, party, material } = filter;
   const subject = lot ? `/lots/${lot}` : party && `/parties/${party}`;
+  const hasEntries = page.rows.length > 0;
+  const downloads = hasEntries && (
+    <More visit={visit}>
+      <SpreadsheetLink visit={visit} list="/movements" filters={['lot', 'party', 'material']} />
+      {subject && (
+        <a href={visit.to(`${subject}/epcis.json`)} download>
+          {movements.epcis}
+        </a>
+      )}
+    </More>
+  );
   return (
     <>
       {lot && (
@@ -244,25 +229,16 @@ export function MovementsPage(listing: Listing & { readonly filter: EntryFilter 
           <a href={visit.to(`/lots/${lot}`)}>{formatLotName(visit, lot)}</a>
         </p>
       )}
-      <h1>
+      <Headline detail={hasEntries ? movements.order : movements.none} actions={downloads}>
         <b>{lot ? movements.ofLot : movements.title}</b>
-      </h1>
-      <p class="quote">{page.rows.length === 0 ? movements.none : movements.order}</p>
-      {!lot && <MovementFilters visit={visit} custody={custody} filter={filter} />}
-      {page.rows.length > 0 && (
-        <>
-          <SpreadsheetLink visit={visit} list="/movements" filters={['lot', 'party', 'material']} />
-          {subject && (
-            <p class="foot no-print">
-              <a href={visit.to(`${subject}/epcis.json`)} download>
-                {movements.epcis}
-              </a>
-            </p>
-          )}
-          <section class="lead">
-            <LedgerEntryList {...listing} lot={lot} />
-          </section>
-        </>
+      </Headline>
+      {!lot && (hasEntries || (party ?? material) !== undefined) && (
+        <MovementFilters visit={visit} custody={custody} filter={filter} />
+      )}
+      {hasEntries && (
+        <section>
+          <LedgerEntryList {...listing} lot={lot} />
+        </section>
       )}
       <LedgerPager visit={visit} page={page} />
     </>

@@ -19,6 +19,8 @@ import { withLaterEntries } from './later.page.tsx';
 import type { LedgerProps } from './links.tsx';
 import { TracePage } from './trace.page.tsx';
 
+const ENTRIES_PER_PAGE = 12;
+
 const uuidParamOf = ({ query }: Visit, name: string): string | undefined =>
   isUuid(query[name]) ? query[name] : undefined;
 const cursorOf = ({ query }: Visit): string | undefined => query['cursor'] || undefined;
@@ -64,7 +66,11 @@ export class LedgerPages {
         material: parseLotFilters(visit).material,
       };
       const [ledger, heaps] = [await visit.read(ledgerView), await visit.read(heapsView)];
-      const page = listLedgerEntries(ledger, visit.viewer, { ...filter, after: cursorOf(visit) });
+      const page = listLedgerEntries(ledger, visit.viewer, {
+        ...filter,
+        limit: ENTRIES_PER_PAGE,
+        after: cursorOf(visit),
+      });
       return withLaterEntries(visit, this.views, filter, MovementsPage({ ...reader, ledger, filter, page, heaps }));
     });
   }

@@ -23,7 +23,7 @@ export class ReportPages {
       visit,
       governance: await visit.read(protocolStatusView),
       duties: listDueReports(tables, viewer, MOST_DUTIES).filter((duty) => duty.party === (party ?? duty.party)),
-      filed: listFiledReports(tables, viewer, { party, after: query['cursor'] || undefined, limit: 20 }),
+      filed: listFiledReports(tables, viewer, { party, after: query['cursor'] || undefined, limit: 10 }),
     });
     return this.pages.show(visit, { title: visit.words.custody.reports.title, main });
   }

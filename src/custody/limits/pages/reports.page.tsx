@@ -4,6 +4,8 @@ import { protocolStatusView, type GovernanceTables } from '#governance';
 import { maySee } from '#kernel';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -66,18 +68,21 @@ export function ReportsPage({
   const { reports: words } = visit.words.custody;
   return (
     <>
-      <h1>
-        <b>{words.title}</b>
-      </h1>
-      <p class="quote">{words.lead}</p>
-      <div class="two">
-        <Section title={words.dueTitle}>
-          {duties.length === 0 ? <p>{words.noneDue}</p> : <DueReports {...seen} duties={duties} />}
-        </Section>
-        <Section title={words.filedTitle}>
-          {filed.rows.length === 0 ? <p>{words.noneFiled}</p> : <FiledReports {...seen} rows={filed.rows} />}
-          <LedgerPager visit={visit} page={filed} />
-        </Section>
+      <Headline detail={words.lead}>
+        <Phrase of={words.heading({ count: duties.length })} />
+      </Headline>
+      <div class="halves">
+        {duties.length > 0 && (
+          <Section title={words.dueTitle}>
+            <DueReports {...seen} duties={duties} />
+          </Section>
+        )}
+        {(filed.rows.length > 0 || filed.next !== undefined) && (
+          <Section title={words.filedTitle}>
+            <FiledReports {...seen} rows={filed.rows} />
+            <LedgerPager visit={visit} page={filed} />
+          </Section>
+        )}
       </div>
     </>
   );

@@ -1,4 +1,4 @@
-// What reports add to the stock page and to a lot's page.
+// What reports add to the reader's tasks and to a lot's page.
 import { coversMaterial } from '#community';
 import { accountsView, outstandingReportsOf, listDueReports, isRepresented } from '#custody';
 import { protocolStatusView } from '#governance';
@@ -33,11 +33,6 @@ export const reportForm = commandForm(FileReport, {
 });
 
 export const reportsParts: StockParts = {
-  links: (visit) =>
-    visit.viewer.person === undefined
-      ? []
-      : [{ href: visit.to('/reports'), text: visit.words.custody.reports.title, isRare: true }],
-
   /** Keepers are also reminded of reports that are due from parties without an account. */
   async tasks(visit) {
     const tables = await visit.read(accountsView);

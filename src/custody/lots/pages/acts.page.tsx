@@ -1,7 +1,7 @@
 // Forms for what the reader can do with a lot.
 import type { ComponentChildren } from 'preact';
 import { registrablePartyKinds } from '#community';
-import { compare, quantityOf } from '#kernel';
+import { compare, quantityOf, type Quantity } from '#kernel';
 import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { humaniseCode } from '#web/kit/clause.ts';
@@ -60,6 +60,15 @@ function PendingOffer({ visit, row, acts: { may, offer, missing } }: Props) {
   );
 }
 
+function InTrustNotice({ visit, row, acts: { may } }: Props) {
+  if (may.offer.may || may.offer.why !== 'HeldInTrust') return null;
+  return (
+    <section>
+      <p>{visit.words.materials.offer.inTrust({ who: visit.name(row.inTrustFor ?? '') })}</p>
+    </section>
+  );
+}
+
 function RecipientField({ visit, acts: { recipients } }: Pick<Props, 'visit' | 'acts'>) {
   const { offer: words } = visit.words.materials;
   const chosen = visit.refused?.typed.get('to');
@@ -95,23 +104,34 @@ function RecipientField({ visit, acts: { recipients } }: Pick<Props, 'visit' | '
   );
 }
 
+/** Asks how much of a lot goes. A single piece can only go whole, so there is nothing to ask. */
+export function LoadAmountField({
+  held,
+  ...field
+}: {
+  readonly visit: Visit;
+  readonly label: string;
+  readonly held: Quantity;
+  readonly value?: string | undefined;
+}) {
+  const { visit } = field;
+  if (held.unit === 'H87' && held.amount === '1') return null;
+  const hint = visit.words.custody.handovers.offer.amountHint({ amount: formatExactQuantity(visit, held) });
+  return <AmountField {...field} name="amount" hint={hint} unit={held.unit} />;
+}
+
 export function OfferLotForm({ visit, row, acts, request, wanted }: Props & Partial<NextLoad>) {
   const { say } = visit;
   const words = visit.words.materials.offer;
   const load = visit.words.custody.handovers.offer;
   const held = quantityOf(row);
   const { may, recipients, purposes } = acts;
-  if (!may.offer.may)
-    return may.offer.why === 'HeldInTrust' ? (
-      <Section title={words.title}>
-        <p>{words.inTrust({ who: visit.name(row.inTrustFor ?? '') })}</p>
-      </Section>
-    ) : null;
+  if (!may.offer.may) return null;
   return (
-    <Section id="hand-over" title={words.title}>
+    <Section title={words.title}>
       <p class="soft">{words.as(partyRelativeToReader(visit, may.offer.as))}</p>
       {!request && recipients?.areMany && (
-        <form class="seek" action={`/lots/${row.key}#hand-over`}>
+        <form class="seek" action={`/lots/${row.key}/handover`}>
           <div class="field">
             <label for="member">{words.name}</label>
             <span class="hint" id="member-hint">
@@ -132,12 +152,10 @@ export function OfferLotForm({ visit, row, acts, request, wanted }: Props & Part
           <RecipientField visit={visit} acts={acts} />
         )}
         <input type="hidden" name="unit" value={held.unit} />
-        <AmountField
+        <LoadAmountField
           visit={visit}
-          name="amount"
           label={load.amount}
-          hint={load.amountHint({ amount: formatExactQuantity(visit, held) })}
-          unit={held.unit}
+          held={held}
           value={wanted && compare(wanted, held) < 0 ? wanted.amount : undefined}
         />
         {request && <MoreToComeField visit={visit} held={held} wanted={wanted} />}
@@ -287,7 +305,7 @@ function RelinquishForm({ visit, row, acts: { may } }: Props) {
 export const LotActions = (props: Props) => (
   <>
     <PendingOffer {...props} />
-    <OfferLotForm {...props} />
+    <InTrustNotice {...props} />
     <OtherRequests {...props} />
     <CollapsedRequestForm {...props} />
     <RelinquishForm {...props} />

@@ -4,12 +4,11 @@ import type { Task } from '#personal/my-page';
 import { casesOnLots } from '#history/cases/pages/on-subject.tsx';
 import { buildLotHoldNotice } from '#defence/response/pages/on-lot.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Link, LotParts } from './custody-pages.ts';
+import type { LotParts } from './custody-pages.ts';
 import { salesParts } from '../../sales/pages/stock-parts.tsx';
 import { intakeParts } from '../../intake/pages/stock-parts.ts';
 import { correctionsParts } from '../../corrections/pages/stock-parts.ts';
 import { handoversParts } from '../../handovers/pages/stock-parts.ts';
-import { ticketsParts } from '../../tickets/pages/stock-parts.ts';
 import { heapsParts } from '../../heaps/pages/stock-parts.ts';
 import { countsParts } from '../../counts/pages/stock-parts.ts';
 import { containersParts } from '../../containers/pages/stock-parts.ts';
@@ -23,7 +22,6 @@ const ALL = [
   intakeParts,
   correctionsParts,
   handoversParts,
-  ticketsParts,
   heapsParts,
   countsParts,
   containersParts,
@@ -33,8 +31,6 @@ const ALL = [
   reportsParts,
   casesOnLots,
 ];
-
-export const custodyLinks = (visit: Visit): Link[] => ALL.flatMap(({ links }) => links?.(visit) ?? []);
 
 export async function custodyTasks(visit: Visit): Promise<Task[]> {
   if (visit.isPast || visit.viewer.person === undefined) return [];

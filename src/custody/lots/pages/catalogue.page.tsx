@@ -1,116 +1,126 @@
-// The catalogue page: each material, its rules, and its stock for readers who may see it.
+// The catalogue, and a material's page with the protocols that cover it.
 import type { Balances, CustodyTables, MaterialRow } from '#custody';
 import { protocolsCovering, type GovernanceTables } from '#governance';
-import type { Sentence } from '#messages';
+import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
-import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
+import { MaterialNames } from '../../names/pages/material-names.page.tsx';
 import { mayEditCatalogue } from './inline-registration.ts';
 import { UNCLASSIFIED } from './intake.form.ts';
-import { MaterialNames } from '../../names/pages/material-names.page.tsx';
-import { withoutOutsiders } from './community-stock.ts';
 import { inLargeUnits } from './stock.ts';
 
-export interface CataloguePageProps {
+export interface CatalogueData {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly governance: GovernanceTables;
-  readonly heading: Sentence;
-  readonly rows: readonly MaterialRow[];
   /** Undefined if the reader may not see any balances. */
   readonly balances: Balances | undefined;
-  readonly next: string | undefined;
 }
 
-function MaterialStockLink({
-  visit,
-  material,
-  balances,
-}: {
-  readonly visit: Visit;
-  readonly material: string;
-  readonly balances: Balances;
-}) {
-  const {
-    words: { materials },
-    say,
-  } = visit;
-  const sums = [...balances.balanced, ...balances.unbalanced].filter((one) => one.material === material);
-  // Outsiders see only their own lots, which says nothing about the community's stock.
-  if (sums.length === 0) return visit.viewer.member ? <p class="soft">{materials.catalogue.none}</p> : null;
+/** For example, `251 t in 36 lots`. Undefined if the reader sees no lot of the material. */
+function describeStockOf({ visit, balances }: CatalogueData, material: string): string | undefined {
+  const { materials } = visit.words;
+  const sums = balances
+    ? [...balances.balanced, ...balances.unbalanced].filter((one) => one.material === material)
+    : [];
+  if (sums.length === 0) return undefined;
   const lots = sums.reduce((all, one) => all + one.lots, 0);
-  return (
-    <p>
-      <a href={visit.to(`/lots?material=${material}`)}>
-        {materials.catalogue.sum({
-          amounts: say.list(sums.map(({ quantity }) => visit.formatQuantity(inLargeUnits(quantity)))),
-          lots: materials.lots({ count: lots, formatted: say.number(lots) }),
-        })}
-      </a>
-    </p>
-  );
+  return materials.catalogue.sum({
+    amounts: visit.say.list(sums.map(({ quantity }) => visit.formatQuantity(inLargeUnits(quantity)))),
+    lots: materials.lots({ count: lots, formatted: visit.say.number(lots) }),
+  });
 }
 
-function MaterialRules({
-  visit,
-  governance,
-  material,
-}: {
-  readonly visit: Visit;
-  readonly governance: GovernanceTables;
-  readonly material: string;
-}) {
-  const bindings = protocolsCovering(governance, material, visit.now).filter(({ clauses }) => clauses.length > 0);
-  if (bindings.length === 0) return <p class="soft small">{visit.words.materials.catalogue.free}</p>;
+const protocolsOn = ({ visit, governance }: CatalogueData, material: string) =>
+  protocolsCovering(governance, material, visit.now).filter(({ clauses }) => clauses.length > 0);
+
+export function CataloguePage({ rows, next, ...seen }: CatalogueData & Page<MaterialRow>) {
+  const { visit, tables } = seen;
+  const { catalogue, intake } = visit.words.materials;
+  const summarise = (material: string): string =>
+    [describeStockOf(seen, material), ...protocolsOn(seen, material).map(({ title }) => title)]
+      .filter(Boolean)
+      .join(' · ');
+  const actions = (
+    <>
+      {!visit.isPast && mayEditCatalogue(visit) && <ButtonLink href="/materials/new">{intake.newMaterial}</ButtonLink>}
+      <More visit={visit}>{rows.length > 0 && <SpreadsheetLink visit={visit} list="/materials" />}</More>
+    </>
+  );
   return (
     <>
-      {bindings.map(({ protocol, title, clauses }) => (
-        <p class="small">
-          {clauses.map((clause) => clauseInWords(visit, { ...clause, materials: [material] })).join(' ')}{' '}
-          <a href={visit.to(`/protocols/${protocol}`)}>{title}</a>
-        </p>
-      ))}
+      <Headline detail={rows.length === 0 && catalogue.empty} actions={actions}>
+        <Phrase of={catalogue.heading({ count: tables.material.count() })} />
+      </Headline>
+      {rows.length > 0 && (
+        <section>
+          <MaterialPatterns codes={rows.map(({ key }) => key)} />
+          <List>
+            {rows.map(({ key, name }) => (
+              <ListItem href={visit.to(`/materials/${key}`)} title={name} detail={summarise(key)}>
+                <MaterialSwatch code={key} />
+              </ListItem>
+            ))}
+          </List>
+          <Pager visit={visit} next={next} label={catalogue.next} />
+        </section>
+      )}
     </>
   );
 }
 
-export function CataloguePage({ visit, tables, governance, heading, rows, balances, next }: CataloguePageProps) {
-  const { catalogue } = visit.words.materials;
-  const ours = balances && withoutOutsiders(visit, tables, {}, balances);
+export function MaterialPage({ row, ...seen }: CatalogueData & { readonly row: MaterialRow }) {
+  const { visit, tables } = seen;
+  const { key, name, wasteCode, productClass } = row;
+  const { catalogue, rules, stock } = visit.words.materials;
+  const [inStock, bindings] = [describeStockOf(seen, key), protocolsOn(seen, key)];
+  const facts = [
+    // Outsiders see only their own lots, which says nothing about the community's stock.
+    inStock ?? (visit.viewer.member && catalogue.none),
+    wasteCode === null ? productClass !== UNCLASSIFIED && productClass : catalogue.waste({ code: wasteCode }),
+    bindings.length === 0 && catalogue.free,
+  ];
+  const actions = (
+    <>
+      {inStock && <ButtonLink href={visit.to(`/lots?material=${key}`)}>{catalogue.see}</ButtonLink>}
+      <More visit={visit}>
+        {!visit.isPast && mayEditCatalogue(visit) && (
+          <a href={`/materials/${key}/name`}>{visit.words.custody.names.material.title}</a>
+        )}
+      </More>
+    </>
+  );
   return (
     <>
-      <MaterialPatterns codes={rows.map(({ key }) => key)} />
-      <h1>
-        <Phrase of={heading} />
-      </h1>
-      {rows.length === 0 && <p class="big">{catalogue.empty}</p>}
-      {!visit.isPast && mayEditCatalogue(visit) && (
-        <p class="acts">
-          <ButtonLink href="/materials/new">{visit.words.materials.intake.newMaterial}</ButtonLink>
-        </p>
+      <p class="when">
+        <a href={visit.to('/materials')}>{stock.catalogue}</a>
+      </p>
+      <Headline detail={facts.filter(Boolean).join(' · ')} actions={actions}>
+        <b>{name}</b>
+      </Headline>
+      <MaterialNames visit={visit} tables={tables} row={row} />
+      {bindings.length > 0 && (
+        <Section class="lead" title={rules.title}>
+          <List>
+            {bindings.map(({ protocol, title, clauses }) => (
+              <ListItem
+                href={visit.to(`/protocols/${protocol}`)}
+                title={title}
+                detail={clauses.map((clause) => clauseInWords(visit, { ...clause, materials: [key] })).join(' ')}
+              />
+            ))}
+          </List>
+        </Section>
       )}
-      <ul class="stuffs">
-        {rows.map(({ key, name, wasteCode, productClass, formerNames }) => (
-          <li>
-            <svg width="100%" height="72" aria-hidden="true">
-              <rect width="100%" height="72" fill={patternFillOf(key)} />
-            </svg>
-            <h2>{name}</h2>
-            {productClass !== UNCLASSIFIED && (
-              <p class="soft small">{wasteCode === null ? productClass : catalogue.waste({ code: wasteCode })}</p>
-            )}
-            {ours && <MaterialStockLink visit={visit} material={key} balances={ours} />}
-            <MaterialRules visit={visit} governance={governance} material={key} />
-            <MaterialNames visit={visit} tables={tables} row={{ key, name, formerNames }} />
-          </li>
-        ))}
-      </ul>
-      <Pager visit={visit} next={next} path="/materials" label={catalogue.next} class="foot" button />
-      {rows.length > 0 && <SpreadsheetLink visit={visit} list="/materials" />}
     </>
   );
 }

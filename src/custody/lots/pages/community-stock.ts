@@ -46,6 +46,6 @@ export function describeOutsiderStock(visit: Visit, tables: CustodyTables, asked
     const masses = outsiderStockRows(tables, asked, claim).flatMap((row) => massOf(quantityOf(row)) ?? []);
     return masses.length === 0
       ? []
-      : ` ${visit.words.materials.stock[`${claim}Outside`]({ amount: visit.formatQuantity(masses.reduce(add)) })}`;
+      : visit.words.materials.stock[`${claim}Outside`]({ amount: visit.formatQuantity(masses.reduce(add)) });
   });
 }

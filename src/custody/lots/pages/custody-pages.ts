@@ -1,4 +1,4 @@
-// What a custody sub-feature contributes to the web pages: its own routes, and its parts of the shared pages.
+// What a custody sub-feature contributes to the reader's tasks and to a lot's page.
 import type { VNode } from 'preact';
 import type { CustodyTables, LotRow } from '#custody';
 import type { Task } from '#personal/my-page';
@@ -7,9 +7,7 @@ import type { Visit } from '#web/visit.ts';
 export interface Link {
   readonly href: string;
   readonly text: string;
-  /** If true, the stock page puts the link in a collapsed section. */
-  readonly isRare?: boolean;
-  /** If true, a lot's page shows the link as a button. */
+  /** The first such link is the main button of a lot's page. The others go under More. */
   readonly isMain?: boolean;
 }
 
@@ -26,9 +24,7 @@ export interface LotParts {
 }
 
 export interface StockParts {
-  /** Links to the sub-feature's pages, shown on the stock page. */
-  readonly links?: (visit: Visit) => readonly Link[];
-  /** The reader's tasks, as for any feature. The stock page shows them too. */
+  /** The reader's tasks, as for any feature. */
   readonly tasks?: (visit: Visit) => Promise<readonly Task[]>;
   /** The sub-feature's parts of a lot's page. Called only if the reader may see the lot. */
   readonly onLot?: (visit: Visit, lot: LotRow, tables: CustodyTables) => LotParts | Promise<LotParts>;

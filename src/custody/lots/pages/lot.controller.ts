@@ -32,13 +32,14 @@ import type { Visit } from '#web/visit.ts';
 import { loadLotActions } from './acts.ts';
 import { loadLotPageParts } from './capabilities.ts';
 import { withLaterEntries } from '../../ledger/pages/later.page.tsx';
-import { custodyTimelineMarks, type PresentLotState } from './lot.ts';
+import { custodyTimelineMarks, datedAsItHappened, type PresentLotState } from './lot.ts';
 import { LotPage } from './lot.page.tsx';
-import { inputsOf, formatLotNumber } from './naming.ts';
+import { inputsOf, formatLotName } from './naming.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { LotNotYetTakenInPage, PublicLotPage } from './public-lot.page.tsx';
+import { ledgerView } from '../../ledger/index.ts';
 
-/** The open votes on rules for this material in which the reader has not voted yet. */
+/** The open votes on protocols for this material in which the reader has not voted yet. */
 function awaitedVotesOnMaterial(
   { viewer, people, isPast }: Visit,
   governance: GovernanceTables,
@@ -121,30 +122,30 @@ export class LotPages {
   }
 
   private async showFullPage(visit: Visit, tables: CustodyTables, row: LotRow): Promise<Html> {
-    const {
-      viewer,
-      now,
-      words: { materials },
-    } = visit;
+    const { viewer, now } = visit;
     const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
     const chain = chainOfCustody(tables, viewer, row.key);
+    const present = visit.isPast ? await this.loadPresentState(visit, row) : undefined;
     const seen = {
       visit,
       tables,
       row,
-      chain,
+      chain: datedAsItHappened(await visit.read(ledgerView), chain),
       parts: await loadLotPageParts(visit, row, tables),
       bindings: protocolsCovering(governance, row.material, now, inputsOf(row)),
       barriers: barriersCovering(mandates, row.material, now, inputsOf(row)),
       votes: awaitedVotesOnMaterial(visit, governance, row.material),
       acts: await loadLotActions(visit, tables, governance, row.key),
       refusal: explainRuleRefusal(visit, governance, mandates),
-      present: visit.isPast ? await this.loadPresentState(visit, row) : undefined,
+      present: present && {
+        ...present,
+        chain: datedAsItHappened((await this.views.read(ledgerView)).tables, present.chain),
+      },
       address: `${this.publicUrl.url}/lots/${row.key}`,
     };
-    const marks = custodyTimelineMarks(visit, seen.present?.chain ?? chain);
+    const marks = custodyTimelineMarks(visit, present?.chain ?? chain);
     return this.pages.show(visit, {
-      title: materials.number({ number: formatLotNumber(row.number) }),
+      title: formatLotName(visit, row.key),
       marks,
       replay: await this.histories.loadReplayControls(visit, row.key),
       main: await withLaterEntries(visit, this.views, { lot: row.key }, LotPage({ seen })),

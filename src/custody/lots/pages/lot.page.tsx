@@ -1,7 +1,6 @@
 import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { BindingProtocol, StandingBarrier } from '#governance';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { describeClauseForLot } from '#web/kit/clause.ts';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
@@ -12,7 +11,7 @@ import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from './acts.ts';
 import { LotActions } from './acts.page.tsx';
 import { PendingAnswers } from './answers.page.tsx';
-import type { LotParts } from './custody-pages.ts';
+import { type LotParts, type Link } from './custody-pages.ts';
 import { CustodyTimeline } from './custody-timeline.page.tsx';
 import {
   describeEventsSinceViewedTime,
@@ -22,8 +21,10 @@ import {
   protocolsNoLongerBinding,
   type PresentLotState,
 } from './lot.ts';
-import { inputsOf, formatLotNumber, materialInSentence } from './naming.ts';
+import { inputsOf, formatLotName } from './naming.ts';
 import { quantityOf } from '#kernel';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 
@@ -35,7 +36,7 @@ export interface LotPageProps {
   readonly chain: readonly LinkRow[];
   readonly bindings: readonly BindingProtocol[];
   readonly barriers: readonly StandingBarrier[];
-  /** The open votes on rules for this material that await the reader's ballot. */
+  /** The open votes on protocols for this material that await the reader's ballot. */
   readonly votes: readonly { readonly proposal: string; readonly title: string }[];
   /** The lot's current state. Set only when viewing the past. */
   readonly present: PresentLotState | undefined;
@@ -46,21 +47,18 @@ export interface LotPageProps {
   readonly address: string;
 }
 
-function LotRules({ seen: { visit, tables, row, bindings, barriers, votes, parts } }: { readonly seen: LotPageProps }) {
+function LotRules({ seen: { visit, row, bindings, barriers, votes, parts } }: { readonly seen: LotPageProps }) {
   const {
     words: {
       materials: { rules },
     },
     say,
   } = visit;
+  const isOnHold = parts.some((part) => part.isOnHold);
+  if (!isOnHold && bindings.length + barriers.length + votes.length === 0) return null;
   return (
     <Section title={rules.title}>
-      {bindings.length + barriers.length === 0 && (
-        <>
-          <p class="big">{parts.some(({ isOnHold }) => isOnHold) ? visit.words.holds.forbidden : rules.none}</p>
-          <p>{rules.free({ material: materialInSentence(visit, tables, row.material) })}</p>
-        </>
-      )}
+      {isOnHold && <p class="big">{visit.words.holds.forbidden}</p>}
       {barriers.map(({ title, until }) => (
         <p class="big">{rules.barrier({ title, until: say.end.dayAndTime(until) })}</p>
       ))}
@@ -114,7 +112,7 @@ function LotLabel({ seen: { visit, tables, row, address } }: { readonly seen: Lo
         <p>
           <b>{tables.material.get(row.material)?.name ?? row.material}</b>
           <b>{visit.formatQuantity(quantityOf(row))}</b>
-          {materials.number({ number: formatLotNumber(row.number) })}
+          {formatLotName(visit, row.key)}
           <br />
           {community?.name}
         </p>
@@ -161,48 +159,50 @@ function LeaveByNotice({ visit, row: { leaveBy, overdue } }: { readonly visit: V
   );
 }
 
-export function LotPage({ seen }: { readonly seen: LotPageProps }) {
-  const { visit, tables, row, chain, bindings, present, acts, refusal, parts } = seen;
-  const links = visit.isPast ? [] : parts.flatMap((part) => part.acts ?? []);
-  const { materials } = visit.words;
-  const exact = formatExactQuantity(visit, quantityOf(row));
-  const isFilled = row.amount !== '0';
+/** One main button, and the rest under More. */
+function LotHeadlineActions({ seen: { visit, row, parts, acts } }: { readonly seen: LotPageProps }) {
+  const links: Link[] = visit.isPast ? [] : parts.flatMap((part) => part.acts ?? []);
+  const handOver = { href: `/lots/${row.key}/handover`, text: visit.words.materials.offer.title, isMain: true };
+  const all = [
+    ...links.filter(({ isMain }) => isMain),
+    ...(row.amount !== '0' && acts?.may.offer.may ? [handOver] : []),
+    ...links.filter(({ isMain }) => !isMain),
+  ];
+  const main = all.find(({ isMain }) => isMain);
   return (
     <>
-      <p class="when">
-        {materials.number({ number: formatLotNumber(row.number) })}
-        {exact !== visit.formatQuantity(quantityOf(row)) && ` · ${exact}`}
-      </p>
-      <h1>
+      {main && <ButtonLink href={main.href}>{main.text}</ButtonLink>}
+      <More visit={visit}>
+        {all
+          .filter((link) => link !== main)
+          .map(({ href, text }) => (
+            <a href={href}>{text}</a>
+          ))}
+        {visit.viewer.member && <CaseFileLink visit={visit} kind="lot" id={row.key} />}
+      </More>
+    </>
+  );
+}
+
+export function LotPage({ seen }: { readonly seen: LotPageProps }) {
+  const { visit, tables, row, chain, bindings, present, acts, refusal, parts } = seen;
+  const isFilled = row.amount !== '0';
+  const isMixed = parts.some((part) => part.isMixed);
+  const origin = (
+    <>
+      {describeOrigin(visit, row, chain[0], isMixed).join(' ')}
+      <LeaveByNotice visit={visit} row={row} />
+    </>
+  );
+  return (
+    <>
+      <p class="when">{formatLotName(visit, row.key)}</p>
+      <Headline detail={origin} actions={<LotHeadlineActions seen={seen} />}>
         <Phrase of={lotHeadingOf(visit, tables, row)} />
-      </h1>
-      <p class="quote">
-        {describeOrigin(
-          visit,
-          row,
-          chain[0],
-          parts.some(({ isMixed }) => isMixed),
-        ).join(' ')}
-        <LeaveByNotice visit={visit} row={row} />
-      </p>
+      </Headline>
       <RefusalNotice visit={visit} refusal={refusal} />
       {parts.map(({ notice }) => notice)}
       {acts && <PendingAnswers visit={visit} row={row} acts={acts} />}
-      {links.length > 0 && (
-        <p class="foot lot-acts no-print">
-          {links
-            .filter(({ isMain }) => isMain)
-            .map(({ href, text }) => (
-              <ButtonLink href={href}>{text}</ButtonLink>
-            ))}
-          {isFilled && acts?.may.offer.may && <ButtonLink href="#hand-over">{materials.offer.title}</ButtonLink>}
-          {links
-            .filter(({ isMain }) => !isMain)
-            .map(({ href, text }) => (
-              <a href={href}>{text}</a>
-            ))}
-        </p>
-      )}
       <div class="lead">
         {isFilled && chain.length > 1 && (
           <CustodyTimeline
@@ -220,7 +220,6 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
         <div>
           {acts && isFilled && <LotActions visit={visit} row={row} acts={acts} />}
           {present ? <ChangesSinceViewedTime seen={seen} present={present} /> : isFilled && <LotLabel seen={seen} />}
-          {visit.viewer.member && <CaseFileLink visit={visit} kind="lot" id={row.key} />}
         </div>
       </div>
     </>

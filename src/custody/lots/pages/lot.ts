@@ -4,7 +4,6 @@ import type { BindingProtocol } from '#governance';
 import { quantityOf, type Instant } from '#kernel';
 import type { Sentence } from '#messages';
 import type { Mark } from '#web/frame/core.tsx';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
   isReader,
@@ -13,6 +12,7 @@ import {
   describeMaterialAmount,
   partyAsObject,
 } from './naming.ts';
+import type { LedgerTables } from '../../ledger/index.ts';
 
 export type Method = 'weighed' | 'counted' | 'estimated';
 
@@ -127,6 +127,17 @@ export function describeCustodyLink(
   }
 }
 
+/** Dates each link by when it happened, which is earlier than when it was recorded if it was entered late. */
+export function datedAsItHappened({ entry }: LedgerTables, chain: readonly LinkRow[]): LinkRow[] {
+  let latest = '';
+  return chain.map((link) => {
+    const happenedAt = entry.get(`${link.since}.0`)?.at ?? link.at;
+    // Late entries are checked by the day only, so one can be dated before the link that it follows.
+    if (happenedAt > latest) latest = happenedAt;
+    return { ...link, at: latest };
+  });
+}
+
 /** A timeline mark for each link in the custody chain, titled with the recipient. */
 export const custodyTimelineMarks = (visit: Visit, chain: readonly LinkRow[]): readonly Mark[] =>
   chain.map(({ since, at, how, custodian }) => ({
@@ -177,7 +188,7 @@ export function describeDifferencesFromToday(
   if (row.mergedInto !== null && then.mergedInto === null)
     return [changed.merged({ number: formatNonBreakingLotNumber(row.mergedInto) })];
   return [
-    ...(row.amount === then.amount ? [] : [changed.amount({ amount: formatExactQuantity(visit, quantityOf(row)) })]),
+    ...(row.amount === then.amount ? [] : [changed.amount({ amount: visit.formatQuantity(quantityOf(row)) })]),
     ...(row.location === then.location ? [] : [changed.place({ place: row.location })]),
   ];
 }

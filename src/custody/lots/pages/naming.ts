@@ -42,7 +42,7 @@ export function materialInSentence(
 /** Codes of the materials that went into a lot. */
 export const inputsOf = ({ madeOf }: LotRow): readonly string[] => (madeOf ?? []) as readonly string[];
 
-/** For example, `4.3 tonnes of glass cullet`. */
+/** For example, `4,300 kg of glass cullet`. */
 export const describeMaterialAmount = (
   visit: Visit,
   tables: Parameters<typeof materialInSentence>[1],
@@ -63,7 +63,3 @@ export const formatNonBreakingLotNumber = (lot: string): string =>
 /** For example, `Lot c22e 3d1c`. */
 export const formatLotName = ({ words }: Visit, lot: string): string =>
   words.materials.number({ number: formatNonBreakingLotNumber(lot) });
-
-/** Like `formatLotName`, but with an ordinary space inside the number. */
-export const formatBreakableLotName = ({ words }: Visit, lot: string): string =>
-  words.materials.number({ number: formatLotNumber(lotNumberOf(lot)) });

@@ -1,5 +1,7 @@
 // The page for somebody who scans a label but may not see the lot. It says who owns the lot and whom to contact.
 import type { LinkRow, PublicLotFacts } from '#custody';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from './acts.ts';
@@ -24,10 +26,9 @@ export function PublicLotPage({ visit, lot, told, acts, refusal }: PublicLotPage
   const holder = visit.nameOf(told.custodian);
   return (
     <>
-      <h1>
+      <Headline detail={materials.told.holder({ holder: holder === name ? undefined : holder, community: name })}>
         <Phrase of={materials.told.title({ owner: visit.nameOf(told.owner), community: name })} />
-      </h1>
-      <p class="big">{materials.told.holder({ holder: holder === name ? undefined : holder, community: name })}</p>
+      </Headline>
       <RefusalNotice visit={visit} refusal={refusal} />
       {acts && (
         <div class="lead slim">
@@ -42,13 +43,8 @@ export function PublicLotPage({ visit, lot, told, acts, refusal }: PublicLotPage
 export function LotNotYetTakenInPage({ visit, intake }: { readonly visit: Visit; readonly intake: LinkRow }) {
   const { lot } = visit.words.materials;
   return (
-    <>
-      <h1>
-        <b>{lot.notYet}</b>
-      </h1>
-      <p class="big">
-        <a href={`${visit.path}?asOf=${intake.since}`}>{lot.first}</a>
-      </p>
-    </>
+    <Headline actions={<ButtonLink href={`${visit.path}?asOf=${intake.since}`}>{lot.first}</ButtonLink>}>
+      {lot.notYet}
+    </Headline>
   );
 }

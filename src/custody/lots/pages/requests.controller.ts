@@ -30,9 +30,9 @@ import type { Visit } from '#web/visit.ts';
 import { loadLotActions } from './acts.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { RequestPage, RequestsPage } from './requests.page.tsx';
-import { describeRequestedMaterial } from './requests.ts';
 
-const PAGE_SIZE = 20;
+const PAGE_SIZE = 10;
+const REFUSED_PER_PAGE = 5;
 /** The maximum number of open requests to count. */
 const MAX_OPEN_REQUESTS = 100;
 
@@ -50,7 +50,7 @@ export class RequestPages {
       viewer,
       query,
       words: {
-        materials: { requests: words, waits },
+        materials: { requests: words },
       },
       isPast,
     } = visit;
@@ -65,16 +65,10 @@ export class RequestPages {
       ? listRequests(tables, viewer, { party, limit: PAGE_SIZE, after: query['cursor'] || undefined })
       : { rows: [] };
     const barred = isKnown
-      ? listRefusedRequests(defence, viewer, { party, limit: PAGE_SIZE, after: query['barred'] || undefined })
+      ? listRefusedRequests(defence, viewer, { party, limit: REFUSED_PER_PAGE, after: query['barred'] || undefined })
       : { rows: [] };
     const holders = isPast || !isKnown ? [] : [viewer.person, ...viewer.parties];
-    const waiting = holders
-      .flatMap((holder) => listOpenRequestsTo(tables, holder, MAX_OPEN_REQUESTS))
-      .map((row) => ({
-        title: waits.request({ party: visit.name(row.party), goods: describeRequestedMaterial(visit, tables, row) }),
-        href: `/requests/${row.key}`,
-        action: waits.answer,
-      }));
+    const waiting = holders.flatMap((holder) => listOpenRequestsTo(tables, holder, MAX_OPEN_REQUESTS));
     const open = isKnown
       ? listRequests(tables, viewer, { party, limit: MAX_OPEN_REQUESTS }).rows.filter(({ state }) => state === 'open')
           .length

@@ -4,7 +4,6 @@ import type { GovernanceTables } from '#governance';
 import type { Sentence } from '#messages';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
-import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -14,59 +13,51 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from './acts.ts';
 import { AnswerRequestForm } from './answers.page.tsx';
-import { RequestMaterialLink } from '../../handovers/pages/ask-link.tsx';
+import { mayRequestMaterial } from '../../handovers/pages/ask-link.tsx';
 import { ChooseLotForRequest } from '../../handovers/pages/asking.page.tsx';
 import { RequestedLoads } from '../../handovers/pages/requested-loads.tsx';
-import { materialInSentence } from './naming.ts';
-import { quantityOf } from '#kernel';
+import { describeMaterialAmount } from './naming.ts';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem, Badge } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { describeRequestOutcome, isRequestPending, describeRequestedMaterial } from './requests.ts';
-import { WaitingList, type TaskLine } from './waiting.tsx';
 
 export interface RequestsPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly governance: GovernanceTables;
   readonly heading: Sentence;
-  readonly waiting: readonly TaskLine[];
+  /** The requests that the reader has to answer. */
+  readonly waiting: readonly RequestRow[];
   /** The party that the lists are narrowed to. */
   readonly party: string | undefined;
   readonly rows: readonly RequestRow[];
   readonly next: string | undefined;
-  /** Requests that a rule refused immediately. */
+  /** Requests that a protocol or a barrier refused immediately. */
   readonly barred: readonly RefusedRequest[];
   readonly nextBarred: string | undefined;
 }
 
-function RequestList({ visit, tables, governance, party, rows, next }: RequestsPageProps) {
-  const {
-    words: {
-      materials: { requests: words },
-    },
-    say,
-  } = visit;
-  return (
+function RequestList({ visit, tables, governance, party, waiting, rows, next }: RequestsPageProps) {
+  const { requests: words, waits } = visit.words.materials;
+  const isWaiting = ({ key }: RequestRow): boolean => waiting.some((one) => one.key === key);
+  const all = [...waiting, ...rows.filter((row) => !isWaiting(row))];
+  return all.length === 0 ? null : (
     <Section title={words.asked}>
-      <ul class="news pieces">
-        {rows.map((row) => (
-          <li>
-            <MaterialSwatch code={row.material} />
-            <div>
-              <a href={visit.to(`/requests/${row.key}`)}>
-                {words.row({ party: visit.name(row.party), goods: describeRequestedMaterial(visit, tables, row) })}
-              </a>
-              <span>
-                {visit.words.materials.quoted({ text: row.purpose })}, {say.day(row.requestedAt)}
-              </span>
-              <b class={isRequestPending(row) ? undefined : 'past-one'}>
-                {describeRequestOutcome(visit, governance, row)}
-              </b>
-            </div>
-          </li>
+      <List>
+        {all.map((row) => (
+          <ListItem
+            href={visit.to(`/requests/${row.key}`)}
+            title={words.row({ party: visit.name(row.party), goods: describeRequestedMaterial(visit, tables, row) })}
+            detail={`${visit.say.day(row.requestedAt)} · ${describeRequestOutcome(visit, governance, row)}`}
+          >
+            {isWaiting(row) && <Badge tone="due">{waits.answer}</Badge>}
+          </ListItem>
         ))}
-      </ul>
-      <Pager visit={visit} next={next} path="/requests" query={{ party }} label={words.more} class="foot" button />
+      </List>
+      <Pager visit={visit} next={next} path="/requests" query={{ party }} label={words.more} />
     </Section>
   );
 }
@@ -86,71 +77,56 @@ function RefusedRequestList({ visit, tables, governance, party, barred, nextBarr
     );
   };
   return (
-    <Section id="barred" title={words.barred}>
+    <Section id="barred" title={visit.viewer.member ? words.attempts : words.barred}>
       <p class="soft">{words.barredWhy}</p>
-      <ul class="news pieces">
+      <List>
         {barred.map((row) => (
-          <li>
-            <MaterialSwatch code={row.material} />
-            <div>
-              <a href={visit.to(row.lot === null ? `/refused-requests/${row.key}` : `/lots/${row.lot}`)}>
-                {words.row({
-                  party: visit.name(row.party),
-                  goods: materials.of({
-                    amount: visit.formatQuantity(quantityOf(row)),
-                    material: materialInSentence(visit, tables, row.material),
-                  }),
-                })}
-              </a>
-              <span>
-                {say.dayAndTime(row.at)}, {words.by({ rules: listRefusingRuleTitles(row) })}
-              </span>
-            </div>
-          </li>
+          <ListItem
+            href={visit.to(`/refused-requests/${row.key}`)}
+            title={words.row({ party: visit.name(row.party), goods: describeMaterialAmount(visit, tables, row) })}
+            detail={`${say.day(row.at)} · ${words.by({ rules: listRefusingRuleTitles(row) })}`}
+          />
         ))}
-      </ul>
+      </List>
       <Pager
         visit={visit}
         next={nextBarred}
         path="/requests"
         query={{ party }}
         param="barred"
+        anchor="barred"
         label={words.more}
-        class="foot"
-        button
       />
     </Section>
   );
 }
 
 export function RequestsPage(seen: RequestsPageProps) {
-  const { visit, heading, waiting, rows, barred } = seen;
-  const {
-    words: {
-      materials: { requests: words },
-    },
-    viewer,
-  } = visit;
-  if (viewer.person === undefined)
-    return (
-      <h1>
-        <b>{words.closed}</b>
-      </h1>
-    );
+  const { visit, heading, rows, barred } = seen;
+  const { requests: words } = visit.words.materials;
+  if (visit.viewer.person === undefined) return <Headline>{words.closed}</Headline>;
+  const actions = (
+    <>
+      {mayRequestMaterial(visit) && (
+        <ButtonLink href="/requests/new">{visit.words.custody.handovers.asking.title}</ButtonLink>
+      )}
+      <More visit={visit}>
+        {rows.length > 0 && <SpreadsheetLink visit={visit} list="/requests" filters={['party']} />}
+      </More>
+    </>
+  );
   return (
     <>
-      <MaterialPatterns codes={[...rows, ...barred].map(({ material }) => material)} />
-      <h1>
+      <Headline
+        detail={rows.length + barred.length === 0 && (visit.viewer.member ? words.none : words.ownNone)}
+        actions={actions}
+      >
         <Phrase of={heading} />
-      </h1>
-      <WaitingList waiting={waiting} />
-      {rows.length + barred.length === 0 && <p class="big">{viewer.member ? words.none : words.ownNone}</p>}
-      <RequestMaterialLink visit={visit} />
-      <div class="lead">
-        {rows.length > 0 && <RequestList {...seen} />}
+      </Headline>
+      <div class="halves">
+        <RequestList {...seen} />
         <RefusedRequestList {...seen} />
       </div>
-      {rows.length > 0 && <SpreadsheetLink visit={visit} list="/requests" filters={['party']} />}
     </>
   );
 }

@@ -5,7 +5,7 @@ import type { Visit } from '#web/visit.ts';
 import { isReader, materialInSentence, describeMaterialAmount, partyRelativeToReader } from './naming.ts';
 
 /**
- * For example, `4.3 tonnes of glass cullet`. If the reader may not see the requested lot, only its material is named.
+ * For example, `4,300 kg of glass cullet`. If the reader may not see the requested lot, only its material is named.
  */
 export function describeRequestedMaterial(
   visit: Visit,

@@ -1,349 +1,172 @@
+// The Stock tab: how much there is of each material, then the lots in short pages.
 import type { CustodyTables, LotRow, LotSearch } from '#custody';
-import { MaterialPatterns, patternFillOf, MaterialSwatch } from '#web/kit/material.tsx';
-import { sortByName } from '#web/kit/order.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Link } from './custody-pages.ts';
-import { formatLotNumber, describeMaterialAmount, partyAsObject } from './naming.ts';
+import { mayRequestMaterial } from '../../handovers/pages/ask-link.tsx';
+import { mayManageYard } from '../../intake/pages/yard.queries.ts';
+import { buildHref } from '../../ledger/pages/links.tsx';
+import { ownFacilityLinks } from '../../runs/pages/facilities/own-facility-links.ts';
+import { mayUpload } from '../../tickets/pages/start.page.tsx';
 import { isOutsider } from './community-stock.ts';
-import { stockListAddress, stockListHref, type Stock, type Sum } from './stock.ts';
-import { WaitingList, type TaskLine } from './waiting.tsx';
+import type { Link } from './custody-pages.ts';
+import { formatLotName, describeMaterialAmount, partyAsObject } from './naming.ts';
+import { StockSearchForm } from './stock-filters.tsx';
+import { hasFilters, stockListAddress, stockListHref, type Stock, type Sum } from './stock.ts';
 
 export interface StockPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly asked: LotSearch;
-  readonly isNarrowed: boolean;
   readonly stock: Stock;
   readonly rows: readonly LotRow[];
-  readonly waiting: readonly TaskLine[];
-  readonly links: readonly Link[];
   readonly next: string | undefined;
 }
 
-/** A filter drop-down whose first option means "all". */
-function FilterSelect({
-  name,
-  label,
-  all,
-  options,
-  chosen,
-}: {
-  readonly name: string;
-  readonly label: string;
-  readonly all: string;
-  readonly options: readonly (readonly [value: string, text: string])[];
-  readonly chosen: string | undefined;
-}) {
+/** Any further materials are folded away. */
+const MOST_MATERIALS = 14;
+
+const hasStock = ({ rows, stock }: StockPageProps): boolean =>
+  rows.length + stock.weighed.length + stock.unweighed.length > 0;
+
+/** Weighed materials get a bar relative to the largest. The others cannot be compared. */
+function StockTotals({ visit, asked, stock: { weighed, unweighed } }: StockPageProps) {
+  const { stock: words } = visit.words.materials;
+  const sums = [...weighed, ...unweighed];
+  if (sums.length === 0) return null;
+  const renderSums = (some: readonly Sum[]) => (
+    <ul class="stocked">
+      {some.map(({ material, name, amount, part }) => (
+        <li>
+          <a href={stockListHref(visit, { ...asked, material })}>{name}</a> <b>{amount}</b>
+          {part !== undefined && (
+            <svg height="6" width="100%" aria-hidden="true">
+              <rect width={`${Math.max(0.4, Math.round(part * 1000) / 10)}%`} height="6" class="f-verdigris" />
+            </svg>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
   return (
-    <div class="field">
-      <label for={name}>{label}</label>
-      <select class="f" id={name} name={name}>
-        <option value="">{all}</option>
-        {options.map(([value, text]) => (
-          <option value={value} selected={value === chosen}>
-            {text}
-          </option>
-        ))}
-      </select>
+    <Section title={words.sums}>
+      {renderSums(sums.slice(0, MOST_MATERIALS))}
+      {sums.length > MOST_MATERIALS && (
+        <details>
+          <summary>{visit.words.materials.catalogue.next}</summary>
+          {renderSums(sums.slice(MOST_MATERIALS))}
+        </details>
+      )}
+    </Section>
+  );
+}
+
+function describeLotInList(visit: Visit, { key, custodian, owner, offeredTo, provenance }: LotRow): string {
+  const { stock } = visit.words.materials;
+  const isTheirs = isOutsider(visit, owner);
+  return [
+    isTheirs && owner === custodian
+      ? stock.heldAndOwnedBy({ name: visit.name(owner) })
+      : visit.words.custody.ledger.heldBy({ name: partyAsObject(visit, custodian) }),
+    isTheirs && owner !== custodian && stock.ownedBy({ name: visit.name(owner) }),
+    offeredTo !== null && stock.offered({ receiver: partyAsObject(visit, offeredTo) }),
+    formatLotName(visit, key),
+    provenance,
+  ]
+    .filter(Boolean)
+    .join(' · ');
+}
+
+/** The totals and one page of lots, for the whole stock or for one place. */
+export function StockAndLots(seen: StockPageProps) {
+  const { visit, tables, asked, rows, next } = seen;
+  const { stock: words } = visit.words.materials;
+  return (
+    <div class="halves">
+      <StockTotals {...seen} />
+      {rows.length > 0 && (
+        <Section id="lots" title={words.list}>
+          <List>
+            {rows.map((row) => (
+              <ListItem
+                href={visit.to(`/lots/${row.key}`)}
+                title={describeMaterialAmount(visit, tables, row)}
+                detail={describeLotInList(visit, row)}
+              />
+            ))}
+          </List>
+          <Pager visit={visit} next={next} {...stockListAddress(asked)} anchor="lots" label={words.next} />
+        </Section>
+      )}
     </div>
   );
 }
 
-/**
- * The options for the custodian and owner filters: the community, the reader, registered parties and the current
- * choices.
- */
-function holderOptions(visit: Visit, ...chosen: readonly (string | undefined)[]): (readonly [string, string])[] {
-  const { people, community, viewer } = visit;
-  const parties = sortByName(people.party.scan()).map(({ key }) => key);
-  const ids = new Set([community?.community, viewer.person, ...parties, ...chosen].filter((id) => id !== undefined));
-  return [...ids].map((id) => [id, partyAsObject(visit, id)] as const);
-}
-
-function StockSearchForm({ visit, tables, asked }: Pick<StockPageProps, 'visit' | 'tables' | 'asked'>) {
-  const {
-    words: {
-      materials: { stock: words },
-    },
-    isPast,
-    position,
-  } = visit;
-  const holders = holderOptions(visit, asked.custodian, asked.owner);
-  return (
-    <form class="sift" action="/lots" role="search">
-      {isPast && <input type="hidden" name="asOf" value={position} />}
-      <div class="field">
-        <label for="search">{words.search}</label>
-        <input class="f" id="search" name="search" type="search" value={asked.search} placeholder={words.searchHint} />
-      </div>
-      <FilterSelect
-        name="material"
-        label={words.material}
-        all={words.any}
-        chosen={asked.material}
-        options={sortByName(tables.material.scan()).map(({ key, name }) => [key, name] as const)}
-      />
-      <FilterSelect
-        name="custodian"
-        label={words.holder}
-        all={words.anybody}
-        chosen={asked.custodian}
-        options={holders}
-      />
-      <FilterSelect name="owner" label={words.owner} all={words.anybody} chosen={asked.owner} options={holders} />
-      <button class="btn">{words.find}</button>
-    </form>
-  );
-}
-
-/**
- * Shows weighed materials as bars relative to the largest. Other materials follow without bars, as they cannot be
- * compared.
- */
-export function StockTotals({
-  visit,
-  asked,
-  stock: { weighed, unweighed },
-}: Pick<StockPageProps, 'visit' | 'asked' | 'stock'>) {
-  const { materials } = visit.words;
-  if (weighed.length + unweighed.length === 0) return null;
-  const hrefForMaterial = (material: string): string => stockListHref(visit, { ...asked, material });
-  const MaterialNameCell = ({ sum }: { readonly sum: Sum }) => (
-    <th scope="row">
-      <a href={hrefForMaterial(sum.material)}>{sum.name}</a>
-    </th>
-  );
-  return (
-    <section>
-      <h2 id="sums">{materials.stock.sums}</h2>
-      <table class="stocked" aria-labelledby="sums">
-        <tbody>
-          {weighed.map((sum) => (
-            <tr>
-              <MaterialNameCell sum={sum} />
-              <td class="bar-cell">
-                <svg height="30" width="100%" aria-hidden="true">
-                  <rect
-                    width={`${Math.max(0.4, Math.round((sum.part ?? 0) * 1000) / 10)}%`}
-                    height="30"
-                    fill={patternFillOf(sum.material)}
-                  />
-                </svg>
-              </td>
-              <td class="n">{sum.amount}</td>
-            </tr>
-          ))}
-        </tbody>
-        {unweighed.length > 0 && (
-          <tbody>
-            <tr>
-              <th colSpan={3} scope="rowgroup" class="soft">
-                {materials.stock.notWeighed}
-              </th>
-            </tr>
-            {unweighed.map((sum) => (
-              <tr>
-                <MaterialNameCell sum={sum} />
-                <td class="bar-cell soft">
-                  {materials.lots({ count: sum.lots, formatted: visit.say.number(sum.lots) })}
-                </td>
-                <td class="n">{sum.amount}</td>
-              </tr>
-            ))}
-          </tbody>
-        )}
-      </table>
-    </section>
-  );
-}
-
-function LotTableRow({
-  visit,
-  tables,
-  row,
-}: {
-  readonly visit: Visit;
-  readonly tables: CustodyTables;
-  readonly row: LotRow;
-}) {
-  const {
-    words: {
-      materials: { stock },
-    },
-    say,
-  } = visit;
-  return (
-    <tr>
-      <td class="piece">
-        <MaterialSwatch code={row.material} />
-      </td>
-      <th scope="row">
-        <a href={visit.to(`/lots/${row.key}`)}>{describeMaterialAmount(visit, tables, row)}</a>
-        <small>
-          {formatLotNumber(row.number)}
-          {isOutsider(visit, row.owner) && `, ${stock.ownedBy({ name: visit.name(row.owner) })}`}
-          {row.offeredTo !== null && `, ${stock.offered({ receiver: partyAsObject(visit, row.offeredTo) })}`}
-        </small>
-      </th>
-      <td>
-        <span class="tag">{stock.holder} </span>
-        {partyAsObject(visit, row.custodian)}
-      </td>
-      <td>
-        <span class="tag"> {stock.rowSince} </span>
-        {say.day(row.heldFrom)}
-      </td>
-      <td>
-        <span class="tag">{stock.rowFrom} </span>
-        {row.provenance}
-      </td>
-    </tr>
-  );
-}
-
-export function LotTable({
-  visit,
-  tables,
-  asked,
-  rows,
-  next,
-}: Pick<StockPageProps, 'visit' | 'tables' | 'asked' | 'rows' | 'next'>) {
-  const {
-    words: {
-      materials: { stock },
-    },
-  } = visit;
-  return (
-    <section>
-      <h2 id="lots">{stock.list}</h2>
-      <p class="soft">{stock.newest}</p>
-      <table class="lots" aria-labelledby="lots">
-        <thead>
-          <tr>
-            <td />
-            <th scope="col">{stock.lot}</th>
-            <th scope="col">{stock.holder}</th>
-            <th scope="col">{stock.since}</th>
-            <th scope="col">{stock.from}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => (
-            <LotTableRow visit={visit} tables={tables} row={row} />
-          ))}
-        </tbody>
-      </table>
-      <Pager visit={visit} next={next} {...stockListAddress(asked)} label={stock.next} class="foot" button />
-    </section>
-  );
-}
-
-/** Explains why there is nothing to show, and offers to clear any filters. */
-function EmptyStockNotice({ visit, isNarrowed }: Pick<StockPageProps, 'visit' | 'isNarrowed'>) {
-  const {
-    viewer,
-    words: {
-      materials: { stock },
-    },
-  } = visit;
-  if (isNarrowed)
-    return (
-      <>
-        <h1>
-          <b>{stock.none}</b>
-        </h1>
-        <p class="big">
-          <a href={visit.to('/lots')}>{stock.all}</a>
-        </p>
-      </>
-    );
-  const [title, why] =
-    viewer.person === undefined
-      ? [stock.closed, stock.closedWhy]
-      : viewer.member
-        ? [stock.empty, stock.emptyWhy]
-        : [stock.ownEmpty, stock.ownEmptyWhy];
-  return (
-    <>
-      <h1>
-        <b>{title}</b>
-      </h1>
-      <p class="big">{why}</p>
-    </>
-  );
-}
-
-function StockPageLinks({ visit, links }: Pick<StockPageProps, 'visit' | 'links'>) {
-  const {
-    words: {
-      materials: { stock: words },
-    },
-    viewer,
-  } = visit;
-  const all: Link[] = [
-    ...links,
-    ...(viewer.member ? [{ href: visit.to('/totals'), text: visit.words.stories.totals.title }] : []),
-    { href: visit.to('/materials'), text: words.catalogue, isRare: viewer.member },
-    ...(viewer.person === undefined
-      ? []
-      : [{ href: visit.to('/requests'), text: words.requests, isRare: viewer.member }]),
+/** Only members have the tabs Places, Facilities and Books. Others reach their own part of them from here. */
+function listPagesWithoutTab(visit: Visit): Link[] {
+  const { heaps, ledger } = visit.words.custody;
+  return [
+    ...ownFacilityLinks(visit),
+    { href: visit.to('/places'), text: heaps.places.title },
+    { href: visit.to('/ledger'), text: ledger.books.title },
   ];
-  const rare = all.filter(({ isRare }) => isRare);
-  const renderLinkRow = (some: readonly Link[]) => (
-    <p class="foot stock-links">
-      {some.map(({ href, text }) => (
-        <a href={href}>{text}</a>
-      ))}
-    </p>
-  );
+}
+
+function StockActions(seen: StockPageProps) {
+  const { visit, tables, asked } = seen;
+  const { materials, custody, stories } = visit.words;
+  const { member, person } = visit.viewer;
+  if (person === undefined) return <ButtonLink href={visit.to('/materials')}>{materials.stock.catalogue}</ButtonLink>;
+  const isStocked = hasStock(seen);
   return (
     <>
-      {renderLinkRow(all.filter(({ isRare }) => !isRare))}
-      {rare.length > 0 && (
-        <details class="stock-more">
-          <summary>{words.otherPages}</summary>
-          {renderLinkRow(rare)}
-        </details>
+      {mayManageYard(visit) && <ButtonLink href="/yard/take-in">{materials.stock.takeIn}</ButtonLink>}
+      {!member && mayRequestMaterial(visit) && (
+        <ButtonLink href="/requests/new">{custody.handovers.asking.title}</ButtonLink>
       )}
+      <More visit={visit}>
+        {!member && listPagesWithoutTab(visit).map(({ href, text }) => <a href={href}>{text}</a>)}
+        {mayUpload(visit) && <a href="/ticket-files">{custody.tickets.title}</a>}
+        {(mayManageYard(visit) || tables.material.count() > 0) && (
+          <a href={visit.to('/materials')}>{materials.stock.catalogue}</a>
+        )}
+        {isStocked && <a href={visit.to('/containers')}>{custody.containers.title}</a>}
+        {isStocked && member && <a href={visit.to('/totals')}>{stories.totals.title}</a>}
+        {isStocked && <a href={buildHref(visit, '/labels', { ...asked })}>{custody.ledger.labels.title}</a>}
+        {isStocked && (
+          <SpreadsheetLink visit={visit} list="/lots" filters={['search', 'material', 'custodian', 'owner']} />
+        )}
+      </More>
     </>
   );
+}
+
+/** A headline that says why there is nothing to show, and the line under it. */
+function explainEmptyStock({ visit, asked }: StockPageProps) {
+  const { stock } = visit.words.materials;
+  if (visit.viewer.person === undefined) return [stock.closed, stock.closedWhy];
+  if (hasFilters(asked)) return [stock.none, <a href={visit.to('/lots')}>{stock.all}</a>];
+  return visit.viewer.member ? [stock.empty, stock.emptyWhy] : [stock.ownEmpty, stock.ownEmptyWhy];
 }
 
 export function StockPage(seen: StockPageProps) {
-  const { visit, tables, asked, stock, rows, isNarrowed, waiting } = seen;
-  const {
-    words: {
-      materials: { stock: words },
-    },
-  } = visit;
-  const isEmpty = rows.length + stock.weighed.length + stock.unweighed.length === 0;
-  const codes = [...stock.weighed, ...stock.unweighed, ...rows].map(({ material }) => material);
+  const { visit, asked, stock } = seen;
+  const isStocked = hasStock(seen);
+  const note = asked.search === undefined ? stock.note : visit.words.materials.stock.found({ search: asked.search });
+  const [heading, detail] = isStocked ? [<Phrase of={stock.heading} />, note] : explainEmptyStock(seen);
   return (
     <>
-      <MaterialPatterns codes={codes} />
-      {isEmpty ? (
-        <EmptyStockNotice visit={visit} isNarrowed={isNarrowed} />
-      ) : (
-        <h1>
-          <Phrase of={stock.heading} />
-        </h1>
-      )}
-      {asked.search !== undefined && !isEmpty && <p class="quote">{words.found({ search: asked.search })}</p>}
-      <WaitingList waiting={waiting} />
-      <StockPageLinks {...seen} />
-      {(!isEmpty || isNarrowed) && <StockSearchForm visit={visit} tables={tables} asked={asked} />}
-      {!isEmpty && (
-        <>
-          <StockTotals visit={visit} asked={asked} stock={stock} />
-          <LotTable {...seen} />
-        </>
-      )}
-      {!isEmpty && (
-        <SpreadsheetLink visit={visit} list="/lots" filters={['search', 'material', 'custodian', 'owner']} />
-      )}
+      <Headline detail={detail} actions={<StockActions {...seen} />}>
+        {heading}
+      </Headline>
+      {(isStocked || hasFilters(asked)) && <StockSearchForm {...seen} />}
+      {isStocked && <StockAndLots {...seen} />}
     </>
   );
 }

@@ -36,13 +36,14 @@ export interface Sum {
   readonly material: string;
   readonly name: string;
   readonly amount: string;
-  readonly lots: number;
   /** The mass relative to the largest total, from 0 to 1. Absent for materials that have no mass. */
   readonly part?: number;
 }
 
 export interface Stock {
   readonly heading: Sentence;
+  /** What the heading leaves out, or empty. */
+  readonly note: string;
   readonly weighed: readonly Sum[];
   readonly unweighed: readonly Sum[];
 }
@@ -89,15 +90,15 @@ export function summariseStock(visit: Visit, tables: CustodyTables, asked: LotSe
   const balances = withoutOutsiders(visit, tables, asked, all);
   const toNumber = ({ amount }: Quantity): number => Number(amount);
   const most = Math.max(...balances.balanced.map(({ quantity }) => toNumber(quantity)));
-  const toDisplayedSum = ({ material, quantity, lots }: Balance): Sum => ({
+  const toDisplayedSum = ({ material, quantity }: Balance): Sum => ({
     material,
     name: tables.material.get(material)?.name ?? material,
     amount: visit.formatQuantity(inLargeUnits(quantity)),
-    lots,
   });
   const weighed = balances.balanced.toSorted((a, b) => toNumber(b.quantity) - toNumber(a.quantity));
   return {
-    heading: [...stockHeadingOf(visit, tables, asked, balances), ...describeOutsiderStock(visit, tables, asked)],
+    heading: stockHeadingOf(visit, tables, asked, balances),
+    note: describeOutsiderStock(visit, tables, asked).join(' '),
     weighed: weighed.map((one) => ({ ...toDisplayedSum(one), part: toNumber(one.quantity) / most })),
     unweighed: balances.unbalanced.map(toDisplayedSum),
   };
@@ -116,7 +117,7 @@ export function stockListHref(visit: Visit, asked: LotSearch): string {
   return visit.to(given.length === 0 ? path : `${path}?${new URLSearchParams(given).toString()}`);
 }
 
-export const LOTS_PER_PAGE = 25;
+export const LOTS_PER_PAGE = 10;
 
 /** Loads one page of the matching lots, and the totals across all of them. */
 export async function loadStockList(visit: Visit, tables: CustodyTables, asked: LotSearch) {

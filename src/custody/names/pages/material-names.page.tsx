@@ -1,8 +1,7 @@
-// Shows a material's former names, any new name that awaits a second steward, and the link for renaming it.
+// Shows a material's former names, and any new name that awaits a second steward.
 import type { CustodyTables, MaterialRow } from '#custody';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { mayEditCatalogue } from '../../lots/pages/inline-registration.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -40,13 +39,8 @@ export function MaterialNames(props: Props) {
   const former = (row.formerNames as readonly string[]).map((text) => visit.words.materials.quoted({ text }));
   return (
     <>
-      {former.length > 0 && <p class="soft small">{names.formerly({ former: visit.say.list(former) })}</p>}
+      {former.length > 0 && <p class="soft">{names.formerly({ former: visit.say.list(former) })}</p>}
       <ProposedName {...props} />
-      {!visit.isPast && mayEditCatalogue(visit) && (
-        <p class="small">
-          <a href={`/materials/${row.key}/name`}>{names.material.title}</a>
-        </p>
-      )}
     </>
   );
 }

@@ -1,4 +1,4 @@
-// What renaming adds to the stock page and to a lot's page.
+// What renaming adds to the reader's tasks.
 import { materialCustodyView } from '#custody';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 

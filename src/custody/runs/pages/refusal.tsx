@@ -4,7 +4,7 @@ import type { Obstacle } from '../recording/correcting.ts';
 import { mandatesView, protocolStatusView } from '#governance';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatBreakableLotName } from '../../lots/pages/naming.ts';
+import { formatLotName } from '../../lots/pages/naming.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 
@@ -31,7 +31,7 @@ export async function renderRunRejection(visit: Visit): Promise<VNode | null> {
       <ErrorSummary visit={visit} labels={Object.fromEntries(labels)} />
       {obstacles.map(({ lot, act }) => (
         <p class="bad">
-          <a href={`/lots/${lot}`}>{formatBreakableLotName(visit, lot)}</a> {act && words.obstacles[act]}
+          <a href={`/lots/${lot}`}>{formatLotName(visit, lot)}</a> {act && words.obstacles[act]}
         </p>
       ))}
     </>

@@ -2,7 +2,6 @@
 import type { CustodyTables } from '#custody';
 import type { Quantity, Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
@@ -26,7 +25,7 @@ export const describeAmounts = (
   visit.say.list(
     lines.map(({ material, quantity }) =>
       visit.words.materials.of({
-        amount: formatExactQuantity(visit, quantity),
+        amount: visit.formatQuantity(quantity),
         material: materialInSentence(visit, custody, material),
       }),
     ),
@@ -55,15 +54,6 @@ export function MassBar({ whole, segments }: { readonly whole: Quantity; readonl
         return <rect x={`${(end - width).toFixed(2)}%`} width={`${width.toFixed(2)}%`} height="100%" {...look} />;
       })}
     </svg>
-  );
-}
-
-/** Shown instead of an empty list. Non-members get a sign-in link. */
-export function EmptyListNotice({ visit, text }: { readonly visit: Visit; readonly text: string }) {
-  return (
-    <p class="big">
-      {visit.viewer.member ? text : <a href={visit.signInPath}>{visit.words.custody.runs.membersOnly}</a>}
-    </p>
   );
 }
 

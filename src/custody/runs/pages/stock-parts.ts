@@ -1,21 +1,10 @@
-// What runs add to the stock page and to a lot's page.
+// What runs add to the reader's tasks and to a lot's page.
 import { productionView, runById, listVisibleRuns } from '../index.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
-import { ownFacilityLinks } from './facilities/own-facility-links.ts';
 import { mayMoveMaterialFor, mayConfirmRun } from './permissions.ts';
 import { MadeInRunLink } from './recording/run.page.tsx';
 
 export const runsParts: StockParts = {
-  links(visit) {
-    const { facilities, yields } = visit.words.custody.runs;
-    return visit.viewer.member
-      ? [
-          { href: visit.to('/facilities'), text: facilities.title },
-          { href: visit.to('/yields'), text: yields.title, isRare: true },
-        ]
-      : ownFacilityLinks(visit);
-  },
-
   async tasks(visit) {
     const {
       viewer,

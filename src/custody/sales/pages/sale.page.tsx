@@ -2,7 +2,6 @@
 import type { ComponentChildren } from 'preact';
 import { hasNoAccount, type CustodyTables, type LotRow } from '#custody';
 import { quantityOf } from '#kernel';
-import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { humaniseCode } from '#web/kit/clause.ts';
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { PostForm, Radios, Select, SelectOrNew } from '#web/kit/form.tsx';
@@ -14,6 +13,7 @@ import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { isCommunityOrFacility, isRecordedOnBehalf, mayRecordReturn, type Buyers } from './sale-options.ts';
+import { LoadAmountField } from '../../lots/pages/acts.page.tsx';
 
 interface SaleFormProps {
   readonly visit: Visit;
@@ -45,12 +45,10 @@ function SaleFormLayout({ visit, tables, row, refusal, title, labels, children }
 }
 
 function LoadFields({ visit, row }: SaleFormProps) {
-  const { sales, handovers } = visit.words.custody;
-  const held = quantityOf(row);
-  const hint = handovers.offer.amountHint({ amount: formatExactQuantity(visit, held) });
+  const { sales } = visit.words.custody;
   return (
     <>
-      <AmountField visit={visit} name="amount" label={sales.amount} hint={hint} unit={held.unit} />
+      <LoadAmountField visit={visit} label={sales.amount} held={quantityOf(row)} />
       <BackdateField visit={visit} summary={sales.earlier} label={sales.when} />
     </>
   );

@@ -1,22 +1,18 @@
-// What sales add to the stock page and to a lot's page.
+// What sales add to a lot's page.
 import { listTransfers, type CustodyTables, type LotRow } from '#custody';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { partyAsObject } from '../../lots/pages/naming.ts';
 import { describeRecordedOnBehalf } from './recorded-on-behalf.ts';
-import { listBuyers, isLotAvailable, isKeeper, mayRecordReturn } from './sale-options.ts';
+import { listBuyers, mayRecordReturn } from './sale-options.ts';
 
-/**
- * Describes the lot's last handover if a keeper recorded it, or else tells members that only keepers can record a sale.
- */
+/** Describes the lot's last handover if a keeper recorded it. */
 function describeSaleNotice(visit: Visit, lot: LotRow, tables: CustodyTables): string | undefined {
   const { sales } = visit.words.custody;
   const [latest] = listTransfers(tables, visit.viewer, { lot: lot.key, limit: 1 }).rows;
   const entered = describeRecordedOnBehalf(visit, latest);
   if (entered && latest?.state === 'offered') return sales.waits({ receiver: partyAsObject(visit, latest.to) });
-  if (entered && latest?.state === 'accepted') return entered;
-  const couldBeSold = lot.owner === visit.community?.community && isLotAvailable(visit, lot);
-  return couldBeSold && visit.viewer.member && !isKeeper(visit) ? sales.keepersOnly : undefined;
+  return latest?.state === 'accepted' ? entered : undefined;
 }
 
 export const salesParts: StockParts = {

@@ -25,11 +25,14 @@ describe('a sale', () => {
   test('to a new buyer takes one form, and the material can come back to a new place', async () => {
     const lot = await lotOf(await town.material());
     expect((await kim.open(lot)).html).toContain(`<a class="btn" href="${lot}/sale">Sell or give away</a>`);
-    expect((await mara.open(lot)).text).toContain('Only a keeper can sell this lot');
+    expect((await mara.open(lot)).html).not.toContain(`${lot}/sale`);
     const sold = (await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Glassworks', amount: '40' })).location ?? '';
     const { text } = await kim.open(sold);
     expect(text).toContain('40 kg of glass, held and owned by Glassworks');
     expect(text).toContain('Entered by Kim, not confirmed by Glassworks.');
+    expect((await mara.open('/transfers')).text).toMatch(
+      /40 kg of glass From all of us to Glassworks, .* Sold or given/,
+    );
 
     const back = { place: ':new', newPlace: 'Back shed', passes: 'ownership-and-custody' };
     expect(await kim.send(`${sold}/return`, back)).toMatchObject({ location: sold });
@@ -49,8 +52,11 @@ describe('a sale', () => {
     const lot = await lotOf(await town.material());
     await kim.send(`${lot}/sale`, { to: town.meridian });
     const rana = await browserOf(town.service, town.rana.id);
+    expect((await rana.open('/transfers')).text).toMatch(/One offer is waiting.*Waiting for you An offer to Meridian/);
+    expect((await mara.open('/transfers')).text).toMatch(/On offer 100 kg of glass From all of us to Meridian/);
     await rana.send(actionIn((await rana.open(lot)).html, 'refusal'));
     expect((await kim.open(lot)).text).toContain('Meridian declined an offer.');
+    expect((await mara.open('/transfers')).text).toMatch(/No offer is waiting.*to Meridian, [^,]* Declined/);
   });
 
   test('comes back with what was typed when a name or an amount is wrong', async () => {
@@ -74,6 +80,30 @@ describe('a sale', () => {
     expect(text).toMatch(/It stays here.*Decided by vote on/);
     expect(html).toMatch(/href="\/proposals\/[\w-]+">See the vote/);
     expect((await kim.open(lot)).text).toContain('held and owned by all of us');
+    mara = await browserOf(town.service, town.mara.id);
+    expect((await mara.open('/transfers')).text).toMatch(/Blocked offers.*to Scrap Ltd, .* Blocked by copper-stays/);
+    const rana = await browserOf(town.service, town.rana.id);
+    expect((await rana.open('/transfers')).text).not.toContain('Scrap Ltd');
+  });
+
+  test('of a single piece asks for no amount', async () => {
+    const terms = { quantity: { amount: '1', unit: 'H87' }, method: 'counted' };
+    const lot = `/lots/${await town.lot(await town.material('Anvil'), 1, terms)}`;
+    expect((await kim.open(`${lot}/sale`)).text).toMatch(/Who gets it\?(?!.*Amount)/);
+    expect((await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Smithy' })).location).toBe(lot);
+  });
+
+  test('that is entered late is dated by the day on which it happened', async () => {
+    const lot = await lotOf(await town.material());
+    const when = town.in({ days: 1 }).slice(0, 16);
+    await town.passes({ days: 5, hours: 12 });
+    [kim, lee, mara] = [
+      await browserOf(town.service, town.kim.id),
+      await browserOf(town.service, town.lee.id),
+      await browserOf(town.service, town.mara.id),
+    ];
+    await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Glazier', when });
+    expect((await kim.open(lot)).text).toContain('Glazier 4 days so far');
   });
 
   test('that was only offered can be completed by a keeper', async () => {
@@ -118,7 +148,7 @@ describe('adding something that a form needs', () => {
 
   test('a keeper cannot add a facility while offering a lot', async () => {
     const lot = await lotOf(await town.material());
-    expect((await kim.open(lot)).text).not.toContain('A new facility');
+    expect((await kim.open(`${lot}/handover`)).text).toMatch(/To whom\?(?!.*A new facility)/);
     const offer = { to: ':facility', newParty: 'Kiln', unit: 'KGM', passes: 'custody' };
     expect(await kim.send(`${lot}/handover`, offer)).toMatchObject({
       status: 403,

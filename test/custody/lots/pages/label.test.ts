@@ -61,7 +61,7 @@ test('tells a member everything, including that the lot did not exist before its
   const { text } = await page(`/lots/${lot}`, town.oren);
   for (const shown of ['377 kg of silk', 'held and owned by Kaito', 'Kaito weighed it in', 'Label'])
     expect(text).toContain(shown);
-  expect((await page(`/lots/${lot}?asOf=5`, town.oren)).text).toContain('This lot was not here yet.');
+  expect((await page(`/lots/${lot}?asOf=5`, town.oren)).text).toContain('This lot had not arrived yet.');
 });
 
 test('lets a party’s representative request the lot, and shows it once it is offered', async () => {
@@ -103,7 +103,7 @@ test('returns a refused form to the lot’s page with an explanation, and accept
   expect(refused.status).toBe(409);
   const text = await refused.text();
   expect(text).toContain('This lot is already on offer. Wait for the answer, or withdraw that offer first.');
-  expect(text).toContain(`action="/lots/${lot}"`);
+  expect(text).toContain('377 kg of silk');
   const { transfer } = (await done(service.url, 'GET', `/lots/${lot}`, { token: keeper.token })).body as {
     transfer: string;
   };
@@ -113,7 +113,7 @@ test('returns a refused form to the lot’s page with an explanation, and accept
 });
 
 test('shows each list only to the people entitled to see it', async () => {
-  expect((await page('/lots')).text).toContain('Only members see what we have');
+  expect((await page('/lots')).text).toContain('Only members can see what we have');
   expect((await page('/lots', lucan)).text).toContain('You are not holding anything');
   expect((await page('/lots', town.oren)).text).toContain('We have 377 kg in 1 lot.');
   expect((await page('/materials')).text).toContain('We reclaim one material.');

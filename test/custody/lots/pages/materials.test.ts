@@ -97,26 +97,26 @@ describe('a lot is described', () => {
     toPlainText(lotHeadingOf(as(viewer, more), catalogue, { ...LOT, ...row })).replaceAll('\u00a0', ' ');
 
   test('by its material, holder and owner, from the reader’s point of view', () => {
-    expect(called({})).toBe('4.3 tonnes of glass cullet, held by Carnival Ground and owned by all of us');
-    expect(called({ owner: 'ground' })).toBe('4.3 tonnes of glass cullet, held and owned by Carnival Ground');
+    expect(called({})).toBe('4,300 kg of glass cullet, held by Carnival Ground and owned by all of us');
+    expect(called({ owner: 'ground' })).toBe('4,300 kg of glass cullet, held and owned by Carnival Ground');
     expect(called({ custodian: 'tidal', owner: 'zara' })).toBe(
-      '4.3 tonnes of glass cullet, on its way with Tidal Carriers and owned by you',
+      '4,300 kg of glass cullet, on its way with Tidal Carriers and owned by you',
     );
     expect(called({ material: 'silk', amount: '377' })).toBe(
       '377 kg of biosilk, spun from bioplastic, held by Carnival Ground and owned by all of us',
     );
-    expect(called({}, OUTSIDER)).toBe('4.3 tonnes of glass cullet, held by Carnival Ground and owned by Rivermouth');
+    expect(called({}, OUTSIDER)).toBe('4,300 kg of glass cullet, held by Carnival Ground and owned by Rivermouth');
     expect(called({}, MEMBER, { language: 'de' })).toBe(
-      '4,3 Tonnen Glass cullet, in Verwahrung von Carnival Ground, Eigentum von uns allen',
+      '4.300 kg Glass cullet, in Verwahrung von Carnival Ground, Eigentum von uns allen',
     );
   });
 
   test('by its source, and by its place if that was not already mentioned', () => {
     expect(describeOrigin(as(MEMBER), LOT, intake).join(' ')).toBe(
-      'From a dissolved warehouse. Weighed on 21 June, and kept apart from other materials.',
+      'Source: a dissolved warehouse. Weighed on 21 June, and kept apart from other materials.',
     );
     expect(describeOrigin(as(MEMBER), { ...LOT, location: 'East yard' }, undefined).join(' ')).toBe(
-      'From a dissolved warehouse. Place: East yard.',
+      'Source: a dissolved warehouse. Place: East yard.',
     );
   });
 });
@@ -229,13 +229,13 @@ describe('the stock', () => {
     toPlainText(summariseStock(as(viewer), catalogue, asked, of).heading);
 
   test('is summed up in a sentence, with unweighed material listed separately', () => {
-    expect(headed({})).toBe('We have 4.73 tonnes in 3 lots, and 1 lot with no recorded weight.');
+    expect(headed({})).toBe('We have 4,730 kg in 3 lots, and 1 lot with no recorded weight.');
     expect(headed({ custodian: 'ground' })).toBe(
-      'Carnival Ground holds 4.73 tonnes in 3 lots, and 1 lot with no recorded weight.',
+      'Carnival Ground holds 4,730 kg in 3 lots, and 1 lot with no recorded weight.',
     );
     expect(
       headed({ owner: COMMUNITY, material: 'glass' }, { balanced: balances.balanced.slice(0, 1), unbalanced: [] }),
-    ).toBe('All of us own 4.3 tonnes of glass cullet in 2 lots.');
+    ).toBe('The community owns 4,300 kg of glass cullet in 2 lots.');
     expect(headed({ custodian: 'zara', material: 'silk' }, { balanced: [], unbalanced: balances.unbalanced })).toBe(
       'You hold 1 lot of biosilk, spun from bioplastic.',
     );
@@ -248,7 +248,7 @@ describe('the stock', () => {
       ['Glass cullet', 1],
       ['Biosilk, spun from bioplastic', 0.1],
     ]);
-    expect(unweighed).toMatchObject([{ name: 'Biosilk, spun from bioplastic', amount: '12 m³', lots: 1 }]);
+    expect(unweighed).toMatchObject([{ name: 'Biosilk, spun from bioplastic', amount: '12 m³' }]);
   });
 
   test('is filtered by a form that ignores empty fields', () => {

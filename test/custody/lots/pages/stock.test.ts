@@ -110,12 +110,22 @@ test('sold material does not count as our stock until it comes back', async () =
   const lot = await town.lot(material, 80);
   const sold = (await kim.send(`/lots/${lot}/sale`, { to: ':new', newParty: 'Huber', amount: '50' })).location;
   const stock = async () => (await kim.open(`/lots?material=${material}`)).text;
-  expect(await stock()).toMatch(/We have 30 kg of zinc in 1 lot\. Not included: 50 kg.*What there is Zinc 30 kg/);
+  expect(await stock()).toMatch(/We have 30 kg of zinc in 1 lot\. Not included: 50 kg.*By material Zinc 30 kg/);
   expect(await stock()).toContain('owned by Huber');
   expect((await kim.open(`/materials/${material}`)).text).toContain('30 kg in 1 lot');
   await kim.send(`${sold}/return`, { place: town.place, passes: 'ownership-and-custody' });
   expect(await stock()).toContain('We have 80 kg of zinc in 2 lots.');
   expect(await stock()).not.toContain('Not included');
+});
+
+test('the stock names each lot’s holder, and lists the lots ten at a time', async () => {
+  const material = await town.material('Wool');
+  await Promise.all(Array.from({ length: 12 }, () => town.lot(material, 5, { custodian: town.mara.id })));
+  await town.shown();
+  const first = await kim.open(`/lots?material=${material}`);
+  expect(first.text.match(/5 kg of wool Held by Mara/g)).toHaveLength(10);
+  const older = /href="([^"#]+)#lots">Older lots/.exec(first.html)?.[1]?.replaceAll('&amp;', '&') ?? '';
+  expect((await kim.open(older)).text.match(/5 kg of wool Held by Mara/g)).toHaveLength(2);
 });
 
 describe('the first run at a facility', () => {

@@ -44,7 +44,7 @@ export class FacilityPages {
       await visit.read(productionView),
       visit.viewer,
       { facility },
-      { after: visit.query['cursor'], limit: 20 },
+      { after: visit.query['cursor'], limit: 10 },
     );
     return this.pages.show(visit, { title: name, main: FacilityPage({ ...seen, runs }) });
   }

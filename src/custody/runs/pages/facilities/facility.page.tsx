@@ -9,8 +9,13 @@ import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
+import { inLargeUnits, stockListHref } from '#custody/lots/pages/stock.ts';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { mayEditRecipes, mayManageFacility, mayMoveMaterialFor } from '../permissions.ts';
-import { describeAmounts, MassBar, EmptyListNotice, type ProductionPageProps } from '../shared.tsx';
+import { describeAmounts, MassBar, materialName, type ProductionPageProps } from '../shared.tsx';
 import { findSupplyLots, WaitingLoads } from './supply.page.tsx';
 
 export interface FacilityPageProps extends ProductionPageProps {
@@ -28,8 +33,8 @@ const canRecordRun = ({ visit, facility }: FacilityPageProps): boolean =>
   mayMoveMaterialFor(visit, facility.facility) && (facility.description?.state ?? 'in-use') === 'in-use';
 
 function summariseFacility({ visit, custody, facility: { description, name } }: FacilityPageProps): string {
-  const { facilities, types, states } = visit.words.custody.runs;
-  if (!description) return facilities.undescribed;
+  const { types, states } = visit.words.custody.runs;
+  if (!description) return '';
   const location = custody.place.get(description.place)?.name ?? description.location;
   return [types[description.type], states[description.state], ...(location === name ? [] : [location])].join(' · ');
 }
@@ -76,33 +81,30 @@ export function FacilitiesPage({
   ...seen
 }: ProductionPageProps & { readonly facilities: readonly FacilityShown[] }) {
   const { visit } = seen;
-  const words = visit.words.custody.runs.facilities;
+  const { facilities: words, yields, membersOnly } = visit.words.custody.runs;
+  const { member, roles } = visit.viewer;
+  if (!member && facilities.length === 0) return <Headline>{membersOnly}</Headline>;
+  const stock = facilities.flatMap((facility) => listFacilityStock({ ...seen, facility }));
+  const adds = !visit.isPast && roles.includes('steward');
+  const actions = (
+    <>
+      {adds && <ButtonLink href="/parties/new-facility">{words.add}</ButtonLink>}
+      <More visit={visit}>{member && <a href={visit.to('/yields')}>{yields.title}</a>}</More>
+    </>
+  );
   return (
     <>
-      <MaterialPatterns
-        codes={facilities
-          .flatMap((facility) => listFacilityStock({ ...seen, facility }))
-          .map(({ material }) => material)}
-      />
-      <h1>
-        <b>{words.title}</b>
-      </h1>
-      {facilities.length === 0 && <EmptyListNotice visit={visit} text={words.none} />}
-      {!visit.isPast && visit.viewer.roles.includes('steward') && (
-        <p class="acts">
-          <ButtonLink href="/parties/new-facility">{words.add}</ButtonLink>
-        </p>
-      )}
-      {!visit.isPast && visit.viewer.member && !visit.viewer.roles.includes('steward') && (
-        <p class="soft">{words.stewardsAdd}</p>
-      )}
-      <div class="lead facility-cards">
+      <MaterialPatterns codes={stock.map(({ material }) => material)} />
+      <Headline detail={facilities.length === 0 && !adds && words.stewardsAdd} actions={actions}>
+        <Phrase of={words.heading({ count: facilities.length, mass: visit.formatQuantity(totalMass(stock)) })} />
+      </Headline>
+      <div class="facility-cards">
         {facilities.map((facility) => (
           <section>
             <h2>
               <a href={visit.to(`/facilities/${facility.facility}`)}>{facility.name}</a>
             </h2>
-            <p class="soft">{summariseFacility({ ...seen, facility })}</p>
+            {facility.description && <p class="soft">{summariseFacility({ ...seen, facility })}</p>}
             <CapacityBar {...seen} facility={facility} />
           </section>
         ))}
@@ -131,9 +133,8 @@ function RecipeList(seen: FacilityPageProps) {
     facility: { facility, recipes },
   } = seen;
   const words = visit.words.custody.runs.recipes;
-  return (
+  return recipes.length === 0 ? null : (
     <Section title={words.title}>
-      {recipes.length === 0 && <p class="quote">{words.none}</p>}
       <ul class="news">
         {recipes.map((recipe) => (
           <li>
@@ -161,20 +162,22 @@ function RecipeList(seen: FacilityPageProps) {
 function RunList({ runs, ...seen }: ProductionPageProps & { readonly runs: Page<RunShown> }) {
   const { visit } = seen;
   const { facilities: words, runStates } = visit.words.custody.runs;
-  return (
+  return runs.rows.length === 0 ? null : (
     <Section title={words.runs}>
-      {runs.rows.length === 0 && <p class="quote">{words.noRuns}</p>}
-      <ul class="news">
+      <List>
         {runs.rows.map((run) => (
-          <li>
-            <a href={visit.to(`/runs/${run.run}`)}>
-              {run.state === 'struck-out' ? runStates[run.state] : batchInWords(seen, run)}
-            </a>
-            <span>{visit.say.dayAndTime(run.at)}</span>
-            {run.state === 'unusual' && <span class="wait">{runStates.unusual}</span>}
-          </li>
+          <ListItem
+            href={visit.to(`/runs/${run.run}`)}
+            title={run.state === 'struck-out' ? runStates[run.state] : batchInWords(seen, run)}
+            detail={
+              <>
+                {visit.say.dayAndTime(run.at)}
+                {run.state === 'unusual' && <div class="wait">{runStates.unusual}</div>}
+              </>
+            }
+          />
         ))}
-      </ul>
+      </List>
       <Pager visit={visit} next={runs.next} label={visit.words.custody.runs.older} />
     </Section>
   );
@@ -189,51 +192,46 @@ export function FacilityPage(seen: FacilityPageProps & { readonly runs: Page<Run
   const { facilities: words, form, supply, yields } = visit.words.custody.runs;
   const takes = description?.takes?.map((code) => materialInSentence(visit, custody, code));
   const stock = listFacilityStock(seen);
-  return (
+  const runs = canRecordRun(seen);
+  const actions = (
     <>
-      <MaterialPatterns codes={stock.map(({ material }) => material)} />
-      <p class="when">
-        <a href={visit.to('/facilities')}>{words.title}</a>
-      </p>
-      <h1>
-        <b>{name}</b>
-      </h1>
-      <p class="quote">
-        {summariseFacility(seen)}. {takes ? words.takesOnly({ materials: visit.say.list(takes) }) : words.takesAny}
-      </p>
-      <ErrorSummary visit={visit} />
-      <p class="acts">
-        {canRecordRun(seen) && <ButtonLink href={`/facilities/${facility}/runs/new`}>{form.title}</ButtonLink>}
-        {canRecordRun(seen) && findSupplyLots(seen).length > 0 && (
-          <ButtonLink variant="secondary" href={`/facilities/${facility}/runs/new?bring=yes`}>
-            {supply.title}
-          </ButtonLink>
+      {runs && <ButtonLink href={`/facilities/${facility}/runs/new`}>{form.title}</ButtonLink>}
+      <More visit={visit}>
+        {runs && findSupplyLots(seen).length > 0 && (
+          <a href={`/facilities/${facility}/runs/new?bring=yes`}>{supply.title}</a>
         )}
-        {canRecordRun(seen) && <TakeInAtFacilityButton {...seen} />}
-        {mayManageFacility(visit, facility) && (
-          <ButtonLink variant="secondary" href={`/facilities/${facility}/description`}>
-            {words.edit}
-          </ButtonLink>
-        )}
+        {runs && visit.viewer.member && <TakeInAtFacilityButton {...seen} />}
+        {description?.type === 'district' && <a href={visit.to(`/yields/${facility}`)}>{yields.title}</a>}
+        {mayManageFacility(visit, facility) && <a href={`/facilities/${facility}/description`}>{words.edit}</a>}
         {!visit.isPast && visit.viewer.roles.includes('steward') && (
           <a href={`/parties/${facility}/name`}>{visit.words.parties.rename.title}</a>
         )}
-        {description?.type === 'district' && (
-          <ButtonLink variant="secondary" href={visit.to(`/yields/${facility}`)}>
-            {yields.account}
-          </ButtonLink>
-        )}
-      </p>
-      <AlarmLinks visit={visit} site={facility} />
+        {visit.viewer.member && <AlarmLinks visit={visit} site={facility} />}
+      </More>
+    </>
+  );
+  const intake = takes ? words.takesOnly({ materials: visit.say.list(takes) }) : words.takesAny;
+  return (
+    <>
+      <MaterialPatterns codes={stock.map(({ material }) => material)} />
+      <Headline detail={description ? `${summariseFacility(seen)}. ${intake}` : intake} actions={actions}>
+        <b>{name}</b>
+      </Headline>
+      <ErrorSummary visit={visit} />
       <WaitingLoads {...seen} />
-      <Section class="lead" title={words.stock}>
-        <CapacityBar {...seen} />
-        {stock.length > 0 && (
-          <p>
-            <a href={visit.to(`/lots?custodian=${facility}`)}>{describeAmounts(seen, stock)}</a>
-          </p>
-        )}
-      </Section>
+      {stock.length > 0 && (
+        <Section title={words.stock}>
+          <CapacityBar {...seen} />
+          <ul class="stocked">
+            {stock.map(({ material, quantity }) => (
+              <li>
+                <a href={stockListHref(visit, { custodian: facility, material })}>{materialName(seen, material)}</a>{' '}
+                <b>{visit.formatQuantity(inLargeUnits(quantity))}</b>
+              </li>
+            ))}
+          </ul>
+        </Section>
+      )}
       <div class="two">
         <RunList {...seen} />
         <RecipeList {...seen} />

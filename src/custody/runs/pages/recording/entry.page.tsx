@@ -26,7 +26,7 @@ import {
   type ProductionPageProps,
 } from '../shared.tsx';
 import type { RunPageProps } from './run.page.tsx';
-import { formatBreakableLotName } from '#custody/lots/pages/naming.ts';
+import { formatLotName } from '#custody/lots/pages/naming.ts';
 
 type NewRun = FacilityPageProps & Pick<RunPageProps, 'refusal'> & { readonly protectedHint: string | undefined };
 
@@ -196,7 +196,7 @@ function InputLotLine({ lot, ...seen }: ProductionPageProps & { readonly lot: Lo
       <legend>
         <b>{materialName(seen, lot.material)}</b>{' '}
         <span class="soft">
-          {formatBreakableLotName(visit, lot.key)}
+          {formatLotName(visit, lot.key)}
           {owner}
         </span>
       </legend>
@@ -350,7 +350,7 @@ export function RunCorrectionPage(seen: RunPageProps) {
   const renderLotLine = (line: LotLine) => (
     <fieldset class="run-line">
       <legend>
-        <b>{materialName(seen, line.material)}</b> <span class="soft">{formatBreakableLotName(visit, line.lot)}</span>
+        <b>{materialName(seen, line.material)}</b> <span class="soft">{formatLotName(visit, line.lot)}</span>
       </legend>
       <AmountAndMassFields visit={visit} at={`lots.${line.lot}`} like={line.quantity} line={line} />
     </fieldset>

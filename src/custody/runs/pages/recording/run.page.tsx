@@ -20,7 +20,8 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditRecipes, mayMoveMaterialFor, mayConfirmRun } from '../permissions.ts';
 import { describeAmounts, MassBar, materialName, type ProductionPageProps } from '../shared.tsx';
-import { formatBreakableLotName } from '#custody/lots/pages/naming.ts';
+import { formatLotName } from '#custody/lots/pages/naming.ts';
+import { Headline } from '#web/kit/headline.tsx';
 
 export interface RunPageProps extends ProductionPageProps {
   readonly run: RunShown;
@@ -69,7 +70,7 @@ function RunSide({ side, ...seen }: RunPageProps & { readonly side: 'inputs' | '
             <tr>
               <th scope="row">
                 <b>{materialName(seen, line.material)}</b>{' '}
-                <a href={visit.to(`/lots/${line.lot}`)}>{formatBreakableLotName(visit, line.lot)}</a>
+                <a href={visit.to(`/lots/${line.lot}`)}>{formatLotName(visit, line.lot)}</a>
               </th>
               <td class="n">{formatLineAmount(visit, line)}</td>
             </tr>
@@ -200,13 +201,26 @@ export function RunPage(seen: RunPageProps) {
   const { state, waiting, recipe, facility } = run;
   const stands = state !== 'struck-out';
   const made = describeAmounts(seen, sumLinesByMaterial(run.outputs)) || words.noProduct;
+  const balance = [
+    `${runStates[state]}.`,
+    ...(recipe ? [recipes.followed({ name: recipe.name })] : []),
+    recipes.allows({ percent: recipe?.tolerance ?? USUAL_TOLERANCE }),
+  ].join(' ');
+  const actions = !waiting && stands && mayMoveMaterialFor(visit, facility) && (
+    <ButtonLink variant="secondary" href={`/runs/${run.run}/corrections/new`}>
+      {correction.title}
+    </ButtonLink>
+  );
   return (
     <>
       <MaterialPatterns codes={[...run.inputs, ...run.outputs].map(({ material }) => material)} />
       <p class="when">
         <a href={visit.to(`/facilities/${facility}`)}>{visit.name(facility)}</a> · {visit.say.dayAndTime(run.at)}
       </p>
-      <h1>
+      <Headline
+        detail={stands && <span class={state === 'unusual' ? 'wait' : undefined}>{balance}</span>}
+        actions={actions}
+      >
         {stands ? (
           <>
             {words.made} <b>{made}</b>
@@ -214,23 +228,10 @@ export function RunPage(seen: RunPageProps) {
         ) : (
           <b>{runStates[state]}</b>
         )}
-      </h1>
-      {stands && (
-        <p class={state === 'unusual' ? 'quote wait' : 'quote'}>
-          {runStates[state]}. {recipe && recipes.followed({ name: recipe.name })}{' '}
-          {recipes.allows({ percent: recipe?.tolerance ?? USUAL_TOLERANCE })}
-        </p>
-      )}
+      </Headline>
       {refusal}
       {waiting && <WaitingCorrection {...seen} waiting={waiting} />}
       {!waiting && state === 'unusual' && mayConfirmRun(visit, run) && <ReviewRunForm {...seen} />}
-      {!waiting && stands && mayMoveMaterialFor(visit, facility) && (
-        <p class="acts">
-          <ButtonLink variant="secondary" href={`/runs/${run.run}/corrections/new`}>
-            {correction.title}
-          </ButtonLink>
-        </p>
-      )}
       <div class="two">
         {stands && (
           <div class="run-sides">

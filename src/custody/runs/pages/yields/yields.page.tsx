@@ -10,9 +10,11 @@ import { PostForm, Select } from '#web/kit/form.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatBreakableLotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
+import { formatLotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { mayMoveMaterialFor } from '../permissions.ts';
-import { describeAmounts, MassBar, materialName, EmptyListNotice, type ProductionPageProps } from '../shared.tsx';
+import { describeAmounts, MassBar, materialName, type ProductionPageProps } from '../shared.tsx';
 
 interface YieldsPageProps extends ProductionPageProps {
   readonly shares: readonly YieldShare[];
@@ -81,17 +83,19 @@ export function YieldsPage(seen: YieldsPageProps) {
   const words = visit.words.custody.runs.yields;
   const sharesUnderSameClause = ({ protocol, clause }: YieldShare) =>
     shares.filter((share) => share.protocol === protocol && share.clause === clause);
+  const { member } = visit.viewer;
+  const propose = <ButtonLink href="/proposals/new?rule=allocation">{words.propose}</ButtonLink>;
+  if (shares.length === 0)
+    return (
+      <Headline actions={member && !visit.isPast && propose}>
+        {member ? words.none : visit.words.custody.runs.membersOnly}
+      </Headline>
+    );
   return (
     <>
-      <h1>
+      <Headline>
         {words.title}: <b>{words.headline}</b>
-      </h1>
-      {shares.length === 0 && <EmptyListNotice visit={visit} text={words.none} />}
-      {shares.length === 0 && visit.viewer.member && !visit.isPast && (
-        <p class="acts">
-          <ButtonLink href="/proposals/new?rule=allocation">{words.propose}</ButtonLink>
-        </p>
-      )}
+      </Headline>
       {shares
         .filter((share) => sharesUnderSameClause(share)[0] === share)
         .map((first) => (
@@ -132,7 +136,7 @@ function ClaimForm(seen: AccountPageProps) {
     ({ owner, custodian }) => mayMoveMaterialFor(visit, owner) && mayMoveMaterialFor(visit, custodian),
   );
   const formatLotOption = (lot: LotRow) =>
-    `${describeMaterialAmount(visit, custody, lot)}, ${formatBreakableLotName(visit, lot.key)}`;
+    `${describeMaterialAmount(visit, custody, lot)}, ${formatLotName(visit, lot.key)}`;
   if (lots.length === 0) return null;
   return inHand.length === 0 ? (
     <Section title={words.available}>
@@ -187,7 +191,9 @@ export function AccountPage(seen: AccountPageProps) {
         {words.account}: <b>{accountName(visit, account)}</b>
       </h1>
       {refusal}
-      {shares.length === 0 && <EmptyListNotice visit={visit} text={words.noShare} />}
+      {shares.length === 0 && (
+        <p class="big">{visit.viewer.member ? words.noShare : visit.words.custody.runs.membersOnly}</p>
+      )}
       {shares.map((share) => (
         <section class="lead">
           <AllocationPoolHeading {...seen} share={share} />
@@ -195,20 +201,20 @@ export function AccountPage(seen: AccountPageProps) {
         </section>
       ))}
       <div class="two">
-        <Section title={words.deliveries}>
-          {deliveries.rows.length === 0 && <p class="quote">{words.noDeliveries}</p>}
-          <ul class="news">
-            {deliveries.rows.map((delivery) => (
-              <li>
-                <a href={visit.to(`/lots/${delivery.lot}`)}>{describeAmounts(seen, [delivery])}</a>
-                <span class={delivery.state === 'claimed' ? 'wait' : undefined}>
-                  {words[delivery.state]} · {visit.say.dayAndTime(delivery.at)}
-                </span>
-              </li>
-            ))}
-          </ul>
-          <Pager visit={visit} next={deliveries.next} label={visit.words.custody.runs.older} />
-        </Section>
+        {(deliveries.rows.length > 0 || deliveries.next !== undefined) && (
+          <Section title={words.deliveries}>
+            <List>
+              {deliveries.rows.map((delivery) => (
+                <ListItem
+                  href={visit.to(`/lots/${delivery.lot}`)}
+                  title={describeAmounts(seen, [delivery])}
+                  detail={`${words[delivery.state]} · ${visit.say.dayAndTime(delivery.at)}`}
+                />
+              ))}
+            </List>
+            <Pager visit={visit} next={deliveries.next} label={visit.words.custody.runs.older} />
+          </Section>
+        )}
         <ClaimForm {...seen} />
       </div>
     </>

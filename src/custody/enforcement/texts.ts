@@ -1,0 +1,44 @@
+// Texts that explain why a protocol refused an action, and what the reader can do next.
+import { message } from '#messages';
+
+export const refused = {
+  title: {
+    untouchable: 'It stays here',
+    'certified-keeper': 'Somebody else has to take it over',
+    'two-person': 'Somebody else has to confirm it first',
+    dwell: 'Something else has to leave first',
+    allocation: 'The shares do not allow this',
+    'barrier-response': 'It is blocked for now',
+    reporting: 'A report is missing',
+  },
+  barrier: 'A barrier keeps it here',
+  rule: message<{ title: string }>('Protocol: {title}'),
+  decided: message<{ day: string }>('Decided by vote on {day}.'),
+  vote: 'See the vote',
+  check: 'Check the count',
+  now: 'What you can do now',
+  several: 'There is more than one reason, so you may need more than one of these steps.',
+  /** The reader may be the giver, the recipient or a keeper, so these do not assume which. */
+  remedies: {
+    'offer-inside': 'It can be offered inside the community.',
+    'other-recipient': 'It can be offered to somebody else whom the protocol allows.',
+    'other-holder': 'Its owner and its holder must be parties that the protocol allows, such as the community.',
+    'custody-only': 'The recipient may hold it, as long as its owner stays the same.',
+    'name-purpose':
+      'It can be given for one of the purposes in the protocol. Start from the lot’s page, and choose one under “What is it for?”',
+    'smaller-amount': 'A smaller amount would still be allowed.',
+    'wait-for-quota': 'Wait until earlier handovers no longer count towards the quota.',
+    'wait-for-yield': 'Wait until more comes in. The share grows with it.',
+    'actor-with-role': 'Ask somebody who has that role to do this. To act for the community, they must be a keeper.',
+    'recipient-with-role': 'It can be offered to a member who has that role.',
+    'second-person':
+      'Ask somebody with that role to confirm the offer on the lot’s page. It cannot be whoever offers or accepts it.',
+    'pass-on-overdue': 'Whoever is to hold it must first pass on what they have kept for too long.',
+    'file-report': 'Whoever is to hold it must first file their report.',
+    'wait-for-lockout': 'Wait until this party is no longer shut out.',
+    'wait-for-barrier': 'Wait until the barrier ends.',
+  },
+  proposeChange: 'If you think the protocol is wrong, any member can propose a change.',
+  proposeLifting: 'Any member can propose lifting the barrier.',
+  seen: 'Members can see that you asked.',
+};

@@ -1,0 +1,161 @@
+// The Handovers tab.
+import type { TransferRow } from '#custody';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem, Badge } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import type { Visit } from '#web/visit.ts';
+import { partiesReaderActsFor } from '../../lots/pages/handled-parties.ts';
+import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
+import { isOutsider } from '../../lots/pages/community-stock.ts';
+import { mayRequestMaterial } from './ask-link.tsx';
+import type { HandoversOverview } from './overview.ts';
+
+/** For example, `From all of us to Harbour Roofing, 3 May`. */
+const describeRoute = (visit: Visit, from: string, to: string, at: string): string =>
+  visit.words.custody.handovers.overview.route({
+    giver: partyAsObject(visit, from),
+    receiver: partyAsObject(visit, to),
+    day: visit.say.day(at),
+  });
+
+/** A buyer who already holds the lot gets it from its owner. */
+const giverOf = ({ from, to, owner }: TransferRow): string => (from === to ? owner : from);
+
+function Tasks({ visit, tasks }: HandoversOverview) {
+  return tasks.length === 0 ? null : (
+    <Section class="yours" title={visit.words.custody.handovers.overview.yours}>
+      <List>
+        {tasks.map(({ title, href, action }) => (
+          <ListItem title={title}>
+            <ButtonLink variant="secondary" href={href}>
+              {action}
+            </ButtonLink>
+          </ListItem>
+        ))}
+      </List>
+    </Section>
+  );
+}
+
+function OpenOffers({ visit, tables, tasks, open }: HandoversOverview) {
+  const { overview: words } = visit.words.custody.handovers;
+  const rows = open.rows.filter(({ lot }) => !tasks.some(({ href }) => href === `/lots/${lot}`));
+  return rows.length === 0 && open.next === undefined ? null : (
+    <Section id="open" title={visit.words.materials.offered.title}>
+      <List>
+        {rows.map((row) => (
+          <ListItem
+            href={visit.to(`/lots/${row.lot}`)}
+            title={describeMaterialAmount(visit, tables, row)}
+            detail={describeRoute(visit, giverOf(row), row.to, row.sentAt ?? row.offeredAt)}
+          />
+        ))}
+      </List>
+      <Pager visit={visit} next={open.next} param="open" anchor="open" label={words.olderOffers} />
+    </Section>
+  );
+}
+
+function BlockedOffers({ visit, tables, blocked }: HandoversOverview) {
+  const { overview: words } = visit.words.custody.handovers;
+  return blocked.length === 0 ? null : (
+    <Section title={words.blocked}>
+      <p class="soft">{words.blockedWhy}</p>
+      <List>
+        {blocked.map((row) => (
+          <ListItem
+            title={<b>{describeMaterialAmount(visit, tables, row)}</b>}
+            detail={
+              <>
+                {describeRoute(visit, row.from, row.intendedReceiver, row.at)}
+                {row.causes.map(({ title, to }) => (
+                  <div>
+                    <Phrase of={words.blockedBy({ title, link: linkTo(visit.to(to)) })} />
+                  </div>
+                ))}
+              </>
+            }
+          />
+        ))}
+      </List>
+      <p>
+        <a href={visit.to('/denied-offers')}>{words.allBlocked}</a>
+      </p>
+    </Section>
+  );
+}
+
+/** An ordinary handover needs no badge. */
+function OutcomeBadge({ visit, row: { state, passes, to } }: { readonly visit: Visit; readonly row: TransferRow }) {
+  const { outcomes } = visit.words.custody.handovers.overview;
+  if (state === 'declined' || state === 'withdrawn' || state === 'lapsed') return <Badge>{outcomes[state]}</Badge>;
+  if (passes === 'custody') return null;
+  return <Badge tone="good">{isOutsider(visit, to) ? outcomes.sold : outcomes.newOwner}</Badge>;
+}
+
+function SettledOffers({ visit, tables, settled: { rows, next } }: HandoversOverview) {
+  const { overview: words } = visit.words.custody.handovers;
+  return rows.length === 0 && next === undefined ? null : (
+    <Section id="settled" title={words.settled}>
+      <List>
+        {rows.map((row) => (
+          <ListItem
+            href={visit.to(row.state === 'accepted' ? `/transfers/${row.key}/arrival` : `/lots/${row.lot}`)}
+            title={describeMaterialAmount(visit, tables, { ...row, amount: row.accepted ?? row.amount })}
+            detail={describeRoute(visit, giverOf(row), row.to, row.arrivedAt ?? row.settledAt ?? row.offeredAt)}
+          >
+            <OutcomeBadge visit={visit} row={row} />
+          </ListItem>
+        ))}
+      </List>
+      <Pager visit={visit} next={next} anchor="settled" label={words.older} />
+    </Section>
+  );
+}
+
+/** Whether the reader, or a party that they act for, holds a lot. Only members can use the yard. */
+const canHandOver = ({ visit, tables }: HandoversOverview): boolean =>
+  !visit.isPast &&
+  visit.viewer.member &&
+  [visit.viewer.person ?? '', ...partiesReaderActsFor(visit)].some(
+    (custodian) => tables.lot.list({ where: { custodian }, limit: 1 }).rows.length > 0,
+  );
+
+export function HandoversPage(seen: HandoversOverview) {
+  const { visit, open, settled } = seen;
+  const { materials, custody } = visit.words;
+  const { overview: words, asking } = custody.handovers;
+  const [handsOver, asks] = [canHandOver(seen), mayRequestMaterial(visit)];
+  const hasOffers = open.count + settled.rows.length > 0;
+  const actions = (
+    <>
+      {handsOver && <ButtonLink href="/yard/hand-over">{custody.intake.offer.title}</ButtonLink>}
+      {!handsOver && asks && <ButtonLink href="/requests/new">{asking.title}</ButtonLink>}
+      <More visit={visit}>
+        {handsOver && asks && <a href="/requests/new">{asking.title}</a>}
+        <a href={visit.to('/requests')}>{materials.requests.title}</a>
+        {hasOffers && <SpreadsheetLink visit={visit} list="/transfers" />}
+      </More>
+    </>
+  );
+  return (
+    <>
+      <Headline detail={!hasOffers && words.how} actions={actions}>
+        <Phrase of={words.heading({ count: open.count })} />
+      </Headline>
+      <div class="halves">
+        <div>
+          <Tasks {...seen} />
+          <OpenOffers {...seen} />
+          <BlockedOffers {...seen} />
+        </div>
+        <SettledOffers {...seen} />
+      </div>
+    </>
+  );
+}
