@@ -53,10 +53,9 @@ export function Outside({ visit, toDos, own }: Props) {
     )),
   ];
   const allRefusals = <a href={visit.to('/refused-requests')}>{today.allRefusals}</a>;
-  const protocols = <a href={visit.to('/protocols')}>{today.welcome.protocols}</a>;
   return (
     <>
-      <Headline detail={protocols} actions={actions.some(Boolean) && actions}>
+      <Headline actions={actions.some(Boolean) && actions}>
         {toDos.length > 0 ? (
           <Greeting visit={visit} count={toDos.length} />
         ) : (

@@ -40,7 +40,7 @@ function renderDetails(visit: Visit, { subject, task, others, report }: ToDo, no
     describeDeadline(visit, task),
     notes?.get(subject),
     ...others.map(({ title, href }) => (href === task.href ? title : <a href={href}>{title}</a>)),
-    report && task.kind !== 'sabotage' && today.witnesses({ missing: report.needed - report.corroborations }),
+    report && today.witnesses({ missing: report.needed - report.corroborations }),
   ].filter(Boolean);
   return (
     <>

@@ -18,12 +18,13 @@ export type WitnessCall = ReportToCorroborate & { readonly incident: string | un
 const MOST_UNFOLDED = { urgent: 2, rows: 4, ofOneKind: 2 };
 const LEAST_UNFOLDED = 3;
 
-/** Expects the tasks most urgent first, and keeps that order. */
+/** Keeps the tasks' order. `calls` has one entry for each task of the kind `sabotage`, in the same order. */
 export function joinTasks(tasks: readonly Task[], calls: readonly WitnessCall[]): ToDo[] {
   const toDos: ToDo[] = [];
   const lastAbout = new Map<string, number>();
+  const unmatched = [...calls];
   for (const task of tasks) {
-    const report = calls.find(({ sabotage }) => task.href.includes(sabotage));
+    const report = task.kind === 'sabotage' ? unmatched.shift() : undefined;
     const subject = report?.incident ? `/incidents/${report.incident}` : task.href.replace(/[#?].*/, '');
     const index = lastAbout.get(subject) ?? -1;
     const known = toDos[index];
