@@ -153,7 +153,7 @@ export const proposal = {
       title: 'Propose to renew it',
       fields: { until: { label: 'New end date', hint: 'Leave this empty if it should have no end date.' } },
       consequence: 'This creates a draft with the same text, which you can then submit for a vote.',
-      submit: 'Create the draft',
+      submit: 'Write the draft',
     },
   },
 

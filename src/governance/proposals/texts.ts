@@ -129,7 +129,6 @@ export const decisions = {
   by: message<{ name: string }>('Proposed by {name}'),
   until: message<{ when: string }>('Open until {when}'),
   vote: 'Vote',
-  yourVoteMissing: 'Waiting for your vote',
   state: {
     draft: 'Draft',
     submitted: 'Waiting for a steward',

@@ -37,6 +37,7 @@ export const sessions = {
 
   calendar: 'Add it to your calendar',
   agenda: 'Agenda',
+  toAgenda: 'See the agenda',
   seeAgenda: 'Back to the meeting',
   empty: 'Nothing is on the agenda yet.',
   unseen: 'A proposal that is not public yet',

@@ -5,6 +5,7 @@ import { AdoptedFromNote } from '#chronicle/adoption/pages/origin.tsx';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
 import { isolate } from '#messages';
 import { VetoesSection } from '../../enactment/pages/vetoes.page.tsx';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -50,6 +51,10 @@ function ProposalButtons({ visit, seen: { row, possible, rareLinks } }: Props) {
       <More visit={visit}>
         {VoterLinks({ visit, row })}
         {rareLinks}
+        {/* No page asks first: that takes a dry run, which a confidential vote refuses. The voter can vote again. */}
+        {isPresent && possible.vote && possible.ballot?.castAt && (
+          <ActionButton action={`${at}/ballot/withdrawal`}>{decisions.forms.unvote.submit}</ActionButton>
+        )}
         {isPresent && possible.withdraw && <a href={`${at}/withdrawal`}>{decisions.withdraw}</a>}
         {isCertified && QuoteThisButton({ visit, kind: 'vote', subject: row.key })}
         {isCertified && <CaseFileLink visit={visit} kind="vote" id={row.key} />}

@@ -27,6 +27,8 @@ import { VoteFigures } from './standing.page.tsx';
 interface ProtocolPageData {
   /** undefined if the protocol is no longer in force. */
   readonly row: ProtocolRow | undefined;
+  /** The clauses that the reader, as a guardian, can suspend now. */
+  readonly suspendable: readonly Clause[];
   /** The latest version of the protocol's text. */
   readonly text: ProtocolTextRow;
   readonly earlier: readonly ProtocolTextRow[];
@@ -144,7 +146,7 @@ export function ProtocolPage(props: Props) {
         <div>
           <ProtocolClauses {...props} />
           {row && <RecentRefusalsSection visit={visit} row={row} refusals={refusals} />}
-          {row && <SuspensionsSection visit={visit} row={row} />}
+          {row && <SuspensionsSection visit={visit} row={row} suspendable={seen.suspendable} />}
           <EarlierVersions {...props} />
         </div>
         <div>

@@ -2,7 +2,8 @@
 import { Controller } from '@nestjs/common';
 import { latestProtocolText, findProtocolOrigin } from '#chronicle/adoption';
 import { findVisibleProposal, listProtocolVersions, protocolStatusView, textsView } from '#governance';
-import { notFound, PublicUrl, type Html } from '#http';
+import type { Clause } from '#community';
+import { Commands, notFound, PublicUrl, type Html } from '#http';
 import { protocolSubjectKey } from '#history/record';
 import { seesAllDecisions } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
@@ -10,6 +11,7 @@ import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { listSuspendableClauses } from '../../suspensions/pages/suspension.forms.tsx';
 import { describeVoteStanding } from './proposal.ts';
 import { ProtocolPage } from './protocol.page.tsx';
 import { ProtocolsPage } from './protocols.page.tsx';
@@ -20,6 +22,7 @@ const MAX_PROTOCOLS = 500;
 @Controller('protocols')
 export class ProtocolPages {
   constructor(
+    private readonly commands: Commands,
     private readonly pages: Pages,
     private readonly histories: Histories,
     private readonly site: PublicUrl,
@@ -49,8 +52,10 @@ export class ProtocolPages {
     const text = latestProtocolText(texts, code) ?? notFound('protocol', code);
     const history = listProtocolVersions(texts, code, { limit: 100 }).rows;
     const vote = findVisibleProposal(tables, visit.viewer, text.proposal);
+    const row = tables.protocol.get(code);
     const seen = {
-      row: tables.protocol.get(code),
+      row,
+      suspendable: await listSuspendableClauses(visit, this.commands, code, (row?.clauses ?? []) as readonly Clause[]),
       text,
       earlier: history.filter(({ key }) => key !== text.key),
       origin: findProtocolOrigin(texts, code),

@@ -2,6 +2,7 @@
 import { materialCustodyView, type DecidingClause } from '#custody';
 import { defenceLogView, type DefenceTables } from '#defence/defence-log';
 import { after, maySee, type Instant, type Unit } from '#kernel';
+import { nameInSentence } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
 export const RECENT_DAYS = 30;
@@ -59,7 +60,7 @@ export async function loadRecentRefusals(visit: Visit, latest = latestRefusals):
       inWords: () =>
         visit.words.decisions.protocols.load({
           amount: visit.formatQuantity({ amount, unit: unit as Unit }),
-          material: custody.material.get(material)?.name ?? material,
+          material: nameInSentence(visit.words, custody.material.get(material)?.name ?? material),
           party: visit.name(party),
         }),
     })),

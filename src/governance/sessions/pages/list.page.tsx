@@ -73,6 +73,7 @@ export function SessionsPage({
   const actions = (
     <>
       {mayCall && <ButtonLink href="/sessions/new">{sessions.call}</ButtonLink>}
+      {!mayCall && next && <ButtonLink href={visit.to(`/sessions/${next.key}`)}>{sessions.toAgenda}</ButtonLink>}
       <More visit={visit}>{hasAny && <SpreadsheetLink visit={visit} list="/sessions" />}</More>
     </>
   );

@@ -181,7 +181,9 @@ function ItemShowOfHandsStatus({
     <div class="no-print">
       <p class="soft">{words.notCalled}</p>
       {possible.revise && !visit.isPast && (
-        <ButtonLink href={callShowOfHandsPath(proposal.key, row)}>{words.call.title}</ButtonLink>
+        <ButtonLink variant="secondary" href={callShowOfHandsPath(proposal.key, row)}>
+          {words.call.title}
+        </ButtonLink>
       )}
     </div>
   );
@@ -221,7 +223,7 @@ function AgendaListItem({ visit, seen, item }: Props & { readonly item: AgendaIt
       {note !== undefined && <UserText class="noted">{note}</UserText>}
       {!isPast && proposal && isAwaited && (
         <p class="no-print">
-          <ButtonLink href={`/proposals/${proposal.key}`}>{decisions.yourVoteMissing}</ButtonLink>
+          <ButtonLink href={`/proposals/${proposal.key}`}>{decisions.vote}</ButtonLink>
         </p>
       )}
       {!isPast && proposal && possible.vote.includes(proposal.key) && (
@@ -236,7 +238,7 @@ function AgendaListItem({ visit, seen, item }: Props & { readonly item: AgendaIt
 function SessionActions({ visit, seen: { row, possible } }: Props) {
   const { sessions } = visit.words;
   const at = `/sessions/${row.key}`;
-  const { checkIn, callOff } = sessions;
+  const { checkIn } = sessions;
   return (
     <>
       {possible.checkIn && (
@@ -276,28 +278,32 @@ function SessionActions({ visit, seen: { row, possible } }: Props) {
           </PostForm>
         </section>
       )}
-      {possible.callOff && (
-        <section class="fold no-print">
-          <details open={visit.refused?.typed.has('reason')}>
-            <summary>{callOff.act}</summary>
-            <PostForm action={`${at}/cancellation`}>
-              <Field
-                visit={visit}
-                name="reason"
-                label={callOff.reason}
-                hint={callOff.hint}
-                publicWhen="decision"
-                rows={2}
-                required
-              />
-              <div class="acts">
-                <button class="btn line">{callOff.act}</button>
-              </div>
-            </PostForm>
-          </details>
-        </section>
-      )}
     </>
+  );
+}
+
+function CallOffForm({ visit, seen: { row } }: Props) {
+  const { callOff } = visit.words.sessions;
+  return (
+    <section class="fold no-print">
+      <details open={visit.refused?.typed.has('reason')}>
+        <summary>{callOff.act}</summary>
+        <PostForm action={`/sessions/${row.key}/cancellation`}>
+          <Field
+            visit={visit}
+            name="reason"
+            label={callOff.reason}
+            hint={callOff.hint}
+            publicWhen="decision"
+            rows={2}
+            required
+          />
+          <div class="acts">
+            <button class="btn line">{callOff.act}</button>
+          </div>
+        </PostForm>
+      </details>
+    </section>
   );
 }
 
@@ -307,8 +313,7 @@ export function SessionPage({ visit, seen }: Props) {
     isPast,
   } = visit;
   const { items, possible, address } = seen;
-  const hasActions =
-    !isPast && (possible.checkIn || possible.checkOut || possible.open || possible.attendance || possible.callOff);
+  const hasActions = !isPast && (possible.checkIn || possible.checkOut || possible.open || possible.attendance);
   return (
     <div class="paper">
       <PaperHead visit={visit} what={sessions.agenda} />
@@ -339,6 +344,7 @@ export function SessionPage({ visit, seen }: Props) {
           )}
         </Section>
       </div>
+      {possible.callOff && !isPast && <CallOffForm visit={visit} seen={seen} />}
       <PaperFoot visit={visit} address={address} />
     </div>
   );

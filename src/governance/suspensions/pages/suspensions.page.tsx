@@ -5,7 +5,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { actsAsGuardian, mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
+import { mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -41,38 +41,36 @@ function ClauseSuspensionNotice({
   );
 }
 
-export function SuspensionsSection({ visit, row }: Props) {
+/** @param suspendable the clauses that the reader can suspend now */
+export function SuspensionsSection({ visit, row, suspendable }: Props & { readonly suspendable: readonly Clause[] }) {
   const { suspend, suspensions } = visit.words.guardians;
   const clauses = (row.clauses as readonly Clause[]).map((clause) => ({
     clause,
     suspension: (row.suspended as readonly SuspendedClause[]).find((one) => one.clause === clause.id),
   }));
-  const binding = clauses.filter(({ suspension }) => !suspension);
   return (
     <>
       {clauses.map(
         ({ clause, suspension }) =>
           suspension && <ClauseSuspensionNotice visit={visit} row={row} clause={clause} suspension={suspension} />,
       )}
-      {binding.length > 0 && mayPropose(visit) && (
+      {suspendable.length > 0 && (
         <section class="fold">
           <details>
             <summary>{suspensions.question}</summary>
             <p>{suspensions.who}</p>
-            {actsAsGuardian(visit) && (
-              <ul class="news">
-                {binding.map(({ clause }) => (
-                  <li>
-                    {clauseInWords(visit, clause)}
-                    <div class="acts">
-                      <ButtonLink variant="secondary" href={`/protocols/${row.key}/clauses/${clause.id}/suspension`}>
-                        {suspend.title}
-                      </ButtonLink>
-                    </div>
-                  </li>
-                ))}
-              </ul>
-            )}
+            <ul class="news">
+              {suspendable.map((clause) => (
+                <li>
+                  {clauseInWords(visit, clause)}
+                  <div class="acts">
+                    <ButtonLink variant="secondary" href={`/protocols/${row.key}/clauses/${clause.id}/suspension`}>
+                      {suspend.title}
+                    </ButtonLink>
+                  </div>
+                </li>
+              ))}
+            </ul>
           </details>
         </section>
       )}

@@ -199,11 +199,6 @@ export function BallotForm({ visit, row, possible }: Props) {
         {decisions.cast}
       </button>
       <p>{decisions.seen[privacy]({ until: row.closesAt === null ? '' : visit.formatDeadline(row.closesAt) })}</p>
-      {hasVoted && (
-        <p>
-          <a href={`/proposals/${row.key}/ballot/withdrawal`}>{decisions.forms.unvote.title}</a>
-        </p>
-      )}
       {!hasVoted && row.delegation !== null && (
         <p>
           <a href={`/delegations?proposal=${row.key}`}>{decisions.delegating.link}</a>

@@ -146,11 +146,20 @@ describe('the roll and the ballots', () => {
     const at = await voting();
     await browsers.mara.send(`${at}/ballot`, { choice: 'no' });
     const { html } = await browsers.mara.open(at);
-    for (const to of ['roll', 'ballots', 'ballot/withdrawal']) expect(html).toContain(`href="${at}/${to}"`);
+    for (const to of ['roll', 'ballots']) expect(html).toContain(`href="${at}/${to}"`);
     expect((await browsers.iva.open(`${at}/roll`)).text).toMatch(/4 members are entitled to vote\..* Mara Voted Oren/);
     expect((await browsers.iva.open(`${at}/ballots`)).text).toContain('Mara No');
     await browsers.mara.send(`${at}/ballot/withdrawal`);
     expect((await browsers.iva.open(`${at}/ballots`)).text).toContain('There are no ballots.');
+  });
+
+  test('a secret ballot can be withdrawn', async () => {
+    const at = await voting({ privacy: 'secret' });
+    const offer = `action="${at}/ballot/withdrawal"`;
+    await browsers.mara.send(`${at}/ballot`, { choice: 'no' });
+    expect((await browsers.mara.open(at)).html).toContain(offer);
+    expect((await browsers.mara.send(`${at}/ballot/withdrawal`)).location).toBe(at);
+    expect((await browsers.mara.open(at)).html).not.toContain(offer);
   });
 
   test.each([
@@ -273,7 +282,7 @@ test('an election names its candidates to members, shows the figures, and lists 
   expect(text).toMatch(
     /Mara becomes a guardian Chosen Iva becomes a guardian 0 ranked it above “Mara.*”, and [1-9] below/,
   );
-  expect(text).toContain('What it changes Mara becomes a guardian Timeline');
+  expect(text).toContain('What it changes Mara becomes a guardian Comments');
   expect((await visitor.open(at)).html).not.toMatch(/\b(Mara|Iva)\b/);
 });
 
@@ -297,7 +306,7 @@ describe('a protocol', () => {
 
   test('tells members what it refused lately', async () => {
     const before = town.service.service.stores.log.head().position;
-    for (const path of [PROTOCOL, '/'])
+    for (const path of [PROTOCOL, '/protocols'])
       expect((await browsers.mara.open(path)).text).toContain('It has refused nothing in the last 30 days.');
     const party = await town.party('external', 'Harbour Metals');
     const buyer = await town.representative(party, 'Hugo');
@@ -307,11 +316,11 @@ describe('a protocol', () => {
       quantity: { amount: '40', unit: 'KGM' },
       purpose: 'To melt.',
     });
-    for (const path of [PROTOCOL, '/protocols', '/'])
+    for (const path of [PROTOCOL, '/protocols'])
       expect((await browsers.mara.open(path)).text).toMatch(
         /It refused one handover .* 40 kg of copper for Harbour Metals/,
       );
-    expect((await browsers.mara.open(`/?asOf=${before}`)).text).toContain('It has refused nothing');
+    expect((await browsers.mara.open(`/protocols?asOf=${before}`)).text).toContain('It has refused nothing');
     const { text } = await visitor.open(PROTOCOL);
     expect(text).toContain('In force since');
     expect(text).not.toContain('Harbour Metals');

@@ -73,7 +73,7 @@ describe('a community with nothing in it', () => {
     const unnamed = await send(await form('rule=untouchable'), WORDS);
     expect([unnamed.status, unnamed.text]).toEqual([400, expect.stringContaining('nothing would be enforced')]);
     expect(fieldsOn(unnamed.html, '/proposals')).toMatchObject(WORDS);
-    expect((await send(await form('kind=adopt-protocol'), WORDS)).text).toContain('Add a rule.');
+    expect((await send(await form('kind=adopt-protocol'), WORDS)).text).toContain('Add a clause.');
   });
 
   test('tells a member who can add a material, and adds none for them', async () => {
@@ -341,8 +341,8 @@ describe('a choice between options', () => {
     expect(fieldsOn((await steward.open(path)).html, path)).toMatchObject({ ...candidates, role: 'auditor' });
     const { measure } = await revised(proposal, { role: 'arbiter' });
     expect(measure.options).toMatchObject([
-      { title: 'A member becomes an arbiter', measure: { person: mara.id, role: 'arbiter' } },
-      { title: 'A member becomes an arbiter', measure: { person: town.zara.id, role: 'arbiter' } },
+      { title: 'Mara becomes an arbiter', measure: { person: mara.id, role: 'arbiter' } },
+      { title: 'Zara becomes an arbiter', measure: { person: town.zara.id, role: 'arbiter' } },
     ]);
   });
 

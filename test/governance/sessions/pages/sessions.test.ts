@@ -195,7 +195,7 @@ describe('an emergency session', () => {
     expect((await (steward as Browser).open(at)).text).not.toMatch(/\d\d:\d\d – /);
     expect((await (steward as Browser).open(`${at}/calendar`)).html).not.toContain('DTEND');
     expect((await (steward as Browser).open('/sessions/new?kind=emergency')).text).toContain(
-      'Another emergency session is planned or under way.',
+      'Another emergency meeting is planned or under way.',
     );
     await town.passes({ minutes: 30 });
     await (steward as Browser).send(`${at}/opening`);
@@ -205,7 +205,7 @@ describe('an emergency session', () => {
     expect((await (steward as Browser).open(at)).text).toContain('Put it to the vote');
     expect((await (steward as Browser).send(`${at}/votes`, { proposal: barrier })).location).toBe(at);
     await town.passes({ seconds: 1 });
-    expect((await (member as Browser).open(at)).text).toContain('Waiting for your vote');
+    expect((await (member as Browser).open(at)).html).toContain(`href="/proposals/${barrier}">Vote<`);
     for (const who of [town.zara, town.oren]) await who.puts(`/proposals/${barrier}/ballot`, { choice: 'yes' });
     await town.passes({ minutes: 15 });
     await (steward as Browser).send(`${at}/close`);
