@@ -44,7 +44,9 @@ inBrowser('the alarm', (browser) => {
     await nobodyTold.waitFor();
     network.restore();
     await page.evaluate('dispatchEvent(new Event("online"))');
-    await page.getByRole('heading', { name: 'East yard: Leaking' }).waitFor();
+    await page.getByRole('heading', { name: 'Leak at East yard' }).waitFor();
+    const onMyWay = await page.getByRole('button', { name: 'I’m on my way' }).boundingBox();
+    expect(onMyWay && onMyWay.y + onMyWay.height).toBeLessThan(PHONE.height);
     expect(await alarmsAt('East yard')).toEqual([1]);
 
     // A label that this phone has never scanned opens without a network, with its plan.
@@ -60,7 +62,7 @@ inBrowser('the alarm', (browser) => {
     expect(await alarmsAt('Loom')).toEqual([]);
     network.restore();
     await page.evaluate('dispatchEvent(new Event("online"))');
-    await page.getByRole('heading', { name: 'Loom: Somebody is hurt' }).waitFor();
+    await page.getByRole('heading', { name: 'Injury at Loom' }).waitFor();
     expect(await alarmsAt('Loom')).toEqual([1]);
     expect(await barriers(page)).toEqual([]);
   });

@@ -11,7 +11,7 @@ export const holds = {
   /** For outsiders, who are not told who ordered a hold, where, or for how long. */
   withoutDetails: 'Some lots cannot be handed over for now.',
   onlyMoved: 'They can only be moved to safety or counted, and stay on hold when moved.',
-  forbidden: 'Everything but moving and counting it, while it is on hold.',
+  forbidden: 'While it is on hold, it can only be moved or counted.',
   askSteward: 'Any steward can lift the hold.',
   withdrawFirst: 'To move this one, withdraw its offer first.',
   seeIncident: 'See the incident',
@@ -29,11 +29,6 @@ export const holds = {
   propose: 'Propose repeating it',
   repeats: 'The hold is repeated for 72 hours. Its lots can only be moved to safety or counted.',
   covers: message<{ place: string }>('It covers the lots at {place}. Only members are shown the place.'),
-  protect: 'Protect the lots',
-  whatFor: 'A hold stops the lots here from being sold, handed over, used or changed for up to 72 hours.',
-  whoCan: 'A keeper or a guardian can order one.',
-  off: 'The charter does not allow putting lots on hold.',
-  seeRule: 'See the rule',
   order: {
     title: 'Put the lots at this place on hold',
     fields: { hours: { label: 'For how many hours?', hint: 'At most 72.' } },

@@ -1,26 +1,30 @@
 // Texts for calls for help and pledges.
-import { message } from '#messages';
+import { message, sentence } from '#messages';
 import { callsForHelpEvents } from './event.texts.ts';
 
 export const callsForHelp = {
   title: 'Calls for help',
   list: {
-    none: 'Nobody has called for help yet.',
+    heading: sentence<{ count: number }>(
+      '{count, plural, =0 {No call for help is} =1 {<b>One call for help</b> is} other {<b>{count} calls for help</b> are}} open.',
+    ),
+    about: 'You can call for help during an incident, for a gathering that you organise, or after a vote.',
+    onlyVoted: 'You see only the calls that were decided by a vote. The others are for members.',
     whatFor: 'Do you need help?',
-    about: 'You can call for help with an open incident, a gathering that you organise, or a voted rally.',
-    incidents: 'Incidents',
+    voted: 'Decided by a vote',
+    propose: 'Propose a call for help',
   },
+  badges: { open: 'Open', enough: 'Enough', ended: 'Ended' },
   section: {
-    title: 'Things and hands',
     about: 'Ask everybody for what is needed. You get a link that also works for people without an account.',
-    go: 'Help, or pass it on',
+    go: 'Help or spread the word',
   },
   task: { title: message<{ title: string }>('Help is needed: {title}'), action: 'See what is missing' },
   whereAndWhen: message<{ where: string; until: string }>('{where}. Until {until}.'),
   needed: 'What is needed',
   stillMissing: message<{ needs: string }>('Still missing: {needs}'),
   states: {
-    enough: 'There is enough, thank you. Please bring only what you have pledged.',
+    enough: 'We have enough, thank you. Please bring only what you have pledged.',
     ended: 'This call has ended. Nothing more is needed.',
   },
   need: {
@@ -32,7 +36,7 @@ export const callsForHelp = {
   },
   membersPage: 'This is what outsiders see. Go to the members’ page',
   share: {
-    title: 'Pass it on',
+    title: 'Spread the word',
     how: 'Anybody with this link can see what is needed and offer help. It does not show who else is helping.',
     code: 'QR code of the link to this call for help',
   },
@@ -61,7 +65,6 @@ export const callsForHelp = {
   },
   pledges: {
     title: 'Who is coming',
-    none: 'Nobody has pledged yet.',
     came: 'Amount that arrived',
     arrived: 'Has arrived',
     remove: 'Remove',
@@ -82,8 +85,8 @@ export const callsForHelp = {
         unit: { label: 'Unit' },
       },
     },
-    where: { label: 'Where should people come?' },
-    until: { label: 'Until when do you need help?' },
+    where: { label: 'Where should people go?' },
+    until: { label: 'When does the call end?' },
     message: { label: 'Anything else they should know?' },
   },
   open: {

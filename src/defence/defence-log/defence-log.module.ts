@@ -4,8 +4,8 @@ import { DefenceLogController, DeniedOfferController, RefusedRequestController }
 import { EvidenceController } from './evidence.controller.ts';
 import { defenceLogRegistry } from './index.ts';
 import { RefusalController } from './refusal.controller.ts';
-import { DefencePages } from './pages/defence.controller.ts';
-import { DeniedOfferPages } from './pages/denied.controller.ts';
+import { DefenceOverviewPages } from './pages/overview.controller.ts';
+import { RefusalPages } from './pages/refusals.controller.ts';
 
 @Module(
   featureModule({
@@ -17,7 +17,7 @@ import { DeniedOfferPages } from './pages/denied.controller.ts';
       DefenceLogController,
       RefusalController,
     ],
-    pages: [DefencePages, DeniedOfferPages],
+    pages: [DefenceOverviewPages, RefusalPages],
   }),
 )
 export class DefenceLogModule {}

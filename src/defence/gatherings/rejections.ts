@@ -17,7 +17,7 @@ export const gatheringRejections = defineRejections({
   ],
   ItemOutsideGathering: [
     422,
-    'each item of the programme must lie within the gathering, and end after it starts',
+    'each item of the programme must fall within the gathering, and end after it starts',
     'Check the dates and times in the programme.',
   ],
   NoSuchGatheringSite: [404, 'this facility or place could not be found', 'Choose another one, or none.'],

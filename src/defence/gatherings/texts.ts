@@ -1,20 +1,19 @@
 // Texts for gatherings and their programmes.
-import { message } from '#messages';
+import { message, sentence } from '#messages';
 import { gatheringsEvents } from './event.texts.ts';
 
 export const gatherings = {
   title: 'Gatherings',
   list: {
-    all: 'All gatherings',
-    ahead: 'Coming up',
+    heading: sentence<{ count: number }>(
+      '{count, plural, =0 {No gathering is} =1 {<b>One gathering</b> is} other {<b>{count} gatherings</b> are}} planned.',
+    ),
     past: 'Earlier gatherings',
-    none: 'Nothing is planned at the moment.',
     whoCan: 'Any member can plan a gathering, such as a repair fair or an open day.',
   },
   states: { coming: 'Coming up', on: 'On now', over: 'Over', cancelled: 'Cancelled' },
   timings: { now: 'Now', next: 'Next' },
   programme: 'Programme',
-  noProgramme: 'There is no programme.',
   earlier: 'Earlier',
   calendar: 'Add to my calendar',
   share: 'Invite others',
@@ -43,13 +42,13 @@ export const gatherings = {
   place: message<{ name: string }>('{name} (place)'),
   fields: {
     title: { label: 'Name' },
-    where: { label: 'Where is it?', hint: 'As you would tell a visitor.' },
+    where: { label: 'Where is it?', hint: 'Describe it as you would to a visitor.' },
     startsAt: { label: 'Starts' },
     endsAt: { label: 'Ends' },
     description: { label: 'What should visitors know?' },
     site: {
       label: 'Facility or place',
-      hint: 'Afterwards, members see what material came and went there. With none, they see it for the whole community.',
+      hint: 'Afterwards, members see what material came and went there. If you choose none, they see it for the whole community.',
     },
     programme: {
       label: 'Programme',
@@ -64,7 +63,7 @@ export const gatherings = {
   },
   plan: {
     title: 'Plan a gathering',
-    consequence: 'Everybody can see it at once, also without an account. You can change it until it is over.',
+    consequence: 'Anybody can see it straight away, even without an account. You can change it until it is over.',
     submit: 'Publish the gathering',
   },
   change: {

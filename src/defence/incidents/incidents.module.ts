@@ -1,4 +1,4 @@
-import { Module } from '@nestjs/common';
+import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/tasks.ts';
 import { provideFinder } from '#web/search/finder.ts';
@@ -11,14 +11,16 @@ import { closureForm, emergencyNumberForm, falseAlarmForm, planForm } from './pa
 import { IncidentPages } from './pages/incidents.controller.ts';
 import { LocationPages } from './pages/location.controller.ts';
 import { incidentsTasks } from './pages/tasks.ts';
+import { IncidentScreen } from './pages/incident-screen.ts';
 
+@Global()
 @Module(
   featureModule({
     registry: incidentsRegistry,
     handlers: [handlers],
     controllers: [IncidentsController],
     pages: [AlarmPages, IncidentPages, LocationPages, closureForm, falseAlarmForm, planForm, emergencyNumberForm],
-    providers: [provideFinder(finder), provideTasks(incidentsTasks)],
+    providers: [IncidentScreen, provideFinder(finder), provideTasks(incidentsTasks)],
   }),
 )
 export class IncidentsModule {}

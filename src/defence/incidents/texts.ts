@@ -1,15 +1,6 @@
 // Texts for alarms and incidents.
-import { message } from '#messages';
+import { message, sentence } from '#messages';
 import { incidentsEvents } from './event.texts.ts';
-
-const kinds = {
-  hurt: 'Somebody is hurt',
-  heat: 'Too hot',
-  leak: 'Leaking',
-  'break-in': 'Broken into',
-  other: 'Something else',
-  sabotage: 'Sabotage',
-};
 
 const afterClosing =
   'Any open tasks stay unfinished, and any call for help ends. A hold continues until it runs out or a steward lifts it.';
@@ -17,13 +8,31 @@ const afterClosing =
 export const incidents = {
   title: 'Incidents',
   /** The labels of the alarm buttons. */
-  kinds,
-  /** The kinds of incident as they appear in titles. */
-  wrong: { ...kinds, other: 'Something is wrong' },
+  kinds: {
+    hurt: 'Somebody is hurt',
+    heat: 'Too hot',
+    leak: 'Leaking',
+    'break-in': 'Broken into',
+    other: 'Something else',
+    sabotage: 'Sabotage',
+  },
+  /** The kinds of incident as they are listed in `named`. */
+  wrong: {
+    hurt: 'injury',
+    heat: 'overheating',
+    leak: 'leak',
+    'break-in': 'break-in',
+    other: 'alarm',
+    sabotage: 'sabotage',
+  },
+  named: message<{ what: string; place?: string | undefined }>(
+    '<capital>{what}</capital>{hasPlace, select, true { at {place}} other {}}',
+  ),
   states: { open: 'Open', closed: 'Closed', 'false-alarm': 'False alarm' },
   raise: 'Raise the alarm',
   raiseHere: 'Raise the alarm here',
-  see: 'See the incident',
+  help: 'Help',
+  seePlace: 'See the place',
   alarm: {
     question: 'What is wrong?',
     oneTap: 'One tap raises the alarm.',
@@ -78,17 +87,14 @@ export const incidents = {
     reported: message<{ name: string }>('{name} reported sabotage'),
     located: message<{ name: string; place: string }>('{name} said where it is: {place}'),
     late: message<{ when: string }>('Sent late: the button was tapped on {when}.'),
-    forContacts: message<{ names: string }>('For {names}.'),
-    forOfficers: 'For all keepers and stewards.',
+    forContacts: message<{ names: string }>('It was addressed to {names}.'),
+    forOfficers: 'It was addressed to all keepers and stewards.',
     repeats: 'The same alarm had just gone out.',
     erased: 'This text has been erased.',
+    addNote: 'Add a note or a photo',
     text: 'What do you see?',
     photo: 'Photo',
     add: 'Add to the incident',
-  },
-  closing: {
-    title: 'Is it over?',
-    whoCan: 'Keepers, stewards, guardians and the place’s contacts can close the incident.',
   },
   close: {
     title: 'Close the incident',
@@ -105,33 +111,38 @@ export const incidents = {
   },
   falseAlarm: {
     title: 'It was a false alarm',
-    fields: { reason: { label: 'What happened?', hint: 'A few words will do, such as “Tapped by mistake”.' } },
+    fields: {
+      reason: {
+        label: 'Why was it a false alarm?',
+        hint: 'A reason is needed. A few words will do, such as “Tapped by mistake”.',
+      },
+    },
     consequence: `This closes the incident. It stays on record as a false alarm. ${afterClosing}`,
     submit: 'Close as a false alarm',
   },
   outcome: {
     title: 'How it ended',
     by: message<{ name: string; when: string }>('Closed by {name} on {when}.'),
+    done: 'What was done',
     cause: 'Cause',
     lost: 'Material lost',
     change: 'What should change',
     reason: 'What happened',
-    nothing: 'Nothing was recorded.',
     stock: 'To take the loss off the stock, count the lots or write them off:',
   },
   list: {
-    heading: message<{ count: number }>(
-      '{count, plural, =0 {No open incidents} =1 {One open incident} other {{count} open incidents}}',
+    heading: sentence<{ count: number }>(
+      '{count, plural, =0 {No incident is} =1 {<b>One incident</b> is} other {<b>{count} incidents</b> are}} open.',
     ),
-    open: 'Open',
+    since: message<{ when: string }>('Since {when}.'),
     closed: 'Closed',
-    noneClosed: 'No incident has been closed yet.',
-    raisedBy: message<{ name: string; when: string }>('Raised by {name} on {when}.'),
+    raisedBy: message<{ name: string; when: string }>('Raised by {name}, {when}.'),
     older: 'Older incidents',
-    all: 'All incidents',
+    allOpen: 'See all open incidents',
+    undelivered: 'Undelivered alerts',
     prepare: 'Be prepared',
     howItWorks:
-      'Put a label up at each place. Scanning it opens five buttons, and one tap raises the alarm. A plan says who is alerted, what to do first and whom to call.',
+      'Put up a label at each place. Scanning it opens five buttons, and one tap raises the alarm. A plan says who is alerted, what to do first and who to call.',
   },
   plans: {
     title: 'Alarm labels and plans',
@@ -161,7 +172,7 @@ export const incidents = {
         label: 'First thing to do',
         hint: 'For example: Turn the heating off at the red switch outside. It is shown for every kind of alarm, below the general safety advice.',
       },
-      call: { label: 'Whom to call' },
+      call: { label: 'Who to call' },
       phone: {
         label: 'Their phone number',
         hint: 'For example: 020 7946 0123 ext. 212. Put a slash between two numbers.',

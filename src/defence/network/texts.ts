@@ -1,5 +1,5 @@
 // Texts for the map of places and its gates.
-import { message } from '#messages';
+import { message, sentence, type Link } from '#messages';
 import { networkEvents } from './event.texts.ts';
 
 export const network = {
@@ -12,8 +12,36 @@ export const network = {
   barriers: message<{ count: number }>(
     '<capital><spelled>{count}</spelled></capital> {count, plural, =0 {barrier is} =1 {barrier is} other {barriers are}} in force.',
   ),
+  /** The page of all that is locked now. */
+  locked: {
+    title: 'Gates and barriers',
+    none: 'Nothing is locked now.',
+    noBarrier: 'No barrier is in force.',
+    inForce: sentence<{ what: string; count: number }>(
+      '<b><capital>{what}</capital></b> {count, plural, =1 {is} other {are}} in force.',
+    ),
+    holds: message<{ count: number }>('{count, plural, =1 {one hold} other {{count} holds}}'),
+    barriers: message<{ count: number }>('{count, plural, =1 {one barrier} other {{count} barriers}}'),
+    decisions: message<{ count: number }>(
+      '{count, plural, =1 {one emergency decision} other {{count} emergency decisions}}',
+    ),
+    about: 'Barriers, holds and emergency decisions lock material for a limited time.',
+    protocols: sentence<{ link: Link }>('For lasting limits, see the <link>rules in force</link>.'),
+    now: 'Locked now',
+    hold: 'On hold',
+    barrier: 'Barrier',
+    lotsAt: message<{ place: string }>('The lots at {place}'),
+    scope: message<{ isInForce: boolean; goods?: string | undefined; parties?: string | undefined }>(
+      'It {isInForce, select, true {applies} other {applied}} to {hasGoods, select, true {{goods}} other {all materials}} going to {hasParties, select, true {{parties}} other {any outsider}}.',
+    ),
+    expired: message<{ when: string }>('Expired on {when}.'),
+    earlierBarriers: 'Earlier barriers',
+    earlierDecisions: 'Earlier emergency decisions',
+    aboutCheck: 'Scan a label to see whether a load may leave.',
+    aboutMap: 'A map of our places and gates, and of what the barriers protect.',
+  },
   noPlaces: {
-    title: 'There are no places on the map yet',
+    title: 'There are no places on the map yet.',
     how: 'Add the yards, sheds and gates where you keep material. The map then draws a thread for each load that moves between them.',
   },
   map: {
@@ -34,12 +62,11 @@ export const network = {
   },
   protect: {
     title: 'Protect with a barrier',
-    how: 'Choose places on the map or in the list. The materials stored there are filled in for a barrier, which stops them from going to outsiders.',
+    how: 'Choose places on the map or in the list. A barrier can then stop the materials stored there from going to outsiders.',
     nothing: message<{ places: string }>('Nothing is stored at {places}. Choose another place.'),
     stored: message<{ places: string; materials: string }>('Stored at {places}: {materials}.'),
     everywhere: 'A barrier covers these materials everywhere, not only at the places you chose.',
     clear: 'Clear my choice',
-    all: 'All barriers',
   },
   list: {
     title: 'Places',
@@ -73,7 +100,7 @@ export const network = {
       ),
       handedOver: message<{ party: string }>('It has been handed over to {party}. Nobody else may take it.'),
       notTheirs: message<{ party: string }>(
-        'It is for {party}. If this taker is collecting it for them, have that handover recorded first.',
+        'It is for {party}. If somebody else is collecting it for them, have that handover recorded first.',
       ),
       notForSale: 'It may be carried or stored, but not sold. Ask a keeper to record the offer, then check again.',
       depends: 'Not every outsider may take it. Say who is taking it, and check again.',

@@ -4,12 +4,14 @@ import { responseEvents } from './event.texts.ts';
 
 export const response = {
   title: 'Who does what',
-  none: 'There are no tasks yet. Add what needs doing, so that somebody can take it.',
+  untaken: message<{ count: number }>(
+    '<capital><spelled>{count}</spelled></capital> {count, plural, =1 {task needs} other {tasks need}} somebody.',
+  ),
   coming: {
     heading: message<{ count: number }>(
       '{count, plural, =0 {Nobody is on their way yet} =1 {One person is coming} other {{count} people are coming}}',
     ),
-    since: message<{ when: string }>('On their way since {when}'),
+    since: message<{ name: string; when: string }>('{name} (since {when})'),
     setOut: {
       title: 'Say that you are coming',
       fields: {},
@@ -76,16 +78,15 @@ export const response = {
     closed: 'The incident was closed before the time ran out',
     stopped: 'The countdown was stopped in time',
     was: message<{ end: string; loss: string }>('It was set for {end}: {loss}'),
-    ask: 'Is time running out? Set a countdown',
     change: 'Change the countdown',
     another: 'Set a new countdown',
     set: {
       title: 'Set a countdown',
       fields: {
-        loss: { label: 'What is lost at zero?', hint: 'For example: The starter culture dies' },
+        loss: { label: 'What is lost when the time runs out?', hint: 'For example: The starter culture dies' },
         endsAt: { label: 'When does the time run out?' },
       },
-      consequence: 'The countdown appears at the top of the incident’s page. Any member can change or stop it.',
+      consequence: 'The countdown appears on the incident’s page. Any member can change or stop it.',
       submit: 'Set the countdown',
     },
     stop: {

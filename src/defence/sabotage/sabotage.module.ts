@@ -6,13 +6,14 @@ import { SabotageController } from './sabotage.controller.ts';
 import * as handlers from './sabotage.handlers.ts';
 import { ReportSabotagePages } from './pages/report-sabotage.controller.ts';
 import { sabotageTasks } from './pages/tasks.ts';
+import { SabotageReportPages } from './pages/report.controller.ts';
 
 @Module(
   featureModule({
     registry: sabotageRegistry,
     handlers: [handlers],
     controllers: [SabotageController],
-    pages: [ReportSabotagePages],
+    pages: [ReportSabotagePages, SabotageReportPages],
     providers: [provideTasks(sabotageTasks)],
   }),
 )

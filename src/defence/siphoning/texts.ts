@@ -1,30 +1,19 @@
 // Texts for siphoning patterns: which parties seek which materials. They state what the record shows, never a motive.
-import { message, sentence, type Part } from '#messages';
+import { message } from '#messages';
 import { siphoningEvents } from './event.texts.ts';
 
 export const siphoning = {
   title: 'Who is after what',
   ownTitle: 'Your requests so far',
-  none: 'No outside party has asked for anything or received anything yet.',
   others: message<{ count: number }>('{count} more {count, plural, =1 {party} other {parties}}'),
-  togetherWith: message<{ affiliates: string }>('Together with {affiliates}'),
-  asked: 'Asked for',
+  togetherWith: message<{ affiliates: string }>('with {affiliates}'),
+  who: 'Who',
+  mostlyAfter: 'Mostly after',
+  byMonth: 'Refusals by month',
+  chart: message<{ figures: string }>('Refusals in each of the last twelve months, oldest first: {figures}'),
+  asked: 'Asked',
   refused: 'Refused',
-  received: 'Received',
-  nothing: 'nothing',
-  never: 'never',
-  andMore: message<{ count: number }>('and {count} more'),
-  times: message<{ count: number; formatted: string }>(
-    '{count, plural, =1 {once} =2 {twice} other {{formatted} times}}',
-  ),
-  /** Appended to a list of materials. */
-  byRule: sentence<{ rule: Part; times: string }>(', by {rule} ({times})'),
-  timesByRule: sentence<{ times: string; rule: Part }>('{times}, by {rule}'),
-  trendTitle: 'Trend',
-  trend: message<{ count: number; lately: string; before: string }>(
-    '{lately} {count, plural, =1 {refusal} other {refusals}} in the last four weeks, {before} in the four weeks before.',
-  ),
-  noTrend: 'No refusals in the last eight weeks.',
+  received: message<{ amounts: string }>('Received {amounts}'),
 
   includes: message<{ affiliates: string }>('The figures include {affiliates}.'),
   refusedOf: message<{ refusedCount: number; refused: string; askedCount: number; asked: string }>(
@@ -33,15 +22,17 @@ export const siphoning = {
   toParty: 'Representatives, affiliates and lots',
   fromParty: 'Summary of its requests and refusals',
   byMaterial: 'By material',
-  noDealings: 'The record has no request from this party, and no handover to it.',
+  noDealings: 'This party has not asked for anything or received anything.',
   handovers: 'Latest handovers',
 
   patterns: {
-    title: 'Patterns',
+    title: 'Worth a look',
     about: 'This is what the record shows. There may be a good reason for it, so ask before you draw conclusions.',
-    see: message<{ count: number }>(
-      '{count, plural, =1 {See the entries} other {See all {count} patterns and their entries}}',
-    ),
+    kinds: {
+      'repeated-tries': 'Asked again after a refusal',
+      'asked-by-affiliate': 'Asked again through an affiliate',
+      'through-a-member': 'Got it from a member after a refusal',
+    },
     /**
      * One sentence for each pattern. `party` is the party that was refused.
      * `later` is set if one of its affiliates then asked for or received the material.
@@ -62,27 +53,26 @@ export const siphoning = {
       refusal: message<{ party: string; goods: string }>('{party} was refused {goods}'),
       handover: message<{ party: string; goods: string; member: string }>('{party} received {goods} from {member}'),
     },
-    more: 'Some older entries are left out. The History has them all.',
+    more: 'Some older entries are left out. The record has them all.',
   },
 
   respond: {
-    rule: 'A rule keeps materials from this party for good, if members vote for it. You can change the party and the materials in the form.',
-    propose: 'Propose a rule',
+    title: 'Keep material from this party',
+    rule: 'If members vote for it, a protocol keeps materials from this party for good. You can change the party and the materials in the form.',
+    propose: 'Propose a protocol',
     barrier: 'A barrier does the same for a limited time.',
   },
 
   reports: {
     title: 'At the gate and by phone',
-    short: 'Reported',
-    about: 'What members say outsiders tried. These reports shut nobody out, and do not count as refusals.',
-    none: 'Nobody has recorded an attempt yet.',
-    count: message<{ count: number }>('{count} {count, plural, =1 {report by a member} other {reports by members}}'),
+    about: 'Attempts that members have reported. They do not count as refusals, and shut nobody out.',
+    none: 'Nobody has reported an attempt yet.',
     all: 'All reports',
     unknown: 'Unknown or unlisted party',
     by: message<{ name: string }>('Reported by {name}'),
   },
   form: {
-    title: 'Record an attempt',
+    title: 'Report an attempt',
     fields: {
       channel: {
         label: 'Where was it?',
@@ -95,13 +85,13 @@ export const siphoning = {
     },
     consequence:
       'Members will see this as your report, with your name. The party will not see it, and is not shut out.',
-    submit: 'Record it',
+    submit: 'Report it',
   },
   withdrawal: {
     title: 'Withdraw my report',
     fields: {},
     consequence:
-      'It will no longer be listed or counted, but stays in the History. To correct it, record the attempt again.',
+      'It will no longer be listed or counted, but stays in the record. To correct it, report the attempt again.',
     submit: 'Withdraw it',
   },
 

@@ -8,6 +8,8 @@ import type { Group } from './summaries.queries.ts';
 
 const WEEK = 7 * 86_400_000;
 const WEEKS = 8;
+export const MONTH = 30 * 86_400_000;
+const MONTHS = 12;
 
 @Injectable()
 export class Trends {
@@ -17,10 +19,19 @@ export class Trends {
   ) {}
 
   /** Returns a function that gives a group's refusals in each of the eight weeks up to `now` (in ms), oldest first. */
-  async weeklyRefusals(position: number, now: number): Promise<(group: Group) => number[]> {
-    const begins = Array.from({ length: WEEKS }, (_, n) => this.positionAt(now - (WEEKS - n) * WEEK, position));
+  weeklyRefusals(position: number, now: number): Promise<(group: Group) => number[]> {
+    return this.refusalsPerPeriod(position, now, WEEK, WEEKS);
+  }
+
+  /** Like `weeklyRefusals`, for twelve periods of 30 days. */
+  monthlyRefusals(position: number, now: number): Promise<(group: Group) => number[]> {
+    return this.refusalsPerPeriod(position, now, MONTH, MONTHS);
+  }
+
+  private async refusalsPerPeriod(position: number, now: number, period: number, length: number) {
+    const begins = Array.from({ length }, (_, n) => this.positionAt(now - (length - n) * period, position));
     const moments = await Promise.all([...begins, position].map((at) => this.tablesAt(at)));
-    return (group) => {
+    return (group: Group): number[] => {
       const totals = moments.map((tables) =>
         group.reduce((all, party) => all + (tables?.outsider.get(party)?.refused ?? 0), 0),
       );

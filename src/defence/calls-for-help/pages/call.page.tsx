@@ -3,7 +3,6 @@ import type { ComponentChildren } from 'preact';
 import type { Board, CallDetails, PledgeRow } from '../index.ts';
 import { isOrganiser } from '../../gatherings/index.ts';
 import type { Instant } from '#kernel';
-import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -13,6 +12,8 @@ import { NeedList } from './needs.tsx';
 import type { CauseDetails } from './occasions.ts';
 import { OwnPledges, PledgeForm, PledgeErrorSummary, type OwnPledge } from './pledge.form.tsx';
 import { describePledge } from './wording.ts';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 
 interface BoardProps {
   readonly visit: Visit;
@@ -26,6 +27,7 @@ interface BoardProps {
 interface Parts {
   readonly above?: ComponentChildren;
   readonly below?: ComponentChildren;
+  readonly actions?: ComponentChildren;
   readonly form: ComponentChildren;
 }
 
@@ -39,16 +41,18 @@ function ShareCallSection({ visit, board, link }: BoardProps) {
   );
 }
 
-function CallPageLayout({ above, below, form, ...props }: BoardProps & Parts) {
+function CallPageLayout({ above, below, actions, form, ...props }: BoardProps & Parts) {
   const { visit, board, own } = props;
   const words = visit.words.callsForHelp;
   return (
     <div class="help">
       {above}
-      <h1>
+      <Headline
+        detail={words.whereAndWhen({ where: board.where, until: visit.formatDeadline(board.until) })}
+        actions={actions}
+      >
         <b>{board.title}</b>
-      </h1>
-      <p class="big">{words.whereAndWhen({ where: board.where, until: visit.formatDeadline(board.until) })}</p>
+      </Headline>
       {board.message !== null && <UserText class="message">{board.message}</UserText>}
       {board.state !== 'open' && <p class={`call-state ${board.state}`}>{words.states[board.state]}</p>}
       <PledgeErrorSummary visit={visit} />
@@ -110,7 +114,6 @@ function PledgesSection({ visit, board, pledges, organises }: CallProps & { read
   const ordered = pledges.toSorted((a, b) => arrivalSortKey(a) - arrivalSortKey(b) || a.dueAt.localeCompare(b.dueAt));
   return (
     <Section class="pledges no-print" id="pledges" title={words.title}>
-      {pledges.length === 0 && <p class="soft">{words.none}</p>}
       <ul class="news">
         {ordered.map((pledge) => (
           <li>
@@ -123,18 +126,6 @@ function PledgesSection({ visit, board, pledges, organises }: CallProps & { read
         ))}
       </ul>
       {!organises && <p class="soft small">{words.whoCan({ name: visit.capitalisedName(board.by) })}</p>}
-      {organises && board.endedAt === null && (
-        <p class="acts quiet">
-          <ButtonLink variant="secondary" href={`/calls-for-help/${board.key}/change`}>
-            {visit.words.callsForHelp.change.title}
-          </ButtonLink>
-          {board.state !== 'ended' && (
-            <ButtonLink variant="secondary" href={`/calls-for-help/${board.key}/end`}>
-              {visit.words.callsForHelp.end.title}
-            </ButtonLink>
-          )}
-        </p>
-      )}
     </Section>
   );
 }
@@ -147,8 +138,21 @@ export function CallPage(props: CallProps) {
       <a href={visit.to(cause.href)}>{cause.title}</a>
     </p>
   );
+  const { change, end } = visit.words.callsForHelp;
+  const actions = organises && board.endedAt === null && (
+    <More visit={visit}>
+      <a href={`/calls-for-help/${board.key}/change`}>{change.title}</a>
+      {board.state !== 'ended' && <a href={`/calls-for-help/${board.key}/end`}>{end.title}</a>}
+    </More>
+  );
   const form = <PledgeForm {...props} action={`/calls-for-help/${board.key}/pledges`} forOthers={organises} />;
   return (
-    <CallPageLayout {...props} above={above} form={form} below={<PledgesSection {...props} organises={organises} />} />
+    <CallPageLayout
+      {...props}
+      above={above}
+      actions={actions}
+      form={form}
+      below={props.pledges.length > 0 && <PledgesSection {...props} organises={organises} />}
+    />
   );
 }

@@ -2,8 +2,16 @@
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { MarkPledgeArrived } from '../call.commands.ts';
-import { callLinkCode, callsView, listCalls, callLinkPath, listPledges, createPledgeReceipt } from '../index.ts';
-import { assertMembersOnly } from '#governance';
+import {
+  callLinkCode,
+  callsView,
+  listCalls,
+  callLinkPath,
+  listPledges,
+  listRunningCalls,
+  createPledgeReceipt,
+} from '../index.ts';
+import { assertMembersOnly, mandatesView } from '#governance';
 import { Acting, Command, ForLinkedPersons, Secrets, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -15,6 +23,11 @@ import { CallPage } from './call.page.tsx';
 import { CallListPage } from './list.page.tsx';
 import { listAvailableOccasions, loadOccasionDetails } from './occasions.ts';
 import { isOwnPledge, readPledgeForm } from './pledge.form.tsx';
+import { toPageOptions } from '#community';
+import { mayPropose } from '#governance/enactment/pages/guardian.ts';
+import { maySee, seesAllDecisions } from '#kernel';
+
+const ROWS = 12;
 
 @Controller('calls-for-help')
 export class CallPages {
@@ -27,10 +40,28 @@ export class CallPages {
 
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
-    assertMembersOnly(visit.viewer);
-    const page = { after: visit.query['cursor'] || undefined, limit: 20 };
-    const calls = listCalls(await visit.read(callsView), visit.now, page);
-    const main = CallListPage({ visit, calls, causes: await listAvailableOccasions(visit) });
+    const { viewer, query, now } = visit;
+    // Calls that were decided by a vote are as public as decisions are. The others are for members.
+    if (!seesAllDecisions(viewer)) assertMembersOnly(viewer);
+    const tables = maySee(viewer, ['community']) ? await visit.read(callsView) : undefined;
+    const { rally } = await visit.read(mandatesView);
+    const voted = rally.list({
+      ...toPageOptions({ after: query['voted'] || undefined, limit: ROWS }),
+      order: 'newest',
+    });
+    const subjects = [
+      ...(tables ? listRunningCalls(tables, now) : []).map(({ key, occasion, subject }) =>
+        occasion === 'rally' ? subject : key,
+      ),
+      ...rally.list({ order: 'newest' }).rows.flatMap(({ key, until }) => (now < until ? key : [])),
+    ];
+    const main = CallListPage({
+      visit,
+      running: new Set(subjects).size,
+      calls: tables ? listCalls(tables, now, { after: query['cursor'] || undefined, limit: ROWS }) : { rows: [] },
+      voted,
+      causes: mayPropose(visit) ? await listAvailableOccasions(visit) : [],
+    });
     return this.pages.show(visit, { title: visit.words.callsForHelp.title, main });
   }
 

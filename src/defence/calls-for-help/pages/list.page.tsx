@@ -1,58 +1,97 @@
-// The list of calls for help, and the occasions for which a new one can be opened.
-import type { CallDetails } from '../index.ts';
+// The list of calls for help, with those that were decided by a vote and the occasions for a new one.
+import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import type { MandateRow } from '#governance/sessions/pages/mandates/ratification.tsx';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { CallDetails } from '../index.ts';
 import { newCallPath, type CauseDetails } from './occasions.ts';
 import { CallLinkList } from './section.tsx';
 
 interface Props {
   readonly visit: Visit;
+  /** How many calls are running, voted ones included. */
+  readonly running: number;
   readonly calls: Page<CallDetails>;
+  readonly voted: Page<MandateRow<'rally'>>;
   readonly causes: readonly CauseDetails[];
+}
+
+function VotedCalls({ visit, voted }: Props) {
+  const { callsForHelp, guardians, defence } = visit.words;
+  const { on, over } = guardians.rallies;
+  return (
+    <Section id="voted" title={callsForHelp.list.voted}>
+      <List>
+        {voted.rows.map(({ key, title, purpose, place, until }) => (
+          <ListItem
+            title={title}
+            href={visit.to(`/proposals/${key}`)}
+            detail={
+              <>
+                {(visit.now < until ? on : over)({ place, until: visit.formatDeadline(until) })}{' '}
+                <UserText as="span">{purpose}</UserText>
+              </>
+            }
+          />
+        ))}
+      </List>
+      <Pager visit={visit} next={voted.next} param="voted" anchor="voted" label={defence.older} class="foot" />
+    </Section>
+  );
 }
 
 function OccasionsNeedingHelp({ visit, causes }: Props) {
   const { list, open } = visit.words.callsForHelp;
   return (
     <Section title={list.whatFor}>
-      <p>{list.about}</p>
-      <ul class="news">
+      <List>
         {causes.map((cause) => (
-          <li>
-            <a href={cause.href}>{cause.title}</a>
-            <p class="acts">
-              <ButtonLink href={newCallPath(cause)}>{open.title}</ButtonLink>
-            </p>
-          </li>
+          <ListItem title={cause.title} href={cause.href}>
+            <ButtonLink variant="secondary" href={newCallPath(cause)}>
+              {open.title}
+            </ButtonLink>
+          </ListItem>
         ))}
-      </ul>
-      <p class="foot">
-        <a href="/incidents">{list.incidents}</a>
-        <a href="/gatherings">{visit.words.gatherings.title}</a>
-        <a href="/rallies">{visit.words.guardians.rallies.title}</a>
-      </p>
+      </List>
     </Section>
   );
 }
 
 export function CallListPage(props: Props) {
-  const { visit, calls } = props;
-  const { title, list } = visit.words.callsForHelp;
+  const { visit, running, calls, voted, causes } = props;
+  const {
+    callsForHelp: { list },
+    defence,
+  } = visit.words;
+  const actions = mayPropose(visit) && (
+    <More visit={visit}>
+      <a href={newProposalPath({ kind: 'mandate-rally' })}>{list.propose}</a>
+    </More>
+  );
   return (
     <>
-      <h1>
-        <b>{title}</b>
-      </h1>
+      <Headline detail={visit.viewer.member ? list.about : list.onlyVoted} actions={actions}>
+        <Phrase of={list.heading({ count: running })} />
+      </Headline>
       <div class="two">
-        <section>
-          {calls.rows.length === 0 && <p class="soft">{list.none}</p>}
-          <CallLinkList visit={visit} calls={calls.rows} />
-          <Pager visit={visit} next={calls.next} path="/calls-for-help" inline button />
-        </section>
-        {!visit.isPast && <OccasionsNeedingHelp {...props} />}
+        <div>
+          {calls.rows.length > 0 && (
+            <section>
+              <CallLinkList visit={visit} calls={calls.rows} />
+              <Pager visit={visit} next={calls.next} label={defence.older} class="foot" />
+            </section>
+          )}
+          {voted.rows.length > 0 && <VotedCalls {...props} />}
+        </div>
+        {causes.length > 0 && <OccasionsNeedingHelp {...props} />}
       </div>
     </>
   );

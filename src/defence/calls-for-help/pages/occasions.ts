@@ -46,7 +46,7 @@ export async function loadOccasionDetails(
     return row && { ...cause, href, title: row.title, where: row.where, from: row.startsAt, until: row.endsAt };
   }
   const row = (await visit.read(mandatesView)).rally.get(subject);
-  return row && { ...cause, href: '/rallies', title: row.title, where: row.place, until: row.until };
+  return row && { ...cause, href: `/proposals/${subject}`, title: row.title, where: row.place, until: row.until };
 }
 
 /** Every incident, gathering and rally for which the reader could open a call now. */

@@ -8,17 +8,23 @@ import type { Visit } from '#web/visit.ts';
 import { NeedList } from './needs.tsx';
 import { newCallPath, type Cause } from './occasions.ts';
 import { describeCallStatus } from './wording.ts';
+import { Badge, List, ListItem } from '#web/kit/list.tsx';
+
+const TONES = { open: 'due', enough: 'good', ended: undefined } as const;
 
 export const CallLinkList = ({ visit, calls }: { readonly visit: Visit; readonly calls: readonly CallDetails[] }) =>
   calls.length === 0 ? null : (
-    <ul class="news">
+    <List>
       {calls.map((call) => (
-        <li>
-          <a href={visit.to(`/calls-for-help/${call.key}`)}>{call.title}</a>
-          <span>{describeCallStatus(visit, call)}</span>
-        </li>
+        <ListItem
+          title={call.title}
+          href={visit.to(`/calls-for-help/${call.key}`)}
+          detail={call.state === 'ended' ? visit.say.day(call.endedAt ?? call.until) : describeCallStatus(visit, call)}
+        >
+          <Badge tone={TONES[call.state]}>{visit.words.callsForHelp.badges[call.state]}</Badge>
+        </ListItem>
       ))}
-    </ul>
+    </List>
   );
 
 export const listCallsForSubject = async (visit: Visit, subject: string): Promise<readonly CallDetails[]> =>
@@ -35,7 +41,7 @@ export async function renderCallsForHelpSection(
   const mayCall = cause.mayCall && !running && !visit.isPast && visit.viewer.member;
   if (calls.length === 0 && !mayCall) return null;
   return (
-    <Section class="help" title={running?.title ?? words.section.title}>
+    <Section id={running && 'call'} class="help" title={running?.title ?? words.title}>
       {running && (
         <>
           <NeedList visit={visit} board={running} />
@@ -58,13 +64,3 @@ export async function renderCallsForHelpSection(
     </Section>
   );
 }
-
-/** The button that opens a call for a rally. Only members see it on the public list of rallies. */
-export const RallyHelpButton = ({ visit, rally }: { readonly visit: Visit; readonly rally: string }) =>
-  visit.viewer.member && !visit.isPast ? (
-    <p class="acts">
-      <ButtonLink variant="secondary" href={newCallPath({ occasion: 'rally', subject: rally })}>
-        {visit.words.callsForHelp.open.title}
-      </ButtonLink>
-    </p>
-  ) : null;

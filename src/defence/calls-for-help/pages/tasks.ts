@@ -23,7 +23,8 @@ export async function callTasks(visit: Visit): Promise<Task[]> {
         urgency: call.occasion === 'gathering' ? 'low' : 'high',
         title: words.callsForHelp.task.title({ title: call.title }),
         action: words.callsForHelp.task.action,
-        href: `/calls-for-help/${call.key}`,
+        // With its incident's address, Today shows the call in that incident's row.
+        href: call.occasion === 'incident' ? `/incidents/${call.subject}#call` : `/calls-for-help/${call.key}`,
         deadline: call.until,
       },
     ];

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { RefusedRequest } from '../index.ts';
+import type { DeniedOfferRow, RefusedRequest } from '../index.ts';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
@@ -10,18 +10,27 @@ import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { RuleShown } from './refusal.ts';
+import { mayWrite } from '#chronicle/media';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
+import { findPartySpokenFor, isOurPartyInView } from '#history/cases';
+import { newCasePath } from '#history/cases/pages/subject.ts';
 
-export interface RefusalSeen {
-  readonly row: RefusedRequest;
-  /** The material's name, as used within a sentence. */
-  readonly stuff: string;
+interface Props {
+  readonly visit: Visit;
   readonly what: string;
   readonly rules: readonly RuleShown[];
+}
+
+type Materials = readonly { readonly code: string; readonly name: string }[];
+
+interface RefusalProps extends Props {
+  readonly row: RefusedRequest;
   readonly cases: VNode | undefined;
-  /** Whether the viewer acts for the party that made the request. */
-  readonly isMine: boolean;
-  /** The codes and names of the materials that the party could request instead. */
-  readonly instead: readonly { readonly code: string; readonly name: string }[];
+  /** The material's name, as used within a sentence. */
+  readonly stuff: string;
+  /** The materials that the party could request instead. Undefined unless the viewer acts for that party. */
+  readonly instead: Materials | undefined;
 }
 
 function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: RuleShown }) {
@@ -32,7 +41,7 @@ function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: Ru
   return (
     <section>
       <h2>
-        {defence.rule} <a href={visit.to(rule.to)}>{rule.title}</a>
+        {defence.rule[rule.kind]} <a href={visit.to(rule.to)}>{rule.title}</a>
       </h2>
       {rule.prose !== '' && (
         <p class="big quote">{visit.words.people.said({ text: shortenToExcerpt(rule.prose, 320) })}</p>
@@ -54,13 +63,7 @@ function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: Ru
 }
 
 /** Shows what the party could request instead, and how it can challenge the rule. */
-function AlternativesToRefusedRequest({
-  visit,
-  instead,
-}: {
-  readonly visit: Visit;
-  readonly instead: RefusalSeen['instead'];
-}) {
+function AlternativesToRefusedRequest({ visit, instead }: { readonly visit: Visit; readonly instead: Materials }) {
   const {
     words: { defence },
   } = visit;
@@ -87,49 +90,63 @@ function AlternativesToRefusedRequest({
   );
 }
 
-export function RefusalPage({ visit, seen }: { readonly visit: Visit; readonly seen: RefusalSeen }) {
-  const {
-    words: { defence },
-    say,
-  } = visit;
-  const { row, stuff, what, rules, isMine, instead } = seen;
+export function RefusalPage({ visit, row, stuff, what, rules, cases, instead }: RefusalProps) {
+  const { defence } = visit.words;
   const party = visit.name(row.party);
+  const asked = { goods: what, party, isTaken: row.act === 'acceptance' };
   return (
     <>
       <h1>
         <Phrase of={defence.staysHere({ material: stuff })} />
       </h1>
       <p class="big">
-        {isMine
-          ? defence.youAsked({ goods: what, party, isTaken: row.act === 'acceptance' })
-          : defence.partyAsked({ goods: what, party, isTaken: row.act === 'acceptance' })}{' '}
-        {defence.keptByVote}
+        {(instead ? defence.youAsked : defence.partyAsked)(asked)} {defence.keptByVote}
       </p>
-      <p class="soft">
-        {say.moment(row.at)}
-        {visit.viewer.member && row.lot !== null && (
-          <>
-            {' '}
-            · <a href={visit.to(`/lots/${row.lot}`)}>{defence.lot}</a>
-          </>
-        )}{' '}
-        · <a href={visit.to(`/defence?party=${row.party}`)}>{defence.allOf({ party })}</a>
-      </p>
-      <QuoteThisButton visit={visit} kind="refusal" subject={row.key} />
-      <div class={isMine ? 'two' : 'lead'}>
+      <p class="soft">{visit.say.moment(row.at)}</p>
+      <div class={instead ? 'two' : 'lead'}>
         <div>
           {rules.map((rule) => (
             <RuleSection visit={visit} rule={rule} />
           ))}
-          {seen.cases}
-          <CaseFileLink visit={visit} kind="refusal" id={row.key} />
+          {cases}
         </div>
-        {isMine && (
+        {instead && (
           <div>
             <AlternativesToRefusedRequest visit={visit} instead={instead} />
           </div>
         )}
       </div>
+      <More visit={visit}>
+        <a href={visit.to(`/refused-requests?party=${row.party}`)}>{defence.allOf({ party })}</a>
+        {visit.viewer.member && row.lot !== null && <a href={visit.to(`/lots/${row.lot}`)}>{defence.lot}</a>}
+        {mayWrite(visit) && <QuoteThisButton visit={visit} kind="refusal" subject={row.key} />}
+        <CaseFileLink visit={visit} kind="refusal" id={row.key} />
+      </More>
+    </>
+  );
+}
+
+export function BlockedOfferPage({ visit, row, what, rules }: Props & { readonly row: DeniedOfferRow }) {
+  const { defence } = visit.words;
+  const offer = { name: visit.capitalisedName(row.actor), goods: what, receiver: visit.name(row.intendedReceiver) };
+  const mayDispute =
+    !visit.isPast && findPartySpokenFor(visit.viewer, [row.from], isOurPartyInView(visit.people)) !== undefined;
+  const more = (
+    <More visit={visit}>
+      <a href={visit.to(`/lots/${row.lot}`)}>{defence.lot}</a>
+      {mayDispute && <a href={newCasePath({ refusal: row.key })}>{visit.words.cases.dispute.refusal}</a>}
+      {mayWrite(visit) && <QuoteThisButton visit={visit} kind="refusal" subject={row.key} />}
+      <CaseFileLink visit={visit} kind="refusal" id={row.key} />
+    </More>
+  );
+  return (
+    <>
+      <Headline detail={`${visit.say.moment(row.at)}: ${defence.blocked.offered(offer)}.`} actions={more}>
+        <b>{defence.blocked.one}</b>
+      </Headline>
+      {rules.map((rule) => (
+        <RuleSection visit={visit} rule={rule} />
+      ))}
     </>
   );
 }

@@ -1,14 +1,23 @@
-// Prepares a refused request for its page: the rules that blocked it, and the votes that adopted them.
+// Prepares a refusal for its page: the rules that blocked it, and the votes that adopted them.
 import type { Clause } from '#community';
 import { explainRefusal } from '../refusal.ts';
 import type { RecordedRefusal } from '../index.ts';
-import { findVisibleProposal, type Certificate, type GovernanceTables } from '#governance';
+import {
+  findVisibleProposal,
+  mandatesView,
+  protocolStatusView,
+  type Certificate,
+  type GovernanceTables,
+} from '#governance';
 import { msOf, type Instant } from '#kernel';
 import { clauseInWords } from '#web/kit/clause.ts';
 import type { RollTally } from '#web/kit/roll.tsx';
 import type { Visit } from '#web/visit.ts';
+import { materialCustodyView } from '#custody';
+import { describeBarrierScope, describeBarrierState } from '#governance/sessions/pages/mandates/barriers.page.tsx';
 
 export interface RuleShown {
+  readonly kind: 'protocol' | 'barrier';
   readonly title: string;
   readonly to: string;
   /** The proposers' reasons for the rule. */
@@ -57,12 +66,16 @@ function describeVote(
  * Describes the protocols and barriers that blocked a request.
  * @param before the governance tables just before the refusal, so that each rule is shown as it was then
  */
-export function describeBlockingRules(
+export async function describeBlockingRules(
   visit: Visit,
   refusal: RecordedRefusal,
-  governance: GovernanceTables,
   before: GovernanceTables,
-): readonly RuleShown[] {
+): Promise<readonly RuleShown[]> {
+  const [governance, mandates, custody] = await Promise.all([
+    visit.read(protocolStatusView),
+    visit.read(mandatesView),
+    visit.read(materialCustodyView),
+  ]);
   const { clauses, barriers } = explainRefusal(refusal, before);
   const protocols = [...new Set(clauses.map(({ protocol }) => protocol))].flatMap((code): RuleShown[] => {
     const text = before.protocol.get(code);
@@ -73,6 +86,7 @@ export function describeBlockingRules(
       .map((clause) => clauseInWords(visit, clause));
     return [
       {
+        kind: 'protocol',
         title: text.title,
         to: `/protocols/${code}`,
         prose: text.prose,
@@ -81,16 +95,17 @@ export function describeBlockingRules(
       },
     ];
   });
-  const raised = barriers.flatMap(({ barrier, words }): RuleShown[] => {
-    const [milestone] = governance.milestone.list({ where: { about: barrier }, limit: 1 }).rows;
-    if (!milestone) return [];
+  const raised = barriers.flatMap(({ barrier: id }): RuleShown[] => {
+    const barrier = mandates.barrier.get(id);
+    if (!barrier) return [];
     return [
       {
-        title: milestone.title,
-        to: `/barriers/${barrier}`,
-        prose: '',
-        says: [words],
-        ...describeVote(visit, governance, { proposal: barrier, enactedAt: milestone.at, askedAt: refusal.at }),
+        kind: 'barrier',
+        title: barrier.title,
+        to: `/barriers/${id}`,
+        prose: barrier.reasons,
+        says: [describeBarrierScope({ visit, custody }, barrier), describeBarrierState(visit, barrier)],
+        ...describeVote(visit, governance, { proposal: id, enactedAt: barrier.raisedAt, askedAt: refusal.at }),
       },
     ];
   });

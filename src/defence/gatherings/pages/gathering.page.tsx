@@ -11,6 +11,8 @@ import { UserText } from '#web/kit/written.tsx';
 import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatGatheringTimes } from './list.page.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -86,7 +88,6 @@ function ProgrammeSection({ visit, gathering: { programme, state } }: Props) {
   const earlier = isOn ? programme.filter(({ timing }) => timing === 'over') : [];
   return (
     <Section title={words.programme}>
-      {programme.length === 0 && <p class="soft">{words.noProgramme}</p>}
       <ProgrammeItemsByDay visit={visit} items={programme.filter((item) => !earlier.includes(item))} isOn={isOn} />
       {earlier.length > 0 && (
         <details>
@@ -99,7 +100,7 @@ function ProgrammeSection({ visit, gathering: { programme, state } }: Props) {
 }
 
 function OrganiserTools({ visit, gathering: { key } }: Props) {
-  const { announcing, change, cancel } = visit.words.gatherings;
+  const { announcing } = visit.words.gatherings;
   return (
     <Section class="no-print" title={announcing.title}>
       <PostForm action={`/gatherings/${key}/announcements`}>
@@ -113,16 +114,9 @@ function OrganiserTools({ visit, gathering: { key } }: Props) {
           required
         />
         <p class="acts">
-          <button class="btn">{announcing.submit}</button>
+          <button class="btn line">{announcing.submit}</button>
         </p>
       </PostForm>
-      <hr />
-      <p class="acts">
-        <ButtonLink variant="secondary" href={`/gatherings/${key}/change`}>
-          {change.title}
-        </ButtonLink>
-        <a href={`/gatherings/${key}/cancellation`}>{cancel.title}</a>
-      </p>
     </Section>
   );
 }
@@ -132,37 +126,32 @@ export function GatheringPage(props: Props) {
   const words = visit.words.gatherings;
   const { key, title, description, where, state, by } = gathering;
   const isToCome = isUpcomingOrRunning(gathering) && !visit.isPast;
+  const actions = isToCome && (
+    <>
+      <ButtonLink href={`/gatherings/${key}/calendar`} download="event.ics">
+        {words.calendar}
+      </ButtonLink>
+      <More visit={visit}>
+        {organises && <a href={`/gatherings/${key}/change`}>{words.change.title}</a>}
+        {organises && <a href={`/gatherings/${key}/cancellation`}>{words.cancel.title}</a>}
+      </More>
+    </>
+  );
   return (
     <div class="gathering">
-      <p class="when">
-        <a href={visit.to('/gatherings')}>{words.title}</a> · {words.states[state]}
-      </p>
-      <h1>
+      <Headline
+        detail={[words.states[state], formatGatheringTimes(visit, gathering), where].map(isolate).join(' · ')}
+        actions={actions}
+      >
         <b>{title}</b>
-      </h1>
-      <p class="big">
-        {formatGatheringTimes(visit, gathering)}
-        <br />
-        {where}
-      </p>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ text: words.announcing.label }} />
       <AnnouncementBanners {...props} />
       {description !== null && <UserText class="about">{description}</UserText>}
-      {isToCome && (
-        <p class="acts no-print">
-          <ButtonLink
-            variant={state === 'coming' ? 'primary' : 'secondary'}
-            href={`/gatherings/${key}/calendar`}
-            download="event.ics"
-          >
-            {words.calendar}
-          </ButtonLink>
-        </p>
-      )}
       <div class="two">
         <div>
           {material}
-          <ProgrammeSection {...props} />
+          {gathering.programme.length > 0 && <ProgrammeSection {...props} />}
         </div>
         <div>
           {organises && <OrganiserTools {...props} />}

@@ -1,13 +1,12 @@
-// The list of gatherings, and the gatherings section of the Today page.
-import type { VNode } from 'preact';
-import { listUpcomingGatherings, gatheringsView, type GatheringDetails } from '../index.ts';
+// The list of gatherings.
+import { isUpcomingOrRunning, type GatheringDetails } from '../index.ts';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-
-const MOST_ON_TODAY = 3;
+import { Headline } from '#web/kit/headline.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 
 /** For example `Saturday 20 January, 10:00 – 16:00`. */
 export const formatGatheringTimes = ({ say }: Visit, { startsAt, endsAt }: GatheringDetails): string =>
@@ -37,19 +36,6 @@ function GatheringList({
   );
 }
 
-export async function renderUpcomingGatheringsSection(visit: Visit): Promise<VNode | null> {
-  const ahead = listUpcomingGatherings(await visit.read(gatheringsView), visit.now);
-  const { title, list } = visit.words.gatherings;
-  return ahead.length === 0 ? null : (
-    <Section title={title}>
-      <GatheringList visit={visit} gatherings={ahead.slice(0, MOST_ON_TODAY)} />
-      <p class="foot">
-        <a href={visit.to('/gatherings')}>{list.all}</a>
-      </p>
-    </Section>
-  );
-}
-
 interface Props {
   readonly visit: Visit;
   readonly ahead: readonly GatheringDetails[];
@@ -57,30 +43,25 @@ interface Props {
 }
 
 export function GatheringListPage({ visit, ahead, all }: Props) {
-  const { title, list, plan } = visit.words.gatherings;
+  const { list, plan } = visit.words.gatherings;
+  const mayPlan = visit.viewer.member && !visit.isPast;
   const past = all.rows.filter(({ endsAt }) => endsAt <= visit.now);
   return (
-    <div class="slim">
-      <h1>
-        <b>{title}</b>
-      </h1>
-      {visit.viewer.member && !visit.isPast ? (
-        <p class="acts">
-          <ButtonLink href="/gatherings/new">{plan.title}</ButtonLink>
-        </p>
-      ) : (
-        <p class="soft">{list.whoCan}</p>
+    <>
+      <Headline detail={list.whoCan} actions={mayPlan && <ButtonLink href="/gatherings/new">{plan.title}</ButtonLink>}>
+        <Phrase of={list.heading({ count: ahead.filter(isUpcomingOrRunning).length })} />
+      </Headline>
+      {ahead.length > 0 && (
+        <section>
+          <GatheringList visit={visit} gatherings={ahead} />
+        </section>
       )}
-      <Section class="lead" title={list.ahead}>
-        {ahead.length === 0 && <p class="soft">{list.none}</p>}
-        <GatheringList visit={visit} gatherings={ahead} />
-      </Section>
       {past.length > 0 && (
-        <Section class="lead" title={list.past}>
+        <Section title={list.past}>
           <GatheringList visit={visit} gatherings={past} />
         </Section>
       )}
       <Pager visit={visit} next={all.next} path="/gatherings" class="acts" button />
-    </div>
+    </>
   );
 }

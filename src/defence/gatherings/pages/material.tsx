@@ -1,7 +1,6 @@
 // Shows members the material that came in, went out or was refused at a gathering.
 import type { CustodyTables } from '#custody';
 import type { MaterialReport, MaterialTotal } from '../index.ts';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -25,7 +24,7 @@ export function MaterialReportSection({ visit, custody, site, report }: Props) {
             {totals.map(({ material, quantity }) => (
               <tr>
                 <th scope="row">{custody.material.get(material)?.name ?? material}</th>
-                <td class="n">{formatExactQuantity(visit, quantity)}</td>
+                <td class="n">{visit.formatQuantity(quantity)}</td>
               </tr>
             ))}
           </tbody>
@@ -43,7 +42,7 @@ export function MaterialReportSection({ visit, custody, site, report }: Props) {
       {renderTotalsTable(words.refused, report.refused)}
       {report.refusals > 0 && (
         <p class="foot">
-          <a href={visit.to('/defence')}>{words.refusals({ count: report.refusals })}</a>
+          <a href={visit.to('/refused-requests')}>{words.refusals({ count: report.refusals })}</a>
         </p>
       )}
     </Section>

@@ -1,72 +1,75 @@
 // All incidents, the open ones first.
-import type { IncidentRow } from '../index.ts';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
+import { Headline } from '#web/kit/headline.tsx';
+import { Badge, List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { IncidentRow } from '../index.ts';
+import { IncidentBanners, type OpenIncidents } from './open-incidents.tsx';
 import { incidentTitle } from './subject.ts';
-
-export const MOST_OPEN = 500;
-
-export function IncidentList({ visit, rows }: { readonly visit: Visit; readonly rows: readonly IncidentRow[] }) {
-  const { states, list } = visit.words.incidents;
-  return (
-    <ul class="news">
-      {rows.map((row) => (
-        <li>
-          <a class={row.state === 'open' ? 'wait' : undefined} href={visit.to(`/incidents/${row.key}`)}>
-            {incidentTitle(visit, row)}
-          </a>
-          <span>
-            {list.raisedBy({ name: visit.name(row.by), when: visit.say.dayAndTime(row.openedAt) })}{' '}
-            {row.cause !== null && `${states[row.state]}: ${shortenToExcerpt(row.cause, 140)}`}
-          </span>
-        </li>
-      ))}
-    </ul>
-  );
-}
-
-export function RaiseAlarmButton({ visit }: { readonly visit: Visit }) {
-  return visit.isPast ? null : (
-    <ButtonLink class="raise" href="/alarm">
-      {visit.words.incidents.raise}
-    </ButtonLink>
-  );
-}
 
 interface Props {
   readonly visit: Visit;
-  readonly open: readonly IncidentRow[];
+  readonly open: OpenIncidents;
   readonly all: Page<IncidentRow>;
+  readonly hasReports: boolean;
 }
 
-export function IncidentListPage({ visit, open, all }: Props) {
-  const { list: words, plans } = visit.words.incidents;
+function ClosedIncidents({ visit, all }: Props) {
+  const { list, states } = visit.words.incidents;
   const closed = all.rows.filter(({ state }) => state !== 'open');
+  if (closed.length === 0 && all.next === undefined) return null;
+  return (
+    <Section title={list.closed}>
+      <List>
+        {closed.map((row) => (
+          <ListItem
+            title={incidentTitle(visit, row)}
+            href={visit.to(`/incidents/${row.key}`)}
+            detail={`${visit.say.day(row.openedAt)}: ${shortenToExcerpt(row.cause ?? '', 100)}`}
+          >
+            {row.state === 'false-alarm' && <Badge>{states[row.state]}</Badge>}
+          </ListItem>
+        ))}
+      </List>
+      <Pager visit={visit} next={all.next} label={list.older} class="foot" />
+    </Section>
+  );
+}
+
+export function IncidentListPage(props: Props) {
+  const { visit, open, hasReports } = props;
+  const { incidents, defence } = visit.words;
+  const { list: words, plans } = incidents;
+  const mayRaise = visit.viewer.member && !visit.isPast;
+  const actions = (
+    <>
+      {mayRaise && (
+        <ButtonLink variant="danger" href="/alarm">
+          {incidents.raise}
+        </ButtonLink>
+      )}
+      <More visit={visit}>
+        {mayRaise && <a href="/sabotage/new">{defence.telling.title}</a>}
+        <a href={visit.to('/alerts')}>{words.undelivered}</a>
+        {hasReports && <SpreadsheetLink visit={visit} list="/sabotage" />}
+      </More>
+    </>
+  );
   return (
     <>
-      <h1>
-        <b>{words.heading({ count: open.length })}</b>
-      </h1>
-      <p class="acts">
-        <RaiseAlarmButton visit={visit} />
-      </p>
-      <div class="two">
-        <div>
-          {open.length > 0 && (
-            <Section title={words.open}>
-              <IncidentList visit={visit} rows={open} />
-            </Section>
-          )}
-          <Section title={words.closed}>
-            {closed.length === 0 && <p class="quote">{words.noneClosed}</p>}
-            <IncidentList visit={visit} rows={closed} />
-            <Pager visit={visit} next={all.next} path="/incidents" label={words.older} inline />
-          </Section>
-        </div>
+      <Headline actions={actions}>
+        <Phrase of={words.heading({ count: open.count })} />
+      </Headline>
+      <IncidentBanners visit={visit} incidents={open} />
+      <div class="two flush">
+        <ClosedIncidents {...props} />
         <Section title={words.prepare}>
           <p class="quote">{words.howItWorks}</p>
           <p class="acts">

@@ -1,6 +1,5 @@
 // Loads an incident and builds its title, for pages and forms.
 import { notFound } from '#http';
-import { isolate } from '#messages';
 import { incidentById, incidentsView, withKindsOfParts, type IncidentKind, type IncidentRow } from '../index.ts';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -9,15 +8,12 @@ import type { Visit } from '#web/visit.ts';
 export const kindsByUrgency = ({ kinds }: IncidentRow): IncidentKind[] =>
   kinds.toSorted((a, b) => Number(b === 'hurt') - Number(a === 'hurt'));
 
-export const describeAlarmKinds = ({ words: { incidents } }: Visit, row: IncidentRow): string =>
-  kindsByUrgency(row)
-    .map((kind) => incidents.wrong[kind])
-    .join(' · ');
-
-export const incidentTitle = (visit: Visit, row: IncidentRow): string =>
-  row.location === null
-    ? describeAlarmKinds(visit, row)
-    : `${isolate(row.location)}: ${describeAlarmKinds(visit, row)}`;
+/** For example `Injury and leak at East yard`. An alarm of no particular kind is named only if there is no other. */
+export function incidentTitle({ words: { incidents }, say }: Visit, row: IncidentRow): string {
+  const kinds = kindsByUrgency(row).filter((kind) => kind !== 'other' || row.kinds.length === 1);
+  const what = say.list(kinds.map((kind) => incidents.wrong[kind]));
+  return incidents.named({ what, place: row.location ?? undefined });
+}
 
 /** Loads the incident named by the path's `:incident` parameter. */
 export async function requireIncident(visit: Visit): Promise<Subject & { readonly row: IncidentRow }> {

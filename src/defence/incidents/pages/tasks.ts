@@ -8,6 +8,6 @@ export const incidentsTasks: ReadTasks = async (visit) =>
     kind: 'incidents',
     urgency: 'alarm',
     title: incidentTitle(visit, row),
-    action: visit.words.incidents.see,
+    action: visit.words.incidents.help,
     href: visit.to(`/incidents/${row.key}`),
   }));

@@ -33,7 +33,7 @@ function explainGateAnswer({ visit, checked }: Props, { ground, to, refusal }: L
     const byRule = explainRuleRefusal(visit, checked.governance, checked.mandates, rejection);
     if (!byRule) return [refusalText(visit, rejection)];
     const rules = byRule.rules.map(
-      ({ title, says }) => `${visit.words.materials.quoted({ text: title })}: ${says.join(' ')}`,
+      ({ title, says }) => `${visit.words.people.said({ text: title })}: ${says.join(' ')}`,
     );
     return [...byRule.barriers, ...rules];
   }
@@ -123,14 +123,11 @@ export function GateCheckPage({
   readonly visit: Visit;
   readonly result: GateCheckDetails | Rejection | undefined;
 }) {
-  const { check, title } = visit.words.network;
+  const { check } = visit.words.network;
   const { aim, denied, noCamera, notLoaded } = visit.words.custody.intake.scan;
   const isRefused = result instanceof Rejection;
   return (
     <div class="slim gate-check">
-      <p class="when">
-        <a href={visit.to('/network')}>{title}</a>
-      </p>
       <h1>
         <b>{check.question}</b>
       </h1>

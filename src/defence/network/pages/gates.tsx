@@ -31,7 +31,9 @@ export function GatesSection({ seen: { visit, all } }: { readonly seen: NetworkP
         ))}
       </ul>
       <p class="acts">
-        <ButtonLink href={visit.to('/network/gate')}>{check.title}</ButtonLink>
+        <ButtonLink variant="secondary" href={visit.to('/network/gate')}>
+          {check.title}
+        </ButtonLink>
       </p>
       {mayMark && others.length > 0 && (
         <PostForm action="/network/gates">

@@ -9,6 +9,7 @@ import { GatesSection } from './gates.tsx';
 import { PlaceList } from './list.tsx';
 import { NetworkMap } from './map.tsx';
 import type { NetworkPageData } from './page-data.ts';
+import { Headline } from '#web/kit/headline.tsx';
 
 interface Props {
   readonly seen: NetworkPageData;
@@ -52,10 +53,11 @@ function ProposeBarrierSection({ seen: { visit, custody, chosen } }: Props) {
           <WaysToRaiseBarrier visit={visit} materials={materials} />
         </>
       )}
-      <p class="foot">
-        {chosen.length > 0 && <a href={`${visit.to('/network')}#map`}>{protect.clear}</a>}
-        <a href={visit.to('/barriers')}>{protect.all}</a>
-      </p>
+      {chosen.length > 0 && (
+        <p class="foot">
+          <a href={`${visit.to('/network')}#map`}>{protect.clear}</a>
+        </p>
+      )}
     </Section>
   );
 }
@@ -64,18 +66,12 @@ function EmptyNetworkPage({ seen }: Props) {
   const { visit } = seen;
   const { network, custody } = visit.words;
   return (
-    <div class="slim">
-      <h1>
-        <b>{network.noPlaces.title}</b>
-      </h1>
-      <p class="big">{network.noPlaces.how}</p>
-      <p class="acts">
-        {!visit.isPast && <ButtonLink href="/places#add">{custody.heaps.places.add}</ButtonLink>}
-        <a href={visit.to('/network/gate')}>{network.check.title}</a>
-        <a href={visit.to('/barriers')}>{network.protect.all}</a>
-      </p>
-      <ActiveBarriers seen={seen} />
-    </div>
+    <Headline
+      detail={network.noPlaces.how}
+      actions={!visit.isPast && <ButtonLink href="/places#add">{custody.heaps.places.add}</ButtonLink>}
+    >
+      {network.noPlaces.title}
+    </Headline>
   );
 }
 
@@ -86,11 +82,9 @@ export function NetworkPage({ seen }: Props) {
   const loads = [...all.values()].reduce((sum, place) => sum + place.loads, 0) / 2;
   return (
     <>
-      <p class="when">{network.title}</p>
-      <h1>
-        {loads === 0 ? network.noLoads : network.moved({ count: loads, formatted: visit.say.number(loads) })}{' '}
-        <b>{network.barriers({ count: barriers.length })}</b>
-      </h1>
+      <Headline detail={<a href={visit.to('/barriers')}>{network.barriers({ count: barriers.length })}</a>}>
+        {loads === 0 ? network.noLoads : network.moved({ count: loads, formatted: visit.say.number(loads) })}
+      </Headline>
       <ErrorSummary visit={visit} labels={{ place: network.gates.place }} />
       <NetworkMap seen={seen} />
       <div class="two net-below">

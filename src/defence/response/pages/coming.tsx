@@ -30,14 +30,13 @@ export function WhoIsComing({ visit, tables, incident, parts, reached }: Props) 
       title={words.heading({ count: coming.length })}
     >
       {coming.length > 0 && (
-        <ul class="news">
-          {coming.map(({ by, at }) => (
-            <li>
-              <b>{visit.capitalisedName(by)}</b>
-              <span>{words.since({ when: formatShortTime(visit, at) })}</span>
-            </li>
-          ))}
-        </ul>
+        <p>
+          {visit.say.list(
+            coming.map(({ by, at }) =>
+              words.since({ name: visit.capitalisedName(by), when: formatShortTime(visit, at) }),
+            ),
+          )}
+        </p>
       )}
       {reached}
       {mayAnswer && mine && (

@@ -101,36 +101,17 @@ function EndedHold({ visit, hold }: Props) {
   );
 }
 
-function OrderHoldSection({ visit, incident }: { readonly visit: Visit; readonly incident: IncidentRow }) {
-  const { holds: words } = visit.words;
-  const mayOrder = visit.viewer.roles.some((role) => role === 'keeper' || role === 'guardian');
-  if (!visit.community?.rules.holds) {
-    return mayOrder ? (
-      <HoldPanel title={words.protect}>
-        <p class="soft">
-          {words.off} <a href="/charter#holds">{words.seeRule}</a>
-        </p>
-      </HoldPanel>
-    ) : null;
-  }
-  if (incident.location === null) return null;
-  return (
-    <HoldPanel title={words.protect}>
-      <p class="soft">{words.whatFor}</p>
-      {mayOrder ? (
-        <div class="acts">
-          <ButtonLink variant="secondary" href={`/incidents/${incident.key}/hold`}>
-            {words.order.submit}
-          </ButtonLink>
-        </div>
-      ) : (
-        <p>{words.whoCan}</p>
-      )}
-    </HoldPanel>
-  );
+function renderOrderHoldLink({ viewer, community, words }: Visit, incident: IncidentRow): VNode | undefined {
+  const mayOrder = viewer.roles.some((role) => role === 'keeper' || role === 'guardian');
+  if (!mayOrder || !community?.rules.holds || incident.location === null) return undefined;
+  return <a href={`/incidents/${incident.key}/hold`}>{words.holds.order.submit}</a>;
 }
 
-export async function renderHoldSection(visit: Visit, incident: IncidentRow): Promise<VNode | null> {
+/** The incident's hold, or else the link for ordering one. */
+export async function renderHold(
+  visit: Visit,
+  incident: IncidentRow,
+): Promise<{ section?: VNode; link?: VNode | undefined }> {
   const tables = await visit.read(holdsView);
   const isOpen = incident.state === 'open';
   // A recent hold from an earlier incident at the same site blocks a new one, so that hold is shown instead.
@@ -139,9 +120,10 @@ export async function renderHoldSection(visit: Visit, incident: IncidentRow): Pr
     isSameSite(one, incident) || (one.incident === incident.key && isHoldActive(one, visit.now));
   const recent = isOpen ? recentHolds(tables, visit.now).find(applies) : undefined;
   const canOrder = isOpen && !recent && !visit.isPast;
-  if (canOrder) return <OrderHoldSection visit={visit} incident={incident} />;
+  if (canOrder) return { link: renderOrderHoldLink(visit, incident) };
   const hold = recent ?? [...tables.hold.scan({ incident: incident.key })].at(-1);
-  if (!hold) return null;
-  if (!isHoldActive(hold, visit.now)) return <EndedHold visit={visit} hold={hold} />;
-  return <ActiveHold visit={visit} hold={hold} {...lotsOnHold(tables, await visit.read(materialCustodyView), hold)} />;
+  if (!hold) return {};
+  if (!isHoldActive(hold, visit.now)) return { section: <EndedHold visit={visit} hold={hold} /> };
+  const lots = lotsOnHold(tables, await visit.read(materialCustodyView), hold);
+  return { section: <ActiveHold visit={visit} hold={hold} {...lots} /> };
 }

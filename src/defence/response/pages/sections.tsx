@@ -1,12 +1,12 @@
 // The response sections of an incident's page: who is coming, the countdown, the tasks and the hold.
 import type { ComponentChildren } from 'preact';
 import type { IncidentRow } from '../../incidents/index.ts';
-import { responseView } from '../index.ts';
+import { listIncidentTasks, responseView } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 import { WhoIsComing } from './coming.tsx';
 import { Countdown } from './countdown.tsx';
-import { renderHoldSection } from './hold.tsx';
-import { TaskList } from './task-list.tsx';
+import { renderHold } from './hold.tsx';
+import { AddTaskFold, TaskList } from './task-list.tsx';
 
 /** @param parts the incidents that have joined this one, which bring their people, countdowns and tasks */
 export async function renderResponseSections(
@@ -16,14 +16,26 @@ export async function renderResponseSections(
   reached: ComponentChildren,
 ) {
   const tables = await visit.read(responseView);
-  const props = { visit, tables, incident, parts };
+  const hold = await renderHold(visit, incident);
+  const isLive = incident.state === 'open' && !visit.isPast && visit.viewer.member;
+  const tasks = [incident, ...parts].flatMap((one) => listIncidentTasks(tables, one));
+  const addTask = isLive && <AddTaskFold visit={visit} incident={incident} />;
   return {
-    coming: <WhoIsComing {...props} reached={reached} />,
+    coming: <WhoIsComing visit={visit} tables={tables} incident={incident} parts={parts} reached={reached} />,
     countdowns: [incident, ...parts].map((one) => {
       const row = tables.countdown.get(one.key);
       return row && <Countdown visit={visit} incident={one} row={row} />;
     }),
-    tasks: <TaskList {...props} />,
-    hold: await renderHoldSection(visit, incident),
+    tasks: tasks.length > 0 && (
+      <TaskList visit={visit} incident={incident} tables={tables} tasks={tasks} addTask={addTask} />
+    ),
+    hold: hold.section,
+    folds: tasks.length === 0 && addTask,
+    links: [
+      hold.link,
+      isLive && !tables.countdown.get(incident.key) && (
+        <a href={`/incidents/${incident.key}/countdown/set`}>{visit.words.response.countdown.set.title}</a>
+      ),
+    ],
   };
 }

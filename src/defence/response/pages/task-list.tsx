@@ -1,7 +1,8 @@
 // An incident's task list. Common actions take one tap. If the service rejects such a tap, the user gets that action's
 // full form.
+import type { ComponentChildren } from 'preact';
 import type { IncidentRow } from '../../incidents/index.ts';
-import { listTaskReports, listIncidentTasks, type ResponseTables, type TaskRow } from '../index.ts';
+import { listTaskReports, type ResponseTables, type TaskRow } from '../index.ts';
 import type { Instant } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
@@ -75,14 +76,17 @@ function TaskActions({ visit, task }: Props) {
   );
 }
 
-function AddTaskForm({ visit, incident }: { readonly visit: Visit; readonly incident: IncidentRow }) {
+export function AddTaskFold({ visit, incident }: { readonly visit: Visit; readonly incident: IncidentRow }) {
   const { add } = visit.words.response;
   return (
-    <PostForm action={`/incidents/${incident.key}/tasks/new`} class="add-task">
-      <label for="task-title">{add.fields.title.label}</label>
-      <input class="f" id="task-title" name="title" required autocomplete="off" />
-      <button class="btn line">{add.submit}</button>
-    </PostForm>
+    <details>
+      <summary>{add.title}</summary>
+      <PostForm action={`/incidents/${incident.key}/tasks/new`} class="add-task">
+        <label for="task-title">{add.fields.title.label}</label>
+        <input class="f" id="task-title" name="title" required autocomplete="off" />
+        <button class="btn line">{add.submit}</button>
+      </PostForm>
+    </details>
   );
 }
 
@@ -90,21 +94,18 @@ interface ListProps {
   readonly visit: Visit;
   readonly tables: ResponseTables;
   readonly incident: IncidentRow;
-  readonly parts: readonly IncidentRow[];
+  readonly tasks: readonly TaskRow[];
+  readonly addTask: ComponentChildren;
 }
 
-export function TaskList({ visit, tables, incident, parts }: ListProps) {
+export function TaskList({ visit, tables, incident, tasks, addTask }: ListProps) {
   const { response: words } = visit.words;
   const isLive = incident.state === 'open' && !visit.isPast;
-  const tasks = [incident, ...parts]
-    .flatMap((one) => listIncidentTasks(tables, one))
-    .toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
-  if (!isLive && tasks.length === 0) return null;
+  const ordered = tasks.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   return (
     <Section id="tasks" class="who-does-what" title={words.title}>
-      {tasks.length === 0 && <p class="soft">{words.none}</p>}
       <ul>
-        {tasks.map((task) => (
+        {ordered.map((task) => (
           <li id={`task-${task.key}`} class={`is-${task.state}${isLive && task.state === 'open' ? ' yours' : ''}`}>
             <b id={`title-${task.key}`}>{task.title}</b>
             <span>
@@ -115,19 +116,14 @@ export function TaskList({ visit, tables, incident, parts }: ListProps) {
             {listTaskReports(tables, task, visit.open).map(({ by, at, text }) => (
               <UserText class="small">
                 {visit.capitalisedName(by)}, {formatShortTime(visit, at)}:{' '}
-                {text === null ? words.erased : visit.words.materials.quoted({ text })}
+                {text === null ? words.erased : visit.words.people.said({ text })}
               </UserText>
             ))}
             {isLive && task.state !== 'done' && <TaskActions visit={visit} task={task} />}
           </li>
         ))}
       </ul>
-      {isLive && <AddTaskForm visit={visit} incident={incident} />}
-      {isLive && !tables.countdown.get(incident.key) && (
-        <p class="foot">
-          <a href={`/incidents/${incident.key}/countdown/set`}>{words.countdown.ask}</a>
-        </p>
-      )}
+      {addTask}
     </Section>
   );
 }

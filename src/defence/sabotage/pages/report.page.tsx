@@ -1,191 +1,139 @@
-import type { ComponentChildren } from 'preact';
-import type { EvidenceRow, SabotageReport } from '../../defence-log/index.ts';
+// A sabotage report with its witnesses and evidence, as a section of its incident's page or on a page of its own.
+import type { VNode } from 'preact';
 import { sessionKindsCallableBy } from '#governance';
-import { RaiseBarrierLinks } from '#governance/sessions/pages/mandates/barriers.page.tsx';
-import { mayPropose } from '#governance/enactment/pages/guardian.ts';
-import { ProposeRallyLink } from '#governance/sessions/pages/mandates/mandates.page.tsx';
-import type { Sentence } from '#messages';
+import { actsAsGuardian, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
-import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
-import { Phrase } from '#web/kit/phrase.tsx';
+import { ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { findReportEnding, sabotageSiteName, type CorroborationObstacle } from './report.ts';
+import { findReportEnding, sabotageSiteName, type ReportSeen } from './report.ts';
 
-export interface ReportSeen {
-  readonly report: SabotageReport;
-  readonly evidence: readonly EvidenceRow[];
-  readonly noWitness: CorroborationObstacle | undefined;
-  /** Whether the reader has said that they saw nothing. */
-  readonly sawNothing: boolean;
-  /** The link to the incident that the report opened or joined. */
-  readonly incident?: ComponentChildren;
-}
+type Props = ReportSeen & { readonly visit: Visit };
 
-/** The report's evidence files, which only members see. The reporter and the witnesses can add more. */
-function SabotageEvidenceSection({
-  visit,
-  seen: { report, evidence, noWitness },
-}: {
-  readonly visit: Visit;
-  readonly seen: ReportSeen;
-}) {
-  const { defence } = visit.words;
-  const mayAdd = noWitness === 'reporter' || noWitness === 'witness';
-  if (evidence.length === 0 && !mayAdd) return null;
+function Witnesses({ visit, report }: Props) {
+  const { defence, people } = visit.words;
+  const { reporter: by, statement, reportedAt: at, occurredAt, corroborators } = report;
   return (
-    <Section id="files" title={defence.evidence}>
-      <EvidenceList visit={visit} files={evidence} />
-      {mayAdd ? (
-        <PostForm action={`/sabotage/${report.key}/evidence`}>
-          <EvidenceUploadField visit={visit} label={defence.adding.label} required />
-          <div class="acts">
-            <button class="btn line">{defence.adding.act}</button>
-          </div>
-        </PostForm>
-      ) : (
-        !visit.isPast && <p class="soft">{defence.adding.who}</p>
-      )}
-    </Section>
-  );
-}
-
-function WitnessesSection({ visit, report }: { readonly visit: Visit; readonly report: SabotageReport }) {
-  const {
-    words: { defence },
-    say,
-  } = visit;
-  const missing = report.needed - report.corroborations;
-  return (
-    <Section title={defence.witnesses}>
-      <ol class="steps">
+    <ol class="steps">
+      {[{ by, statement, at }, ...corroborators.rows].map((one, index) => (
         <li>
-          <b>{visit.name(report.reporter)}</b>
-          {defence.reported({ when: say.dayAndTime(report.reportedAt) })}
+          {one.statement !== null && <UserText>{people.said({ text: one.statement })}</UserText>}
+          <span class="soft small">
+            {(index === 0 ? defence.reportedBy : defence.confirmedBy)({
+              name: visit.name(one.by),
+              when: visit.formatDayAndTime(one.at),
+            })}
+            {index === 0 && occurredAt !== null && ` ${defence.happened({ when: visit.say.moment(occurredAt) })}`}
+          </span>
         </li>
-        {report.corroborators.rows.map(({ by, statement, at }) => (
-          <li>
-            <b>{visit.name(by)}</b>
-            {statement === null ? (
-              defence.confirms
-            ) : (
-              <UserText as="span">{visit.words.people.said({ text: statement })}</UserText>
-            )}{' '}
-            <span class="soft">{say.dayAndTime(at)}</span>
-          </li>
-        ))}
-        {report.awaitsWitnesses && (
-          <li class="next">
-            <b>{defence.missing({ count: missing })}</b>
-            {defence.thenConfirmed}
-          </li>
-        )}
-      </ol>
-    </Section>
+      ))}
+    </ol>
   );
 }
 
-function CorroborationForm({ visit, report, noWitness, sawNothing }: { readonly visit: Visit } & ReportSeen) {
-  const {
-    words: { defence },
-  } = visit;
-  // Show nothing when viewing the past, or if the report is settled: the page's heading already says so.
-  if (noWitness === 'past' || noWitness === 'confirmed' || report.outcome === 'false-alarm') return null;
-  if (noWitness !== undefined)
-    return (
-      <section>
-        <p>{defence.noWitness[noWitness]}</p>
-      </section>
-    );
-  const isAsked = report.awaitsWitnesses && !sawNothing;
+/** @param hasField a page has room for one statement, because a field's id is its name */
+function WitnessForm({ visit, report, part, hasField }: Props & { readonly hasField: boolean }) {
+  const { defence } = visit.words;
+  const isAsked = part === 'asked';
+  const form = (
+    <PostForm id={`confirm-${report.key}`} action={`/sabotage/${report.key}/corroborations`}>
+      {hasField && (
+        <Field visit={visit} name="statement" label={defence.whatYouKnow} hint={defence.whatYouKnowHint} rows={2} />
+      )}
+    </PostForm>
+  );
   return (
-    <Section class={isAsked ? 'yours' : ''} title={defence.didYouSee}>
-      {sawNothing && <p>{defence.saidNothing}</p>}
-      <PostForm action={`/sabotage/${report.key}/corroborations`}>
-        <Field visit={visit} name="statement" label={defence.whatYouKnow} hint={defence.whatYouKnowHint} rows={3} />
+    <details class="witness" open={isAsked || visit.refused?.typed.has('statement')}>
+      <summary>{defence.didYouSee}</summary>
+      {form}
+      <div class="acts">
+        <button class="btn line" form={`confirm-${report.key}`}>
+          {defence.corroborate}
+        </button>
+        {isAsked && (
+          <ActionButton action={`/sabotage/${report.key}/saw-nothing`} variant="link">
+            {defence.sawNothing}
+          </ActionButton>
+        )}
+      </div>
+    </details>
+  );
+}
+
+const mayConfirm = ({ part }: ReportSeen): boolean => part === 'asked' || part === 'may-confirm';
+
+export function ReportSections({ visit, reports }: { readonly visit: Visit; readonly reports: readonly ReportSeen[] }) {
+  const { defence } = visit.words;
+  const sections = reports.map((seen) => {
+    const { report, evidence, part } = seen;
+    const ending = findReportEnding(report);
+    const title = ending ? defence.endings[ending] : defence.missing({ count: report.needed - report.corroborations });
+    return (
+      <Section id={`report-${report.key}`} class="report" title={title}>
+        <Witnesses visit={visit} {...seen} />
+        {evidence.length > 0 && <EvidenceList visit={visit} files={evidence} />}
+        {part === 'witness' && (
+          <p class="foot">
+            <a href={`/sabotage/${report.key}/evidence`}>{defence.adding.title}</a>
+          </p>
+        )}
+        {mayConfirm(seen) && <WitnessForm visit={visit} {...seen} hasField={seen === reports.find(mayConfirm)} />}
+      </Section>
+    );
+  });
+  return <>{sections}</>;
+}
+
+/** Once sabotage is confirmed, links to a barrier and to an emergency meeting, for a `More`. */
+export function listLinksAfterSabotage(visit: Visit, reports: readonly ReportSeen[]): (VNode | false)[] {
+  const { viewer, community, words } = visit;
+  const isConfirmed = reports.some(({ report }) => findReportEnding(report) === 'confirmed');
+  if (!isConfirmed || !community || !mayPropose(visit)) return [];
+  return [
+    actsAsGuardian(visit) && <a href="/barriers/new">{words.guardians.order.title}</a>,
+    <a href={newProposalPath({ kind: 'raise-barrier' })}>{words.guardians.barriers.propose}</a>,
+    sessionKindsCallableBy(viewer, community.rules).includes('emergency') && (
+      <a href="/sessions/new?kind=emergency">{words.guardians.ways.call}</a>
+    ),
+  ];
+}
+
+/** For a report that is older than incidents, and for a facility's representative, who may not see the incident. */
+export function SabotageReportPage({ visit, ...seen }: Props) {
+  const { defence } = visit.words;
+  return (
+    <div class="slim">
+      <Headline actions={<More visit={visit}>{listLinksAfterSabotage(visit, [seen])}</More>}>
+        <b>{defence.sabotageAt({ facility: sabotageSiteName(visit, seen.report) })}</b>
+      </Headline>
+      <ErrorSummary visit={visit} labels={{ statement: defence.whatYouKnow }} />
+      <ReportSections visit={visit} reports={[seen]} />
+    </div>
+  );
+}
+
+export function AddEvidencePage({ visit, report, back }: Props & { readonly back: string }) {
+  const { adding, sabotageAt } = visit.words.defence;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={back}>{sabotageAt({ facility: sabotageSiteName(visit, report) })}</a>
+      </p>
+      <h1>
+        <b>{adding.title}</b>
+      </h1>
+      <ErrorSummary visit={visit} labels={{ evidence: adding.label }} />
+      <PostForm action={`/sabotage/${report.key}/evidence`}>
+        <EvidenceUploadField visit={visit} label={adding.label} required />
         <div class="acts">
-          <button class="btn">{defence.corroborate}</button>
+          <button class="btn">{adding.act}</button>
         </div>
       </PostForm>
-      {isAsked && (
-        <ActionButton action={`/sabotage/${report.key}/saw-nothing`} variant="secondary" class="acts">
-          {defence.sawNothing}
-        </ActionButton>
-      )}
-    </Section>
-  );
-}
-
-/**
- * Links to what the community can do about confirmed sabotage: raise a barrier, call a rally or hold an emergency
- * session.
- */
-function SabotageNextSteps({ visit }: { readonly visit: Visit }) {
-  const { viewer, community, words } = visit;
-  if (!community || !mayPropose(visit)) return null;
-  const { next } = words.defence;
-  return (
-    <Section class="procedure" title={next.title}>
-      <p>{next.ways}</p>
-      <div class="acts">
-        <RaiseBarrierLinks visit={visit} />
-        <ProposeRallyLink visit={visit} />
-      </div>
-      <hr />
-      <p>{community.rules.emergency ? next.emergency : next.noEmergency}</p>
-      {sessionKindsCallableBy(viewer, community.rules).includes('emergency') && (
-        <div class="acts">
-          <ButtonLink variant="secondary" href="/sessions/new?kind=emergency">
-            {next.call}
-          </ButtonLink>
-        </div>
-      )}
-    </Section>
-  );
-}
-
-function describeReport(visit: Visit, report: SabotageReport): Sentence {
-  const { defence } = visit.words;
-  const facility = sabotageSiteName(visit, report);
-  const ending = findReportEnding(report);
-  if (ending) return defence.endingHeadlines[ending]({ facility });
-  return defence.waitsForWitnesses({ facility, missing: report.needed - report.corroborations });
-}
-
-export function SabotageReportPage({ visit, seen }: { readonly visit: Visit; readonly seen: ReportSeen }) {
-  const {
-    words: { defence },
-    say,
-  } = visit;
-  const { report } = seen;
-  return (
-    <>
-      <h1>
-        <Phrase of={describeReport(visit, report)} />
-      </h1>
-      <ErrorSummary visit={visit} labels={{ statement: defence.whatYouKnow, evidence: defence.adding.label }} />
-      {report.statement !== null && (
-        <UserText class="big">{visit.words.people.said({ text: report.statement })}</UserText>
-      )}
-      <p class="soft">
-        {visit.name(report.reporter)}
-        {report.occurredAt !== null && `, ${defence.happened({ when: say.moment(report.occurredAt) })}`}
-      </p>
-      {seen.incident}
-      <div class="two">
-        <div>
-          <CorroborationForm visit={visit} {...seen} />
-          {findReportEnding(report) === 'confirmed' && <SabotageNextSteps visit={visit} />}
-          <SabotageEvidenceSection visit={visit} seen={seen} />
-        </div>
-        <div>
-          <WitnessesSection visit={visit} report={report} />
-        </div>
-      </div>
-    </>
+    </div>
   );
 }

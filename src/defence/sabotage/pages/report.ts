@@ -1,5 +1,16 @@
-// Prepares a sabotage report for its page, and works out whether the viewer can corroborate it.
-import type { DefenceTables, EvidenceRow, SabotageReport, SabotageRow } from '../../defence-log/index.ts';
+// Prepares a sabotage report for its page, and works out what the reader can do about it.
+import { maySee } from '#kernel';
+import type { Secrets } from '#runtime';
+import {
+  corroborationKey,
+  findSabotageReport,
+  isAskedToCorroborate,
+  type DefenceTables,
+  type EvidenceRow,
+  type SabotageReport,
+  type SabotageRow,
+} from '../../defence-log/index.ts';
+import { incidentById, incidentsView, withKindsOfParts, type IncidentRow } from '../../incidents/index.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** The name of the facility or place that a report is about. */
@@ -8,7 +19,7 @@ export const sabotageSiteName = (
   { facility, location }: Pick<SabotageRow, 'facility' | 'location'>,
 ): string => location ?? visit.name(facility ?? '');
 
-export type ReportEnding = 'falseAlarm' | 'confirmed' | 'unconfirmed';
+type ReportEnding = 'falseAlarm' | 'confirmed' | 'unconfirmed';
 
 /** Undefined while the report waits for witnesses. A false alarm overrides a confirmation. */
 export function findReportEnding(report: Pick<SabotageRow, 'outcome' | 'state'>): ReportEnding | undefined {
@@ -18,29 +29,60 @@ export function findReportEnding(report: Pick<SabotageRow, 'outcome' | 'state'>)
 }
 
 /**
- * Why the viewer cannot corroborate a report:
- * - `reporter`: they made the report
- * - `witness`: they have already corroborated it
- * - `confirmed`: it is already confirmed
- * - `stranger`: they are not a member
- * - `past`: they are viewing a past moment
+ * What the reader can do about a report:
+ * - `asked`: confirm it, or say that they saw nothing
+ * - `may-confirm`: confirm it, although they saw nothing or the incident is closed
+ * - `witness`: add files, because they reported or confirmed it
  */
-export type CorroborationObstacle = 'reporter' | 'witness' | 'confirmed' | 'stranger' | 'past';
+type ReadersPart = 'asked' | 'may-confirm' | 'witness';
 
-export function whyCannotCorroborate(
-  { viewer, isPast }: Pick<Visit, 'viewer' | 'isPast'>,
-  report: SabotageReport,
-  hasCorroborated: boolean,
-): CorroborationObstacle | undefined {
-  if (isPast) return 'past';
-  if (!viewer.member) return 'stranger';
-  if (report.reporter === viewer.person) return 'reporter';
-  if (hasCorroborated) return 'witness';
-  return report.state === 'confirmed' ? 'confirmed' : undefined;
+export interface ReportSeen {
+  readonly report: SabotageReport;
+  /** Empty for readers who are not members. */
+  readonly evidence: readonly EvidenceRow[];
+  readonly part: ReadersPart | undefined;
 }
 
-/** The report's evidence files, in the order that it lists them. */
-export const listReportEvidence = (
-  { evidence }: Pick<DefenceTables, 'evidence'>,
-  { evidence: hashes }: SabotageReport,
-): readonly EvidenceRow[] => (hashes as readonly string[]).flatMap((hash) => evidence.get(hash) ?? []);
+const MOST_WITNESSES = 100;
+
+function findReadersPart(
+  { viewer, isPast }: Visit,
+  tables: DefenceTables,
+  report: SabotageReport,
+): ReadersPart | undefined {
+  const { person, member } = viewer;
+  if (isPast || !member || person === undefined) return undefined;
+  if (report.reporter === person || tables.corroboration.get(corroborationKey(report.key, person))) return 'witness';
+  if (isAskedToCorroborate(tables, viewer, report)) return 'asked';
+  return report.state === 'confirmed' || report.outcome === 'false-alarm' ? undefined : 'may-confirm';
+}
+
+export function loadReport(
+  visit: Visit,
+  tables: DefenceTables,
+  secrets: Pick<Secrets, 'open'>,
+  id: string,
+): ReportSeen | undefined {
+  const report = findSabotageReport(tables, visit.viewer, secrets, id, { limit: MOST_WITNESSES });
+  if (!report) return undefined;
+  const hashes = maySee(visit.viewer, ['community']) ? (report.evidence as readonly string[]) : [];
+  const evidence = hashes.flatMap((hash) => tables.evidence.get(hash) ?? []);
+  return { report, evidence, part: findReadersPart(visit, tables, report) };
+}
+
+/** The incident whose page shows a report, if the reader may see it. Reports older than incidents have none. */
+export async function findIncidentOfReport(visit: Visit, sabotage: string): Promise<IncidentRow | undefined> {
+  const tables = await visit.read(incidentsView);
+  const [alarm] = tables.alarm.scan({ sabotage });
+  const own = alarm && incidentById(tables, visit.viewer, alarm.incident);
+  const whole = own?.partOf ? incidentById(tables, visit.viewer, own.partOf) : own;
+  return whole && withKindsOfParts(tables, whole);
+}
+
+export async function reportPagePath(visit: Visit, sabotage: string): Promise<string> {
+  const incident = await findIncidentOfReport(visit, sabotage);
+  return incident ? `/incidents/${incident.key}` : `/sabotage/${sabotage}`;
+}
+
+export const reportSectionPath = async (visit: Visit, sabotage: string): Promise<string> =>
+  `${await reportPagePath(visit, sabotage)}#report-${sabotage}`;

@@ -1,12 +1,16 @@
-// The reader's tasks that come from sabotage reports.
-import { createTaskListMapper, type ReadTasks } from '#web/tasks.ts';
-import { sabotageSiteName } from './report.ts';
+// The reader's tasks that come from sabotage reports. Each has its incident's address, so that Today shows it once.
+import type { Task } from '#personal/my-page';
+import type { ReadTasks } from '#web/tasks.ts';
+import { reportSectionPath, sabotageSiteName } from './report.ts';
 
-export const sabotageTasks: ReadTasks = (visit, waiting) =>
-  createTaskListMapper(visit, waiting)('sabotage', 'high', ({ sabotage, corroborations, needed, ...site }) => ({
-    href: `/sabotage/${sabotage}`,
-    title: visit.words.today.waits.sabotage.title({
-      facility: sabotageSiteName(visit, site),
-      missing: needed - corroborations,
-    }),
+export const sabotageTasks: ReadTasks = (visit, waiting) => {
+  const { sabotageAt, didYouSee } = visit.words.defence;
+  const tasks = waiting.sabotage.map(async (report): Promise<Task> => ({
+    kind: 'sabotage',
+    urgency: 'high',
+    title: sabotageAt({ facility: sabotageSiteName(visit, report) }),
+    action: didYouSee,
+    href: await reportSectionPath(visit, report.sabotage),
   }));
+  return Promise.all(tasks);
+};

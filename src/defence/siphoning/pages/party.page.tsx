@@ -1,16 +1,17 @@
 // The page of one outside party and its affiliates: figures per material, suspicious patterns, and possible responses.
 import type { Page } from '#runtime';
-import type { Entry, PatternWithEntries, ReportedAttempt } from '../index.ts';
+import { PATTERN_KINDS, type Entry, type PatternWithEntries, type ReportedAttempt } from '../index.ts';
 import { WaysToRaiseBarrier } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
 import { draftAsQuery, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
-import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { entryPath, type SummaryNames } from './summary-names.ts';
-import { LatestReportedAttempts } from './reports.page.tsx';
-import { WeeklyRefusalsChart, type SummaryWithTrend } from './summaries.page.tsx';
+import { LatestReportedAttempts, ReportAttemptButton } from './reports.page.tsx';
+import { MonthlyRefusalsChart, type SummaryWithTrend } from './summaries.page.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -18,47 +19,50 @@ interface Props {
   readonly summary: SummaryWithTrend;
   readonly patterns: readonly PatternWithEntries[];
   readonly handovers: readonly (Entry & { readonly material: string })[];
-  /** Members' reports of attempts by this party. Undefined for readers outside the community. */
-  readonly reports: Page<ReportedAttempt> | undefined;
+  /** Members' reports of attempts by this party. Empty for readers outside the community. */
+  readonly reports: Page<ReportedAttempt>;
 }
 
-function PartyMaterialsSection({ visit, names, summary: { materials, party, affiliates, refused } }: Props) {
+function PartyMaterialsSection({ visit, summary: { materials, party, affiliates, refused } }: Props) {
   const { say, words } = visit;
   const { siphoning } = words;
-  const formatOccurrences = (n: number): string => siphoning.times({ count: n, formatted: say.number(n) });
   return (
-    <Section title={siphoning.byMaterial}>
-      {materials.length === 0 && <p class="soft">{siphoning.noDealings}</p>}
-      <MaterialPatterns codes={materials.map(({ material }) => material)} />
-      <ul class="summaries">
-        {materials.map((one) => (
-          <li>
-            <h3 class="with-swatch">
-              <MaterialSwatch code={one.material} />
-              {visit.materialName(one.material) ?? one.material}
-            </h3>
-            <dl>
-              <dt>{siphoning.asked}</dt>
-              <dd>{one.asked === 0 ? siphoning.never : formatOccurrences(one.asked)}</dd>
-              <dt>{siphoning.refused}</dt>
-              <dd>
-                {one.refused === 0 && siphoning.never}
-                {one.refusedBy.map(({ rule, refused: n }) => (
-                  <span class="own-line">
-                    <Phrase of={siphoning.timesByRule({ times: formatOccurrences(n), rule: names.rule(rule) })} />
-                  </span>
-                ))}
-              </dd>
-              <dt>{siphoning.received}</dt>
-              <dd>{say.list(one.received.map((amount) => visit.formatQuantity(amount))) || siphoning.nothing}</dd>
-            </dl>
-          </li>
-        ))}
-      </ul>
+    <Section id="materials" title={siphoning.byMaterial}>
+      <table class="by-material">
+        <thead>
+          <tr>
+            <td />
+            <th scope="col" class="n">
+              {siphoning.asked}
+            </th>
+            <th scope="col" class="n">
+              {siphoning.refused}
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {materials.map((one) => (
+            <tr>
+              <th scope="row">
+                {visit.materialName(one.material) ?? one.material}
+                {one.received.length > 0 && (
+                  <small>
+                    {siphoning.received({
+                      amounts: say.list(one.received.map((amount) => visit.formatQuantity(amount))),
+                    })}
+                  </small>
+                )}
+              </th>
+              <td class="n">{say.number(one.asked)}</td>
+              <td class="n">{say.number(one.refused)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
       {refused > 0 && (
         <p class="foot">
           {[party, ...affiliates].map((one) => (
-            <a href={visit.to(`/defence?party=${one}`)}>{words.defence.allOf({ party: visit.name(one) })}</a>
+            <a href={visit.to(`/refused-requests?party=${one}`)}>{words.defence.allOf({ party: visit.name(one) })}</a>
           ))}
         </p>
       )}
@@ -66,51 +70,66 @@ function PartyMaterialsSection({ visit, names, summary: { materials, party, affi
   );
 }
 
-function SuspiciousPatternsSection({ visit, names, patterns }: Props) {
+function PatternFold({ visit, names, pattern }: Props & { readonly pattern: PatternWithEntries }) {
   const { patterns: words } = visit.words.siphoning;
+  return (
+    <details>
+      <summary>{names.pattern(pattern)}</summary>
+      <ol class="steps">
+        {pattern.entries.map((entry) => (
+          <li>
+            <a href={visit.to(entryPath(entry))}>
+              {words.entry[entry.kind]({
+                party: visit.name(entry.party),
+                goods: names.what(entry.quantity, pattern.material),
+                member: visit.name(entry.member ?? entry.party),
+              })}
+            </a>
+            <span class="soft small">{visit.say.dayAndTime(entry.at)}</span>
+          </li>
+        ))}
+      </ol>
+      {pattern.hasMore && <p class="quote small">{words.more}</p>}
+    </details>
+  );
+}
+
+/** One fold for each kind of pattern, the gravest first. */
+function SuspiciousPatternsSection(props: Props) {
+  const { patterns: words } = props.visit.words.siphoning;
   return (
     <Section id="patterns" class="observed" title={words.title}>
       <p class="soft">{words.about}</p>
-      {patterns.map((pattern, n) => (
-        <details open={n === 0}>
-          <summary>{names.pattern(pattern)}</summary>
-          <ol class="steps">
-            {pattern.entries.map((entry) => (
-              <li>
-                <a href={visit.to(entryPath(entry))}>
-                  {words.entry[entry.kind]({
-                    party: visit.name(entry.party),
-                    goods: names.what(entry.quantity, pattern.material),
-                    member: visit.name(entry.member ?? entry.party),
-                  })}
-                </a>
-                <span class="soft small">{visit.say.dayAndTime(entry.at)}</span>
-              </li>
-            ))}
-          </ol>
-          {pattern.hasMore && <p class="quote small">{words.more}</p>}
-        </details>
-      ))}
+      {PATTERN_KINDS.toReversed().map((kind) => {
+        const alike = props.patterns.filter((pattern) => pattern.kind === kind);
+        return (
+          alike.length > 0 && (
+            <details>
+              <summary>{words.kinds[kind]}</summary>
+              {alike.map((pattern) => (
+                <PatternFold {...props} pattern={pattern} />
+              ))}
+            </details>
+          )
+        );
+      })}
     </Section>
   );
 }
 
-function HandoversSection({ visit, names, handovers }: Props) {
-  return (
-    <Section title={visit.words.siphoning.handovers}>
-      <ul class="news">
-        {handovers.map((one) => (
-          <li>
-            <a href={visit.to(entryPath(one))}>{names.what(one.quantity, one.material)}</a>
-            <span class="small">
-              {visit.name(one.party)} · {visit.say.dayAndTime(one.at)}
-            </span>
-          </li>
-        ))}
-      </ul>
-    </Section>
-  );
-}
+const HandoversSection = ({ visit, names, handovers }: Props) => (
+  <Section title={visit.words.siphoning.handovers}>
+    <List>
+      {handovers.map((one) => (
+        <ListItem
+          title={names.what(one.quantity, one.material)}
+          href={visit.to(entryPath(one))}
+          detail={`${visit.name(one.party)} · ${visit.say.day(one.at)}`}
+        />
+      ))}
+    </List>
+  </Section>
+);
 
 /**
  * The materials to preselect in a proposal against this party: those that it was refused or that members reported it
@@ -118,64 +137,77 @@ function HandoversSection({ visit, names, handovers }: Props) {
  */
 function pickMaterialsToProtect({ summary: { materials }, reports }: Props): string[] {
   const refused = materials.filter((one) => one.refused > 0).map(({ material }) => material);
-  const wanted = new Set([...refused, ...(reports?.rows ?? []).flatMap(({ material }) => material ?? [])]);
+  const wanted = new Set([...refused, ...reports.rows.flatMap(({ material }) => material ?? [])]);
   return wanted.size > 0 ? [...wanted] : materials.map(({ material }) => material);
 }
 
-function ProposeProtectionSection(props: Props) {
+function ProtectionFold(props: Props) {
   const { visit, summary } = props;
   const { respond } = visit.words.siphoning;
   const draft = { materials: pickMaterialsToProtect(props), parties: [summary.party, ...summary.affiliates] };
   return (
-    <Section class="respond" title={visit.words.defence.next.title}>
-      <p>{respond.rule}</p>
-      <p class="acts">
-        <ButtonLink href={newProposalPath({ rule: 'untouchable', ...draftAsQuery(draft) })}>
-          {respond.propose}
-        </ButtonLink>
-      </p>
-      <hr />
-      <p>{respond.barrier}</p>
-      <WaysToRaiseBarrier visit={visit} {...draft} />
-    </Section>
+    <section class="fold">
+      <details>
+        <summary>{respond.title}</summary>
+        <p>{respond.rule}</p>
+        <p class="acts">
+          <ButtonLink href={newProposalPath({ rule: 'untouchable', ...draftAsQuery(draft) })}>
+            {respond.propose}
+          </ButtonLink>
+        </p>
+        <hr />
+        <p>{respond.barrier}</p>
+        <WaysToRaiseBarrier visit={visit} {...draft} />
+      </details>
+    </section>
+  );
+}
+
+function PartyHeadline({ visit, summary: { party, affiliates, materials, asked, refused, trend } }: Props) {
+  const { say, words } = visit;
+  const { siphoning } = words;
+  const figures = { refusedCount: refused, refused: say.number(refused), askedCount: asked, asked: say.number(asked) };
+  const detail = (
+    <>
+      {materials.length === 0 && siphoning.noDealings}
+      {asked > 0 && siphoning.refusedOf(figures)}{' '}
+      {affiliates.length > 0 && siphoning.includes({ affiliates: say.list(affiliates.map((one) => visit.name(one))) })}
+      {refused > 0 && (
+        <>
+          <br />
+          <MonthlyRefusalsChart visit={visit} months={trend} /> {siphoning.byMonth}
+        </>
+      )}
+    </>
+  );
+  const actions = (
+    <>
+      <ReportAttemptButton visit={visit} party={party} />
+      <More visit={visit}>
+        <a href={visit.to(`/parties/${party}`)}>{siphoning.toParty}</a>
+      </More>
+    </>
+  );
+  return (
+    <Headline detail={detail} actions={actions}>
+      <b>{visit.name(party)}</b>
+    </Headline>
   );
 }
 
 export function PartySummaryPage(props: Props) {
   const { visit, names, summary, patterns, handovers, reports } = props;
-  const { say, words } = visit;
-  const { party, affiliates, asked, refused, trend } = summary;
   return (
     <>
-      <p class="when">
-        <a href={visit.to('/defence')}>{words.frame.defence}</a>
-      </p>
-      <h1>
-        <b>{visit.name(party)}</b>
-      </h1>
-      <p class="big">
-        {affiliates.length > 0 &&
-          `${words.siphoning.includes({ affiliates: say.list(affiliates.map((one) => visit.name(one))) })} `}
-        {asked > 0 &&
-          words.siphoning.refusedOf({
-            refusedCount: refused,
-            refused: say.number(refused),
-            askedCount: asked,
-            asked: say.number(asked),
-          })}
-      </p>
-      {refused > 0 && <WeeklyRefusalsChart visit={visit} weeks={trend} />}
-      <p class="foot">
-        <a href={visit.to(`/parties/${party}`)}>{words.siphoning.toParty}</a>
-      </p>
+      <PartyHeadline {...props} />
       <div class="two">
         <div>
           {patterns.length > 0 && <SuspiciousPatternsSection {...props} />}
-          <PartyMaterialsSection {...props} />
+          {summary.materials.length > 0 && <PartyMaterialsSection {...props} />}
         </div>
         <div>
-          {mayPropose(visit) && <ProposeProtectionSection {...props} />}
-          {reports && <LatestReportedAttempts visit={visit} names={names} page={reports} party={party} />}
+          {mayPropose(visit) && <ProtectionFold {...props} />}
+          <LatestReportedAttempts visit={visit} names={names} page={reports} />
           {handovers.length > 0 && <HandoversSection {...props} />}
         </div>
       </div>

@@ -16,7 +16,7 @@ const toOptions = (rows: Iterable<{ readonly key: string; readonly name: string 
 
 export const reportForm = commandForm(ReportAttempt, {
   path: 'reported-attempts/new',
-  subject: ({ words }) => ({ title: words.frame.defence, href: '/defence' }),
+  subject: ({ words }) => ({ title: words.defence.attempts.title, href: '/refused-requests' }),
   text: (words) => words.siphoning.form,
   pickers: {
     // Expelled parties stay in the list, because they can still turn up at the gate.

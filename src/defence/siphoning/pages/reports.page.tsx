@@ -8,24 +8,19 @@ import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { partySummaryPath, type SummaryNames } from './summary-names.ts';
+import { Headline } from '#web/kit/headline.tsx';
 
 interface Props {
   readonly visit: Visit;
   readonly names: SummaryNames;
   readonly page: Page<ReportedAttempt>;
-  /** The party to preselect in a new report. */
-  readonly party?: string;
 }
 
-export function ReportAttemptButton({ visit, party }: Omit<Props, 'names' | 'page'>) {
+/** @param party the party to preselect */
+export function ReportAttemptButton({ visit, party }: { readonly visit: Visit; readonly party?: string | undefined }) {
   if (!visit.viewer.member || visit.isPast) return null;
-  return (
-    <div class="acts">
-      <ButtonLink href={`/reported-attempts/new${party === undefined ? '' : `?party=${party}`}`}>
-        {visit.words.siphoning.form.title}
-      </ButtonLink>
-    </div>
-  );
+  const query = party === undefined ? '' : `?${new URLSearchParams({ party }).toString()}`;
+  return <ButtonLink href={`/reported-attempts/new${query}`}>{visit.words.siphoning.form.title}</ButtonLink>;
 }
 
 function ReportList({ visit, names, page, isBrief = false }: Props & { readonly isBrief?: boolean }) {
@@ -42,7 +37,7 @@ function ReportList({ visit, names, page, isBrief = false }: Props & { readonly 
           )}
           <UserText>
             {statement === null
-              ? words.disputes.erased
+              ? words.response.erased
               : words.people.said({ text: isBrief ? shortenToExcerpt(statement) : statement })}
           </UserText>
           <span class="small">
@@ -64,39 +59,37 @@ function ReportList({ visit, names, page, isBrief = false }: Props & { readonly 
   );
 }
 
-/** The latest attempts that members reported. Shown on the defence page and on a party's page. */
+/** The latest attempts that members reported, if there are any. */
 export function LatestReportedAttempts(props: Props) {
-  const { visit, page, party } = props;
+  const { visit, page } = props;
   const { reports } = visit.words.siphoning;
+  if (page.rows.length === 0) return null;
   return (
     <Section id="reports" title={reports.title}>
       <p class="soft">{reports.about}</p>
-      {party !== undefined && <ReportAttemptButton {...props} />}
-      {page.rows.length === 0 && <p>{reports.none}</p>}
-      <ReportList {...props} isBrief={party === undefined} />
-      {page.rows.length > 0 && <a href={visit.to('/reported-attempts')}>{reports.all}</a>}
+      <ReportList {...props} isBrief />
+      <a href={visit.to('/reported-attempts')}>{reports.all}</a>
     </Section>
   );
 }
 
 export function ReportedAttemptsPage(props: Props) {
   const { visit, page } = props;
-  const { frame, siphoning } = visit.words;
+  const {
+    siphoning: { reports },
+    defence,
+  } = visit.words;
   return (
-    <div class="slim">
-      <p class="when">
-        <a href={visit.to('/defence')}>{frame.defence}</a>
-      </p>
-      <h1>
-        <b>{siphoning.reports.title}</b>
-      </h1>
-      <p>{siphoning.reports.about}</p>
-      <ReportAttemptButton {...props} />
-      <section class="lead">
-        {page.rows.length === 0 && <p class="soft">{siphoning.reports.none}</p>}
-        <ReportList {...props} />
-        <Pager visit={visit} next={page.next} path="/reported-attempts" inline button />
-      </section>
-    </div>
+    <>
+      <Headline detail={reports.about} actions={<ReportAttemptButton visit={visit} />}>
+        {page.rows.length === 0 ? reports.none : <b>{reports.title}</b>}
+      </Headline>
+      {page.rows.length > 0 && (
+        <section>
+          <ReportList {...props} />
+          <Pager visit={visit} next={page.next} label={defence.older} class="foot" />
+        </section>
+      )}
+    </>
   );
 }

@@ -1,13 +1,11 @@
 // A page for each outside party, and the list of attempts that members reported.
 import { Controller } from '@nestjs/common';
-import { materialCustodyView } from '#custody';
-import { assertMembersOnly, protocolStatusView } from '#governance';
+import { assertMembersOnly } from '#governance';
 import { notFound, SeeOther, type Html } from '#http';
 import {
   findGroup,
   listLatestHandovers,
   listReportedAttempts,
-  maySeeAllParties,
   siphoningView,
   summariseGroup,
   withPatternEntries,
@@ -17,15 +15,12 @@ import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { createSummaryNames } from './summary-names.ts';
+import { loadSummaryNames } from './summary-names.ts';
 import { PartySummaryPage } from './party.page.tsx';
 import { ReportedAttemptsPage } from './reports.page.tsx';
 
-const LATEST = 5;
-const ROWS = 25;
-
-const loadSummaryNames = async (visit: Visit) =>
-  createSummaryNames(visit, await visit.read(materialCustodyView), await visit.read(protocolStatusView));
+const LATEST = 3;
+const ROWS = 12;
 
 @Controller()
 export class SiphoningPages {
@@ -45,13 +40,14 @@ export class SiphoningPages {
     if (people.party.get(id)?.kind === 'facility') return new SeeOther(visit.to(`/parties/${id}`));
     const tables = await visit.read(siphoningView);
     const group = findGroup(tables, people, viewer, id) ?? notFound('party', id);
-    const trendOf = await this.trends.weeklyRefusals(visit.position, visit.say.now);
+    const trendOf = await this.trends.monthlyRefusals(visit.position, visit.say.now);
     const summary = { ...summariseGroup(tables, viewer, group), trend: trendOf(group) };
     const reports = group
       .flatMap((party) => listReportedAttempts(tables, viewer, visit, { party, limit: LATEST }).rows)
       .toSorted((a, b) => b.since - a.since);
     return this.pages.show(visit, {
       title: visit.name(summary.party),
+      tab: 'attempts',
       replay: await this.histories.loadReplayControls(visit, summary.party),
       main: PartySummaryPage({
         visit,
@@ -59,7 +55,7 @@ export class SiphoningPages {
         names: await loadSummaryNames(visit),
         patterns: summary.patterns.map((pattern) => withPatternEntries(tables, pattern)),
         handovers: listLatestHandovers(tables, group, LATEST),
-        reports: maySeeAllParties(viewer) ? { rows: reports.slice(0, LATEST) } : undefined,
+        reports: { rows: reports.slice(0, LATEST) },
       }),
     });
   }

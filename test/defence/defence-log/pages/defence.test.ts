@@ -33,12 +33,12 @@ beforeAll(async () => {
 });
 afterAll(() => town.close());
 
-describe('a refused request', () => {
+describe('a siphon attempt', () => {
   test('tells the party what was refused, by which rule and vote, and what it can ask for instead', async () => {
     const { status, text } = await as('rana').open(`/refused-requests/${attempt}`);
     expect(status).toBe(200);
     expect(text).toContain('Silk stays here You asked for 80 kg of silk for Meridian.');
-    expect(text).toContain('The rule: sovereignty');
+    expect(text).toContain('The protocol: sovereignty');
     expect(text).toMatch(/Yes 3 No 0 Abstain 0 Not voted 1/);
     expect(text).toMatch(/What you can ask for glass Ask for material/);
   });
@@ -48,8 +48,13 @@ describe('a refused request', () => {
     expect([await seen('oren'), await seen('rana'), await seen('other'), await seen('visitor')]).toEqual([
       200, 200, 404, 404,
     ]);
-    expect((await as('oren').open('/defence')).text).toContain('1 request was refused.');
-    expect((await as('rana').open('/defence')).text).toContain('1 of your requests was refused.');
+    expect((await as('oren').open('/defence')).text).toContain('Outsiders were refused once in the last 30 days.');
+    expect((await as('rana').open('/defence')).text).toContain('One of your requests has been refused.');
+    expect((await as('oren').open(`/defence?party=${meridian}`)).location).toBe(`/refused-requests?party=${meridian}`);
+    expect((await as('oren').open('/refused-requests')).text).toMatch(
+      /One siphon attempt has been refused.*Meridian asked for 80 kg of silk .* Refused under “sovereignty”/,
+    );
+    expect((await as('other').open(`/refused-requests?party=${meridian}`)).text).not.toMatch(/Meridian|silk/);
     expect((await as('other').open('/defence')).text).not.toContain('Meridian');
     expect((await as('visitor').open('/defence')).status).toBe(403);
   });
@@ -58,16 +63,15 @@ describe('a refused request', () => {
 describe('the first page', () => {
   test('shows refusals by party to members and the rules in force to visitors, and hides names from people who may not see them', async () => {
     const [member, visitor, outside, wall] = [
-      await as('oren').open('/'),
+      await as('oren').open('/dashboard'),
       await as('visitor').open('/'),
       await as('rana').open('/'),
       await as('oren').open('/?wall'),
     ];
-    expect(member.text).toContain('outsiders asked once for what stays here');
-    expect(member.text).toMatch(/Who asked .* In all Meridian/);
+    expect(member.text).toContain('Meridian');
     expect(visitor.text).toContain('Rivermouth reclaims waste, and decides by vote what happens to it.');
     expect(visitor.text).not.toMatch(/Meridian|Zara|Oren/);
-    expect(outside.text).toContain('What Meridian asked for');
+    expect(outside.text).toContain('What was refused, and why');
     expect(outside.text).not.toMatch(/Zara|Oren|Aurelia/);
     expect(wall.text).toContain('Meridian');
     expect(wall.text).not.toMatch(/Zara|Oren|Iva|Kim/);
@@ -81,70 +85,90 @@ describe('the first page', () => {
 });
 
 describe('a report of sabotage', () => {
-  let page: string;
+  let press: string, report: string, incident: string;
 
   beforeAll(async () => {
-    const press = await town.party('facility', 'The press');
+    press = await town.party('facility', 'The press');
     const { body } = await town.zara.posts('/sabotage', {
       facility: press,
       statement: 'Somebody cut the lock.',
       evidence: [],
     });
-    page = `/sabotage/${body.id}`;
-    await as('oren').open(`${page}?waitFor=${body.position}`);
+    report = `/sabotage/${body.id}`;
+    incident = (await as('oren').open(`${report}?waitFor=${body.position}`)).location ?? '';
   });
 
-  test('can be corroborated from its page, once, by anybody but its reporter', async () => {
-    expect((await as('zara').open(page)).text).toContain('You reported this. Others have to confirm it.');
-    expect((await as('oren').open(page)).text).toContain('Did you see it, too?');
-    const sent = await as('oren').send(`${page}/corroborations`, { statement: 'I heard it.' });
-    expect([sent.status, sent.location]).toEqual([303, page]);
-    const after = await as('oren').open(page);
-    expect(after.text).toContain('“I heard it.”');
-    expect(after.text).toContain('You have confirmed this.');
-    const again = await as('oren').send(`${page}/corroborations`, { statement: 'Still.' });
-    expect([again.status, again.text.includes('You have already confirmed this report.')]).toEqual([409, true]);
+  test('is shown on its incident’s page, where anybody but its reporter can confirm it, once', async () => {
+    expect(incident).toMatch(/^\/incidents\//);
+    expect((await as('zara').open(incident)).text).not.toContain('Did you see it too?');
+    expect((await as('oren').open(incident)).text).toMatch(
+      /Two more witnesses are needed “Somebody cut the lock.” .* Did you see it too\?/,
+    );
+    const sent = await as('oren').send(`${report}/corroborations`, { statement: 'I heard it.' });
+    expect(sent.location).toContain(`${incident}#report-`);
+    const after = await as('oren').open(incident);
+    expect(after.text).toContain('“I heard it.” Confirmed by Oren');
+    expect(after.html).toContain(`href="${report}/evidence"`);
+    const again = await as('oren').send(`${report}/corroborations`, { statement: 'Still.' });
+    expect(again.status).toBe(409);
+    expect(again.text).toMatch(/You have already confirmed this report.*I’m on my way/);
   });
 
-  test('offers next steps once it is confirmed, and offers a barrier order only to guardians', async () => {
-    expect((await as('zara').open(page)).text).not.toContain('What can be done now');
-    await as('kim').send(`${page}/corroborations`);
-    const [steward, guardian] = [await as('zara').open(page), await as('kim').open(page)];
-    expect(steward.text).toContain('Propose a barrier Propose a rally The charter does not allow emergency sessions');
+  test('has a page of its own for the facility’s representative, who may not see the incident', async () => {
+    const operator = await browserOf(town.service, (await town.representative(press, 'Pia')).id);
+    const { text } = await operator.open(report);
+    expect(text).toMatch(/Sabotage at The press .*“Somebody cut the lock.”/);
+    expect(text).not.toMatch(/Zara|on my way|Did you see/);
+    expect((await operator.open(incident)).status).toBe(404);
+  });
+
+  test('offers a barrier once it is confirmed, and its order only to guardians', async () => {
+    expect((await as('zara').open(incident)).text).not.toContain('Propose a barrier');
+    await as('kim').send(`${report}/corroborations`);
+    const [steward, guardian] = [await as('zara').open(incident), await as('kim').open(incident)];
+    expect(steward.text).toMatch(/Witnesses have confirmed the sabotage.*Propose a barrier/);
     expect([steward, guardian].map(({ html }) => html.includes('href="/barriers/new"'))).toEqual([false, true]);
   });
 
-  test('says so after a false alarm, and urges no rally', async () => {
-    const [incident] = /\/incidents\/[\w-]{36}/.exec((await as('zara').open(page)).html) ?? [];
+  test('says so after a false alarm, and urges no barrier', async () => {
     await as('zara').send(`${incident}/false-alarm`, { reason: 'The caretaker had lost the key.' });
-    const { text } = await as('zara').open(page);
-    expect(text).toContain('The report of sabotage at The press was a false alarm');
-    expect(text).not.toContain('rally');
+    const { text } = await as('zara').open(incident);
+    expect(text).toContain('The sabotage report was a false alarm');
+    expect(text).not.toContain('Propose a barrier');
   });
 
-  test('can name a new place, and leaves Today for a member who saw nothing', async () => {
+  test('can name a new place, gives its task the incident’s address, and lets a member who saw nothing go', async () => {
     const filled = { place: ':new', newPlace: 'Compost bays', statement: 'The fence is down.' };
-    const { location } = await as('kim').send('/sabotage', filled);
-    expect((await as('oren').open('/')).html).toContain(`href="${location}"`);
-    expect((await as('oren').open(`${location}`)).text).toMatch(/Sabotage at Compost bays.*I saw nothing/);
-    await as('oren').send(`${location}/saw-nothing`);
-    expect((await as('oren').open('/')).html).not.toContain(`href="${location}"`);
-    expect((await as('zara').open('/')).html).toContain(`href="${location}"`);
+    const own = (await as('kim').send('/sabotage', filled)).location ?? '';
+    const href = (await as('kim').open(own)).location ?? '';
+    const asked = async (who: Person) =>
+      (await town.reads<{ tasks: { kind: string }[] }>(who, '/my-page')).tasks.filter(
+        ({ kind }) => kind === 'sabotage',
+      );
+    expect(await asked(town.oren)).toMatchObject([
+      { title: 'Sabotage at Compost bays', href: expect.stringContaining(href) },
+    ]);
+    expect((await as('oren').open(href)).text).toMatch(/Sabotage at Compost bays.*I saw nothing/);
+    await as('oren').send(`${own}/saw-nothing`);
+    expect([(await asked(town.oren)).length, (await asked(town.zara)).length]).toEqual([0, 1]);
   });
 
   test('is not for outsiders', async () => {
-    expect([(await as('rana').open(page)).status, (await as('visitor').open(page)).status]).toEqual([404, 404]);
+    expect([(await as('rana').open(report)).status, (await as('visitor').open(report)).status]).toEqual([404, 404]);
   });
 });
 
-test('a denied offer is listed for members, with its lot and the rule', async () => {
+test('a blocked offer is listed for members and says why, and only its maker is invited to dispute it', async () => {
   const { body } = await town.oren.posts(`/lots/${lot}/offers`, { to: meridian, passes: 'custody' });
   expect(body.name).toBe('DeniedByProtocol');
   const path = `/denied-offers?waitFor=${await town.head()}`;
-  expect((await as('zara').open(path)).text).toMatch(
-    /80 kg of silk Oren offered it to Meridian, .* The rule: sovereignty/,
-  );
-  expect((await as('rana').open(path)).status).toBe(403);
+  const { text, html } = await as('zara').open(path);
+  expect(text).toMatch(/Oren offered 80 kg of silk to Meridian .* Blocked by “sovereignty”/);
+  const [page = ''] = /\/denied-offers\/[\w-]{36}/.exec(html) ?? [];
+  const [maker, other] = [await as('oren').open(page), await as('kim').open(page)];
+  expect(maker.text).toMatch(/The protocol: sovereignty .*silk/);
+  expect([maker, other].map((one) => one.html.includes('/cases/new'))).toEqual([true, false]);
+  expect([(await as('rana').open(path)).status, (await as('rana').open(page)).status]).toEqual([403, 403]);
 });
 
 describe('a guardian', () => {
@@ -161,14 +185,16 @@ describe('a guardian', () => {
     };
     const page = (await as('kim').send('/barriers/new', order)).location ?? '';
     const [member, visitor] = [await as('zara').open(page), await as('visitor').open(page)];
-    expect(member.text).toMatch(/No glass leaves In force until .* It covers glass\. It applies to all outsiders\./);
+    expect(member.text).toMatch(/No glass leaves In force until .* It applies to glass going to any outsider\./);
     expect(member.text).toContain('Ordered by Kim as guardian');
     for (const kind of ['lift-barrier&amp;barrier', 'ratify-emergency&amp;decision'])
       expect(member.html).toContain(`/proposals/new?kind=${kind}=${page.split('/').at(-1)}`);
     expect(visitor.text).toContain('The lock was cut.');
     expect(visitor.text).not.toMatch(/Kim|Propose/);
-    for (const list of ['/barriers', '/emergency-decisions'])
-      expect((await as('visitor').open(list)).html).toContain(`href="${page}"`);
+    const locked = await as('visitor').open('/barriers');
+    expect(locked.text).toMatch(/One barrier is in force.*Locked now No glass leaves/);
+    expect(locked.html.split(`href="${page}"`)).toHaveLength(2);
+    expect((await as('visitor').open('/emergency-decisions')).location).toBe('/barriers');
     expect((await as('kim').send('/barriers/new', order)).status).toBe(409);
   });
 
@@ -185,8 +211,13 @@ describe('a guardian', () => {
   });
 });
 
-test('a rally says where to come, and why', async () => {
+test('a voted call for help tells anybody where to come and why, and an expired barrier says so', async () => {
   const until = town.in({ days: 12 });
   await town.decides({ kind: 'mandate-rally', purpose: 'Guard the press.', place: 'the north gate', until });
-  expect((await as('visitor').open('/rallies')).text).toMatch(/Come to the north gate, until .* Guard the press\./);
+  expect((await as('visitor').open('/rallies')).location).toBe('/calls-for-help');
+  expect((await as('visitor').open('/calls-for-help')).text).toMatch(
+    /Come to the north gate, until .* Guard the press\./,
+  );
+  await town.passes({ days: 3 });
+  expect((await as('visitor').open('/barriers')).text).toMatch(/No barrier is in force.*No glass leaves Expired on/);
 });

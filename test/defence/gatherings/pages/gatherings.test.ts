@@ -79,14 +79,14 @@ describe('a call for help', () => {
     expect(ledTo(await pledges(bo, link, 1, 100, 'Bo'))).toBe(link);
     const receipt = await pledgeOf(bo, link);
     ledTo(await pledges(kim, path, 2, 1));
-    expect((await bo.open(link)).text).toMatch(/There is enough.*What you pledged Ice: 100 kg On the way/);
+    expect((await bo.open(link)).text).toMatch(/We have enough.*What you pledged Ice: 100 kg On the way/);
     expect((await kim.open('/')).text).not.toContain('Help is needed');
     expect((await pledges(visitor(), link, 1, 5, 'Al')).text).toContain('enough of this now');
 
     const whenEnough = await passes({});
     await passes({ minutes: 61 });
     expect((await visitor().open(receipt)).text).toMatch(/Ice: 100 kg Late.*Ice 100 kg missing/);
-    expect((await visitor().open(`${link}?asOf=${whenEnough}`)).text).toContain('There is enough');
+    expect((await visitor().open(`${link}?asOf=${whenEnough}`)).text).toContain('We have enough');
 
     const arrival = `${path}/pledges/${found(/pledges\/([0-9a-f-]{36})\./, await bo.open(link))}/arrival`;
     ledTo(await mara.send(arrival, { 'amount:number': '80' }));
@@ -158,13 +158,13 @@ describe('a call for help', () => {
     expect(html).toMatch(/name="needs.0.amount"[^>]*aria-invalid[^>]*value="a few"/);
   });
 
-  test('can be made for a voted rally while it lasts', async () => {
+  test('can be made after a vote, while it lasts', async () => {
     const rally = { kind: 'mandate-rally', purpose: 'Sandbags', place: 'The dyke', until: at({ days: 12 }) };
     await town.decides(rally);
     const form = found(/href="\/calls-for-help\/new\/rally\/([^"]+)"/, await mara.open('/calls-for-help'));
     expect((await calls('rally', form)).link).toMatch(/^\/help\//);
     await passes({ days: 12 });
-    expect((await mara.open(`/calls-for-help/new/rally/${form}`)).text).toContain('a rally that is not over');
+    expect((await mara.open(`/calls-for-help/new/rally/${form}`)).text).toContain('a voted call that has not ended');
   });
 });
 

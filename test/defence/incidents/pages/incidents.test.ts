@@ -26,12 +26,12 @@ test('with nothing prepared, an injury shows 112 first, and a tap by mistake can
   expect((await mara.open('/')).html).toContain('href="/alarm"');
   const path = await taps(mara, '/alarm', 'hurt');
   const { text, html } = await mara.open(path);
-  expect(text).toMatch(/Call 112 now.*Somebody is hurt.*Stay with the injured person.*For all keepers and stewards/);
+  expect(text).toMatch(/Call 112 now.*Injury.*Stay with the injured person.*to all keepers and stewards/);
   expect(html).not.toContain(`${path}/closure`);
-  expect((await mara.open('/defence')).html).toMatch(/<h1><a [^>]+><b>Somebody is hurt<\/b><\/a>\. <\/h1>/);
+  expect((await mara.open('/defence')).text).toMatch(/One incident is open.*Injury Since today/);
   expect((await mara.open('/incidents/plans')).text).toContain('No phone can open this yet');
   await mara.send(`${path}/false-alarm`, { reason: 'Tapped by mistake.' });
-  expect((await kim.open('/incidents')).text).toMatch(/No open incidents.*False alarm: Tapped by mistake/);
+  expect((await kim.open('/incidents')).text).toMatch(/No incident is open.*Tapped by mistake\. False alarm/);
 });
 
 test('a plan says what to do and whom to call, and the incident leads Today until it is closed', async () => {
@@ -51,7 +51,9 @@ test('a plan says what to do and whom to call, and the incident leads Today unti
   const path = await taps(mara, label, 'leak');
   const opened = await town.head();
   const { text, html } = await mara.open(path);
-  expect(text).toMatch(/East yard: Leaking.*do not touch what is leaking.*Close the <red> valve.*Call Lee.*For Lee\./);
+  expect(text).toMatch(
+    /Leak at East yard.*do not touch what is leaking.*Close the <red> valve.*Call Lee.*addressed to Lee\./,
+  );
   expect(html.match(/tel:[^"]*/g)).toEqual(['tel:+442079460123', 'tel:07700900123']);
   await taps(kim, label, 'break-in');
   expect((await mara.open(path)).text).toMatch(/what is leaking.*Do not go in alone.*Close the <red> valve/);
@@ -59,14 +61,14 @@ test('a plan says what to do and whom to call, and the incident leads Today unti
   expect(tasks[0]).toMatchObject({
     kind: 'incidents',
     urgency: 'alarm',
-    title: 'East yard: Leaking · Broken into',
+    title: 'Leak and break-in at East yard',
     href: path,
   });
 
   await mara.send(`${path}/notes`, { text: 'It smells of diesel.', 'evidence[]': '' });
   await kim.send(`${path}/closure`, { cause: 'A rusty drum.', lost: '40 litres', change: 'Check the drums.' });
   expect((await mara.open(path)).text).toMatch(/A rusty drum.*40 litres.*Check the drums.*It smells of diesel/);
-  expect((await kim.open('/')).text).not.toContain('East yard: Leaking');
+  expect((await kim.open('/')).text).not.toContain('break-in at East yard');
   const then = await mara.open(`${path}?asOf=${opened}`);
   expect(then.text).toContain('Close the <red> valve');
   expect(then.text).not.toMatch(/diesel|rusty|Add to the incident/);
@@ -76,7 +78,7 @@ test('a plan says what to do and whom to call, and the incident leads Today unti
 test('an alarm from Today asks for its place, and joins the incident there with its notes, tasks and helpers', async () => {
   const there = await taps(kim, `/alarm/${town.place}`, 'leak');
   const path = await taps(mara, '/alarm', 'hurt');
-  expect((await mara.open(path)).text).toMatch(/Stay with the injured.*Where is it\?.*Nobody is on their way yet/);
+  expect((await mara.open(path)).text).toMatch(/Stay with the injured.*Nobody is on their way yet.*Where is it\?/);
   await mara.send(`${path}/notes`, { text: 'Lee has slipped.' });
   await mara.send(`${path}/tasks/new`, { title: 'Fetch the first-aid box' });
   await kim.send(`${path}/on-my-way`);
@@ -86,15 +88,15 @@ test('an alarm from Today asks for its place, and joins the incident there with 
   await mara.send(`${path}/place`, { place: ':new', newPlace: 'east yard' });
   expect((await mara.open(path)).location).toBe(there);
   const { text, html } = await kim.open(there);
-  expect(text).toMatch(/Call 112 now.*East yard: Somebody is hurt · Leaking.*Close the <red> valve/);
-  expect(text).toMatch(/One person is coming Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*For Lee/);
+  expect(text).toMatch(/Call 112 now.*Injury and leak at East yard.*Close the <red> valve/);
+  expect(text).toMatch(/One person is coming Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*to Lee/);
   expect(html).toContain(`href="${path}/place"`);
-  expect((await kim.open('/defence')).text).toContain('One open incident');
+  expect((await kim.open('/defence')).text).toContain('One incident is open');
 
   await kim.send(`${path}/turn-back`);
   expect((await kim.open(there)).text).toMatch(/Nobody is on their way yet.*I’m on my way/);
   await kim.send(`${there}/closure`, { cause: 'Oil on the floor.' });
-  expect((await kim.open('/incidents')).text).toContain('No open incidents');
+  expect((await kim.open('/incidents')).text).toContain('No incident is open');
 });
 
 test('a photo can follow the alarm without words, and only members see it, without its GPS position', async () => {
@@ -120,7 +122,8 @@ test('a facility and its own place share one label and one incident, which a sab
   const path = await taps(mara, `/alarm/${own}`, 'break-in');
   expect(await taps(kim, `/alarm/${town.loom}`, 'other')).toBe(path);
   const { location } = await kim.send('/sabotage', { place: town.loom, statement: 'The warp is cut.' });
-  expect((await mara.open(path)).html).toContain(`href="${location}"`);
+  expect((await mara.open(`${location}`)).location).toBe(path);
+  expect((await mara.open(path)).text).toContain('The warp is cut.');
 });
 
 test('outsiders who scan a label get the emergency number, and learn nothing else', async () => {

@@ -126,7 +126,7 @@ describe('choosing places', () => {
     const order = { ...fieldsOn(html, '/barriers/new'), title: 'Glass stays', reasons: 'Barges.' };
     expect((await lee.send('/barriers/new', order)).status).toBe(303);
     const { text } = await mara.open('/network');
-    expect(text).toMatch(/Glass stays In force until .* It covers glass\./);
+    expect(text).toMatch(/Glass stays In force until .* It applies to glass /);
     expect(text).toMatch(/East yard partly protected .* Shed <b> protected/);
   });
 });

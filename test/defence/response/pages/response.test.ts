@@ -141,11 +141,14 @@ describe('a hold', () => {
     const terms = { to: town.meridian, passes: 'custody' };
     const transfer = await town.makes(town.kim, `POST /lots/${offered}/offers`, terms);
     const accept = `POST /lots/${offered}/offers/${transfer}/acceptance`;
-    expect((await mara.open(path)).text).toContain('A keeper or a guardian can order one.');
+    const offersHold = async (who: Browser) => (await who.open(path)).html.includes(`href="${path}/hold"`);
+    expect([await offersHold(kim), await offersHold(mara)]).toEqual([true, false]);
     expect((await mara.send(`${path}/hold`, { hours: '72' })).text).toContain('Only a keeper or a guardian');
     expect((await kim.send(`${path}/hold`, { hours: '73' })).status).toBe(400);
     await kim.send(`${path}/hold`, { hours: '72' });
 
+    expect((await mara.open('/barriers')).text).toMatch(/One hold is in force.*The lots at Copper shed/);
+    expect((await new Browser(town.service.url).open('/barriers')).text).not.toContain('Copper shed');
     const { text } = await kim.open(`/lots/${lot}`);
     expect(text).toMatch(/On hold\. Kim put the lots at Copper shed on hold until .* Move it to safety/);
     expect((await kim.open(`/lots/${lot}`)).html).not.toMatch(/#hand-over|\/sale"|change\/split/);
@@ -169,6 +172,7 @@ describe('a hold', () => {
     await zara.send(lift);
     expect([await offer(lot), await refusalOf(town.rana, accept)]).toEqual([undefined, undefined]);
     expect((await mara.open(path)).text).toContain('Zara lifted it early.');
+    expect((await mara.open('/barriers')).text).toContain('Nothing is locked now.');
   });
 
   test('is shown in the yard, which adds no load to a heap on hold', async () => {

@@ -52,7 +52,7 @@ describe('a member’s report', () => {
       statement: 'A <b>van</b> wanted cable.',
     });
     expect(sent.location).toBe('/reported-attempts');
-    for (const path of ['/reported-attempts', '/defence'])
+    for (const path of ['/reported-attempts', '/refused-requests'])
       expect((await mara.open(path)).text).toContain(
         'Unknown or unlisted party “A <b>van</b> wanted cable.” Reported by Mara · At the gate',
       );
@@ -91,8 +91,7 @@ describe('a member’s report', () => {
     const { location } = await mara.send('/reported-attempts/new', report);
     expect(location).toBe(`/defence/parties/${town.meridian}#reports`);
     expect(await summary(town.mara, town.meridian)).toMatchObject({ reports: 1, asked: 0, refused: 0 });
-    expect((await mara.open('/defence')).text).toContain('No outsider’s request was refused');
-    expect((await mara.open('/defence')).text).not.toContain('Asked for nothing');
+    expect((await mara.open('/defence')).text).toMatch(/No outsider was refused.*Lately “Offered cash.”/);
 
     expect(await town.reads(town.rana, '/defence')).toEqual({ rows: [] });
     expect(await town.reads(town.rana, '/reported-attempts')).toEqual({ rows: [] });
@@ -100,6 +99,7 @@ describe('a member’s report', () => {
     expect((await rana.open(`/defence/parties/${town.meridian}`)).text).not.toMatch(/Offered cash|Mara/);
     expect((await rana.open('/reported-attempts')).status).toBe(403);
     expect(await asks(town.rana, town.meridian, glass, 10)).toBe(200);
+    expect((await mara.open('/defence')).text).not.toContain('Who is after what');
   });
 });
 
@@ -137,10 +137,9 @@ describe('the summary of a party', () => {
         ],
       },
     ]);
-    const { text } = await mara.open('/defence');
-    expect(text).toContain('Meridian Together with Aurelia Asked for silk (3 times), glass (once)');
-    expect(text).toContain('Refused silk, by silk-stays (twice) Received 45 kg of silk, 25 kg of glass');
-    expect(text).toContain('1 refusal in the last four weeks, 1 in the four weeks before.');
+    const { text, html } = await mara.open('/defence');
+    expect(text).toMatch(/Meridian with Aurelia Silk 2 Got it from a member after a refusal/);
+    expect(html).toContain('oldest first: 0; 0; 0; 0; 0; 0; 0; 0; 0; 0; 1; 1');
   });
 
   test('points out three patterns with their entries, also from before the affiliation was known', async () => {
@@ -164,23 +163,23 @@ describe('the summary of a party', () => {
     expect([then.affiliates, then.patterns.map(({ kind }) => kind)]).toEqual([[], ['repeated-tries']]);
     const { text } = await mara.open(`/defence/parties/${town.meridian}?asOf=${beforeAffiliation}`);
     expect(text).toContain('2 of 3 requests were refused.');
-    expect(text).not.toMatch(/Aurelia|Propose a rule|Record an attempt/);
+    expect(text).not.toMatch(/Aurelia|Propose a protocol|Report an attempt/);
   });
 
   test('shows a representative their own party’s figures, and nothing of its affiliates', async () => {
     expect(await summary(agent, aurelia)).toMatchObject({ party: aurelia, affiliates: [], refused: 0, patterns: [] });
     for (const path of ['/defence', `/defence/parties/${aurelia}`])
-      expect((await arno.open(path)).text).not.toMatch(/Meridian|Mara|Patterns/);
+      expect((await arno.open(path)).text).not.toMatch(/Meridian|Mara|Worth a look/);
     const theirs = `/defence/parties/${town.meridian}`;
     expect((await arno.open(theirs)).status).toBe(404);
     expect((await town.tries(agent, `GET ${theirs}`)).status).toBe(404);
     expect((await new Browser(town.service.url).open(theirs)).status).toBe(403);
   });
 
-  test('leads to a rule and to a barrier with the parties and the materials ticked', async () => {
+  test('leads to a protocol and to a barrier with the parties and the materials ticked', async () => {
     const { html } = await mara.open(`/defence/parties/${town.meridian}`);
     for (const [label, at] of [
-      ['Propose a rule', 'clauses.0'],
+      ['Propose a protocol', 'clauses.0'],
       ['Propose a barrier', 'scope'],
     ]) {
       const href = new RegExp(`href="([^"]+)">${label}<`).exec(html)?.[1] ?? '';
@@ -218,13 +217,13 @@ describe('the summary of a party', () => {
   });
 });
 
-test('the headline counts every offer that was stopped in the last seven days', async () => {
+test('the front page counts every offer that was blocked in the last 30 days', async () => {
   const lot = await town.lot(silk, 10);
   const offer = () => town.tries(town.kim, `POST /lots/${lot}/offers`, { to: town.meridian, passes: SOLD });
   await offer();
-  await town.passes({ days: 8 });
+  await town.passes({ days: 31 });
   await Promise.all(Array.from({ length: 101 }, offer));
   await town.shown();
   const { text } = await (await browserOf(town.service, town.mara.id)).open('/defence');
-  expect(text).toContain('Protocols stopped 101 of our own sales or offers');
+  expect(text).toContain('101 of our own offers were blocked');
 });

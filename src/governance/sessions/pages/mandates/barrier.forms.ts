@@ -65,7 +65,7 @@ export const barrierForm = commandForm(FilledOrder, {
   path: 'barriers/new',
   subject({ viewer, words }) {
     if (!viewer.roles.includes('guardian')) throw proposalRejections.GuardianRequired();
-    return { title: words.guardians.barriers.title, href: '/barriers' };
+    return { title: words.network.locked.title, href: '/barriers' };
   },
   text: (words) => words.guardians.order,
   pickers: { materials: searchMaterials, parties: searchOutsiders, exceptions: searchOutsiders },

@@ -1,28 +1,54 @@
-// Pages of barriers, rallies and emergency decisions.
+// Pages of barriers, holds and emergency decisions.
 import { Controller } from '@nestjs/common';
-import type { ComponentChildren } from 'preact';
-import { mapPage, toPageOptions } from '#community';
-import { materialCustodyView } from '#custody';
+import { isHoldActive, toPageOptions } from '#community';
+import { holdsView, materialCustodyView, recentHolds } from '#custody';
+import { activeBarriers } from '#defence/network';
 import { mandatesView, protocolStatusView } from '#governance';
-import { notFound, type Html } from '#http';
+import { notFound, SeeOther, type Html } from '#http';
+import { maySee, seesAllDecisions } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { BarrierPage, BarriersPage } from './barriers.page.tsx';
-import { EmergenciesPage, RalliesPage } from './mandates.page.tsx';
+import { BarrierPage, isInForce } from './barriers.page.tsx';
+import { LockedPage, type EmergencyListItem } from './locked.page.tsx';
+import type { MandateRow } from './ratification.tsx';
 
-const newestFirstPaging = ({ query }: Visit) =>
-  ({ ...toPageOptions({ after: query['cursor'] || undefined, limit: 20 }), order: 'newest' }) as const;
+const newestAfter = (cursor: string | undefined) =>
+  ({ ...toPageOptions({ after: cursor || undefined, limit: 10 }), order: 'newest' }) as const;
+
+async function loadEmergencyDecisions(visit: Visit) {
+  if (!seesAllDecisions(visit.viewer)) return { decisions: [], earlierDecisions: { rows: [] } };
+  const [{ decision, barrier }, { proposal }] = [await visit.read(mandatesView), await visit.read(protocolStatusView)];
+  const isPending = ({ ratified, until }: MandateRow<'decision'>): boolean => !ratified && visit.now < until;
+  const toItems = (rows: readonly MandateRow<'decision'>[]): EmergencyListItem[] =>
+    rows.flatMap((row) => (barrier.get(row.key) ? [] : { ...row, title: proposal.get(row.key)?.title ?? '' }));
+  const page = decision.list(newestAfter(visit.query['decisions']));
+  return {
+    decisions: toItems([...decision.scan({ ratified: false })].filter(isPending)),
+    earlierDecisions: { ...page, rows: toItems(page.rows.filter((row) => !isPending(row))) },
+  };
+}
 
 @Controller()
 export class MandatePages {
   constructor(private readonly pages: Pages) {}
 
   @Page('barriers')
-  async barriers(@Visiting() visit: Visit): Promise<Html> {
-    const [{ barrier }, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustodyView)]);
-    const main = BarriersPage({ visit, custody, page: barrier.list(newestFirstPaging(visit)) });
-    return this.showDefencePage(visit, visit.words.guardians.barriers.title, main);
+  async locked(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, now, query } = visit;
+    const [mandates, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustodyView)]);
+    const holds = maySee(viewer, ['community']) ? recentHolds(await visit.read(holdsView), now) : [];
+    const page = mandates.barrier.list(newestAfter(query['cursor']));
+    const main = LockedPage({
+      visit,
+      custody,
+      holds: holds.filter((hold) => isHoldActive(hold, now)),
+      barriers: activeBarriers(mandates, now),
+      earlierBarriers: { ...page, rows: page.rows.filter((barrier) => !isInForce(visit, barrier)) },
+      ...(await loadEmergencyDecisions(visit)),
+      hasProtocols: (await visit.read(protocolStatusView)).protocol.list({ limit: 1 }).rows.length > 0,
+    });
+    return this.pages.show(visit, { title: visit.words.network.locked.title, main });
   }
 
   @Page('barriers/:barrier')
@@ -30,31 +56,16 @@ export class MandatePages {
     const [mandates, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustodyView)]);
     const { barrier: id = '' } = visit.params;
     const barrier = mandates.barrier.get(id) ?? notFound('barrier', id);
-    return this.showDefencePage(visit, barrier.title, BarrierPage({ visit, custody, mandates, barrier }));
-  }
-
-  @Page('rallies')
-  async rallies(@Visiting() visit: Visit): Promise<Html> {
-    const mandates = await visit.read(mandatesView);
-    const main = RalliesPage({ visit, mandates, page: mandates.rally.list(newestFirstPaging(visit)) });
-    return this.showDefencePage(visit, visit.words.guardians.rallies.title, main);
+    return this.pages.show(visit, { title: barrier.title, main: BarrierPage({ visit, custody, mandates, barrier }) });
   }
 
   @Page('emergency-decisions')
-  async emergencies(@Visiting() visit: Visit): Promise<Html> {
-    const [{ decision, barrier }, { proposal }] = await Promise.all([
-      visit.read(mandatesView),
-      visit.read(protocolStatusView),
-    ]);
-    const page = mapPage(decision.list(newestFirstPaging(visit)), (row) => {
-      const raised = barrier.get(row.key);
-      const title = (raised ?? proposal.get(row.key))?.title ?? '';
-      return { ...row, title, href: `${raised ? '/barriers' : '/proposals'}/${row.key}` };
-    });
-    return this.showDefencePage(visit, visit.words.guardians.emergencies.title, EmergenciesPage({ visit, page }));
+  emergencies(@Visiting() visit: Visit): SeeOther {
+    return new SeeOther(visit.to('/barriers'));
   }
 
-  private showDefencePage(visit: Visit, title: string, main: ComponentChildren): Html {
-    return this.pages.show(visit, { title, main });
+  @Page('rallies')
+  rallies(@Visiting() visit: Visit): SeeOther {
+    return new SeeOther(visit.to('/calls-for-help'));
   }
 }

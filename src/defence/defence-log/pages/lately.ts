@@ -1,0 +1,75 @@
+// Describes attempts to get our material as lines of a list: refused requests, members' reports and thefts.
+import { heapsView, listThefts, type DecidingBarrier, type DecidingClause } from '#custody';
+import { quantityOf, type Instant, type Viewer } from '#kernel';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
+import type { Visit } from '#web/visit.ts';
+import { listReportedAttempts, maySeeAllParties, siphoningView } from '../../siphoning/index.ts';
+import type { SummaryNames } from '../../siphoning/pages/summary-names.ts';
+import { defenceLogView, listRefusedRequests, type DeniedOfferRow, type RefusedRequest } from '../index.ts';
+
+export interface Line {
+  readonly title: string;
+  readonly href: string;
+  readonly detail: string;
+  readonly at: Instant;
+}
+
+const MOST_OF_A_KIND = 2;
+const MOST = 5;
+
+/** The titles of the protocols and barriers that refused a request or an offer. */
+export function nameDecidingRules({ say }: Visit, names: SummaryNames, row: RefusedRequest | DeniedOfferRow): string {
+  const rules = new Set([
+    ...(row.clauses as readonly DecidingClause[]).map(({ protocol }) => protocol),
+    ...(row.barriers as readonly DecidingBarrier[]).map(({ barrier }) => barrier),
+  ]);
+  return say.list([...rules].map((rule) => names.quotedRule(rule)));
+}
+
+/** The party to filter by if a non-member represents just one. The rows that they may not see would leave gaps. */
+export const findOnlyOwnParty = (viewer: Viewer): string | undefined =>
+  maySeeAllParties(viewer) || viewer.parties.length > 1 ? undefined : viewer.parties[0];
+
+export function describeRefusedRequest(visit: Visit, names: SummaryNames, row: RefusedRequest): Line {
+  const { attempts } = visit.words.defence;
+  const { key, party, act, material, at } = row;
+  const goods = names.what(quantityOf(row), material);
+  return {
+    title: attempts.asked({ party: visit.name(party), goods, isTaken: act === 'acceptance' }),
+    href: `/refused-requests/${key}`,
+    detail: attempts.refusedBy({ when: visit.formatDayAndTime(at), rules: nameDecidingRules(visit, names, row) }),
+    at,
+  };
+}
+
+/** The newest few of each kind, so that a flood of requests does not hide a theft. */
+export async function listLatestAttempts(visit: Visit, names: SummaryNames): Promise<Line[]> {
+  const { viewer, words } = visit;
+  const { attempts } = words.defence;
+  const newest = { limit: MOST_OF_A_KIND };
+  const requests = listRefusedRequests(await visit.read(defenceLogView), viewer, {
+    ...newest,
+    party: findOnlyOwnParty(viewer),
+  });
+  const reports = listReportedAttempts(await visit.read(siphoningView), viewer, visit, newest);
+  const thefts = listThefts(await visit.read(heapsView), viewer, newest);
+  const credit = (by: string, at: Instant) => ({
+    detail: attempts.reportedBy({ when: visit.formatDayAndTime(at), name: visit.name(by) }),
+    at,
+  });
+  return [
+    ...requests.rows.map((row) => describeRefusedRequest(visit, names, row)),
+    ...reports.rows.map(({ statement, reporter, occurredAt }) => ({
+      title: statement === null ? words.response.erased : words.people.said({ text: shortenToExcerpt(statement, 80) }),
+      href: '/reported-attempts',
+      ...credit(reporter, occurredAt),
+    })),
+    ...thefts.rows.map(({ lot, taken, material, by, at }) => ({
+      title: attempts.taken({ goods: names.what(taken, material) }),
+      href: `/lots/${lot}`,
+      ...credit(by, at),
+    })),
+  ]
+    .toSorted((a, b) => b.at.localeCompare(a.at))
+    .slice(0, MOST);
+}

@@ -1,0 +1,64 @@
+// Defence's front page. Members see everything, and representatives see their own parties' records.
+import { Controller } from '@nestjs/common';
+import { assertMembersOnly } from '#governance';
+import { Secrets, SeeOther, type Html } from '#http';
+import { Pages } from '#web/pages.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { loadOpenIncidents } from '../../incidents/pages/open-incidents.tsx';
+import { sabotageSiteName } from '../../sabotage/pages/report.ts';
+import { listActiveGroups, maySeeAllParties, siphoningView, summariseGroup } from '../../siphoning/index.ts';
+import type { Group } from '../../siphoning/index.ts';
+import { loadSummaryNames } from '../../siphoning/pages/summary-names.ts';
+import { MONTH, Trends } from '../../siphoning/trends.service.ts';
+import { countRefusedRequests, defenceLogView, listSabotageReports } from '../index.ts';
+import { listLatestAttempts } from './lately.ts';
+import { DefenceOverviewPage } from './overview.page.tsx';
+
+const MOST_SUMMARIES = 5;
+const MOST_REPORTS = 3;
+
+@Controller('defence')
+export class DefenceOverviewPages {
+  constructor(
+    private readonly secrets: Secrets,
+    private readonly pages: Pages,
+    private readonly trends: Trends,
+  ) {}
+
+  @Page('')
+  async overview(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { viewer, query, position, say } = visit;
+    if (viewer.parties.length === 0) assertMembersOnly(viewer);
+    const { party } = query;
+    if (party) return new SeeOther(visit.to(`/refused-requests?${new URLSearchParams({ party }).toString()}`));
+    const [defence, siphoning] = await Promise.all([visit.read(defenceLogView), visit.read(siphoningView)]);
+    const isInside = maySeeAllParties(viewer);
+    const names = await loadSummaryNames(visit);
+    const countRefusals = (group: Group): number =>
+      group.reduce((sum, one) => sum + (siphoning.outsider.get(one)?.refused ?? 0), 0);
+    const groups = listActiveGroups(siphoning, visit.people, viewer)
+      .filter((group) => countRefusals(group) > 0)
+      .toSorted((a, b) => countRefusals(b) - countRefusals(a));
+    const monthsOf = await this.trends.monthlyRefusals(position, say.now);
+    const reports = listSabotageReports(defence, viewer, this.secrets, { limit: MOST_REPORTS }).rows;
+    const main = DefenceOverviewPage({
+      visit,
+      incidents: await loadOpenIncidents(visit),
+      refused: isInside
+        ? groups.reduce((sum, group) => sum + (monthsOf(group).at(-1) ?? 0), 0)
+        : countRefusedRequests(defence, viewer, {}),
+      blocked: isInside ? await this.trends.deniedOffersSince(say.now - MONTH, position) : 0,
+      summaries: {
+        shown: groups
+          .slice(0, MOST_SUMMARIES)
+          .map((group) => ({ ...summariseGroup(siphoning, viewer, group), trend: monthsOf(group) })),
+        others: groups.slice(MOST_SUMMARIES),
+      },
+      lately: await listLatestAttempts(visit, names),
+      reports,
+    });
+    const marks = reports.map((row) => ({ at: row.since, title: sabotageSiteName(visit, row), time: row.reportedAt }));
+    return this.pages.show(visit, { title: visit.words.frame.defence, scripts: ['alarm-copy'], marks, main });
+  }
+}

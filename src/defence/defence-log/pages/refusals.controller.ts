@@ -1,0 +1,140 @@
+// Pages of siphon attempts and blocked offers, with the rules behind them. Visibility is the same as in the API.
+import { Controller } from '@nestjs/common';
+import { mapPage } from '#community';
+import { heapsView, listRequestableMaterials, listThefts, materialCustodyView } from '#custody';
+import { describeMaterialAmount, materialInSentence } from '#custody/lots/pages/naming.ts';
+import { assertMembersOnly, mandatesView, protocolStatusView } from '#governance';
+import { renderRefusalCases } from '#history/cases/pages/on-subject.tsx';
+import { Histories } from '#history/record/pages/histories.ts';
+import { notFound, Views, type Html } from '#http';
+import { quantityOf } from '#kernel';
+import { Pages } from '#web/pages.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { listReportedAttempts, siphoningView } from '../../siphoning/index.ts';
+import { LatestReportedAttempts } from '../../siphoning/pages/reports.page.tsx';
+import { loadSummaryNames } from '../../siphoning/pages/summary-names.ts';
+import {
+  countRefusedRequests,
+  defenceLogView,
+  findDeniedOffer,
+  findRecordedRefusal,
+  findRefusedRequest,
+  listDeniedOffers,
+  listRefusedRequests,
+} from '../index.ts';
+import { describeRefusedRequest, findOnlyOwnParty, nameDecidingRules } from './lately.ts';
+import { BlockedOfferPage, RefusalPage } from './refusal.page.tsx';
+import { describeBlockingRules, type RuleShown } from './refusal.ts';
+import { BlockedOffersPage, SiphonAttemptsPage } from './refusals.page.tsx';
+
+const ROWS = 10;
+const MOST_REPORTS = 2;
+const MOST_MATERIALS = 100;
+
+const requestedPage = ({ query }: Visit) => ({ limit: ROWS, after: query['cursor'] || undefined });
+
+async function listMaterialsOpenTo(visit: Visit, party: string) {
+  const catalogue = (await visit.read(materialCustodyView)).material.list({ limit: MOST_MATERIALS }).rows;
+  const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
+  const codes = catalogue.map(({ key }) => key);
+  const open = new Set(listRequestableMaterials(party, codes, governance, mandates, visit.now));
+  return catalogue.filter(({ key }) => open.has(key)).map(({ key, name }) => ({ code: key, name }));
+}
+
+@Controller()
+export class RefusalPages {
+  constructor(
+    private readonly views: Views,
+    private readonly pages: Pages,
+    private readonly histories: Histories,
+  ) {}
+
+  @Page('refused-requests')
+  async attempts(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer } = visit;
+    if (viewer.parties.length === 0) assertMembersOnly(viewer);
+    const [defence, names] = [await visit.read(defenceLogView), await loadSummaryNames(visit)];
+    const party = visit.query['party'] || undefined;
+    const filter = { party: party ?? findOnlyOwnParty(viewer) };
+    const page = listRefusedRequests(defence, viewer, { ...filter, ...requestedPage(visit) });
+    const reports = listReportedAttempts(await visit.read(siphoningView), viewer, visit, {
+      party,
+      limit: MOST_REPORTS,
+    });
+    const main = SiphonAttemptsPage({
+      visit,
+      party,
+      page: mapPage(page, (row) => describeRefusedRequest(visit, names, row)),
+      count: countRefusedRequests(defence, viewer, filter),
+      hasThefts: listThefts(await visit.read(heapsView), viewer, { limit: 1 }).rows.length > 0,
+      reported: LatestReportedAttempts({ visit, names, page: reports }),
+    });
+    return this.pages.show(visit, { title: visit.words.defence.attempts.title, main });
+  }
+
+  @Page('refused-requests/:attempt')
+  async attempt(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, params, words } = visit;
+    const id = params['attempt'] ?? '';
+    const row = findRefusedRequest(await visit.read(defenceLogView), viewer, id) ?? notFound('refused request', id);
+    const custody = await visit.read(materialCustodyView);
+    const main = RefusalPage({
+      visit,
+      row,
+      stuff: materialInSentence(visit, custody, row.material),
+      what: describeMaterialAmount(visit, custody, row),
+      rules: await this.loadBlockingRules(visit, id),
+      cases: await renderRefusalCases(visit, row),
+      instead: viewer.parties.includes(row.party) ? await listMaterialsOpenTo(visit, row.party) : undefined,
+    });
+    return this.pages.show(visit, {
+      title: words.defence.refusedTitle,
+      marks: [{ at: row.since, title: words.defence.asked, time: row.at }],
+      replay: await this.histories.loadReplayControls(visit, id),
+      main,
+    });
+  }
+
+  @Page('denied-offers')
+  async offers(@Visiting() visit: Visit): Promise<Html> {
+    assertMembersOnly(visit.viewer);
+    const { blocked } = visit.words.defence;
+    const names = await loadSummaryNames(visit);
+    const page = mapPage(
+      listDeniedOffers(await visit.read(defenceLogView), visit.viewer, requestedPage(visit)),
+      (row) => ({
+        title: blocked.offered({
+          name: visit.capitalisedName(row.actor),
+          goods: names.what(quantityOf(row), row.material),
+          receiver: visit.name(row.intendedReceiver),
+        }),
+        href: `/denied-offers/${row.key}`,
+        detail: blocked.by({ when: visit.formatDayAndTime(row.at), rules: nameDecidingRules(visit, names, row) }),
+        at: row.at,
+      }),
+    );
+    return this.pages.show(visit, { title: blocked.title, tab: 'handovers', main: BlockedOffersPage({ visit, page }) });
+  }
+
+  @Page('denied-offers/:attempt')
+  async offer(@Visiting() visit: Visit): Promise<Html> {
+    assertMembersOnly(visit.viewer);
+    const id = visit.params['attempt'] ?? '';
+    const row = findDeniedOffer(await visit.read(defenceLogView), visit.viewer, id) ?? notFound('offer', id);
+    const main = BlockedOfferPage({
+      visit,
+      row,
+      what: describeMaterialAmount(visit, await visit.read(materialCustodyView), row),
+      rules: await this.loadBlockingRules(visit, id),
+    });
+    return this.pages.show(visit, { title: visit.words.defence.blocked.one, tab: 'handovers', main });
+  }
+
+  private async loadBlockingRules(visit: Visit, id: string): Promise<readonly RuleShown[]> {
+    const refusal = findRecordedRefusal(await visit.read(defenceLogView), visit.viewer, id) ?? notFound('refusal', id);
+    const asOf = refusal.position - 1;
+    const before = await this.views.read(protocolStatusView, { asOf, waitFor: asOf });
+    return describeBlockingRules(visit, refusal, before.tables);
+  }
+}

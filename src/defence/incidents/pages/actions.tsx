@@ -1,0 +1,67 @@
+// What else the reader can do about an incident: call for help, close it, and the rare actions.
+import type { ComponentChildren } from 'preact';
+import { liveView } from '#chronicle/live';
+import { newLivePagePath } from '#chronicle/live/pages/paths.ts';
+import { mayWrite } from '#chronicle/media';
+import type { Commands } from '#http';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { More } from '#web/kit/more.tsx';
+import type { Visit } from '#web/visit.ts';
+import { newCallPath } from '../../calls-for-help/pages/occasions.ts';
+import { listCallsForSubject } from '../../calls-for-help/pages/section.tsx';
+import { CloseFalseAlarm, CloseIncident, LocateIncident } from '../incident.commands.ts';
+import type { IncidentRow } from '../index.ts';
+import type { AlarmSite } from './sites.ts';
+
+/** Asks the deciders what the reader may do, so that the page offers nothing that would be refused. */
+export async function loadPermissions(visit: Visit, row: IncidentRow, commands: Commands) {
+  const { person, member } = visit.viewer;
+  const isLive = row.state === 'open' && !visit.isPast;
+  const mayRun = async (command: object, sample: object): Promise<boolean> =>
+    isLive &&
+    person !== undefined &&
+    !(await commands.previewRejection(Object.assign(command, { incident: row.key }, sample), person));
+  const calls = await listCallsForSubject(visit, row.key);
+  return {
+    locate: await mayRun(new LocateIncident(), { newPlace: '?' }),
+    close: await mayRun(new CloseIncident(), { cause: '?' }),
+    dismiss: await mayRun(new CloseFalseAlarm(), { reason: '?' }),
+    call: isLive && member && calls.every(({ state }) => state === 'ended'),
+    goLive: isLive && mayWrite(visit) && !(await visit.read(liveView)).page.get(row.key),
+  };
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly row: IncidentRow;
+  readonly site: AlarmSite | undefined;
+  readonly may: Awaited<ReturnType<typeof loadPermissions>>;
+  /** Other features' links. */
+  readonly links: ComponentChildren;
+}
+
+export function IncidentActions({ visit, row: { key }, site, may, links }: Props) {
+  const { incidents: words, callsForHelp, live } = visit.words;
+  const path = `/incidents/${key}`;
+  return (
+    <div class="acts no-print">
+      {may.call && (
+        <ButtonLink variant="secondary" href={newCallPath({ occasion: 'incident', subject: key })}>
+          {callsForHelp.open.title}
+        </ButtonLink>
+      )}
+      {may.dismiss && (
+        <ButtonLink variant="secondary" href={`${path}/${may.close ? 'closure' : 'false-alarm'}`}>
+          {may.close ? words.close.title : words.falseAlarm.title}
+        </ButtonLink>
+      )}
+      <More visit={visit}>
+        {links}
+        {may.goLive && <a href={newLivePagePath('incident', key)}>{live.open.title}</a>}
+        {site && <a href={visit.to(site.href)}>{words.seePlace}</a>}
+        {site && may.locate && <a href={`${path}/place`}>{words.location.correct}</a>}
+        {may.close && <a href={`${path}/false-alarm`}>{words.falseAlarm.title}</a>}
+      </More>
+    </div>
+  );
+}

@@ -1,0 +1,38 @@
+// Says whether an emergency decision or a guardian's order has been ratified.
+import type { EMERGENCY_DECISION_KINDS, mandatesView } from '#governance';
+import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { seesAllDecisions } from '#kernel';
+import type { ReaderOf } from '#runtime';
+import type { Visit } from '#web/visit.ts';
+
+export type Mandates = ReaderOf<(typeof mandatesView)['tables']>;
+export type MandateRow<T extends keyof Mandates> = NonNullable<ReturnType<Mandates[T]['get']>>;
+
+interface Props {
+  readonly visit: Visit;
+  readonly decision: MandateRow<'decision'>;
+}
+
+/** Links to the vote that ratified the decision, or else to a proposal to ratify it. */
+export function RatificationStatus({ visit, decision: { key, what, until, ratifiedBy } }: Props) {
+  const words = visit.words.guardians.emergencies;
+  const deed = words.what[what as (typeof EMERGENCY_DECISION_KINDS)[number]];
+  if (ratifiedBy !== null)
+    return (
+      <>
+        {deed}{' '}
+        {seesAllDecisions(visit.viewer) ? (
+          <a href={visit.to(`/proposals/${ratifiedBy}`)}>{words.ratified}</a>
+        ) : (
+          words.ratified
+        )}
+      </>
+    );
+  return (
+    <>
+      {deed} {visit.now < until ? words.expires({ until: visit.formatDeadline(until) }) : words.expired}{' '}
+      {words.notAgain}{' '}
+      {mayPropose(visit) && <a href={newProposalPath({ kind: 'ratify-emergency', decision: key })}>{words.ratify}</a>}
+    </>
+  );
+}
