@@ -40,27 +40,29 @@ inBrowser('a disputed weight', (browser) => {
     await submit(buyer, /./);
     await follow(buyer, 'Check the handover');
     await follow(buyer, 'Dispute this handover');
-    await sees(buyer, 'a steward will be drawn by lot');
+    await sees(buyer, 'a steward will be drawn at random');
     await buyer.getByLabel('What is wrong').fill('Our weighbridge shows 180 kg.');
     await buyer.getByLabel('A photo or document').setInputFiles(TICKET);
-    await submit(buyer, 'Open the case');
+    await submit(buyer, 'Open the dispute');
 
     await home(zara);
     await follow(zara, 'Give your side');
     await zara.getByLabel('Your statement').fill('I may have weighed the crate too.');
     await submit(zara, 'Send my statement');
 
-    const judge = (await zara.getByText('drawn by lot: Oren').isVisible()) ? oren : iva;
+    const judge = (await zara.getByText('Oren has not given an opinion').isVisible()) ? oren : iva;
     await home(judge);
-    await follow(judge, 'Judge the case');
+    await follow(judge, 'Judge the dispute');
     expect(await barriers(judge)).toEqual([]);
-    await judge.getByRole('radio', { name: 'Yes, uphold it' }).check();
+    await judge.getByRole('radio', { name: 'Uphold it' }).check();
     await judge.getByLabel('Your reasons').fill('The crate weighs 20 kg.');
     await submit(judge, 'Give my opinion');
 
     await home(buyer);
     await follow(buyer, 'Read the outcome');
     await sees(buyer, 'The crate weighs 20 kg.');
+    await buyer.locator('.headline summary').click();
+    await follow(buyer, 'Take it to a mediator');
     const file = await takeCaseFile(buyer, directory.path);
     // Open pages would report the lost connection as an error.
     await Promise.all([zara, oren, iva, buyer].map((page) => page.close()));

@@ -85,8 +85,8 @@ inBrowser('disputing a vote', (browser) => {
 
     const mara = await phoneOf(browser, here, people.get('Mara'));
     await mara.goto(here.url + proposal);
-    await sees(mara, 'No arbiter is available, so stewards rule on a dispute.');
     await follow(mara, 'Dispute this vote');
+    await sees(mara, 'No arbiter is available, so the judges are drawn at random from the stewards.');
     await mara.getByRole('radio', { name: 'Voters were pressured or bribed' }).check();
     await mara.getByLabel('What happened?').fill('Bo was told that he would lose his stall.');
     await mara.getByRole('radio', { name: 'Annul the vote' }).check();
@@ -106,17 +106,19 @@ inBrowser('disputing a vote', (browser) => {
     await submit(oren, 'Give my opinion');
 
     await mara.reload();
-    await sees(mara, 'The dispute was upheld');
+    await sees(mara, 'the complaint was upheld');
     await sees(mara, 'The vote is annulled.');
     const { text } = await (people.get('Mara') as Browser).open(proposal);
     expect(text).toContain('this count no longer stands');
 
+    await mara.locator('.headline summary').click();
+    await follow(mara, 'Take it to a mediator');
     const file = await takeCaseFile(mara, downloads.path);
     // Open pages would report the lost connection as an error.
     await Promise.all([mara.close(), oren.close()]);
     await here.close();
     const { code, stdout } = await verifyCaseFile(file);
     expect([code, stdout]).toEqual([0, expect.stringContaining('The file is genuine.')]);
-    expect(stdout).toContain('“Voters were pressured or bribed”. The complaint was upheld.');
+    expect(stdout).toMatch(/“Voters were pressured or bribed”[^]*I heard it[^]*was upheld.*The vote is annulled/);
   });
 });

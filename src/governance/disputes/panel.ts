@@ -19,7 +19,7 @@ export const panelRejections = defineRejections({
   OtherSideNotHeard: [
     409,
     'the other side still has time to answer',
-    'Give your opinion once they have answered, or when half of the time for the case has passed.',
+    'Give your opinion once they have answered, or when half of the time for the dispute has passed.',
   ],
   TooLateToStepAside: [
     409,

@@ -15,12 +15,12 @@ export const disputeRejections = defineRejections({
   DisputedAlready: [
     409,
     'you have already disputed this vote',
-    'You can correct your claim until an arbiter gives an opinion.',
+    'You can correct your complaint until a judge gives an opinion.',
   ],
   TooManyDisputes: [
     409,
     'this vote has reached the limit of 100 disputes',
-    'You can join an open dispute by making the same claim.',
+    'You can join an open dispute by making the same complaint.',
   ],
   RecountedAlready: [
     409,
@@ -37,10 +37,10 @@ export const disputeRejections = defineRejections({
     'this dispute could not be found',
     'It may have been joined to another one. Check the vote’s list of disputes.',
   ],
-  NotTheDisputant: [403, 'only the person who made this claim can correct it', 'Get in touch with them.'],
+  NotTheDisputant: [403, 'only the person who made this complaint can correct it', 'Get in touch with them.'],
   HeardAlready: [
     409,
-    'an arbiter has already given an opinion, so the claim can no longer be corrected',
+    'a judge has already given an opinion, so the complaint can no longer be corrected',
     'Wait for the ruling.',
   ],
   NotNamedInDispute: [
@@ -49,11 +49,11 @@ export const disputeRejections = defineRejections({
     'Write a comment on the proposal instead.',
   ],
   DisputeAnsweredAlready: [409, 'you have already given your side', 'To add something, comment on the proposal.'],
-  NotAnArbiter: [403, 'only serving arbiters who were drawn for this dispute can do this', 'Leave the ruling to them.'],
+  NotAnArbiter: [403, 'only the serving judges of this dispute can do this', 'Leave the ruling to them.'],
   OpinionGivenAlready: [409, 'you have already given this opinion', 'You can change it until there is a ruling.'],
   DisputeSettled: [
     409,
-    'this dispute is not open for this step',
+    'this can no longer be done in this dispute',
     'It may have been decided, or its deadline may have passed. Reload to see where things stand.',
   ],
 });

@@ -81,6 +81,8 @@ const LONGEST_CHECK_MS = 10_000;
 /** The most characters in a summary, as JSON. The request thread turns it into a page. */
 const LONGEST_SUMMARY = 2_000_000;
 
+export const isSummaryTooLong = (summary: Summary): boolean => JSON.stringify(summary).length > LONGEST_SUMMARY;
+
 /** Checks an uploaded file in a worker thread, without reading this community's log. */
 export const caseFileCheck: Inquiry<{ readonly file: Uint8Array; readonly key: string }, Summary> = {
   name: 'case-file-check',
@@ -88,7 +90,7 @@ export const caseFileCheck: Inquiry<{ readonly file: Uint8Array; readonly key: s
   answer({ catalogue }, { file, key }) {
     function verifyUpload(): Summary {
       const { summary } = verifyCaseFile(Buffer.from(file.buffer, file.byteOffset, file.length), key, catalogue);
-      if (JSON.stringify(summary).length > LONGEST_SUMMARY) throw rejections.CaseFileTooLarge();
+      if (isSummaryTooLong(summary)) throw rejections.CaseFileTooLarge();
       return summary;
     }
     return rejectIfUnreadable(

@@ -1,10 +1,31 @@
 // The case file format: an HTML page, a JSON block at its end, and a signature over both.
 import { hash } from 'node:crypto';
+import type { Irregularity, Remedy } from '#governance';
 import { isUuid, type Instant } from '#kernel';
 import { verifyNote, type Excerpt, type VerifierKey } from '../proofs/index.ts';
 import { assertBoundedJson } from './bounded-json.ts';
 import { FILE_KINDS, type StatedFacts, type Subject } from './subject.ts';
 import { caseFileRejections as rejections, LARGEST_FILE, MOST_VALUES_IN_BLOCK } from './rejections.ts';
+
+/** The complaint of somebody who is no member. Its entry is for members only, so their file cannot have it. */
+export interface OwnClaim {
+  readonly dispute: string;
+  readonly by: string;
+  readonly time: number;
+  readonly ground: Irregularity;
+  readonly remedy: Remedy;
+  /** Omitted if it was erased. */
+  readonly text?: string;
+}
+
+/** What a party or a judge chose to add from the dispute's page. The entries hold it only in encrypted form. */
+export interface Disclosure {
+  /** People's names, by id. */
+  readonly people: Readonly<Record<string, string>>;
+  /** The texts of complaints and answers, by the position of their entry. */
+  readonly statements: Readonly<Record<string, string>>;
+  readonly claims?: readonly OwnClaim[];
+}
 
 /** A case file's metadata. The service asserts these values; the log does not prove them. */
 export interface Cover extends Subject {
@@ -13,8 +34,9 @@ export interface Cover extends Subject {
   readonly position: number;
   readonly at: Instant;
   readonly timeZone: string;
-  /** Names of the parties and materials in the outcome, by id or code. People are never named. */
+  /** Names of the parties and materials in the outcome, by id or code. */
   readonly names: Readonly<Record<string, string>>;
+  readonly disclosed?: Disclosure;
   /** How many entries about the subject are left out because the reader may not see them. */
   readonly hidden: number;
   readonly stated: StatedFacts;
@@ -46,9 +68,22 @@ export function signCaseFile(page: string, block: Block, signedNote: (text: stri
   return file;
 }
 
+const listDisclosedTexts = ({ people, statements, claims = [] }: Disclosure): unknown[] => [
+  ...Object.values(people),
+  ...Object.values(statements),
+  ...claims.map(({ text = '' }) => text),
+];
+
 function isCover(value: Partial<Cover> | null): boolean {
-  const { kind, id, title, position, at, timeZone, names, hidden, stated } = value ?? {};
-  const hasTexts = [title, at, timeZone, ...Object.values(names ?? [0])].every((text) => typeof text === 'string');
+  const { kind, id, title, position, at, timeZone, names, disclosed, hidden, stated } = value ?? {};
+  const texts = [
+    title,
+    at,
+    timeZone,
+    ...Object.values(names ?? [0]),
+    ...(disclosed ? listDisclosedTexts(disclosed) : []),
+  ];
+  const hasTexts = texts.every((text) => typeof text === 'string');
   const hasCounts = [position, hidden].every(Number.isSafeInteger);
   const hasView = stated?.view === 'member' || stated?.view === 'limited';
   return FILE_KINDS.some((one) => one === kind) && isUuid(id) && hasTexts && hasCounts && hasView;

@@ -6,6 +6,7 @@ export * from './check.ts';
 export * from './choose.ts';
 export type { Findings } from './findings.ts';
 export * from './format.ts';
+export { listPeopleHeard, type Hearing, type StatementFound } from './hearing.ts';
 export type { HandoverFound, LotFound, RefusalFound } from './material.ts';
 export * from './rejections.ts';
 export type { RulingFound } from './rulings.ts';

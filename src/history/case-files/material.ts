@@ -80,6 +80,8 @@ export interface HandoverFound {
   readonly refused?: Quantity;
   /** The amount first recorded as arrived. Set only if it was corrected later. */
   readonly firstRecorded?: Quantity;
+  /** The log position of the latest such correction. */
+  readonly correctedAt?: number;
   /** The giver's response to a difference between the amounts offered and received. */
   readonly answer?: 'agreed' | 'disputed';
   /** Whether the file has the lot's history up to the offer, so that the offered amount could be checked. */
@@ -136,7 +138,8 @@ export function deriveHandoverFindings(
   const { material, from, to } = offer.data;
   const end = events.find(({ type }) => type in ENDS);
   const { arrival, entered } = filterEventsByType(events, 'OfferAccepted')[0]?.data ?? {};
-  const reweighed = filterEventsByType(events, 'QuantityBooked').findLast(({ data }) => data.reweighed)?.data.reweighed;
+  const correction = filterEventsByType(events, 'QuantityBooked').findLast(({ data }) => data.reweighed);
+  const reweighed = correction?.data.reweighed;
   const [explained] = filterEventsByType(events, 'DifferenceExplained');
   return {
     material,
@@ -147,6 +150,7 @@ export function deriveHandoverFindings(
     ...defined({
       arrived: (reweighed ?? arrival)?.arrived,
       firstRecorded: reweighed && (arrival?.arrived ?? offered),
+      correctedAt: correction?.position,
       refused: arrival?.refused,
       answer: explained && (explained.data.agrees ? ('agreed' as const) : ('disputed' as const)),
     }),

@@ -15,6 +15,11 @@ export const caseFileRejections = defineRejections({
     'this history is too long for one case file',
     'An auditor can check it from a backup of the whole record.',
   ],
+  NamesForPartiesOnly: [
+    403,
+    'only the parties and judges of a dispute can include names and statements in its case file',
+    'Download the file without them, or ask a party for a copy.',
+  ],
   NotAPublicKey: [
     422,
     'this is not a public key, or it has a typing mistake',
@@ -29,7 +34,7 @@ export const caseFileRejections = defineRejections({
   CaseFileCut: [
     422,
     'the signature at the end of the file is missing or damaged',
-    'The file was cut short, or saved again by a browser or mail program. Ask for the original download.',
+    'The file was cut short, or saved again by a browser or email program. Ask for the original download.',
   ],
   CaseFileOtherKey: [
     422,

@@ -11,10 +11,10 @@ export const caseRejections = defineRejections({
   ],
   MayNotOpenCase: [
     403,
-    'only the giver, receiver, owner, holder or refused party can open a case',
+    'only the giver, receiver, owner, holder or refused party can open a dispute',
     'Keepers and stewards can open one for the community. Raise your concern with one of them.',
   ],
-  CaseOpenAlready: [409, 'a case about this is already open', 'Add your statement to that case.'],
+  CaseOpenAlready: [409, 'a dispute about this is already open', 'Add your statement to that dispute.'],
   CaseRuledAlready: [
     409,
     'there is already a ruling on this, and it is final',
@@ -22,21 +22,25 @@ export const caseRejections = defineRejections({
   ],
   FirstNamesKept: [
     409,
-    'a reopened case keeps the names in its first complaint',
+    'a reopened dispute keeps the names in its first complaint',
     'Send it without names, and say in your text who else was involved.',
   ],
-  NoSuchCase: [404, 'this case could not be found', 'Check the link, or look for it in the list of cases.'],
-  CaseClosed: [409, 'this case is closed, or its deadline has passed', 'Its page shows the outcome.'],
+  NoSuchCase: [404, 'this dispute could not be found', 'Check the link, or look for it in the list of disputes.'],
+  CaseClosed: [409, 'this dispute is closed, or its deadline has passed', 'Its page shows the outcome.'],
   NotInTheCase: [
     403,
-    'only the parties, the people named and those who acted in the matter can give a statement',
+    'only the parties, the people named and those who took part can give a statement',
     'Tell one of them what you know.',
   ],
-  JudgeTakesNoSide: [403, 'you are judging this case, so you cannot give a statement', 'Give your opinion instead.'],
-  TooManyStatements: [409, `you have already given ${MOST_STATEMENTS} statements in this case`, 'Wait for the ruling.'],
+  JudgeTakesNoSide: [403, 'you are judging this dispute, so you cannot give a statement', 'Give your opinion instead.'],
+  TooManyStatements: [
+    409,
+    `you have already given ${MOST_STATEMENTS} statements in this dispute`,
+    'Wait for the ruling.',
+  ],
   MayNotFileCaseEvidence: [
     403,
-    'only members and representatives can file evidence for a case',
+    'only members and representatives can file evidence for a dispute',
     'Ask a steward for an invitation.',
   ],
   EvidenceOfAnother: [
@@ -44,8 +48,8 @@ export const caseRejections = defineRejections({
     'somebody else has already put this file on record',
     'Remove it and mention it in your statement. Any member can see it.',
   ],
-  NotAJudgeOfTheCase: [403, 'only the serving judges of this case can do this', 'Leave the ruling to them.'],
-  NotYourCase: [403, 'only the person who opened the case can withdraw it', 'Get in touch with them.'],
+  NotAJudgeOfTheCase: [403, 'only the serving judges of this dispute can do this', 'Leave the ruling to them.'],
+  NotYourCase: [403, 'only the person who opened the dispute can withdraw it', 'Get in touch with them.'],
   CaseStepNotDue: [
     409,
     'this step is not due',

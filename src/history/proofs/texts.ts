@@ -13,12 +13,11 @@ export const proofs = {
   save: 'Save checkpoint',
   key: 'The community’s public key',
   keyIs:
-    'You need this key to check a checkpoint, a receipt or a case file. It is printed with the minutes of every session, so compare it with a paper copy.',
+    'You need this key to check a checkpoint, a receipt or a case file. It is printed with the minutes of every meeting, so compare it with a paper copy.',
   later: 'Check it later',
   witness:
     'Run this command on another computer, in the folder where you saved the checkpoint. It warns you if the past has changed. Ask somebody independent, such as a neighbouring community, to run it every day.',
   limits: 'Restoring an older backup also sets off the warning. A checkpoint cannot show that an entry is true.',
-  toRecord: 'Read the record',
   onPaper: message<{ address: string }>(
     'Keep this page. If {address} ever shows another key or checkpoint, the record or its key has changed.',
   ),

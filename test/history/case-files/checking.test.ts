@@ -15,7 +15,7 @@ import {
 } from '#history/proofs';
 import { undisclosedSpans, PartialTree } from '#history/proofs/tree.ts';
 import { catalogue } from '#registry.ts';
-import { sample, SAMPLE_KEY } from './samples.ts';
+import { NAMED_SAMPLE, sample, SAMPLE_KEY } from './samples.ts';
 
 function verdictOn(file: Buffer | string, key = SAMPLE_KEY): string {
   try {
@@ -27,7 +27,13 @@ function verdictOn(file: Buffer | string, key = SAMPLE_KEY): string {
   }
 }
 
-const reportOn = (file: Buffer) => buildCaseFileReport(verifyCaseFile(file, SAMPLE_KEY, catalogue).summary, 'en');
+const reportOn = (file: Buffer, key = SAMPLE_KEY) =>
+  buildCaseFileReport(verifyCaseFile(file, key, catalogue).summary, 'en');
+const accountIn = (file: Buffer, key = SAMPLE_KEY): string =>
+  reportOn(file, key)
+    .account.flatMap(({ heading, paragraphs }) => [heading, ...paragraphs])
+    .map((one) => (typeof one === 'string' ? one : one.quote))
+    .join(' ');
 
 describe('a file from an earlier version still verifies', () => {
   test.each([
@@ -36,12 +42,21 @@ describe('a file from an earlier version still verifies', () => {
     ['handover', 'The offer was accepted. Recorded on arrival: 11,400 kg.'],
     ['refusal', 'Aurelia Commodities was not allowed to have 21.2 kg of biosilk'],
   ] as const)('for a %s', (kind, outcome) => {
-    expect(reportOn(sample(kind)).outcome.join(' ')).toContain(outcome);
+    expect(accountIn(sample(kind))).toContain(outcome);
+  });
+
+  test('for a dispute with names and statements, which are only the service’s word', () => {
+    const { file, key } = NAMED_SAMPLE;
+    expect(accountIn(file, key)).toMatch(
+      /^The complaint Noor Haddad, .* We paid for 500 kg.* Ama Adeyemi, .* two pallets.* Rosa Petrov upheld .* corrected to 455 kg\.$/,
+    );
+    expect(reportOn(file, key).word).toContainEqual(expect.stringContaining('People’s names'));
+    expect(verdictOn(String(file).replaceAll('We paid for 500', 'We paid for 900'), key)).toBe('CaseFileChanged');
   });
 
   test('and its vote and refusal are still recomputed rather than trusted', () => {
     expect(reportOn(sample('vote')).checked).toContainEqual(expect.stringContaining('Counted again'));
-    expect(reportOn(sample('refusal')).checked).toContainEqual(expect.stringContaining('do forbid it'));
+    expect(reportOn(sample('refusal')).checked).toContainEqual(expect.stringContaining('at the time forbid it'));
   });
 });
 
@@ -155,10 +170,13 @@ describe('a file that a dishonest service has signed', () => {
     expect(verdictOnForged(sample('lot'), { changes: () => ({ title: '"[\\'.repeat(200) }) })).toBe('genuine');
   });
 
-  test.each([{ kind: 'planet' }, { entries: 7 }, { stated: { view: 'member', loads: null } }, { position: 1 }])(
-    'is refused without a crash if it says %j',
-    (nonsense) => {
-      expect(verdictOnForged(sample('vote'), { changes: () => nonsense })).toBe('NotACaseFile');
-    },
-  );
+  test.each([
+    { kind: 'planet' },
+    { disclosed: { people: {}, statements: { 1: {} } } },
+    { entries: 7 },
+    { stated: { view: 'member', loads: null } },
+    { position: 1 },
+  ])('is refused without a crash if it says %j', (nonsense) => {
+    expect(verdictOnForged(sample('vote'), { changes: () => nonsense })).toBe('NotACaseFile');
+  });
 });

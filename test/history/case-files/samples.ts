@@ -7,3 +7,9 @@ export const SAMPLE_KEY = String(stored('key')).trim();
 
 /** They have no `.html` ending, so that no formatter touches them. */
 export const sample = (kind: 'vote' | 'lot' | 'handover' | 'refusal'): Buffer => stored(`${kind}.case-file`);
+
+/** A judge's copy, with names and statements. It comes from another community than the others. */
+export const NAMED_SAMPLE = {
+  file: stored('named-dispute.case-file'),
+  key: String(stored('named-dispute.key')).trim(),
+};

@@ -1,4 +1,4 @@
-// Serves a dispute's page, including the form on which arbiters rule.
+// Serves a dispute's page, including the form on which judges rule.
 import { Controller } from '@nestjs/common';
 import { GiveOpinion } from '../dispute.commands.ts';
 import { BALLOTS_KEY, findDispute, disputesView, protocolStatusView, recountInquiry, type Recount } from '#governance';
@@ -10,7 +10,7 @@ import { Histories } from '#history/record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { DisputePage } from './dispute.page.tsx';
-import { findOwnDisputeClaim, disputePathOf, disputeStageOf } from './dispute.ts';
+import { findOwnDisputeClaim, disputePathOf, disputeStageOf, mayDisputeVote } from './dispute.ts';
 
 const CLAIMS_PER_PAGE = 20;
 
@@ -45,6 +45,8 @@ export class DisputePages {
     // The proposal may have been voted on again since, so the count is read as of the dispute's opening.
     const then = await this.views.read(protocolStatusView, { asOf: opened, waitFor: opened });
     const after = visit.query['after'];
+    const own = findOwnDisputeClaim(visit, tables, vote.key, dispute.round);
+    const joined = tables.dispute.list({ where: { heardIn: id }, limit: CLAIMS_PER_PAGE, ...(after && { after }) });
     const seen = {
       visit,
       vote,
@@ -53,13 +55,15 @@ export class DisputePages {
       opened,
       disputed: then.tables.proposal.get(vote.key) ?? vote,
       recount: await this.recountAt(visit, vote.key, opened),
-      history: await this.histories.load(visit, { about: vote.key }),
-      own: findOwnDisputeClaim(visit, tables, vote.key, dispute.round),
-      joined: tables.dispute.list({ where: { heardIn: id }, limit: CLAIMS_PER_PAGE, ...(after && { after }) }),
+      own: own && (own.heardIn ?? own.key) === id ? own : undefined,
+      mayDispute: await mayDisputeVote(visit, tables, vote),
+      claims: { ...joined, rows: [tables.dispute.get(id) ?? [], ...joined.rows].flat() },
     };
     return this.pages.show(visit, {
       title: visit.words.disputes.about({ title: vote.title }),
+      tab: 'disputes',
       main: DisputePage(seen),
+      replay: await this.histories.loadReplayControls(visit, vote.key),
     });
   }
 

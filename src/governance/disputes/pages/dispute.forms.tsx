@@ -13,7 +13,7 @@ import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import type { Visit } from '#web/visit.ts';
-import { ClaimEntry, decryptClaim } from './dispute.page.tsx';
+import { Claim } from './dispute.page.tsx';
 import { disputesAbout, disputePathOf } from './dispute.ts';
 import { listPeopleToName, namingKind } from './naming.tsx';
 import { WhoWouldRule } from './on-proposal.page.tsx';
@@ -92,7 +92,7 @@ export const answerForm = commandForm(AnswerDispute, {
   path: 'proposals/:proposal/disputes/:dispute/answers',
   async subject(visit) {
     const subject = await loadDisputeClaim(visit);
-    return { ...subject, details: <ClaimEntry visit={visit} claim={decryptClaim(visit, subject.claim)} /> };
+    return { ...subject, details: <Claim visit={visit} claim={subject.claim} /> };
   },
   text: (words) => words.disputes.answer,
   sample: () => ({ statement: '-' }),

@@ -1,6 +1,5 @@
-// A dispute's page: the complaint, the disputed count, the arbiters and their ruling.
+// The page of a disputed vote: the complaint, the count, the judges and their ruling.
 import {
-  FINDINGS,
   fewestBallotsToChangeOutcome,
   listUnheardIn,
   roleRequiredOf,
@@ -17,18 +16,15 @@ import {
 import type { Page } from '#runtime';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
 import { CountTable } from '../../voting/pages/count.page.tsx';
-import { disputableUntil } from '../../proposals/pages/state.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { UserText } from '#web/kit/written.tsx';
-import type { HistoryLines } from '#history/record/pages/histories.ts';
-import { HistorySection } from '#history/record/pages/history.tsx';
 import type { Visit } from '#web/visit.ts';
-import { disputePathOf, remedyOutcomeOf, type DisputeStage } from './dispute.ts';
+import { disputePathOf, remedyOutcomeOf, summariseVoteDispute, type DisputeStage } from './dispute.ts';
+import { DisputeLayout, JudgesSection, OpinionForm, Voice, VoicesSection } from './layout.tsx';
 
-interface DisputePageProps {
+interface Props {
   readonly visit: Visit;
   readonly vote: ProposalRow;
   readonly dispute: DisputeShown;
@@ -37,156 +33,140 @@ interface DisputePageProps {
   readonly opened: number;
   readonly disputed: ProposalRow;
   readonly recount: Recount | undefined;
-  /** The reader's claim on the same vote, which may belong to another dispute. */
+  /** The reader's claim, if it is heard in this dispute. */
   readonly own: DisputeRow | undefined;
-  readonly joined: Page<DisputeRow>;
-  readonly history: HistoryLines;
+  /** Whether the reader could still dispute the vote. */
+  readonly mayDispute: boolean;
+  /** The claim that opened the dispute, and a page of those that joined it. */
+  readonly claims: Page<DisputeRow>;
 }
 
 const drawnPanelOf = ({ lot }: DisputeShown) => lot as Panel | null;
-const opinionsOf = ({ opinions }: DisputeShown) => opinions as readonly Opinion[];
-const isBeingHeard = ({ visit, stage, dispute }: DisputePageProps): boolean =>
+const opinionsOf = ({ opinions }: DisputeShown) =>
+  (opinions as readonly Opinion[]).map(({ arbiter, ...opinion }) => ({ judge: arbiter, ...opinion }));
+const ownOpinionOf = ({ visit, dispute }: Props) =>
+  opinionsOf(dispute).find(({ judge }) => judge === visit.viewer.person);
+const isBeingHeard = ({ visit, stage, dispute }: Props): boolean =>
   !visit.isPast && stage === 'open' && visit.now < dispute.until;
-const isReaderOnPanel = ({ visit: { viewer }, dispute }: DisputePageProps): boolean =>
+const isReaderOnPanel = ({ visit: { viewer }, dispute }: Props): boolean =>
   drawnPanelOf(dispute)?.arbiters.some((one) => one === viewer.person) ?? false;
 
-const isAwaitingAnswers = ({ visit, dispute }: DisputePageProps): boolean =>
+const isAwaitingAnswers = ({ visit, dispute }: Props): boolean =>
   dispute.answerBy !== null && visit.now < dispute.answerBy && listUnheardIn(dispute).length > 0;
 
-function mayRule(seen: DisputePageProps): boolean {
+function mayRule(seen: Props): boolean {
   const { person = '', roles } = seen.visit.viewer;
   const panel = drawnPanelOf(seen.dispute);
   const isServing = panel !== null && isReaderOnPanel(seen) && roles.includes(roleRequiredOf(person, panel));
   return isBeingHeard(seen) && isServing && !isAwaitingAnswers(seen);
 }
 
-function DisputeStatus({ visit, vote, dispute, disputed, stage }: DisputePageProps) {
+function MainButton(seen: Props) {
+  const { visit, vote, dispute, mayDispute } = seen;
   const { disputes: words } = visit.words;
-  const next =
-    stage === 'upheld'
-      ? words.remedied[remedyOutcomeOf(dispute, disputed.certificate as Certificate)]
-      : words.stage[stage].next;
+  const { member, person } = visit.viewer;
+  if (!member || visit.isPast) return null;
+  if (vote.state === 'annulled') return <ButtonLink href="/proposals/new">{words.propose}</ButtonLink>;
+  if (!isBeingHeard(seen)) return null;
+  if (mayRule(seen)) return <ButtonLink href="#opinion">{words.opinion.go}</ButtonLink>;
+  if (listUnheardIn(dispute).some((one) => one === person))
+    return <ButtonLink href={`${disputePathOf(dispute)}/answers`}>{words.answer.title}</ButtonLink>;
+  if (!mayDispute || isReaderOnPanel(seen)) return null;
+  return <ButtonLink href={`/proposals/${vote.key}/dispute?join=${dispute.key}`}>{words.join}</ButtonLink>;
+}
+
+function RareActions(seen: Props) {
+  const { visit, vote, dispute, own } = seen;
+  const { disputes: words } = visit.words;
+  return (
+    <More visit={visit}>
+      {own && isBeingHeard(seen) && opinionsOf(dispute).length === 0 && (
+        <a href={`/proposals/${vote.key}/disputes/${own.key}/correction`}>{words.correct.title}</a>
+      )}
+      {isBeingHeard(seen) && isReaderOnPanel(seen) && !ownOpinionOf(seen) && (
+        <a href={`${disputePathOf(dispute)}/recusal`}>{words.stepAside.title}</a>
+      )}
+      {visit.viewer.member && <a href={`${visit.to(`/proposals/${vote.key}`)}#comments`}>{words.replies}</a>}
+      <CaseFileLink visit={visit} kind="vote" id={vote.key} />
+    </More>
+  );
+}
+
+function Outcome(seen: Props) {
+  const { visit, vote, dispute, disputed, stage } = seen;
+  const { disputes: words } = visit.words;
+  if (stage !== 'open')
+    return (
+      <p class="big">
+        {stage === 'upheld'
+          ? words.remedied[remedyOutcomeOf(dispute, disputed.certificate as Certificate)]
+          : words.ended[stage]}
+      </p>
+    );
+  const awaited = visit.say.list(listUnheardIn(dispute).map((one) => visit.name(one)));
   return (
     <>
-      <h1>
-        <b>{words.stage[stage].heading}</b>
-      </h1>
-      <p class="big">
-        {stage === 'open' && `${words.deadline({ until: visit.formatDeadline(dispute.until) })} `}
-        {next}
+      <p>
+        {words.deadline({ until: visit.formatDeadline(dispute.until) })} {words.stands}{' '}
+        {vote.state === 'contestable' && words.waits}
       </p>
-      {stage === 'open' && vote.state === 'contestable' && <p>{words.waits}</p>}
-      {vote.state === 'annulled' && visit.viewer.member && !visit.isPast && (
-        <p>
-          {words.again} <a href="/proposals/new">{words.propose}</a>
-        </p>
+      {visit.viewer.member && dispute.answerBy !== null && isAwaitingAnswers(seen) && (
+        <p class="wait">{words.judges.wait({ parties: awaited, deadline: visit.formatDeadline(dispute.answerBy) })}</p>
       )}
     </>
   );
 }
 
-type ClaimSummary = Pick<DisputeShown, 'by' | 'openedAt' | 'affected' | 'reasons'>;
-
-export const decryptClaim = (visit: Visit, claim: DisputeRow): ClaimSummary => ({
-  ...claim,
-  reasons: visit.open(claim.reasons) ?? null,
-});
-
-export function ClaimEntry({ visit, claim }: { readonly visit: Visit; readonly claim: ClaimSummary }) {
-  const { words, say } = visit;
+export function Claim({ visit, claim }: { readonly visit: Visit; readonly claim: DisputeRow }) {
+  const { by, openedAt, reasons, affected } = claim;
   return (
-    <div class="dispute-voice">
-      <p>
-        <b>{visit.capitalisedName(claim.by)}</b> <span class="soft">{say.dayAndTime(claim.openedAt)}</span>
-      </p>
-      <UserText>{claim.reasons ?? words.disputes.erased}</UserText>
-      <p class="soft">{words.disputes.affected({ count: claim.affected, formatted: say.number(claim.affected) })}</p>
-    </div>
+    <Voice visit={visit} who={visit.capitalisedName(by)} at={openedAt} text={visit.open(reasons) ?? null} isComplaint>
+      <p class="soft">{visit.words.disputes.affected({ count: affected, formatted: visit.say.number(affected) })}</p>
+    </Voice>
   );
 }
 
-function ComplaintSection(seen: DisputePageProps) {
-  const { visit, vote, dispute, joined, own } = seen;
+/** Somebody who is no member reads only their own complaint. */
+function Statements({ visit, dispute, stage, claims, own }: Props) {
   const { disputes: words } = visit.words;
   const { member } = visit.viewer;
-  const mine = own && disputePathOf(own) === disputePathOf(dispute) ? own : undefined;
-  if (!member && !mine) return null;
-  const decrypt = (claim: DisputeRow) => decryptClaim(visit, claim);
-  const claims = member ? [dispute, ...joined.rows.map(decrypt)] : mine ? [decrypt(mine)] : [];
-  const mayJoin = isBeingHeard(seen) && !own && !isReaderOnPanel(seen) && disputableUntil(visit, vote) !== null;
+  if (!member && !own) return <p class="soft">{words.membersOnly}</p>;
   return (
-    <Section title={words.complaint}>
-      <p class="big">
-        {words.open.fields.irregularity.options[dispute.irregularity as Irregularity]}.{' '}
+    <VoicesSection
+      visit={visit}
+      isOpen={stage === 'open'}
+      named={member ? (dispute.named as readonly string[]) : []}
+      silent={member ? listUnheardIn(dispute) : []}
+    >
+      <p>
+        <b>{words.open.fields.irregularity.options[dispute.irregularity as Irregularity]}.</b>{' '}
         {words.asks[dispute.remedy as Remedy]}
       </p>
-      {claims.map((claim) => (
-        <ClaimEntry visit={visit} claim={claim} />
+      {(member ? claims.rows : own ? [own] : []).map((claim) => (
+        <Claim visit={visit} claim={claim} />
       ))}
-      <p class="foot">
-        {member && (
+      {member ? (
+        <>
           <Pager
             visit={visit}
-            next={joined.next}
+            next={claims.next}
             path={disputePathOf(dispute)}
             param="after"
             label={words.moreClaims}
-            inline
+            class="foot"
           />
-        )}
-        {mine && isBeingHeard(seen) && opinionsOf(dispute).length === 0 && (
-          <ButtonLink variant="secondary" href={`/proposals/${vote.key}/disputes/${mine.key}/correction`}>
-            {words.correct.title}
-          </ButtonLink>
-        )}
-        {mayJoin && (
-          <ButtonLink variant="secondary" href={`/proposals/${vote.key}/dispute?join=${dispute.key}`}>
-            {words.join}
-          </ButtonLink>
-        )}
-        {member && (
-          <a href={`${visit.to(`/proposals/${vote.key}`)}#comments`}>
-            {isBeingHeard(seen) && !mine && !isReaderOnPanel(seen) ? words.reply : words.replies}
-          </a>
-        )}
-      </p>
-    </Section>
+          {dispute.answers.map(({ by, statement, at }) => (
+            <Voice visit={visit} who={visit.capitalisedName(by)} at={at} text={statement} />
+          ))}
+        </>
+      ) : (
+        <p class="soft dispute-note">{words.membersOnly}</p>
+      )}
+    </VoicesSection>
   );
 }
 
-function AnswersSection(seen: DisputePageProps) {
-  const { visit, dispute } = seen;
-  const { disputes: words, cases } = visit.words;
-  const unheard = listUnheardIn(dispute);
-  if (dispute.answerBy === null) return null;
-  return (
-    <Section title={words.answers}>
-      {dispute.answers.map(({ by, statement, at }) => (
-        <div class="dispute-voice">
-          <p>
-            <b>{visit.capitalisedName(by)}</b> <span class="soft">{visit.say.dayAndTime(at)}</span>
-          </p>
-          <UserText>{statement ?? words.erased}</UserText>
-        </div>
-      ))}
-      {unheard.map((person) => (
-        <p class="soft">
-          {cases.statement[seen.stage === 'open' ? 'awaited' : 'none']({ party: visit.capitalisedName(person) })}
-        </p>
-      ))}
-      {isBeingHeard(seen) && isAwaitingAnswers(seen) && (
-        <p class="wait">{words.awaitsAnswers({ deadline: visit.formatDeadline(dispute.answerBy) })}</p>
-      )}
-      {isBeingHeard(seen) && unheard.some((one) => one === visit.viewer.person) && (
-        <div class="acts">
-          <ButtonLink href={`${disputePathOf(dispute)}/answers`}>{words.answer.title}</ButtonLink>
-        </div>
-      )}
-    </Section>
-  );
-}
-
-function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: DisputePageProps) {
+function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: Props) {
   const { disputes: words, decisions } = visit.words;
   const certificate = disputed.certificate as Certificate;
   const least = fewestBallotsToChangeOutcome(certificate);
@@ -212,115 +192,48 @@ function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: Disp
   );
 }
 
-function describeDraw({ words: { disputes } }: Visit, panel: Panel): string {
-  const { office, candidates, arbiters } = panel;
-  return office === 'member' || arbiters.some((one) => !candidates.includes(one))
-    ? disputes.drawn.filled
-    : disputes.drawn[office]({ count: arbiters.length, total: candidates.length });
-}
-
-function ArbitersSection(seen: DisputePageProps) {
-  const { visit, dispute, stage } = seen;
-  const hasJudged = opinionsOf(dispute).some(({ arbiter }) => arbiter === visit.viewer.person);
-  const { disputes: words } = visit.words;
+function Judges({ visit, dispute, stage }: Props) {
   const panel = drawnPanelOf(dispute);
-  if (panel?.arbiters.length === 0) return null;
+  const hasStandIns = panel?.arbiters.some((one) => !panel.candidates.includes(one));
   return (
-    <Section title={words.arbiters}>
-      <p>{panel ? describeDraw(visit, panel) : words.drawing}</p>
-      {panel?.arbiters.map((arbiter) => {
-        const opinion = opinionsOf(dispute).find((one) => one.arbiter === arbiter);
-        const silent = stage === 'open' ? words.noOpinionYet : words.noOpinion;
-        return (
-          <div class="dispute-voice">
-            <p>
-              <b>{visit.capitalisedName(arbiter)}</b> {opinion ? words.finds[opinion.finding] : silent}
-            </p>
-            {opinion && <UserText>{opinion.reasons}</UserText>}
-            {opinion && <p class="soft">{visit.say.dayAndTime(opinion.at)}</p>}
-          </div>
-        );
-      })}
-      {panel?.steppedAside.map((person) => (
-        <p class="soft">{words.steppedAside({ name: visit.capitalisedName(person) })}</p>
-      ))}
-      {isBeingHeard(seen) && isReaderOnPanel(seen) && !hasJudged && (
-        <p class="foot">
-          <a href={`${disputePathOf(dispute)}/recusal`}>{words.stepAside.title}</a>
-        </p>
-      )}
-    </Section>
+    <JudgesSection
+      visit={visit}
+      isOpen={stage === 'open'}
+      office={hasStandIns ? 'member' : panel?.office}
+      judges={panel?.arbiters ?? []}
+      opinions={opinionsOf(dispute)}
+      steppedAside={panel?.steppedAside ?? []}
+    />
   );
 }
 
-function OpinionForm({ visit, dispute }: DisputePageProps) {
-  const { opinion: words } = visit.words.disputes;
-  const given = opinionsOf(dispute).find(({ arbiter }) => arbiter === visit.viewer.person);
-  const isOutdated = given && dispute.joinedAt !== null && given.at < dispute.joinedAt;
-  return (
-    <Section id="opinion" title={given ? words.change : words.title}>
-      {isOutdated && <p class="wait">{words.joinedSince}</p>}
-      <PostForm action={`${disputePathOf(dispute)}/opinions`}>
-        <Radios
-          visit={visit}
-          name="finding"
-          label={words.finding}
-          value={given?.finding}
-          options={FINDINGS.map((one) => [
-            one,
-            one === 'upheld' ? words.uphold[dispute.remedy as Remedy] : words.reject,
-          ])}
-          required
-        />
-        <Field
-          visit={visit}
-          name="reasons"
-          label={words.reasons}
-          hint={words.hint}
-          value={given?.reasons}
-          rows={5}
-          required
-        />
-        <p class="consequence">{words.consequence}</p>
-        <div class="acts">
-          <button class="btn">{words.submit}</button>
-        </div>
-      </PostForm>
-    </Section>
-  );
-}
-
-export function DisputePage(seen: DisputePageProps) {
-  const { visit, vote } = seen;
+export function DisputePage(seen: Props) {
+  const { visit, vote, dispute } = seen;
   const { disputes: words } = visit.words;
   const { member } = visit.viewer;
+  const given = ownOpinionOf(seen);
   return (
-    <>
-      <p class="when">
-        <a href={visit.to(`/proposals/${vote.key}`)}>{vote.title}</a>
-      </p>
-      <DisputeStatus {...seen} />
-      {!member && <p class="soft">{words.membersOnly}</p>}
-      <ErrorSummary visit={visit} labels={{ finding: words.opinion.finding, reasons: words.opinion.reasons }} />
-      {mayRule(seen) && (
-        <p class="wait">
-          <a href="#opinion">{words.opinion.drawn}</a>
-        </p>
+    <DisputeLayout
+      visit={visit}
+      dispute={summariseVoteDispute(visit, dispute, vote)}
+      subject={{ href: `/proposals/${vote.key}`, text: words.seeProposal }}
+      actions={[MainButton(seen), RareActions(seen)]}
+      outcome={Outcome(seen)}
+      aside={[member && Judges(seen), DisputedCount(seen)]}
+    >
+      <Statements {...seen} />
+      {member && (
+        <OpinionForm
+          visit={visit}
+          href={disputePathOf(dispute)}
+          mayJudge={mayRule(seen)}
+          given={given}
+          isAlone={drawnPanelOf(dispute)?.arbiters.length === 1}
+          uphold={words.opinion.uphold[dispute.remedy as Remedy]}
+          hint={words.opinion.hint}
+          warning={given && dispute.joinedAt !== null && given.at < dispute.joinedAt && words.opinion.joinedSince}
+        />
       )}
-      <div class="two">
-        <div>
-          <ComplaintSection {...seen} />
-          {member && <AnswersSection {...seen} />}
-          <DisputedCount {...seen} />
-        </div>
-        <div>
-          {member && <ArbitersSection {...seen} />}
-          {/* If the server refused the arbiter's opinion, show the form again even after the ruling, so that their text is not lost. */}
-          {(mayRule(seen) || (member && visit.refused)) && <OpinionForm {...seen} />}
-          <CaseFileLink visit={visit} kind="vote" id={vote.key} />
-        </div>
-      </div>
-      <HistorySection visit={visit} history={seen.history} />
-    </>
+    </DisputeLayout>
   );
 }

@@ -1,6 +1,11 @@
-// Look-ups for the dispute pages: the reader's claim, a dispute's stage, and who could rule on it. Pure.
+// Look-ups for the dispute pages: the reader's claim, a dispute's stage, who may dispute a vote, and who could judge.
+import { admissionsOf } from '#community';
 import {
+  ballotKey,
   candidatesIn,
+  currentVoteKey,
+  isOnProposalRoll,
+  pollingView,
   findUsualBench,
   measureConcerns,
   effectOfResult,
@@ -14,10 +19,12 @@ import {
   type Panel,
   type ProposalRow,
   type RecountOnRecord,
+  type RollCorrections,
 } from '#governance';
-import { disputableUntil } from '../../proposals/pages/state.ts';
+import { disputableUntil, isAboutReader } from '../../proposals/pages/state.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
+import type { DisputeSummary } from './layout.tsx';
 
 type Claim = Pick<DisputeRow, 'key' | 'proposal' | 'heardIn'>;
 
@@ -43,12 +50,38 @@ export function findOwnDisputeClaim(
   return [...dispute.scan({ proposal, by: person })].find((one) => one.round === round);
 }
 
-export type DisputeStage = keyof Words['disputes']['stage'];
+export type DisputeStage = Exclude<DisputeSummary['state'], 'withdrawn'>;
 
 export function disputeStageOf({ state, round, lot }: Omit<DisputeRow, 'reasons'>, vote: ProposalRow): DisputeStage {
   if (state === 'upheld' || state === 'rejected') return state;
   if (state === 'lapsed') return (lot as Panel | null)?.arbiters.length === 0 ? 'unheard' : 'lapsed';
   return vote.state === 'annulled' || vote.round !== round ? 'overtaken' : 'open';
+}
+
+export const summariseVoteDispute = (
+  { words, viewer }: Visit,
+  dispute: Omit<DisputeRow, 'reasons'>,
+  vote: ProposalRow,
+): DisputeSummary => ({
+  href: disputePathOf(dispute),
+  title: words.disputes.about({ title: vote.title }),
+  state: disputeStageOf(dispute, vote),
+  by: viewer.member || dispute.by === viewer.person ? dispute.by : undefined,
+  openedAt: dispute.openedAt,
+});
+
+/** Whether the vote can be disputed now, and the reader has a part in it and has not disputed it yet. */
+export async function mayDisputeVote(visit: Visit, tables: DisputeTables, vote: ProposalRow): Promise<boolean> {
+  const { person } = visit.viewer;
+  if (person === undefined || visit.isPast || disputableUntil(visit, vote) === null) return false;
+  if (findOwnDisputeClaim(visit, tables, vote.key, vote.round)) return false;
+  return (
+    person === vote.proposer ||
+    isAboutReader(visit, vote) ||
+    isOnProposalRoll(vote, person, admissionsOf(visit.people, person)) ||
+    (vote.corrections as RollCorrections | null)?.struck.includes(person) === true ||
+    (await visit.read(pollingView)).claim.get(ballotKey(currentVoteKey(vote), person)) !== undefined
+  );
 }
 
 /** Why a decided vote cannot be disputed. Returns undefined if it still can be, or if there is no result to dispute. */

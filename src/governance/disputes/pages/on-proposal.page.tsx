@@ -1,17 +1,18 @@
-// The disputes section of a proposal's page: existing disputes, who would rule on a new one, and a link to open it.
-import { disputesView, isVotingOpen, type DisputeRow, type Irregularity, type ProposalRow } from '#governance';
-import { disputableUntil, isAboutReader } from '../../proposals/pages/state.ts';
+// The disputes section of a proposal's page: existing disputes, and a link to open one.
+import { disputesView, type Irregularity, type ProposalRow } from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { List } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
   findEligibleArbiters,
   disputesAbout,
   findOwnDisputeClaim,
-  disputePathOf,
-  disputeStageOf,
+  mayDisputeVote,
+  summariseVoteDispute,
   whyCannotDispute,
 } from './dispute.ts';
+import { DisputeListItem } from './layout.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -43,67 +44,45 @@ export function WhoWouldRule({ visit, vote }: Props) {
   );
 }
 
+/** Who would judge is said on the form, unless nobody could. */
 function OpenDisputeOffer({ visit, vote }: Props) {
-  const { words, viewer } = visit;
-  if (!viewer.member && !isAboutReader(visit, vote) && viewer.person !== vote.proposer)
-    return <p>{words.disputes.whoCan}</p>;
+  if (!findEligibleArbiters(visit, vote)) return <WhoWouldRule visit={visit} vote={vote} />;
   return (
-    <>
-      <WhoWouldRule visit={visit} vote={vote} />
-      {findEligibleArbiters(visit, vote) && (
-        <div class="acts">
-          <ButtonLink href={`/proposals/${vote.key}/dispute`}>{words.disputes.open.title}</ButtonLink>
-        </div>
-      )}
-    </>
-  );
-}
-
-function DisputeListItem({ visit, vote, dispute }: Props & { readonly dispute: DisputeRow }) {
-  const { disputes: words } = visit.words;
-  return (
-    <li>
-      <a href={visit.to(disputePathOf(dispute))}>
-        {words.open.fields.irregularity.options[dispute.irregularity as Irregularity]}
-      </a>
-      <span>
-        {visit.name(dispute.by)}, {visit.say.day(dispute.openedAt)} · {words.stage[disputeStageOf(dispute, vote)].name}
-      </span>
-    </li>
+    <div class="acts">
+      <ButtonLink variant="secondary" href={`/proposals/${vote.key}/dispute`}>
+        {visit.words.disputes.open.title}
+      </ButtonLink>
+    </div>
   );
 }
 
 export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
-  if (vote.round === 0 || (vote.round === 1 && isVotingOpen(vote))) return null;
+  if (vote.round === 0) return null;
   const { disputes: words } = visit.words;
   const tables = await visit.read(disputesView);
   const own = findOwnDisputeClaim(visit, tables, vote.key, vote.round);
-  const listed = visit.viewer.member ? disputesAbout(tables, vote.key) : [];
-  const isOffered = !visit.isPast && !own && disputableUntil(visit, vote) !== null;
-  const closed = own ? undefined : whyCannotDispute(visit, vote);
-  if (listed.length === 0 && !own && !isOffered && !closed) return null;
+  const heard = own && tables.dispute.get(own.heardIn ?? own.key);
+  const listed = visit.viewer.member ? disputesAbout(tables, vote.key) : heard ? [heard] : [];
+  const isOffered = await mayDisputeVote(visit, tables, vote);
+  if (listed.length === 0 && !isOffered) {
+    const closed = visit.viewer.member && whyCannotDispute(visit, vote);
+    return closed ? (
+      <p id="disputes" class="soft small dispute-closed">
+        {words.closed[closed]}
+      </p>
+    ) : null;
+  }
   return (
-    <Section id="disputes" title={listed.length > 0 || !isOffered ? words.title : words.question}>
+    <Section id="disputes" title={listed.length > 0 ? words.title : words.question}>
       {listed.length > 0 && (
-        <ul class="news">
-          {listed.map((dispute) => (
-            <DisputeListItem visit={visit} vote={vote} dispute={dispute} />
-          ))}
-        </ul>
-      )}
-      {own && (
-        <div class="acts">
-          <ButtonLink variant="secondary" href={visit.to(disputePathOf(own))}>
-            {words.yours}
-          </ButtonLink>
-        </div>
+        <List>
+          {listed.map((dispute) => {
+            const title = words.open.fields.irregularity.options[dispute.irregularity as Irregularity];
+            return <DisputeListItem visit={visit} dispute={{ ...summariseVoteDispute(visit, dispute, vote), title }} />;
+          })}
+        </List>
       )}
       {isOffered && <OpenDisputeOffer visit={visit} vote={vote} />}
-      {closed && (
-        <p>
-          {words.closed[closed]} <a href={`${visit.to('/charter')}#contest`}>{words.closed.rule}</a>
-        </p>
-      )}
     </Section>
   );
 }

@@ -47,7 +47,7 @@ function outcomeTasks(visit: Visit, tables: DisputeTables, governance: Governanc
       const vote = findVisibleProposal(governance, visit.viewer, dispute.proposal);
       const isNamed = (dispute.named as readonly string[]).some((one) => one === visit.viewer.person);
       if (!vote || (!isNamed && (own?.heardIn ?? own?.key) !== dispute.key)) return [];
-      const title = `${words.about({ title: vote.title })}. ${words.stage[disputeStageOf(dispute, vote)].heading}.`;
+      const title = `${words.about({ title: vote.title })}: ${words.states[disputeStageOf(dispute, vote)]}.`;
       return [
         { kind: 'closed-disputes', urgency: 'low', href: disputePathOf(dispute), title, action: cases.tasks.read },
       ];

@@ -1,31 +1,34 @@
 // Generates a case file on request, containing only what the requester may currently read.
 import { Controller } from '@nestjs/common';
 import { renderToString } from 'preact-render-to-string';
-import type { CaseEvent } from '../../cases/index.ts';
 import {
   caseFileEntries,
+  caseFileRejections,
   FILE_KINDS,
+  isSummaryTooLong,
   signCaseFile,
   type Cover,
-  type Findings,
   type Selection,
   type Subject,
 } from '../index.ts';
 import { timingOf } from '#custody';
-import { findVisibleProposal, regenerateTitles, type Measure, type ProposalRow } from '#governance';
+import { findVisibleProposal, type Measure, type ProposalRow } from '#governance';
 import { Html, Inquiries, LogReader, notFound, createPositionTimeLookup } from '#http';
-import { instantOf, isUuid, type Recorded } from '#kernel';
+import { defined, instantOf, isUuid, type Recorded } from '#kernel';
 import { Proofs } from '../../proofs/proofs.service.ts';
 import { describeMeasureEffects } from '#governance/proposals/pages/effect.ts';
 import { isStatement } from '#governance/proposals/pages/state.ts';
 import { createEventDescriber } from '../../record/pages/sentences.ts';
-import { shortId, RecordNames } from '../../record/pages/record-names.ts';
+import { RecordNames } from '../../record/pages/record-names.ts';
+import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import { Visit } from '#web/visit.ts';
+import { buildCaseFileTitle, collectNames, withNamesOfFile } from './cover.ts';
+import { collectDisclosure } from './disclosure.ts';
 import { CaseFileDocument, withoutEndTags } from './file.page.tsx';
+import { CaseFileNames } from './names.ts';
+import { CaseFileOfferPage } from './offer.page.tsx';
 import { buildCaseFileReport } from './report.ts';
-
-type Opened = Extract<CaseEvent, { type: 'CaseOpened' }>['data'];
 
 function subjectFromPath({ params: { kind: asked, id } }: Visit, things: RecordNames): Subject | undefined {
   const kind = FILE_KINDS.find((one) => one === asked);
@@ -36,86 +39,69 @@ function subjectFromPath({ params: { kind: asked, id } }: Visit, things: RecordN
   return lot === undefined ? undefined : { kind, id, lot };
 }
 
-function buildCaseFileTitle(
-  { words }: Visit,
-  things: RecordNames,
-  { kind, id }: Subject,
-  { findings, entries }: Selection,
-): string {
-  const { titles } = words.caseFiles;
-  if (kind === 'vote') return titles.vote({ proposal: things.proposalLink(id)?.text ?? shortId(id) });
-  const { handover, refusal } = findings;
-  const opened = entries.find(({ type }) => type === 'CaseOpened')?.data as Opened | undefined;
-  function describeSubject(): string {
-    if (handover)
-      return titles.handover({
-        material: things.material(handover.material),
-        giver: things.displayName(handover.from),
-        receiver: things.displayName(handover.to),
-      });
-    if (refusal)
-      return titles.refusal({ material: things.material(refusal.material), party: things.displayName(refusal.party) });
-    if (opened?.about === 'refusal')
-      return titles.refusal({ material: things.material(opened.material), party: things.displayName(opened.party) });
-    return titles.lot({ number: things.lot(opened?.lot ?? id).text });
-  }
-  return opened ? titles.case({ matter: describeSubject() }) : describeSubject();
-}
-
-function collectNames({ lot, handover, refusal }: Findings, things: RecordNames): Cover['names'] {
-  const toIdNamePairs = (ids: readonly (string | undefined)[], name: (id: string) => string) =>
-    ids.filter((id) => id !== undefined).map((id) => [id, name(id)] as const);
-  const parties = [lot?.held?.owner, lot?.held?.custodian, handover?.from, handover?.to, refusal?.party];
-  return Object.fromEntries([
-    ...toIdNamePairs(parties, (id) => things.displayName(id)),
-    ...toIdNamePairs([lot?.held?.material, handover?.material, refusal?.material], things.material),
-  ]);
-}
-
 function describeProposalEffect(visit: Visit, things: RecordNames, row: ProposalRow): readonly string[] {
-  const measure = regenerateTitles(row, shortId, visit.say.language).measure as Measure;
-  if (isStatement(measure)) return [visit.words.decisions.nothingElse];
-  return describeMeasureEffects(
-    visit.withNames((id) => things.displayName(id)),
-    measure,
-    things.governance,
-  );
+  const measure = row.measure as Measure;
+  if (isStatement(measure)) return [visit.words.caseFiles.file.onlyResolves];
+  return describeMeasureEffects(visit, measure, things.governance);
 }
 
-@Controller()
+@Controller('case-files/:kind/:id')
 export class CaseFilePages {
   constructor(
     private readonly inquiries: Inquiries,
     private readonly log: LogReader,
+    private readonly pages: Pages,
     private readonly proofs: Proofs,
   ) {}
 
+  @Page('about')
+  async offer(@Visiting() visit: Visit): Promise<Html> {
+    const things = await RecordNames.of(visit);
+    const { subject, selection } = await this.select(visit, things);
+    const { votes = [], rulings = [] } = selection.findings;
+    const main = CaseFileOfferPage({
+      visit,
+      subject,
+      title: buildCaseFileTitle(visit, things, subject, selection),
+      hasBallots: votes.some(({ checked }) => checked === 'ballots'),
+      isDisputed: rulings.length > 0,
+      mayDisclose: (await collectDisclosure(visit, subject, selection)) !== undefined,
+    });
+    return this.pages.show(visit, { title: visit.words.caseFiles.link.title, main });
+  }
+
   /** Served as a download, because a browser rewrites a page when saving it, which would break the signature. */
-  @Page('case-files/:kind/:id')
-  async download(@Visiting() visit: Visit): Promise<Html> {
-    const { position, say } = visit;
-    const { isInvolvedIn, ...viewer } = visit.viewer;
-    const things = await RecordNames.of(visit, true);
-    const throwNotFound = () => notFound('case file', visit.path);
-    const subject = subjectFromPath(visit, things) ?? throwNotFound();
-    const asking = { by: viewer.person ?? 'case-files', asOf: position };
-    const request = { subject, viewer, isInvolved: isInvolvedIn?.(subject.id) ?? false };
-    const selection = (await this.inquiries.answer(caseFileEntries, request, asking)) ?? throwNotFound();
+  @Page('')
+  async download(@Visiting() reader: Visit): Promise<Html> {
+    const { position, say, words } = reader;
+    const seen = await RecordNames.of(reader);
+    const { subject, selection } = await this.select(reader, seen);
     const { entries, hidden, stated, findings } = selection;
+    const isNamed = reader.query['with'] === 'names';
+    const disclosed = isNamed ? await collectDisclosure(reader, subject, selection) : undefined;
+    if (isNamed && !disclosed) throw caseFileRejections.NamesForPartiesOnly();
+
+    const given = { names: collectNames(reader, seen, findings), ...defined({ disclosed }) };
+    const visit = withNamesOfFile(reader, new CaseFileNames(findings, given, words.caseFiles.people));
+    const things = await RecordNames.of(visit);
+    const title = buildCaseFileTitle(visit, things, subject, selection);
     const cover: Cover = {
       ...subject,
-      title: buildCaseFileTitle(visit, things, subject, selection),
+      title,
       position,
       at: visit.now,
       timeZone: say.timeZone,
-      names: collectNames(findings, things),
+      ...given,
       hidden,
       stated,
     };
-    const report = buildCaseFileReport({ ...cover, shown: entries.length, findings }, say.language);
+    const summary = { ...cover, shown: entries.length, findings };
+    if (isSummaryTooLong(summary)) throw caseFileRejections.TooMuchForOneFile();
+
+    const report = buildCaseFileReport(summary, say.language);
     const vote = subject.kind === 'vote' ? findVisibleProposal(things.governance, visit.viewer, subject.id) : undefined;
     const proposal = { question: vote?.prose, effect: vote ? describeProposalEffect(visit, things, vote) : [] };
-    const tell = await createEventDescriber(visit, { anonymous: true });
+    const tell = await createEventDescriber(visit);
     const findLateEntryTiming = (event: Recorded) =>
       timingOf(event, (at) => instantOf(createPositionTimeLookup(this.log)(at)));
     const page = withoutEndTags(
@@ -123,6 +109,16 @@ export class CaseFilePages {
     );
     const excerpt = await this.proofs.createExcerpt(entries.map((entry) => entry.position));
     const file = signCaseFile(page, { ...cover, ...excerpt }, (text) => this.proofs.signText(text));
-    return new Html(file, 200, `case-file-${subject.kind}-${shortId(subject.id)}.html`);
+    const name = `case-file-${subject.kind}-${subject.id.slice(0, 8)}${isNamed ? '-with-names' : ''}.html`;
+    return new Html(file, 200, name);
+  }
+
+  private async select(visit: Visit, things: RecordNames): Promise<{ subject: Subject; selection: Selection }> {
+    const { isInvolvedIn, ...viewer } = visit.viewer;
+    const throwNotFound = () => notFound('case file', visit.path);
+    const subject = subjectFromPath(visit, things) ?? throwNotFound();
+    const asking = { by: viewer.person ?? 'case-files', asOf: visit.position };
+    const request = { subject, viewer, isInvolved: isInvolvedIn?.(subject.id) ?? false };
+    return { subject, selection: (await this.inquiries.answer(caseFileEntries, request, asking)) ?? throwNotFound() };
   }
 }

@@ -5,11 +5,11 @@ import type { Timing } from '#custody';
 import type { Instant, Recorded } from '#kernel';
 import { findRepeatedBookings } from '../../record/pages/repeats.ts';
 import type { DescribeEvent } from '../../record/pages/sentences.ts';
-import { shortId } from '../../record/pages/record-names.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { capitalise } from './names.ts';
 import { listPeopleInvolved } from './people.ts';
-import { CaseFileOutcome, ProofLists } from './proven.tsx';
+import { CaseFileAccount, ProofLists } from './proven.tsx';
 import type { Report } from './report.ts';
 
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'";
@@ -34,7 +34,7 @@ code { overflow-wrap: anywhere }
 
 /**
  * For each event type, the property that holds a reason to quote in the case file. Personal statements are not listed,
- * and stay encrypted.
+ * because they are encrypted.
  */
 const QUOTED: Readonly<Record<string, string>> = {
   OpinionGiven: 'reasons',
@@ -65,7 +65,7 @@ function LogEntryRow({ visit: { say, words }, tell, timing, event }: EntryProps 
     <tr>
       <td class="soft">{say.time(event.time)}</td>
       <td>
-        {sentence}
+        {capitalise(sentence)}
         {dates && (
           <p class="soft">
             {words.lateEntries[dates.kind]({
@@ -114,11 +114,10 @@ function PeopleInvolvedSection({ visit, entries }: { readonly visit: Visit; read
       <ul>
         {people.map(([person, parts]) => (
           <li>
-            <b>{shortId(person)}</b>: {parts.map((part) => words.parts[part]).join('; ')}
+            <b>{capitalise(visit.name(person))}</b>: {parts.map((part) => words.parts[part]).join('; ')}
           </li>
         ))}
       </ul>
-      {entries.some(({ type }) => type === 'CaseOpened' || type === 'DisputeOpened') && <p>{words.statements}</p>}
     </Section>
   );
 }
@@ -162,6 +161,7 @@ export function CaseFileDocument({ selection, report, question, effect, ...telli
           <h1>{report.title}</h1>
           <p class="soft">{report.asOf}</p>
         </header>
+        <CaseFileAccount report={report} />
         {question && (
           <Section title={words.question}>
             <blockquote>{question}</blockquote>
@@ -170,11 +170,10 @@ export function CaseFileDocument({ selection, report, question, effect, ...telli
         {effect.length > 0 && (
           <Section title={words.effect}>
             {effect.map((sentence) => (
-              <p>{sentence}</p>
+              <p>{capitalise(sentence)}</p>
             ))}
           </Section>
         )}
-        <CaseFileOutcome visit={visit} report={report} />
         <PeopleInvolvedSection visit={visit} entries={story} />
         <Section title={words.history}>
           <p class="soft">{words.howToRead({ zone: visit.say.timeZone })}</p>

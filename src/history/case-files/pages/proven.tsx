@@ -7,15 +7,17 @@ interface Props {
   readonly report: Report;
 }
 
-export function CaseFileOutcome({ visit, report }: Props) {
-  return (
-    <Section title={visit.words.caseFiles.headings.outcome}>
-      {report.outcome.map((line) => (
-        <p>{line}</p>
-      ))}
-    </Section>
-  );
-}
+export const CaseFileAccount = ({ report }: Pick<Props, 'report'>) => (
+  <>
+    {report.account.map(({ heading, paragraphs }) => (
+      <Section class="account" title={heading}>
+        {paragraphs.map((one) =>
+          typeof one === 'string' ? <p>{one}</p> : <blockquote dir="auto">{one.quote}</blockquote>,
+        )}
+      </Section>
+    ))}
+  </>
+);
 
 /**
  * Lists what a case file proves, what the service only asserts, and what the file does not show.

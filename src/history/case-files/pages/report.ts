@@ -1,14 +1,18 @@
-// Describes a case file's outcome and how much of it is proven. The file, the verify page and the command line all use
+// Tells what a case file says, and how much of it is proven. The file, the verify page and the command line all use
 // this report.
 import type { Language } from '#messages';
 import type { HandoverFound, LotFound, RefusalFound, RulingFound, Summary, VoteFound } from '../index.ts';
 import type { Quantity } from '#kernel';
 import { Formats } from '#web/formats.ts';
 import { wordsIn, type Words } from '#web/words';
+import { tellAccount, type Chapter } from './account.ts';
+import { capitalise, CaseFileNames } from './names.ts';
 
 export interface Report {
   readonly title: string;
   readonly asOf: string;
+  readonly account: readonly Chapter[];
+  /** The account's paragraphs as plain text. */
   readonly outcome: readonly string[];
   readonly checked: readonly string[];
   /** Claims that the log entries do not prove. The reader has to take the service's word for them. */
@@ -26,37 +30,48 @@ class CaseFileReportBuilder {
   private readonly words: Words['caseFiles'];
   private readonly say: Formats;
   private readonly summary: Summary;
+  private readonly names: CaseFileNames;
 
   constructor(summary: Summary, language: Language) {
     this.summary = summary;
     this.all = wordsIn(language);
     this.words = this.all.caseFiles;
     this.say = new Formats(language, summary.timeZone, 0);
+    this.names = new CaseFileNames(summary.findings, summary, this.words.people);
   }
 
   build(): Report {
-    const { words, say } = this;
-    const { title, at, position, shown, hidden, findings } = this.summary;
+    const { all, words, say, summary, names } = this;
+    const { title, at, position, shown, hidden, findings, disclosed } = summary;
     const { votes = [], lot, handover, refusal, rulings = [] } = findings;
-    // Sort by log position, so that each ruling comes after the vote that it is about.
-    const inOrder = [...votes, ...rulings].toSorted((a, b) => (a.position ?? 0) - (b.position ?? 0));
     const parts: Lines[] = [
       { checked: [words.checked.signed, words.checked.entries({ count: shown, formatted: say.number(shown) })] },
+      { word: [disclosed && words.word.disclosed] },
       { word: [words.word.complete, words.word.actors, words.word.inEffect, words.word.names] },
       { outcome: [findings.votes?.length === 0 && words.outcome.noVote] },
       lot ? this.describeLot(lot) : {},
       handover ? this.describeHandover(handover) : {},
       refusal ? this.describeRefusal(refusal) : {},
-      ...inOrder.map((one) => ('certificate' in one ? this.describeVote(one) : this.describeRuling(one))),
-      { notShown: [words.notShown.truth, words.notShown.oneHistory, words.notShown.personal, words.notShown.later] },
+      ...votes.map((one) => this.describeVote(one)),
+      ...rulings.map((one) => this.describeRuling(one)),
+      { notShown: [words.notShown.truth, words.notShown.oneHistory] },
+      { notShown: [words.notShown[disclosed ? 'otherPersonal' : 'personal'], words.notShown.later] },
       { notShown: [hidden > 0 && words.notShown.hidden({ count: hidden, formatted: say.number(hidden) })] },
     ];
     const collectLines = (list: keyof Lines): string[] =>
       parts.flatMap((part) => part[list] ?? []).filter((line) => typeof line === 'string');
+    const correctedTo = handover?.firstRecorded && handover.arrived && this.formatAmount(handover.arrived);
+    const account = tellAccount(
+      { summary, words: all, say, names, correctedTo },
+      collectLines('outcome').map(capitalise),
+    );
     return {
       title,
       asOf: words.asOf({ moment: `${say.full(at)}, ${say.time(at)}`, position: say.number(position) }),
-      outcome: collectLines('outcome'),
+      account,
+      outcome: account
+        .flatMap(({ paragraphs }) => paragraphs)
+        .map((one) => (typeof one === 'string' ? one : all.people.said({ text: one.quote }))),
       checked: [...new Set(collectLines('checked'))],
       word: [...new Set(collectLines('word'))],
       notShown: collectLines('notShown'),
@@ -109,11 +124,11 @@ class CaseFileReportBuilder {
     const { quantity, material, owner, custodian } = held;
     const sentence =
       quantity.amount === '0'
-        ? outcome.emptyLot({ owner: this.displayName(owner), holder: this.displayName(custodian) })
+        ? outcome.emptyLot({ owner: this.names.person(owner), holder: this.names.person(custodian) })
         : outcome.lot({
             goods: this.describeMaterial(quantity, material),
-            owner: this.displayName(owner),
-            holder: this.displayName(custodian),
+            owner: this.names.person(owner),
+            holder: this.names.person(custodian),
           });
     return { outcome: [sentence], checked: [checked.lot] };
   }
@@ -123,8 +138,8 @@ class CaseFileReportBuilder {
     const { outcome, checked, word } = this.words;
     const sentences = [
       outcome.offered({
-        giver: this.displayName(from),
-        receiver: this.displayName(to),
+        giver: this.names.person(from),
+        receiver: this.names.person(to),
         goods: this.describeMaterial(offered, material),
       }),
       outcome.states[state],
@@ -146,7 +161,7 @@ class CaseFileReportBuilder {
     const { outcome, checked, word } = this.words;
     return {
       outcome: [
-        outcome.refusal({ party: this.displayName(party), goods: this.describeMaterial(quantity, material) }),
+        outcome.refusal({ party: this.names.person(party), goods: this.describeMaterial(quantity, material) }),
         ...grounds,
       ],
       checked: [isChecked && checked.refusal],
@@ -154,36 +169,12 @@ class CaseFileReportBuilder {
     };
   }
 
-  private describeRuling({
-    status,
-    votes,
-    remedy,
-    ground,
-    recount,
-    isChecked,
-    agrees,
-    isDrawWrong,
-  }: RulingFound): Lines {
-    const { outcome, checked, word } = this.words;
-    const count =
-      votes && outcome.judges({ inFavour: this.say.number(votes.for), against: this.say.number(votes.against) });
-    const sentences = [
-      remedy && outcome.asked[remedy],
-      ground && outcome.ground({ ground: this.all.disputes.open.fields.irregularity.options[ground] }),
-      outcome.complaints[status],
-      count,
-      recount && outcome.recounts[recount],
-    ];
+  private describeRuling({ votes, isChecked, agrees, isDrawWrong }: RulingFound): Lines {
+    const { checked, word } = this.words;
     return {
-      outcome: [sentences.filter(Boolean).join(' ')],
       checked: [isChecked && agrees && checked.ruling, isChecked && !isDrawWrong && checked.draw],
       word: [votes && (isChecked ? word.judges : word.ruling)],
     };
-  }
-
-  /** People are never named in the file, so they are shown by a shortened id. */
-  private displayName(id: string): string {
-    return this.summary.names[id] ?? id.slice(0, 8);
   }
 
   private formatAmount({ amount, unit }: Quantity): string {

@@ -3,9 +3,10 @@ import { LARGEST_FILE } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { FileField } from '#web/kit/file.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { CaseFileOutcome, ProofLists } from './proven.tsx';
+import { CaseFileAccount, ProofLists } from './proven.tsx';
 import type { Report } from './report.ts';
 
 /**
@@ -16,12 +17,11 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
   const words = visit.words.caseFiles.verify;
   const community = visit.community?.name ?? '';
   return (
-    <>
-      <h1>
+    <div class="slim">
+      <Headline detail={words.purpose}>
         <b>{words.title}</b>
-      </h1>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ file: words.file }} />
-      <p>{words.purpose}</p>
       <PostForm class="verify" action="/verify" enctype="multipart/form-data">
         <Field
           visit={visit}
@@ -55,7 +55,7 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
           <p class="soft">{words.independent}</p>
         </Section>
       )}
-    </>
+    </div>
   );
 }
 
@@ -68,24 +68,26 @@ interface VerifiedProps {
 
 export function VerifiedPage({ visit, report, otherKey }: VerifiedProps) {
   const { verify: words, headings } = visit.words.caseFiles;
-  return (
+  const signed = (
     <>
-      <h1>
+      {otherKey === undefined ? words.signedHere({ community: visit.community?.name ?? '' }) : words.signedElsewhere}{' '}
+      {otherKey && <code class="public-key">{otherKey}</code>}
+    </>
+  );
+  return (
+    <div class="slim">
+      <Headline detail={signed}>
         <b>{words.genuine}</b>
-      </h1>
-      <p>
-        {otherKey === undefined ? words.signedHere({ community: visit.community?.name ?? '' }) : words.signedElsewhere}{' '}
-        {otherKey && <code class="public-key">{otherKey}</code>}
-      </p>
+      </Headline>
       <p class="big">{report.title}</p>
       <p class="verify soft">{report.asOf}</p>
-      <CaseFileOutcome visit={visit} report={report} />
+      <CaseFileAccount report={report} />
       <ProofLists visit={visit} report={report} checked={headings.checked} />
       <p class="no-print">
         <ButtonLink variant="secondary" href="/verify">
           {words.another}
         </ButtonLink>
       </p>
-    </>
+    </div>
   );
 }

@@ -1,18 +1,20 @@
-// The page of one case: the outcome and each side's statements, with the subject's history alongside.
+// The page of a dispute about a handover, a lot or a refusal: each side's statements, the judges and the history.
 import { listYetToAnswer, judgesOf, type CaseRow, type StatementRow } from '../index.ts';
-import { answerDeadline, FINDINGS } from '#governance';
+import { answerDeadline } from '#governance';
+import { DisputeLayout, JudgesSection, OpinionForm, Voice, VoicesSection } from '#governance/disputes/pages/layout.tsx';
 import { msOf } from '#kernel';
 import { CaseFileLink } from '../../case-files/pages/link.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
-import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
+import { PostForm } from '#web/kit/form.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { UserText } from '#web/kit/written.tsx';
-import type { HistoryLines } from '../../record/pages/histories.ts';
-import { HistorySection } from '../../record/pages/history.tsx';
+import { recordPath, type HistoryLines } from '../../record/pages/histories.ts';
+import { LogEntriesByDay } from '../../record/pages/history.tsx';
 import type { Visit } from '#web/visit.ts';
 import { StatementFields, UnrepresentedParties } from './parts.tsx';
 import type { Remedy } from './remedy.ts';
-import { describeSubject, type SubjectTables } from './subject.ts';
+import { describeSubject, summariseCase, type SubjectTables } from './subject.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -27,241 +29,184 @@ interface Props {
 
 const partiesWithoutStatement = ({ parties, named, heard }: CaseRow): readonly string[] =>
   [...new Set([...parties, ...named])].filter((party) => !heard.includes(party));
+const hasSpoken = ({ visit, statements }: Props): boolean => statements.some(({ by }) => by === visit.viewer.person);
+const ownOpinionOf = ({ visit, row }: Props) => row.opinions.find(({ judge }) => judge === visit.viewer.person);
 
-function JudgesOpinions({ visit, row }: Props) {
-  const { opinion } = visit.words.cases;
+function MainButton(props: Props) {
+  const { visit, remedy, mayJudge, maySpeak } = props;
+  const { disputes: words } = visit.words;
+  if (mayJudge) return <ButtonLink href="#opinion">{words.opinion.go}</ButtonLink>;
+  if (maySpeak && !hasSpoken(props)) return <ButtonLink href="#your-side">{words.answer.title}</ButtonLink>;
+  const main = remedy?.links.find(({ isMain }) => isMain);
+  return main && <ButtonLink href={visit.to(main.href)}>{main.text}</ButtonLink>;
+}
+
+function RareActions(props: Props) {
+  const { visit, row } = props;
+  const { cases, disputes } = visit.words;
+  const { person = '' } = visit.viewer;
+  const isOpen = row.state === 'open' && !visit.isPast;
+  return (
+    <More visit={visit}>
+      {isOpen && judgesOf(row).includes(person) && !ownOpinionOf(props) && (
+        <a href={`/cases/${row.key}/recusal`}>{disputes.stepAside.title}</a>
+      )}
+      {isOpen && row.by === person && <a href={`/cases/${row.key}/withdrawal`}>{cases.withdraw.title}</a>}
+      <CaseFileLink visit={visit} kind="case" id={row.key} />
+    </More>
+  );
+}
+
+function NextSteps({ visit, row }: Props) {
+  const { cases, disputes } = visit.words;
+  const until = visit.formatDeadline(row.until);
+  if (row.office !== null && judgesOf(row).length === 0)
+    return (
+      <p>
+        <b>{disputes.judges.nobody}</b> {cases.bench.mediator({ deadline: until })}
+      </p>
+    );
+  const answerBy = answerDeadline(msOf(row.openedAt), row.until);
+  const awaited = listYetToAnswer(row, answerBy, visit.now).map((party) => visit.name(party));
   return (
     <>
-      {row.opinions.map(({ judge, finding, reasons, at }, index) => (
-        <article class="said">
-          <h3>{opinion.gave[finding]({ judge: visit.nameOf(judge) ?? opinion.unnamed({ number: index + 1 }) })}</h3>
-          <p class="soft">{visit.say.dayAndTime(at)}</p>
-          <UserText>{reasons}</UserText>
-        </article>
-      ))}
+      <p>
+        {disputes.deadline({ until })} {cases.bench.lapses}
+      </p>
+      {awaited.length > 0 && (
+        <p class="wait">
+          {disputes.judges.wait({ parties: visit.say.list(awaited), deadline: visit.formatDeadline(answerBy) })}
+        </p>
+      )}
     </>
   );
 }
 
-function CaseOutcomeSection(props: Props) {
+function Outcome(props: Props) {
   const { visit, row, remedy } = props;
-  const { outcome } = visit.words.cases;
-  if (row.state === 'open') return null;
+  if (row.state === 'open') return <NextSteps {...props} />;
+  const main = remedy?.links.find(({ isMain }) => isMain);
   return (
-    <Section title={outcome.title}>
-      <p class="big">{outcome[row.state]({ day: visit.say.day(row.closedAt ?? row.until) })}</p>
-      <JudgesOpinions {...props} />
-      {remedy && (
-        <div class="remedy">
-          <p>{remedy.text}</p>
-          <p class="acts">
-            {remedy.links.map(({ href, text, isMain }) => (
-              <a class={isMain ? 'btn' : undefined} href={visit.to(href)}>
-                {text}
-              </a>
-            ))}
+    <>
+      <p class="big">{visit.words.cases.outcome[row.state]({ day: visit.say.day(row.closedAt ?? row.until) })}</p>
+      {remedy && <p>{remedy.text}</p>}
+      {remedy?.links
+        .filter((link) => link !== main)
+        .map(({ href, text }) => (
+          <p>
+            <a href={visit.to(href)}>{text}</a>
           </p>
-        </div>
-      )}
-    </Section>
+        ))}
+    </>
   );
 }
 
-function StatementsSection({ visit, tables, row, statements }: Props) {
-  const { statement: words } = visit.words.cases;
+function Statements({ visit, tables, row, statements }: Props) {
   const formatAuthor = ({ by, party }: StatementRow): string => {
     const name = visit.nameOf(by);
     if (party === null || party === by) return visit.capitalisedName(by);
-    return name === undefined ? visit.name(party) : words.speaksFor({ name, party: visit.name(party) });
+    return name === undefined
+      ? visit.name(party)
+      : visit.words.cases.statement.speaksFor({ name, party: visit.name(party) });
   };
   return (
-    <Section title={words.title}>
-      {row.named.length > 0 && <p>{words.names({ names: visit.say.list(row.named.map((one) => visit.name(one))) })}</p>}
+    <VoicesSection visit={visit} isOpen={row.state === 'open'} named={row.named} silent={partiesWithoutStatement(row)}>
       {statements.map((one) => (
-        <article class={one.party === row.party ? 'said complains' : 'said'}>
-          <h3>{formatAuthor(one)}</h3>
-          <p class="soft">{visit.say.dayAndTime(one.at)}</p>
-          {one.statement === null ? <p class="soft">{words.erased}</p> : <UserText>{one.statement}</UserText>}
+        <Voice
+          visit={visit}
+          who={formatAuthor(one)}
+          at={one.at}
+          text={one.statement}
+          isComplaint={one.party === row.party}
+        >
           {one.evidence.length > 0 && (
             <EvidenceList
               visit={visit}
               files={one.evidence.flatMap((hash) => tables.defence.evidence.get(hash) ?? [])}
               pathOf={({ key }) => `/cases/${row.key}/evidence/${key}`}
+              isCredited
             />
           )}
-        </article>
-      ))}
-      {partiesWithoutStatement(row).map((party) => (
-        <p class="soft">
-          {(row.state === 'open' ? words.awaited : words.none)({ party: visit.capitalisedName(party) })}
-        </p>
+        </Voice>
       ))}
       {row.state === 'open' && <UnrepresentedParties visit={visit} parties={row.parties} />}
-    </Section>
+    </VoicesSection>
   );
 }
 
-/**
- * Whether the form was submitted and rejected. It is then shown even if the case has closed, so that the typed text is
- * not lost.
- */
-const wasFormRejected = ({ refused }: Visit, field: string): boolean => refused?.typed.has(field) ?? false;
-
-function StatementForm({ visit, row, statements, maySpeak }: Props) {
-  const { statement: words } = visit.words.cases;
-  if (!maySpeak && !wasFormRejected(visit, 'statement')) return null;
-  const hasSpoken = statements.some(({ by }) => by === visit.viewer.person);
-  return (
-    <Section title={hasSpoken ? words.more : words.yours}>
-      <PostForm action={`/cases/${row.key}/statements`}>
-        <StatementFields visit={visit} label={words.label} />
-        <div class="acts">
-          <button class="btn">{words.submit}</button>
-        </div>
-      </PostForm>
-    </Section>
-  );
-}
-
-function OpinionForm({ visit, row, mayJudge }: Props) {
-  const { opinion: words } = visit.words.cases;
-  if (!mayJudge && !wasFormRejected(visit, 'reasons')) return null;
-  const earlier = row.opinions.find(({ judge }) => judge === visit.viewer.person);
-  const unheard = partiesWithoutStatement(row).map((party) => visit.name(party));
-  return (
-    <div class="yours deed">
-      <h2>{earlier ? words.change : words.title}</h2>
-      {unheard.length > 0 && (
-        <p>
-          <b>{words.unheard({ parties: visit.say.list(unheard), deadline: visit.formatDeadline(row.until) })}</b>
-        </p>
-      )}
-      <PostForm action={`/cases/${row.key}/opinions`}>
-        <Radios
-          visit={visit}
-          name="finding"
-          label={words.finding}
-          value={earlier?.finding}
-          options={FINDINGS.map((finding) => [finding, words.findings[finding]] as const)}
-          required
-        />
-        <Field
-          visit={visit}
-          name="reasons"
-          label={words.reasons}
-          hint={words.hint}
-          value={earlier?.reasons}
-          rows={4}
-          required
-        />
-        <p class="consequence">{judgesOf(row).length === 1 ? words.alone : words.together}</p>
-        <div class="acts">
-          <button class="btn">{words.submit}</button>
-        </div>
-      </PostForm>
-    </div>
-  );
-}
-
-function AwaitedAnswers({ visit, row }: Props) {
-  const answerBy = answerDeadline(msOf(row.openedAt), row.until);
-  const awaited = listYetToAnswer(row, answerBy, visit.now).map((party) => visit.name(party));
-  if (row.state !== 'open' || judgesOf(row).length === 0 || awaited.length === 0) return null;
-  return (
-    <p class="wait">
-      {visit.words.cases.bench.waits({ parties: visit.say.list(awaited), deadline: visit.formatDeadline(answerBy) })}
-    </p>
-  );
-}
-
-function JudgesSection(props: Props) {
+/** A refused form is shown again even if the dispute has closed, so that the typed text is not lost. */
+function StatementForm(props: Props) {
   const { visit, row, maySpeak } = props;
-  const { bench, statement, withdraw } = visit.words.cases;
-  const judges = judgesOf(row);
-  const names = judges.flatMap((judge) => visit.nameOf(judge) ?? []);
-  const { person = '' } = visit.viewer;
-  const { disputes } = visit.words;
-  const mayHaveStandIns = row.named.length + row.steppedAside.length > 0;
-  if (row.state !== 'open') return null;
+  const { cases, disputes } = visit.words;
+  if (!maySpeak && !visit.refused?.typed.has('statement')) return null;
   return (
-    <Section title={bench.title}>
-      {row.office === null ? (
-        <p>{bench.drawing}</p>
-      ) : judges.length === 0 ? (
-        <p>
-          <b>{bench.nobody}</b> {bench.mediator({ deadline: visit.formatDeadline(row.until) })}
-        </p>
-      ) : (
-        <>
-          {row.office === 'member' || mayHaveStandIns ? (
-            <p>
-              {names.length > 0 && <b>{visit.say.list(names)}. </b>}
-              {disputes.drawn.filled}
-            </p>
-          ) : (
-            <p>{bench.drawn[row.office]({ count: judges.length, names: visit.say.list(names) })}</p>
-          )}
-          {row.steppedAside.map((one) => (
-            <p class="soft">{disputes.steppedAside({ name: visit.capitalisedName(one) })}</p>
-          ))}
-          <p>{bench.deadline({ deadline: visit.formatDeadline(row.until) })}</p>
-        </>
-      )}
-      <JudgesOpinions {...props} />
-      {!visit.isPast && !maySpeak && !judges.includes(person) && <p class="soft">{statement.whoCan}</p>}
-      {!visit.isPast && judges.includes(person) && !row.opinions.some(({ judge }) => judge === person) && (
-        <p>
-          <a href={`/cases/${row.key}/recusal`}>{disputes.stepAside.title}</a>
-        </p>
-      )}
-      {!visit.isPast && row.by === visit.viewer.person && (
-        <p>
-          <a href={`/cases/${row.key}/withdrawal`}>{withdraw.title}</a>
-        </p>
-      )}
+    <Section id="your-side" title={hasSpoken(props) ? cases.statement.more : disputes.answer.title}>
+      <PostForm action={`/cases/${row.key}/statements`}>
+        <StatementFields visit={visit} label={cases.statement.label} />
+        <div class="acts">
+          <button class="btn">{cases.statement.submit}</button>
+        </div>
+      </PostForm>
     </Section>
+  );
+}
+
+function SubjectHistory({ visit, history: { about, lines } }: Props) {
+  const { record, caseFiles } = visit.words;
+  if (lines.length === 0) return null;
+  return (
+    <section class="fold">
+      <details>
+        <summary>{caseFiles.headings.record}</summary>
+        <LogEntriesByDay visit={visit} lines={lines.toReversed()} />
+        <p>
+          <a href={visit.to(recordPath({ about }))}>{record.openInRecord}</a>
+        </p>
+      </details>
+    </section>
   );
 }
 
 export function CasePage(props: Props) {
-  const { visit, tables, row, history } = props;
-  const { cases: words } = visit.words;
-  const { title, href } = describeSubject(visit, tables, row);
+  const { visit, tables, row, mayJudge } = props;
+  const { cases: words, disputes } = visit.words;
+  const { href } = describeSubject(visit, tables, row);
+  const dispute = summariseCase(visit, tables, row);
+  const unheard = partiesWithoutStatement(row).map((party) => visit.name(party));
+  const mayHaveStandIns = row.named.length + row.steppedAside.length > 0;
   return (
-    <div class="cases">
-      <p class="when">
-        <a href={visit.to('/cases')}>{words.title}</a>
-      </p>
-      <h1>
-        {title}. <b>{words.states[row.state]}.</b>
-      </h1>
-      <p class="quote">
-        {words.broughtBy({ party: visit.name(row.party), day: visit.say.day(row.openedAt) })}{' '}
-        {href && <a href={visit.to(href)}>{words.see[row.about]}</a>}
-      </p>
-      <ErrorSummary
+    <DisputeLayout
+      visit={visit}
+      dispute={dispute}
+      subject={href === undefined ? undefined : { href, text: words.see[row.about] }}
+      actions={[MainButton(props), RareActions(props)]}
+      outcome={Outcome(props)}
+      aside={
+        <>
+          <JudgesSection
+            visit={visit}
+            isOpen={row.state === 'open'}
+            office={row.office === null ? undefined : mayHaveStandIns ? 'member' : row.office}
+            judges={judgesOf(row)}
+            opinions={row.opinions}
+            steppedAside={row.steppedAside}
+          />
+          <SubjectHistory {...props} />
+        </>
+      }
+    >
+      <Statements {...props} />
+      <StatementForm {...props} />
+      <OpinionForm
         visit={visit}
-        labels={{
-          statement: words.statement.label,
-          evidence: words.statement.file,
-          finding: words.opinion.finding,
-          reasons: words.opinion.reasons,
-        }}
+        href={dispute.href}
+        mayJudge={mayJudge}
+        given={ownOpinionOf(props)}
+        isAlone={judgesOf(row).length === 1}
+        uphold={disputes.opinion.uphold.material}
+        hint={words.opinion.hint}
+        warning={unheard.length > 0 && words.opinion.unheard({ parties: visit.say.list(unheard) })}
       />
-      <div class="two">
-        <div>
-          <CaseOutcomeSection {...props} />
-          <StatementsSection {...props} />
-          <AwaitedAnswers {...props} />
-          <StatementForm {...props} />
-          <OpinionForm {...props} />
-        </div>
-        <div>
-          <JudgesSection {...props} />
-          <HistorySection visit={visit} history={history} />
-          <CaseFileLink visit={visit} kind="case" id={row.key} />
-        </div>
-      </div>
-    </div>
+    </DisputeLayout>
   );
 }

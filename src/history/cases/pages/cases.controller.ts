@@ -1,7 +1,7 @@
 // Pages and forms for cases.
 import { Controller } from '@nestjs/common';
 import { AddCaseStatement, GiveCaseOpinion, OpenCase, StepAsideFromCase, WithdrawCase } from '../case.commands.ts';
-import { caseById, casesView, listCases, listCaseStatements, type CaseRow } from '../index.ts';
+import { caseById, casesView, listCaseStatements, type CaseRow } from '../index.ts';
 import { CaseOutlooks } from '../outlook.service.ts';
 import { assertMembersOnly } from '#governance';
 import { listPeopleToName } from '#governance/disputes/pages/naming.tsx';
@@ -14,8 +14,8 @@ import { Histories, type HistoryLines } from '../../record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CasePage } from './case.page.tsx';
-import { CaseListPage } from './list.page.tsx';
-import { listDisputedVotes, listRecentHandovers, ROWS } from './list.ts';
+import { DisputeListPage } from './list.page.tsx';
+import { listDisputes, listRecentHandovers } from './list.ts';
 import { OpenCasePage } from './opening.page.tsx';
 import { suggestRemedy } from './remedy.ts';
 import { readSubjectTables, describeSubject } from './subject.ts';
@@ -43,17 +43,12 @@ export class CasePages {
 
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
-    const { viewer, query, words } = visit;
+    const { viewer, words } = visit;
     if (!viewer.linked) assertMembersOnly(viewer);
     const tables = await readSubjectTables(visit);
-    const main = CaseListPage({
-      visit,
-      tables,
-      cases: listCases(await visit.read(casesView), viewer, {}, { after: query['cursor'] || undefined, limit: ROWS }),
-      votes: await listDisputedVotes(visit),
-      handovers: listRecentHandovers(visit, tables.custody),
-    });
-    return this.pages.show(visit, { title: words.cases.title, main });
+    const disputes = await listDisputes(visit, tables);
+    const main = DisputeListPage({ visit, tables, disputes, handovers: listRecentHandovers(visit, tables.custody) });
+    return this.pages.show(visit, { title: words.disputes.title, main });
   }
 
   @Page('new')

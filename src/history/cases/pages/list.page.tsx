@@ -1,93 +1,53 @@
-// Lists cases and disputed votes, plus the reader's latest handovers, from which a case can be opened.
-import type { CaseRow } from '../index.ts';
+// Lists the disputes of votes and of material together.
 import type { TransferRow } from '#custody';
-import type { Instant } from '#kernel';
-import type { Page } from '#runtime';
+import { DisputeListItem } from '#governance/disputes/pages/layout.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { CaseListItems } from './parts.tsx';
+import type { DisputeList } from './list.ts';
 import { describeSubject, type SubjectTables } from './subject.ts';
-
-export interface DisputedVote {
-  readonly href: string;
-  readonly title: string;
-  readonly stage: string;
-  readonly by: string;
-  readonly openedAt: Instant;
-}
 
 interface Props {
   readonly visit: Visit;
   readonly tables: SubjectTables;
-  readonly cases: Page<CaseRow>;
-  readonly votes: Page<DisputedVote>;
+  readonly disputes: DisputeList;
   readonly handovers: readonly TransferRow[];
 }
 
-function DisputedVotesSection({ visit, votes }: Props) {
-  const { list, broughtBy } = visit.words.cases;
-  return (
-    <Section title={list.votes}>
-      {votes.rows.length === 0 && <p class="soft">{list.noVotes}</p>}
-      <ul class="news">
-        {votes.rows.map(({ href, title, stage, by, openedAt }) => (
-          <li>
-            <a href={visit.to(href)}>{title}</a>
-            <span>
-              <b>{stage}.</b> {broughtBy({ party: visit.name(by), day: visit.say.day(openedAt) })}
-            </span>
-          </li>
-        ))}
-      </ul>
-      <Pager visit={visit} next={votes.next} path="/cases" param="votes" inline button />
-    </Section>
-  );
-}
-
-function RecentHandoversSection({ visit, tables, handovers }: Props) {
+export function DisputeListPage({ visit, tables, disputes: { rows, next }, handovers }: Props) {
   const { list } = visit.words.cases;
+  const isWhole = next === undefined && visit.query['cursor'] === undefined;
+  const open = rows.filter(({ state }) => state === 'open').length;
   return (
-    <Section title={list.open}>
-      <p>{list.how}</p>
-      {handovers.length > 0 && <h3 class="apart">{list.handovers}</h3>}
-      <ul class="news">
-        {handovers.map(({ key, material, settledAt, offeredAt }) => (
-          <li>
-            <a href={visit.to(`/transfers/${key}/arrival`)}>
-              {describeSubject(visit, tables, { about: 'handover', subject: key, material }).title}
-            </a>
-            <span>{visit.say.dayAndTime(settledAt ?? offeredAt)}</span>
-          </li>
-        ))}
-      </ul>
-    </Section>
-  );
-}
-
-export function CaseListPage(props: Props) {
-  const { visit, tables, cases } = props;
-  const { title, list } = visit.words.cases;
-  return (
-    <div class="cases">
-      <h1>
-        <b>{title}</b>
-      </h1>
-      <div class="two">
-        <div>
-          <Section title={list.material}>
-            {cases.rows.length === 0 && <p class="soft">{list.noCases}</p>}
-            <ul class="news">
-              <CaseListItems visit={visit} tables={tables} rows={cases.rows} />
-            </ul>
-            <Pager visit={visit} next={cases.next} path="/cases" inline button />
-          </Section>
-          {visit.viewer.member && <DisputedVotesSection {...props} />}
-        </div>
-        <div>
-          <RecentHandoversSection {...props} />
-        </div>
-      </div>
-    </div>
+    <>
+      <Headline detail={list.how}>
+        {!isWhole ? list.newestFirst : rows.length === 0 ? list.none : list.waiting({ count: open })}
+      </Headline>
+      {(rows.length > 0 || next) && (
+        <section>
+          <List>
+            {rows.map((dispute) => (
+              <DisputeListItem visit={visit} dispute={dispute} />
+            ))}
+          </List>
+          <Pager visit={visit} next={next?.cursor} path="/cases" query={{ votes: next?.votes }} rel="next" button />
+        </section>
+      )}
+      {handovers.length > 0 && (
+        <Section title={list.handovers}>
+          <List>
+            {handovers.map(({ key, material, settledAt, offeredAt }) => (
+              <ListItem
+                title={describeSubject(visit, tables, { about: 'handover', subject: key, material }).title}
+                href={`/transfers/${key}/arrival`}
+                detail={visit.say.dayAndTime(settledAt ?? offeredAt)}
+              />
+            ))}
+          </List>
+        </Section>
+      )}
+    </>
   );
 }

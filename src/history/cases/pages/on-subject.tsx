@@ -1,10 +1,11 @@
-// The section on a lot's, handover's or refusal's page that lists its cases and links to opening one.
+// What the page of a lot, a handover or a refusal shows about its disputes, and the links to open one.
 import type { VNode } from 'preact';
 import { listTransfers, type TransferRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
-import type { StockParts } from '#custody/lots/pages/custody-pages.ts';
+import type { Link, StockParts } from '#custody/lots/pages/custody-pages.ts';
+import { DisputeListItem } from '#governance/disputes/pages/layout.tsx';
 import type { Visit } from '#web/visit.ts';
-import { ButtonLink } from '#web/kit/button-link.tsx';
+import { List } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import {
   casesView,
@@ -14,8 +15,8 @@ import {
   type CaseRow,
   type NamedSubject,
 } from '../index.ts';
-import { CaseListItems, UnrepresentedParties } from './parts.tsx';
-import { newCasePath, readSubjectTables } from './subject.ts';
+import { InvitationForm, listPartiesToInvite } from './parts.tsx';
+import { newCasePath, readSubjectTables, summariseCase } from './subject.ts';
 
 const MOST = 10;
 
@@ -37,80 +38,92 @@ const listCasesAbout = async (
   where: { subject: string } | { lot: string },
 ): Promise<readonly CaseRow[]> => listCases(await visit.read(casesView), visit.viewer, where, { limit: MOST }).rows;
 
-async function renderCasesSection(
+/** Links only to the disputes that the reader can open now. */
+function listDisputeLinks(
+  visit: Visit,
+  rows: readonly CaseRow[],
+  things: readonly Disputable[],
+  changedAt = 0,
+): Link[] {
+  const { viewer, people, isPast } = visit;
+  // A ruling is final, but a lot can be disputed again if it has changed since.
+  const blocksAnother = ({ state, about, since }: CaseRow): boolean =>
+    state === 'open' || ((state === 'upheld' || state === 'rejected') && (about !== 'lot' || changedAt < since));
+  const mayOpen = ({ named, entitled }: Disputable): boolean =>
+    findPartySpokenFor(viewer, entitled, isOurPartyInView(people)) !== undefined &&
+    !rows.some((row) => blocksAnother(row) && row.subject === (named.refusal ?? named.transfer ?? named.lot));
+  return isPast ? [] : things.filter(mayOpen).map(({ named, text }) => ({ href: newCasePath(named), text }));
+}
+
+async function renderSections(
   visit: Visit,
   rows: readonly CaseRow[],
   things: readonly Disputable[],
 ): Promise<VNode | undefined> {
-  const { viewer, people, isPast } = visit;
-  const { cases: words } = visit.words;
-  if (isPast && rows.length === 0) return undefined;
-  // An open case blocks a new one. So does a ruling, except on a lot, which may have changed since. The form for
-  // opening a case checks whether it has.
-  const blocksNewCase = ({ state, about }: CaseRow): boolean =>
-    state === 'open' || (about !== 'lot' && (state === 'upheld' || state === 'rejected'));
-  const allowsNewCase = ({ named }: Disputable): boolean =>
-    !rows.some((row) => blocksNewCase(row) && row.subject === (named.refusal ?? named.transfer ?? named.lot));
-  const free = isPast ? [] : things.filter(allowsNewCase);
-  const mine = free.filter(
-    ({ entitled }) => findPartySpokenFor(viewer, entitled, isOurPartyInView(people)) !== undefined,
-  );
+  const { cases, disputes } = visit.words;
+  const absent = listPartiesToInvite(visit, [...new Set(things.flatMap(({ entitled }) => entitled))]);
+  if (rows.length + absent.length === 0) return undefined;
+  const tables = await readSubjectTables(visit);
   return (
-    <Section class="cases no-print" title={rows.length > 0 ? words.title : words.dispute.question}>
+    <>
       {rows.length > 0 && (
-        <ul class="news">
-          <CaseListItems visit={visit} tables={await readSubjectTables(visit)} rows={rows} />
-        </ul>
+        <Section class="no-print" title={disputes.title}>
+          <List>
+            {rows.map((row) => (
+              <DisputeListItem visit={visit} dispute={summariseCase(visit, tables, row)} />
+            ))}
+          </List>
+        </Section>
       )}
-      {mine.length > 0 && (
-        <p class="acts">
-          {mine.map(({ named, text }) => (
-            <ButtonLink variant="secondary" href={newCasePath(named)}>
-              {text}
-            </ButtonLink>
-          ))}
-        </p>
-      )}
-      {mine.length === 0 && free.length > 0 && <p class="soft">{words.dispute.whoCan}</p>}
-      <UnrepresentedParties visit={visit} parties={[...new Set(things.flatMap(({ entitled }) => entitled))]} />
-    </Section>
+      {absent.map((party) => (
+        <Section class="no-print" title={cases.invite.absent({ party: visit.name(party) })}>
+          <InvitationForm visit={visit} party={party} />
+        </Section>
+      ))}
+    </>
   );
 }
 
-export const renderHandoverCases = async (visit: Visit, row: TransferRow) =>
-  renderCasesSection(visit, await listCasesAbout(visit, { subject: row.key }), [
-    toDisputableHandover(row, visit.words.cases.dispute.handover),
-  ]);
+async function renderCases(visit: Visit, subject: string, thing: Disputable): Promise<VNode | undefined> {
+  const rows = await listCasesAbout(visit, { subject });
+  const [sections, [link]] = [await renderSections(visit, rows, [thing]), listDisputeLinks(visit, rows, [thing])];
+  if (!link) return sections;
+  return (
+    <>
+      {sections}
+      <p class="no-print">
+        <a href={link.href}>{link.text}</a>
+      </p>
+    </>
+  );
+}
 
-export const renderRefusalCases = async (visit: Visit, { key, party }: RefusedRequest) =>
-  renderCasesSection(visit, await listCasesAbout(visit, { subject: key }), [
-    { named: { refusal: key }, entitled: [party], text: visit.words.cases.dispute.refusal },
-  ]);
+export const renderHandoverCases = (visit: Visit, row: TransferRow) =>
+  renderCases(visit, row.key, toDisputableHandover(row, visit.words.cases.dispute.handover));
 
-/**
- * Adds a cases section to a lot's page. People are sent to that page after a sale, so the section also offers to
- * dispute the latest handover.
- */
+/** `party` is the one that was refused: the outsider that asked, or whoever made a blocked offer. */
+export const renderRefusalCases = (visit: Visit, { key, party }: Pick<RefusedRequest, 'key' | 'party'>) =>
+  renderCases(visit, key, { named: { refusal: key }, entitled: [party], text: visit.words.cases.dispute.refusal });
+
+/** People are sent to a lot's page after a sale, so it also offers to dispute the latest handover. */
 export const casesOnLots: StockParts = {
-  async onLot(visit, { key: lot, owner, custodian }, tables) {
+  async onLot(visit, { key: lot, owner, custodian, since }, tables) {
     const { cases: words } = visit.words;
     const rows = await listCasesAbout(visit, { lot });
     const latest = listTransfers(tables, visit.viewer, { lot, limit: MOST }).rows.find(
       ({ state }) => state !== 'offered',
     );
     const itself = { named: { lot }, entitled: [owner, custodian], text: words.dispute.lot };
+    const things = latest ? [toDisputableHandover(latest, words.dispute.latest), itself] : [itself];
     const open = rows.find(({ state }) => state === 'open');
     return {
+      acts: listDisputeLinks(visit, rows, things, since),
       notice: open && (
         <p class="wait">
           <a href={visit.to(`/cases/${open.key}`)}>{words.openOnLot}</a>
         </p>
       ),
-      section: await renderCasesSection(
-        visit,
-        rows,
-        latest ? [toDisputableHandover(latest, words.dispute.latest), itself] : [itself],
-      ),
+      section: await renderSections(visit, rows, things),
     };
   },
 };

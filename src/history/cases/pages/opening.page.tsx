@@ -6,6 +6,7 @@ import { defined, type Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { StatementFields } from './parts.tsx';
@@ -28,7 +29,7 @@ function WhoWouldJudgeNote({ visit, outlook: { office, judges, until } }: Props)
   return (
     <div class="wrong">
       <p>
-        <b>{bench.nobody}</b> {opening.anyway}
+        <b>{visit.words.disputes.judges.nobody}</b> {opening.anyway}
       </p>
       <p>
         {visit.viewer.member ? (
@@ -59,9 +60,9 @@ export function OpenCasePage(props: Props) {
       <p class="when">
         <a href={back}>{subject.title}</a>
       </p>
-      <h1>
+      <Headline>
         <b>{words.title}</b>
-      </h1>
+      </Headline>
       {obstacle && <p class="big">{refusalText(visit, obstacle)}</p>}
       <ErrorSummary
         visit={visit}

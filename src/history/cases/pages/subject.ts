@@ -3,8 +3,8 @@
 import type { CaseRow, NamedSubject } from '../index.ts';
 import { lotById, materialCustodyView, transferById, type CustodyTables } from '#custody';
 import { defenceLogView, findDeniedOffer, findRefusedRequest, type DefenceTables } from '#defence/defence-log';
+import type { DisputeSummary } from '#governance/disputes/pages/layout.tsx';
 import { defined, quantityOf } from '#kernel';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { formatNonBreakingLotNumber, materialInSentence } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -26,7 +26,7 @@ export const readSubjectTables = async (visit: Visit): Promise<SubjectTables> =>
 export const newCasePath = (named: NamedSubject): string =>
   `/cases/new?${new URLSearchParams(defined(named)).toString()}`;
 
-/** Finds a refused request or a denied offer by id. */
+/** Finds a siphon attempt or a blocked offer by id. */
 export const findRefusal = ({ viewer }: Visit, { defence }: SubjectTables, id: string) =>
   findRefusedRequest(defence, viewer, id) ?? findDeniedOffer(defence, viewer, id);
 
@@ -39,7 +39,7 @@ export function describeSubject(
   const { subjects } = words.cases;
   const stuff = materialInSentence(visit, tables.custody, material);
   const formatAmountOfMaterial = (row: { amount: string; unit: string }) =>
-    words.materials.of({ amount: formatExactQuantity(visit, quantityOf(row)), material: stuff });
+    words.materials.of({ amount: visit.formatQuantity(quantityOf(row)), material: stuff });
   if (about === 'lot') {
     const href = lotById(tables.custody, viewer, subject) && `/lots/${subject}`;
     return {
@@ -60,3 +60,11 @@ export function describeSubject(
   const href = row.state === 'accepted' ? `/transfers/${subject}/arrival` : `/lots/${row.lot}`;
   return { title: subjects.handover({ goods: formatAmountOfMaterial(row), receiver: visit.name(row.to) }), href };
 }
+
+export const summariseCase = (visit: Visit, tables: SubjectTables, row: CaseRow): DisputeSummary => ({
+  href: `/cases/${row.key}`,
+  title: describeSubject(visit, tables, row).title,
+  state: row.state,
+  by: row.party,
+  openedAt: row.openedAt,
+});

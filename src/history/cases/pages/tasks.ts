@@ -26,7 +26,7 @@ const SALE_SHOWN_FOR = { days: 30 };
 
 function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row: CaseRow): Task | undefined {
   const { viewer, people, now } = visit;
-  const { tasks, states } = visit.words.cases;
+  const { tasks } = visit.words.cases;
   const side = findPartySpokenFor(viewer, row.parties, isOurPartyInView(people));
   const isJudge = judgesOf(row).includes(viewer.person ?? '');
   const hasActed = viewer.member && row.acted.includes(viewer.person ?? '');
@@ -37,7 +37,8 @@ function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row
     const isOwnDoing =
       row.state === 'withdrawn' ? row.by === viewer.person : row.opinions.at(-1)?.judge === viewer.person;
     if (isOwnDoing || now >= after(row.closedAt, OUTCOME_SHOWN_FOR)) return undefined;
-    return { kind: 'closed-cases', urgency: 'low', href, title: `${title}. ${states[row.state]}.`, action: tasks.read };
+    const outcome = `${title}: ${visit.words.disputes.states[row.state]}.`;
+    return { kind: 'closed-cases', urgency: 'low', href, title: outcome, action: tasks.read };
   }
   const pressing = { urgency: 'high', href, deadline: row.until } as const;
   if (isJudge) {
@@ -57,7 +58,7 @@ function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row
     ...(now < answerBy && { deadline: answerBy }),
     kind: 'cases-to-answer',
     title: (isNamed ? tasks.named : tasks.opened)({ party: visit.capitalisedName(row.party), subject: title }),
-    action: tasks.answer,
+    action: visit.words.disputes.answer.title,
   };
 }
 

@@ -1,5 +1,6 @@
 // Explains the community's key and checkpoint, and how to use them to detect a rewritten history.
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { CopyableText, type KeyAndCheckpoint } from './key-and-checkpoint.tsx';
@@ -11,11 +12,10 @@ export function KeyPage({ visit, seal }: { readonly visit: Visit; readonly seal:
   const { proofs: words } = visit.words;
   return (
     <>
-      <h1>
+      <Headline detail={words.why}>
         {words.headline[0]} <b>{words.headline[1]}</b>
-      </h1>
-      <p class="big">{words.why}</p>
-      <div class="lead">
+      </Headline>
+      <div>
         <Section title={words.checkpoint({ entries: say.number(position) })}>
           <p>{words.checkpointIs}</p>
           <CopyableText>{seal.checkpoint}</CopyableText>
@@ -34,7 +34,6 @@ export function KeyPage({ visit, seal }: { readonly visit: Visit; readonly seal:
         </Section>
       </div>
       <p class="foot">
-        <a href={visit.to('/record')}>{words.toRecord}</a>{' '}
         <a href="/receipts">{visit.words.decisions.receipt.check.title}</a>
       </p>
     </>

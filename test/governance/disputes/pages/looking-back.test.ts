@@ -52,7 +52,7 @@ describe('a dispute', () => {
     expect((await new Browser(town.service.url).open(dispute)).location).toMatch(/^\/sign-in/);
     const rana = await as(town.rana);
     const { text } = await rana.open(dispute);
-    expect(text).toContain('This vote is disputed');
+    expect(text).toContain('waiting for a ruling');
     expect(text).not.toMatch(/cousins|Mara|Iva|Zara|Counted again/);
     expect((await rana.open(`${dispute}/correction`)).status).toBe(404);
   });
@@ -63,15 +63,25 @@ describe('a dispute', () => {
     expect((await zara.open('/')).html).toContain(`href="${dispute}"`);
     expect((await rules('upheld', 'It costs nothing to look.')).location).toBe(dispute);
     expect((await zara.open(dispute)).text).toMatch(
-      /was upheld The recount gave the same figures.*Zara upholds the dispute\. It costs nothing to look\./,
+      /was upheld.*The recount gave the same figures.*Zara upholds the complaint .* It costs nothing to look\./,
     );
     expect((await zara.open('/cases')).html).toContain(`href="${dispute}"`);
     expect((await (await as(town.rana)).open('/cases')).html).not.toContain(dispute);
     for (const complainant of [town.iva, town.mara])
-      expect((await (await as(complainant)).open('/?waits=all')).text).toContain('The dispute was upheld.');
-    expect((await zara.open('/?waits=all')).text).not.toContain('The dispute was upheld.');
+      expect((await (await as(complainant)).open('/?waits=all')).text).toContain('the complaint was upheld.');
+    expect((await zara.open('/?waits=all')).text).not.toContain('the complaint was upheld.');
     const late = await rules('rejected', 'On second thoughts.');
     expect([late.status, late.text]).toEqual([409, expect.stringContaining('On second thoughts.')]);
+  });
+
+  test('has in its case file only the corrected complaint, and those who joined it', async () => {
+    const { text, html } = await (
+      await as(town.mara)
+    ).open(`${proposal.replace('/proposals', '/case-files/vote')}?with=names`);
+    expect(text).toMatch(
+      /Iva disputed .* 2 ballots .* were cousins\. Mara joined .* I saw it too\..*The recount gave the same/,
+    );
+    expect(html).not.toContain(COMPLAINT.reasons);
   });
 
   test('still shows the count that it was about after a later vote on the proposal', async () => {
@@ -84,7 +94,7 @@ describe('a dispute', () => {
     expect(body.certificate).toMatchObject({ yes: 0, no: 3 });
     const { text } = await (await as(iva)).open(dispute);
     expect(text).toContain('This dispute is about vote 1 on the proposal.');
-    expect(text).toContain('Announced Now Yes 2 2 No 1 1');
+    expect(text).toContain('Announced Recounted Yes 2 2 No 1 1');
   });
 
   test('that names a steward asks for her side, and a judge can step aside for a member', async () => {
@@ -94,7 +104,7 @@ describe('a dispute', () => {
     const path = sent.location ?? '';
     await town.passes({});
     const waiting = (await iva.open(path)).text;
-    expect(waiting).toMatch(/Zara has not answered yet\..*Iva has not given an opinion yet\. Step aside/);
+    expect(waiting).toMatch(/Step aside.*Zara has not answered yet\..*Iva has not given an opinion yet\./);
     expect(waiting).not.toContain('Give my opinion');
     await iva.send(`${path}/recusal`);
 
@@ -107,26 +117,66 @@ describe('a dispute', () => {
     const { lot } = await town.reads<{ lot: { arbiters: string[] } }>(town.mara, path);
     expect([[town.kim.id], [town.lee.id]]).toContainEqual(lot.arbiters);
     const judge = await browserOf(town.service, lot.arbiters.join());
-    expect((await judge.open(path)).text).toMatch(/I counted twice\..*Iva stepped aside\..*Give my opinion/);
+    expect((await judge.open(path)).text).toMatch(/I counted twice\..*Give my opinion.*Iva stepped aside\./);
     await judge.send(`${path}/opinions`, { finding: 'rejected', reasons: 'She did.' });
-    expect((await mara.open(`/case-files/vote/${page.key}`)).text).toContain('the draw gives the same judges');
+    expect((await mara.open(`/case-files/vote/${page.key}`)).text).toMatch(
+      /The complainant disputed this vote .* names person A\..*Judge 1 rejected the complaint: She did\..*draw gives the same judges/,
+    );
+    expect((await zara.open(`/case-files/vote/${page.key}?with=names`)).text).toMatch(
+      /Mara disputed this vote .* It went too fast\..*Zara answered .* I counted twice\./,
+    );
+    expect((await iva.open(`/case-files/vote/${page.key}?with=names`)).status).toBe(403);
   });
 
   test('is not offered if nobody could rule on it, and the page says what to do instead', async () => {
     // Oren proposes, and it is about Iva. That leaves Zara as the only steward.
     const { page } = await town.decides({ kind: 'grant-role', person: town.iva.id, role: 'keeper' });
     const seenBy = async (who: Somebody) => (await (await as(who)).open(`/proposals/${page.key}`)).text;
-    expect(await seenBy(town.mara)).toMatch(/drawn by lot from: Zara\. .* does not bar anybody\. Dispute this vote/);
+    expect(await seenBy(town.mara)).toContain('Dispute this vote');
+    expect((await (await as(town.mara)).open(`/proposals/${page.key}/dispute`)).text).toContain(
+      'The draw is among Zara.',
+    );
+    expect(await seenBy(await town.member('Noa'))).not.toContain('Dispute this vote');
     const text = await seenBy(town.zara);
-    expect(text).toMatch(/Nobody could rule on a dispute of yours.*Propose an arbiter/);
+    expect(text).toMatch(/Nobody could judge a dispute of yours.*Propose an arbiter/);
     expect(text).not.toContain('Dispute this vote');
 
     const file = await (await as(town.mara)).open(`/case-files/vote/${page.key}`);
-    expect(file.text).toMatch(new RegExp(`What it would do ${town.iva.id.slice(0, 8)} `));
+    expect(file.text).toContain('What it would do Person A ');
     expect(file.html).not.toMatch(/\bIva\b/);
     await town.passes({ days: 3 });
     expect(await seenBy(town.mara)).toContain('The time to dispute this vote is over.');
   });
+});
+
+test('an outside party’s case file has its own complaint about a vote, and nothing that members said', async () => {
+  const { page } = await town.decides({ kind: 'expel-party', party: town.meridian }, ['no', 'no', 'yes']);
+  const [rana, mara] = [await as(town.rana), await as(town.mara)];
+  const claim = { irregularity: 'procedure', affected: '1', remedy: 'annul' };
+  await mara.send(`/proposals/${page.key}/dispute`, { ...claim, reasons: 'The hall was locked.' });
+  await rana.send(`/proposals/${page.key}/dispute`, { ...claim, reasons: 'We were not invited.' });
+  const { text, html } = await rana.open(`/case-files/vote/${page.key}?with=names`);
+  expect(text).toMatch(/Rana disputed this vote .* We were not invited\..*still waiting for a ruling/);
+  expect(html).not.toMatch(/Mara|hall was locked/);
+});
+
+test('disputes of votes and of material share one list, newest first, whose pages repeat none', async () => {
+  const mara = await as(town.mara);
+  const listedOn = (html: string) => [...html.matchAll(/<li><div><a href="([^"]+)"/g)].map(([, href]) => href);
+  const votes = listedOn((await mara.open('/cases')).html);
+  await town.passes({ minutes: 1 });
+  const [material, cases] = [await town.material('Slate'), [] as string[]];
+  while (cases.length < 14) {
+    const complaint = { lot: await town.lot(material, 5), statement: 'It is wet.' };
+    cases.unshift(`/cases/${await town.makes(town.kim, 'POST /cases', complaint)}`);
+  }
+  await town.shown();
+  const first = (await mara.open('/cases')).html;
+  const [, next = ''] = /rel="next" href="([^"]+)"/.exec(first) ?? [];
+  const second = (await mara.open(next.replace('&amp;', '&'))).html;
+  expect(listedOn(first)).toEqual([...cases, votes[0]]);
+  expect(listedOn(second)).toEqual(votes.slice(1));
+  expect(second).not.toContain('rel="next"');
 });
 
 describe('what was known at the time', () => {
@@ -145,15 +195,15 @@ describe('what was known at the time', () => {
   });
 
   test('a correction shows both dates, and changes the days since the entry that it corrects', async () => {
-    await town.service.passTime('2147-05-01T09:00:00.000Z');
+    await town.service.passTime('2147-05-11T09:00:00.000Z');
     const mistyped = await town.lot(copper, 100);
-    await town.service.passTime('2147-05-03T09:00:00.000Z');
+    await town.service.passTime('2147-05-13T09:00:00.000Z');
     await town.does(town.kim, `POST /lots/${mistyped}/corrections`, { quantity: kg(98), reason: 'Mistyped.' });
-    const dates = 'Correction to the entry of 1 May, 10:00, recorded on 3 May, 10:00';
+    const dates = 'Correction to the entry of 11 May, 10:00, recorded on 13 May, 10:00';
     mara = await as(town.mara);
     expect(await shown(`/lots/${mistyped}`)).toContain(dates);
-    expect(await shown(at(`/lots/${mistyped}`, '2147-05-02'))).toMatch(new RegExp(`${NOTICE}.*−2 kg ${dates}`));
-    expect(await shown(at('/lots', '2147-04-30'))).not.toContain(NOTICE);
+    expect(await shown(at(`/lots/${mistyped}`, '2147-05-12'))).toMatch(new RegExp(`${NOTICE}.*−2 kg ${dates}`));
+    expect(await shown(at('/lots', '2147-05-10'))).not.toContain(NOTICE);
   });
 
   test('a lot offered on 25 January and accepted on 1 February as “arrived on the 26th” shows both dates', async () => {

@@ -1,8 +1,10 @@
 // Cases over HTTP: who finds them, who is told, and what a ruling leads to.
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { verifyCaseFile } from '#history/case-files';
 import { derivedId } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
+import { keyShownTo } from '../../../support/case-file.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { smtpServer, type SmtpServer } from '../../../support/smtp-server.ts';
 import type { Somebody } from '../../../support/person.ts';
@@ -52,28 +54,28 @@ const logged = () =>
 test('both sides are heard, and an upheld complaint leads a keeper to the correction', async () => {
   const named = await sale();
   expect((await rana.open(`/transfers/${named.transfer}/arrival`)).text).toContain('Dispute this handover');
-  expect((await rana.open(formFor(named))).text).toContain('3 stewards will be drawn by lot');
+  expect((await rana.open(formFor(named))).text).toContain('3 stewards will be drawn at random');
   const path = await opens(rana, named);
-  expect((await kim.open('/')).text).toContain('Meridian opened a case: Handover of 100 kg of glass to Meridian.');
-  expect((await zara.open('/')).text).toContain('You were drawn to judge a case');
+  expect((await kim.open('/')).text).toContain('Meridian opened a dispute: Handover of 100 kg of glass to Meridian.');
+  expect((await zara.open('/')).text).toContain('You were drawn to judge a dispute');
   const early = (await zara.open(path)).text;
-  expect(early).toContain('The judges must first wait for an answer');
+  expect(early).toContain('The judges will first wait for an answer');
   expect(early).not.toContain('Give my opinion');
-  expect((await mara.open(path)).text).toContain('Only the parties, the people named');
+  expect((await mara.open(path)).text).not.toContain('Give your side');
 
   expect((await kim.send(`${path}/statements`, { statement: '   ' })).text).toContain('Fill this in.');
   await kim.send(`${path}/statements`, { statement: 'Our scale is old.' });
-  expect((await kim.open('/')).text).not.toContain('opened a case:');
+  expect((await kim.open('/')).text).not.toContain('opened a dispute:');
   for (const judge of [zara, oren])
     await judge.send(`${path}/opinions`, { finding: 'upheld', reasons: 'The scale is off.' });
 
   const { text, html } = await rana.open(path);
-  for (const said of ['Complaint upheld', 'It was <b>90</b> kg.', 'Our scale is old.', 'Judge 1 upholds'])
+  for (const said of ['the complaint was upheld', 'It was <b>90</b> kg.', 'Our scale is old.', 'upholds the complaint'])
     expect(text).toContain(said);
   expect(html).not.toMatch(/\b(Kim|Zara)\b|<b>90/);
   expect((await rana.open('/')).text).toContain('Read the outcome');
   const lot = await kim.open(`/lots/${named.lot}`);
-  expect(lot.text).toContain('Complaint upheld');
+  expect(lot.text).toMatch(/Disputed by Meridian on .* Upheld/);
   expect(lot.text).toContain('100 kg');
   const [, correction = ''] = /href="([^"]+)"[^>]*>Correct the amount/.exec((await kim.open(path)).html) ?? [];
   expect(correction).toMatch(new RegExp(`^/lots/${named.lot}/entries/\\d+$`));
@@ -83,21 +85,71 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
   await town.does(town.lee, `POST /corrections/${id}/confirmation`);
   await town.shown();
   const history = (await kim.open(`/record?about=${named.lot}`)).text;
-  expect(history).toMatch(/Kim corrected .* from 100 kg to 90 kg\. Confirmed by Lee\..* was upheld, 2 to 0/);
-  expect(history).not.toContain('A correction changed');
+  expect(history).toMatch(
+    /Kim corrected .* from 100 kg to 90 kg\. Confirmed by Lee\..* upheld the complaint .* 2 to 0/,
+  );
   expect((await kim.open(`/lots/${named.lot}`)).text).toContain('Amount on arrival corrected');
   expect((await rana.open(`/transfers/${named.transfer}/arrival`)).text).toContain(
     'Accepted 90 kg Refused 0 kg Missing 10 kg',
   );
-  const file = (await rana.open(path.replace('/cases', '/case-files/case'))).text;
-  expect(file).toContain('first recorded as 100 kg, and later corrected to 90 kg');
-  expect(file).toMatch(new RegExp(`${town.rana.id.slice(0, 8)} ?: accepted the material; complainant`));
-  expect(file).toMatch(new RegExp(`${town.zara.id.slice(0, 8)} ?: judge.* print them from there`));
 
   const late = await kim.send(`${path}/statements`, { statement: 'One more thing.' });
   expect([late.status, late.text]).toEqual([409, expect.stringContaining('One more thing.')]);
   expect((await rana.open(`/transfers/${named.transfer}/arrival`)).text).not.toContain('Dispute this handover');
   expect(await rana.open(formFor(named))).toMatchObject({ status: 409, text: expect.stringContaining('it is final') });
+});
+
+describe('the case file of a disputed handover', () => {
+  let file: string;
+  beforeAll(async () => {
+    const named = await sale();
+    const path = await opens(rana, named);
+    await kim.send(`${path}/statements`, { statement: 'Our scale is old.' });
+    for (const judge of [zara, oren])
+      await judge.send(`${path}/opinions`, { finding: 'upheld', reasons: 'The scale is off.' });
+    const entry = Number(/\/entries\/(\d+)"[^>]*>Correct the amount/.exec((await kim.open(path)).html)?.[1]);
+    const id = await town.makes(town.kim, `POST /lots/${named.lot}/corrections`, { entry, quantity: kg(90) });
+    await town.does(town.lee, `POST /corrections/${id}/confirmation`);
+    await town.shown();
+    file = path.replace('/cases', '/case-files/case');
+  });
+
+  const disclosedTo = async (browser: Browser) => {
+    const { html } = await browser.open(`${file}?with=names`);
+    return verifyCaseFile(Buffer.from(html), await keyShownTo(browser), catalogue).summary.disclosed;
+  };
+
+  test('tells it from the complaint to the end, and calls people by their part', async () => {
+    const { text, html } = await mara.open(file);
+    const told = [
+      'The complaint The complainant, speaking for Meridian, disputed this handover',
+      'What the other side said Person A, speaking for',
+      'first recorded as 100 kg, and later corrected to 90 kg',
+      'How each judge ruled .*Judge \\d upheld the complaint: The scale is off',
+      'How it ended The complaint was upheld .* The amount was then corrected to 90 kg',
+      'Person A ?: offered the material',
+      'Not shown',
+    ];
+    expect(text).toMatch(new RegExp(told.join('.*')));
+    expect(html).not.toMatch(/\b(Kim|Zara|Rana)\b|Our scale is old/);
+    expect(html.slice(0, html.indexOf('<script'))).not.toContain(town.kim.id.slice(0, 8));
+  });
+
+  test('has names and statements for a party or a judge, who is warned first, and for nobody else', async () => {
+    expect((await kim.open(`${file}/about`)).text).toMatch(/cannot be recalled.*Download with names and statements/);
+    expect((await kim.open(`${file}?with=names`)).text).toMatch(
+      /Rana, speaking for Meridian, .* It was <b>90<\/b> kg\..* Kim, .* Our scale is old\..*Zara upheld.*signed word People’s names/,
+    );
+    expect(Object.values((await disclosedTo(zara))?.people ?? {})).toContain('Rana');
+    expect((await mara.open(`${file}/about`)).html).not.toContain('with=names');
+    expect((await mara.open(`${file}?with=names`)).status).toBe(403);
+  });
+
+  test('gives an outside party both statements, but no member’s name', async () => {
+    const disclosed = await disclosedTo(rana);
+    expect(disclosed?.people).toEqual({ [town.rana.id]: 'Rana' });
+    expect(Object.values(disclosed?.statements ?? {})).toEqual(['It was <b>90</b> kg.', 'Our scale is old.']);
+  });
 });
 
 test('the other side, the judges and the complainant each get their letters', async () => {
@@ -145,8 +197,7 @@ test('a private sale offers no invitation, and nothing says that its buyer accep
     ...fieldsOn((await kim.open(`/lots/${lot}/sale`)).html, `/lots/${lot}/sale`),
     to,
   });
-  const { text, html } = await zara.open(`/lots/${lot}`);
-  expect(text).toContain('Private buyers cannot be invited');
+  const { html } = await zara.open(`/lots/${lot}`);
   expect(html).not.toContain(`/parties/${to}/invitations`);
   const [, transfer] = /transfer=([\w-]+)/.exec(html) ?? [];
   for (const path of [`/record?about=${lot}`, `/case-files/handover/${transfer}`, `/transfers/${transfer}/arrival`]) {
@@ -161,7 +212,7 @@ test('keepers can still record sales to a buyer who was invited from a sale’s 
   const to = await makes(town.kim, 'POST /parties', { kind: 'external', name: 'Bottle Works' });
   const [sold, next] = [await town.lot(material, 5), await town.lot(material, 6)];
   await does(town.kim, `POST /lots/${sold}/handovers`, { to, passes: SOLD });
-  expect((await kim.open(`/lots/${sold}`)).text).toContain('A steward can invite them');
+  expect((await kim.open(`/lots/${sold}`)).text).not.toContain('Invite Bottle Works');
   const [, scope] = /name="scope\[\]" value="(\w+)"/.exec((await zara.open(`/lots/${sold}`)).html) ?? [];
   const { body } = await town.zara.posts(`/parties/${to}/invitations`, {
     scope: [scope],
@@ -207,17 +258,23 @@ test('a steward who is named is heard instead of drawn, also when the case is op
   await rana.send(`${path}/statements`, { statement: 'It was short.' });
   const opinion = { finding: 'rejected', reasons: 'It was right.' };
   expect((await town.tries(town.iva, `POST ${path}/opinions`, opinion)).body['name']).toBe('OtherSideNotHeard');
-  expect((await zara.open('/?waits=all')).text).toContain('opened a case that names you');
+  expect((await zara.open('/?waits=all')).text).toContain('opened a dispute that names you');
   await zara.send(`${path}/statements`, { statement: 'I never touched the scale.' });
   for (const judge of (await judges()).filter((one) => one !== town.iva.id))
     await (await browserOf(town.service, judge)).send(`${path}/opinions`, opinion);
   const file = await kim.open(path.replace('/cases', '/case-files/case'));
-  expect(file.text).toContain('Repeated, the draw gives the same judges.');
+  expect(file.text).toContain('Repeating the random draw gives the same judges.');
   expect((await rana.open(path)).html).not.toMatch(/\b(Zara|Oren)\b/);
 });
 
-test('a member who is not involved is told who can open a case', async () => {
-  const { status, text } = await mara.open(formFor(await sale()));
+test('a member who is not involved is offered no dispute, and is told who can open one if they try', async () => {
+  const named = await sale();
+  for (const path of [`/lots/${named.lot}`, `/transfers/${named.transfer}/arrival`])
+    expect((await oren.open(path)).html).toContain('/cases/new');
+  const lone = await browserOf(town.service, (await town.member('Noa')).id);
+  for (const path of [`/lots/${named.lot}`, `/transfers/${named.transfer}/arrival`])
+    expect((await lone.open(path)).html).not.toContain('/cases/new');
+  const { status, text } = await mara.open(formFor(named));
   expect([status, text]).toEqual([403, expect.stringContaining('Keepers and stewards can open one')]);
 });
 
@@ -245,11 +302,11 @@ test('if every steward is involved, the form says so beforehand, and the case la
     const transfer = await makes(from, `POST /lots/${lot}/offers`, { to: to.id, passes: 'custody' });
     await does(to, `POST /lots/${lot}/offers/${transfer}/acceptance`);
   }
-  expect((await kim.open(formFor({ lot }))).text).toContain('Nobody can judge this case');
+  expect((await kim.open(formFor({ lot }))).text).toContain('Nobody can judge this dispute');
   const path = await opens(kim, { lot });
   await town.passes({ days: 8 });
   await town.shown();
-  expect((await kim.open(path)).text).toContain('Closed without a ruling');
+  expect((await kim.open(path)).text).toContain('closed without a ruling');
   const lapsed = logged().findLast(({ type }) => type === 'CaseLapsed');
   expect(lapsed && catalogue.audienceOf(lapsed)).toEqual([
     'community',
@@ -269,7 +326,7 @@ test('an upheld complaint about a refusal leads to the rule, which stays in forc
   const path = await opens(rana, { refusal });
   for (const judge of [zara, oren])
     await judge.send(`${path}/opinions`, { finding: 'upheld', reasons: 'The rule is too wide.' });
-  expect((await rana.open(`/refused-requests/${refusal}`)).text).toContain('Complaint upheld');
+  expect((await rana.open(`/refused-requests/${refusal}`)).text).toContain('Upheld');
   expect((await mara.open(path)).html).toContain('href="/protocols/glass-stays"');
   expect((await town.tries(town.rana, 'POST /requests', request)).body['name']).toBe('DeniedByProtocol');
 });
@@ -284,7 +341,7 @@ test('a keeper disputes an offer that the rules denied', async () => {
   const path = await opens(kim, { refusal });
   for (const judge of [zara, oren]) await judge.send(`${path}/opinions`, { finding: 'upheld', reasons: 'Too wide.' });
   const { text, html } = await kim.open(path);
-  expect(text).toMatch(/Refusal of 5 kg of copper\. Complaint upheld/);
+  expect(text).toMatch(/Refusal of 5 kg of copper: the complaint was upheld/);
   expect(html).toContain('href="/protocols/copper-stays"');
   expect((await rana.open(path)).status).toBe(404);
 });

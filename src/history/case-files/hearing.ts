@@ -1,0 +1,122 @@
+// Works out from a dispute's entries who complained, who answered, and how each judge ruled.
+import type { CaseEvent, KnownCase } from '../cases/index.ts';
+import type { DisputeEvent, Finding } from '#governance';
+import { defined, type Recorded } from '#kernel';
+import { filterEventsByType } from './partial-log.ts';
+
+/** A complaint or an answer. Its text is encrypted in the entry at `position`. */
+export interface StatementFound {
+  readonly position: number;
+  readonly time: number;
+  readonly by: string;
+  /** The party that the author spoke for. */
+  readonly party?: string;
+  /** How many ballots a complaint about a vote says were affected. */
+  readonly affected?: number;
+  /** How many files were attached. */
+  readonly files?: number;
+}
+
+export interface JudgeFound {
+  readonly judge: string;
+  readonly opinion?: { readonly finding: Finding; readonly reasons: string };
+}
+
+export interface Hearing {
+  /** The first one opened the dispute. */
+  readonly complaints: readonly StatementFound[];
+  /** How many more people joined the complaint than are listed. */
+  readonly unlisted: number;
+  readonly named: readonly string[];
+  readonly answers: readonly StatementFound[];
+  /** The parties and named people who gave no statement. */
+  readonly silent: readonly string[];
+  /** In the order of their seats. Undefined until the draw. */
+  readonly judges?: readonly JudgeFound[];
+}
+
+/** A whole town can join a dispute about a vote. */
+const MOST_COMPLAINTS_LISTED = 50;
+
+function listJudges(seats: readonly string[], opinions: readonly (JudgeFound['opinion'] & { judge: string })[]) {
+  const latest = new Map(opinions.map(({ judge, finding, reasons }) => [judge, { finding, reasons }]));
+  return seats.map((judge): JudgeFound => ({ judge, ...defined({ opinion: latest.get(judge) }) }));
+}
+
+function listJudgesOfVote(events: readonly Recorded<DisputeEvent>[], longestReasons: number) {
+  const [drawn] = filterEventsByType(events, 'ArbitersDrawn');
+  if (!drawn) return undefined;
+  const seats = filterEventsByType(events, 'ArbiterReplaced').reduce(
+    (seated, { data }) => seated.map((one) => (one === data.before ? data.arbiter : one)),
+    drawn.data.arbiters,
+  );
+  const opinions = filterEventsByType(events, 'OpinionGiven').map(({ data: { arbiter, finding, reasons } }) => ({
+    judge: arbiter,
+    finding,
+    reasons: reasons.length > longestReasons ? `${reasons.slice(0, longestReasons)}…` : reasons,
+  }));
+  return listJudges(seats, opinions);
+}
+
+/** Returns undefined if the file lacks the complaint, which only members may see. */
+export function deriveVoteHearing(
+  events: readonly Recorded<DisputeEvent>[],
+  longestReasons: number,
+): Hearing | undefined {
+  const [opened] = filterEventsByType(events, 'DisputeOpened');
+  if (!opened) return undefined;
+  const claims = [opened, ...filterEventsByType(events, 'DisputeJoined')];
+  const corrections = new Map(filterEventsByType(events, 'DisputeCorrected').map((one) => [one.data.by, one]));
+  const complaints = claims.slice(0, MOST_COMPLAINTS_LISTED).map((claim): StatementFound => {
+    const { position, data } = corrections.get(claim.data.by) ?? claim;
+    return { position, time: claim.time, by: data.by, affected: data.affected };
+  });
+  const answers = filterEventsByType(events, 'DisputeAnswered').map(({ position, time, data: { by } }) => ({
+    position,
+    time,
+    by,
+  }));
+  const { named = [] } = opened.data;
+  return {
+    complaints,
+    unlisted: claims.length - complaints.length,
+    named,
+    answers,
+    silent: named.filter((one) => !answers.some(({ by }) => by === one)),
+    ...defined({ judges: listJudgesOfVote(events, longestReasons) }),
+  };
+}
+
+export function deriveCaseHearing(events: readonly Recorded<CaseEvent>[], state: KnownCase): Hearing {
+  const { parties, named, heard, speakers, bench } = state;
+  const statements = [
+    ...filterEventsByType(events, 'CaseOpened'),
+    ...filterEventsByType(events, 'CaseStatementAdded'),
+  ].map(({ position, time, data: { by, party, evidence } }): StatementFound => ({
+    position,
+    time,
+    by,
+    ...defined({ party }),
+    files: evidence.length,
+  }));
+  // A steward whom a keeper names also speaks for the community, but is answering.
+  const { complaints = [], answers = [] } = Object.groupBy(statements, ({ by, party }) =>
+    by === speakers[0] || (party === state.party && !named.includes(by)) ? 'complaints' : 'answers',
+  );
+  const opinions = filterEventsByType(events, 'CaseOpinionGiven').map(({ data }) => data);
+  return {
+    complaints,
+    unlisted: 0,
+    named,
+    answers,
+    silent: [...new Set([...parties, ...named])].filter((one) => !heard.includes(one)),
+    ...defined({ judges: bench && listJudges(bench.judges, opinions) }),
+  };
+}
+
+/** Everybody who spoke, was named or judges, in that order. */
+export const listPeopleHeard = ({ complaints, answers, named, judges = [] }: Hearing): string[] => [
+  ...[...complaints, ...answers].map(({ by }) => by),
+  ...named,
+  ...judges.map(({ judge }) => judge),
+];

@@ -1,0 +1,169 @@
+// Tells a dispute to somebody who has nothing but its case file: the complaint, the answer, the opinions and the end.
+import type { Hearing, OwnClaim, RulingFound, StatementFound, Summary } from '../index.ts';
+import type { Formats } from '#web/formats.ts';
+import type { Words } from '#web/words';
+import { capitalise, type CaseFileNames } from './names.ts';
+
+/** A sentence of the service's, or something that a person wrote. */
+export type Paragraph = string | { readonly quote: string };
+
+export interface Chapter {
+  readonly heading: string;
+  readonly paragraphs: readonly Paragraph[];
+}
+
+export interface Telling {
+  readonly summary: Summary;
+  readonly words: Words;
+  readonly say: Formats;
+  readonly names: CaseFileNames;
+  /** The amount that arrived, if it was corrected. */
+  readonly correctedTo: string | undefined;
+}
+
+/** A dispute as far as the file has it. Somebody who is no member has only their own claim and the ruling. */
+interface Dispute extends Partial<RulingFound> {
+  readonly claim?: OwnClaim | undefined;
+}
+
+/** Paragraphs that do not apply are `false` or undefined, and are dropped. */
+type Drafts = readonly (Paragraph | false | undefined)[];
+
+const joinSentences = (...sentences: (string | false | undefined)[]): string =>
+  sentences.flatMap((one) => (one ? capitalise(one) : [])).join(' ');
+
+function describeAuthor({ names, words }: Telling, { by, party }: Pick<StatementFound, 'by' | 'party'>): string {
+  const name = names.person(by);
+  const side = party === undefined || party === by ? undefined : names.party(party);
+  return side === undefined ? name : words.caseFiles.account.speaksFor({ name, party: side });
+}
+
+function quoteStatement({ summary, words, say }: Telling, opening: string, statement: StatementFound): Drafts {
+  const { account } = words.caseFiles;
+  const { position, affected, files = 0 } = statement;
+  const quote = summary.disclosed?.statements[position];
+  const details = joinSentences(
+    affected !== undefined && account.affected({ count: affected, formatted: say.number(affected) }),
+    files > 0 && account.attached({ count: files }),
+  );
+  return quote === undefined
+    ? [joinSentences(opening, details, account.textLeftOut)]
+    : [joinSentences(opening, details), { quote }];
+}
+
+function describeDemand(
+  telling: Telling,
+  { remedy, ground, claim }: Dispute,
+  first?: Omit<StatementFound, 'position'>,
+) {
+  const { summary, words, say } = telling;
+  const { account } = words.caseFiles;
+  const { votes = [], handover, lot } = summary.findings;
+  const [asked, reason] = [claim?.remedy ?? remedy, claim?.ground ?? ground];
+  if (!first) return account.somebodyDisputed;
+  const said = { who: describeAuthor(telling, first), day: say.full(first.time) };
+  if (!asked) return account.complained[handover ? 'handover' : lot ? 'lot' : 'refusal'](said);
+  const vote = votes.length > 1 ? votes.findLast(({ time }) => time <= first.time) : undefined;
+  return joinSentences(
+    account.asked[asked](said),
+    vote && account.aboutVote({ day: say.full(vote.time) }),
+    reason && account.ground({ ground: words.disputes.open.fields.irregularity.options[reason] }),
+  );
+}
+
+function tellComplaint(telling: Telling, dispute: Dispute): Drafts {
+  const { words, say, names } = telling;
+  const { account } = words.caseFiles;
+  const { hearing, claim } = dispute;
+  if (!hearing) return [describeDemand(telling, dispute, claim), claim?.text !== undefined && { quote: claim.text }];
+  const { complaints, unlisted, named } = hearing;
+  const later = dispute.remedy ? account.joined : account.added;
+  return [
+    ...complaints.flatMap((one, index) =>
+      quoteStatement(
+        telling,
+        index === 0
+          ? describeDemand(telling, dispute, one)
+          : later({ who: describeAuthor(telling, one), day: say.full(one.time) }),
+        one,
+      ),
+    ),
+    unlisted > 0 && account.moreJoined({ count: unlisted, formatted: say.number(unlisted) }),
+    named.length > 0 && words.disputes.voices.names({ names: say.list(named.map((one) => names.person(one))) }),
+  ];
+}
+
+function tellAnswers(telling: Telling, { answers, silent }: Hearing, isOpen: boolean): Drafts {
+  const { words, say, names } = telling;
+  const { account } = words.caseFiles;
+  if (answers.length + silent.length === 0) return [account.nobodyAsked];
+  return [
+    ...answers.flatMap((one) =>
+      quoteStatement(telling, account.answered({ who: describeAuthor(telling, one), day: say.full(one.time) }), one),
+    ),
+    ...silent.map((id) =>
+      words.disputes.voices[isOpen ? 'awaited' : 'none']({ party: names.party(id) ?? account.otherSide }),
+    ),
+  ];
+}
+
+function tellOpinions({ words, names }: Telling, { judges = [] }: Hearing, isOpen: boolean): Drafts {
+  const { ruled } = words.caseFiles.account;
+  return judges.flatMap(({ judge: id, opinion }): Drafts => {
+    const judge = names.person(id);
+    if (!opinion) return [words.disputes.judges[isOpen ? 'noOpinionYet' : 'noOpinion']({ judge })];
+    return [ruled[opinion.finding]({ judge }), { quote: String(opinion.reasons) }];
+  });
+}
+
+function tellEnding({ summary, words, say, correctedTo }: Telling, dispute: Dispute): Drafts {
+  const { account } = words.caseFiles;
+  const { status = 'open', closed, votes, remedy, recount, isAnnulled, hearing } = dispute;
+  const nobody = hearing?.judges?.length === 0 && words.disputes.judges.nobody;
+  if (status === 'open' || !closed) return [joinSentences(account.open, nobody)];
+  const isCorrected = (summary.findings.handover?.correctedAt ?? 0) > closed.position;
+  return [
+    joinSentences(
+      account.ended[status]({ day: say.full(closed.time) }),
+      votes && votes.for + votes.against > 1 && account.majority({ inFavour: votes.for, against: votes.against }),
+      nobody,
+      recount && account.recounts[recount],
+      isAnnulled && words.disputes.remedied.annulled,
+      isCorrected && correctedTo !== undefined && account.corrected({ amount: correctedTo }),
+      status === 'upheld' && !remedy && !isCorrected && account.changesNothing,
+    ),
+  ];
+}
+
+function listDisputes({ findings: { rulings = [] }, disclosed }: Summary): Dispute[] {
+  const claims = disclosed?.claims ?? [];
+  return [
+    ...rulings.map((ruling) => ({ ...ruling, claim: claims.find(({ dispute }) => dispute === ruling.dispute) })),
+    ...claims.filter((claim) => !rulings.some(({ dispute }) => dispute === claim.dispute)).map((claim) => ({ claim })),
+  ];
+}
+
+/** @param record what the entries show about the vote or the material. It is told once, within the first dispute. */
+export function tellAccount(telling: Telling, record: readonly string[]): Chapter[] {
+  const { headings } = telling.words.caseFiles;
+  const disputes = listDisputes(telling.summary);
+  if (disputes.length === 0) return [{ heading: headings.record, paragraphs: record }];
+  return disputes.flatMap((dispute, index) => {
+    const { hearing, status } = dispute;
+    const numbered = (heading: string): string =>
+      disputes.length === 1 ? heading : headings.ofDispute({ number: index + 1, heading });
+    const chapters: readonly (readonly [heading: string, drafts: Drafts])[] = [
+      [numbered(headings.complaint), tellComplaint(telling, dispute)],
+      [numbered(headings.answer), hearing ? tellAnswers(telling, hearing, status === 'open') : []],
+      [headings.record, index === 0 ? record : []],
+      [numbered(headings.opinions), hearing ? tellOpinions(telling, hearing, status === 'open') : []],
+      [numbered(status && status !== 'open' ? headings.ending : headings.standing), tellEnding(telling, dispute)],
+    ];
+    return chapters
+      .map(([heading, drafts]) => ({
+        heading,
+        paragraphs: drafts.flatMap((one) => (one ? [typeof one === 'string' ? capitalise(one) : one] : [])),
+      }))
+      .filter(({ paragraphs }) => paragraphs.length > 0);
+  });
+}

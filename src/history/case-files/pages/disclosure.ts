@@ -1,0 +1,81 @@
+// The names and statements that a party or a judge may put in a case file: those that the dispute's page shows them.
+import { caseById, casesView, findPartySpokenFor, isOurPartyInView } from '../../cases/index.ts';
+import {
+  listPeopleHeard,
+  type Disclosure,
+  type Hearing,
+  type OwnClaim,
+  type Selection,
+  type Subject,
+} from '../index.ts';
+import { disputesView, protocolStatusView, type Irregularity, type Measure, type Remedy } from '#governance';
+import { defined, msOf } from '#kernel';
+import type { Visit } from '#web/visit.ts';
+
+interface Part {
+  /** The disputes in which the reader has a part. */
+  readonly hearings: readonly Hearing[];
+  /** Others whom the dispute's page names, such as the keeper who recorded the handover. */
+  readonly others: readonly string[];
+  readonly claims?: readonly OwnClaim[];
+}
+
+const isHeardIn = ({ viewer }: Visit, hearing: Hearing): boolean =>
+  listPeopleHeard(hearing).some((one) => one === viewer.person);
+
+async function findPartInCase(visit: Visit, id: string, { findings }: Selection): Promise<Part | undefined> {
+  const [row, hearing] = [caseById(await visit.read(casesView), visit.viewer, id), findings.rulings?.[0]?.hearing];
+  if (!row || !hearing) return undefined;
+  const side = findPartySpokenFor(visit.viewer, row.parties, isOurPartyInView(visit.people));
+  if (side === undefined && !isHeardIn(visit, hearing)) return undefined;
+  return { hearings: [hearing], others: [...row.parties, ...row.acted] };
+}
+
+async function findPartInVote(visit: Visit, proposal: string, { findings }: Selection): Promise<Part | undefined> {
+  const { person, member } = visit.viewer;
+  if (person === undefined) return undefined;
+  const own = [...(await visit.read(disputesView)).dispute.scan({ proposal, by: person })];
+  if (!member) {
+    const claims = own.map(({ key, heardIn, openedAt, irregularity, remedy, reasons }): OwnClaim => ({
+      dispute: heardIn ?? key,
+      by: person,
+      time: msOf(openedAt),
+      ground: irregularity as Irregularity,
+      remedy: remedy as Remedy,
+      ...defined({ text: visit.open(reasons) }),
+    }));
+    return claims.length === 0 ? undefined : { hearings: [], others: [person], claims };
+  }
+  const hearings = (findings.rulings ?? []).flatMap(({ dispute, hearing }) =>
+    hearing && (isHeardIn(visit, hearing) || own.some(({ heardIn }) => heardIn === dispute)) ? hearing : [],
+  );
+  const measure = (await visit.read(protocolStatusView)).proposal.get(proposal)?.measure as Measure | undefined;
+  return hearings.length === 0
+    ? undefined
+    : { hearings, others: measure && 'person' in measure ? [measure.person] : [] };
+}
+
+/** Returns undefined unless the reader is a party or a judge. Erased names and texts cannot be read, and so stay out. */
+export async function collectDisclosure(
+  visit: Visit,
+  { kind, id }: Subject,
+  selection: Selection,
+): Promise<Disclosure | undefined> {
+  if (kind !== 'case' && kind !== 'vote') return undefined;
+  const part = await (kind === 'case' ? findPartInCase : findPartInVote)(visit, id, selection);
+  if (!part) return undefined;
+  const { hearings, others, claims } = part;
+  const entries = new Map(selection.entries.map(({ position, data }) => [position, data]));
+  const statements = hearings
+    .flatMap(({ complaints, answers }) => [...complaints, ...answers])
+    .flatMap(({ position }) => {
+      const { statement, reasons } = entries.get(position) as { statement?: string; reasons?: string };
+      const text = visit.open(statement ?? reasons ?? '');
+      return text === undefined ? [] : [[position, text] as const];
+    });
+  const people = [...hearings.flatMap(listPeopleHeard), ...others].flatMap((person) => {
+    const name = visit.people.person.get(person) && visit.nameOf(person);
+    return name === undefined ? [] : [[person, name] as const];
+  });
+  return { people: Object.fromEntries(people), statements: Object.fromEntries(statements), ...defined({ claims }) };
+}
