@@ -25,13 +25,13 @@ inBrowser('a town’s register', (browser) => {
   test('is corrected, previewed and confirmed by other stewards, and people then join by letter', async () => {
     const { zara, oren, iva } = town;
     const desk = await signedIn(zara);
-    await desk.goto(`${zara.url}/members`);
-    await desk.getByRole('link', { name: 'Bring in the town’s register' }).click();
+    await desk.goto(`${zara.url}/invitations`);
+    await desk.getByRole('link', { name: 'Import the town’s register' }).click();
     expect(await barriers(desk)).toEqual([]);
 
     await desk.getByLabel('The register as a file').setInputFiles(file('Nr.;Name\n1,2E+11;Pia Lind\n12;\n'));
-    await desk.getByRole('button', { name: 'See what it says' }).click();
-    await heading(desk, '2 lines have to be corrected');
+    await desk.getByRole('button', { name: 'Preview the changes' }).click();
+    await heading(desk, '2 lines need correcting');
     await desk.getByText('The spreadsheet has changed the number to “1,2E+11”.').waitFor();
     expect(await barriers(desk)).toEqual([]);
 
@@ -43,7 +43,7 @@ inBrowser('a town’s register', (browser) => {
           'Melderegister Ebbing\nNr.;Nachname;Vorname\n04711;Lind;Pia\n04712;Müller;Jürgen\n04713;Zara;Dr.\n;;\nSumme;;3\n',
         ),
       );
-    await desk.getByRole('button', { name: 'See what it says' }).press('Enter');
+    await desk.getByRole('button', { name: 'Preview the changes' }).press('Enter');
     await heading(desk, 'Are these the same people?');
     expect(await barriers(desk)).toEqual([]);
     await desk.getByLabel('This is Zara, who is a member already').press('Space');

@@ -32,7 +32,7 @@ export const standing = {
     registered: 'Became a member through the register',
     left: { left: 'Left', expelled: 'Expelled by vote' },
 
-    grant: 'Propose them for a role',
+    grant: 'Propose for a role',
     recall: message<{ role: string }>('Propose that they stop being {role}'),
     expel: 'Propose expelling them',
     suspend: 'Suspend them',
@@ -162,7 +162,7 @@ export const standing = {
     see: message<{ name: string }>('About the suspension of {name}'),
     what: 'What it means',
     meaning:
-      'A suspension is for things that cannot wait for a vote, such as threats or theft. A suspended member has the same access as a visitor. Their roles are on hold, and their material is kept for them. They can still take part in votes that are already open.',
+      'A suspension is for things that cannot wait for a vote, such as threats or theft. A suspended member has the same access as a visitor. Their roles are paused, and their material is kept for them. They can still take part in votes that are already open.',
     canAppeal: message<{ name: string; when: string }>(
       '{name} can appeal until {when}. Judges are then drawn at random to decide.',
     ),

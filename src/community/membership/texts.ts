@@ -42,7 +42,6 @@ export const membership = {
     title: 'Undelivered emails',
     how: 'These people missed an email that affects their rights. Please tell them another way.',
     none: 'Nobody has missed an email that affects their rights.',
-    other: 'An email about their rights',
     about: message<{ kind: string; when: string }>('“{kind}”, {when}'),
     causes: {
       noAddress: 'They have no confirmed email address.',
@@ -53,6 +52,9 @@ export const membership = {
     kinds: {
       hearing: 'A vote that concerns you is disputed',
       arbiter: 'You were drawn to judge a dispute',
+      'case-opened': 'A dispute concerns you',
+      'case-judge': 'You were drawn to judge a dispute',
+      'case-closed': 'A dispute is closed',
       suspension: 'You are suspended',
       judge: 'You were drawn to judge an appeal',
       relinking: 'Somebody claims to be you',

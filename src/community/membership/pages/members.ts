@@ -6,7 +6,7 @@ import { compareNames } from '#web/kit/order.ts';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import type { Visit } from '#web/visit.ts';
 
-const NAMES_PER_PAGE = 40;
+const NAMES_PER_PAGE = 32;
 /** The most applicants, or suspended members, that are listed. */
 const MOST_BY_STATUS = 200;
 

@@ -2,8 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { readOpenInvitation, INVITATION_KEY, joinPath, SELF, type InvitationEvent } from '#community';
 import { InviteMember, RevokeInvitation } from '../invitation.commands.ts';
-import { Acting, Command, ForLinkedPersons, notFound, Post, PublicUrl, Secrets, SeeOther, type Html } from '#http';
-import { shouldWarnOfNoMail } from '#personal/notices';
+import { Acting, Command, ForLinkedPersons, notFound, PublicUrl, Secrets, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -23,18 +22,16 @@ export class InvitationPages {
     private readonly secrets: Secrets,
     private readonly site: PublicUrl,
     private readonly pages: Pages,
-    private readonly post: Post,
   ) {}
 
   @Page('')
   all(@Visiting() visit: Visit): Html | SeeOther {
-    const { viewer, people, isPast, words } = visit;
+    const { viewer, people, words } = visit;
     const mayInvite = viewer.roles.includes('steward') && people.community.get(SELF)?.status === 'in-force';
     if (!mayInvite && !visit.refused) return new SeeOther(visit.to('/members'));
-    const hasNoMail = shouldWarnOfNoMail(this.post.means, viewer) && !isPast;
     return this.pages.show(visit, {
       title: words.joining.invitations.title,
-      main: InvitationsPage({ visit, hasNoMail }),
+      main: InvitationsPage({ visit }),
     });
   }
 

@@ -4,7 +4,6 @@ import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
-import { NoEmailWarning } from '#web/kit/no-letters.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -86,7 +85,7 @@ function InviteManySection({ visit }: Pick<Props, 'visit'>) {
   );
 }
 
-export function InvitationsPage({ visit, hasNoMail }: { readonly visit: Visit; readonly hasNoMail: boolean }) {
+export function InvitationsPage({ visit }: Pick<Props, 'visit'>) {
   const { invitations: words, members } = visit.words.joining;
   const invitations = listValidInvitations(visit);
   const applicants = visit.people.member.count({ status: 'applied' });
@@ -106,13 +105,8 @@ export function InvitationsPage({ visit, hasNoMail }: { readonly visit: Visit; r
           <a href="/members">{words.applied({ count: applicants })}</a>
         </p>
       )}
-      <div class="two">
-        <div>
-          {invitations.length > 0 && <OpenInvitationsSection visit={visit} invitations={invitations} />}
-          {mayInvite && <InviteManySection visit={visit} />}
-        </div>
-        {hasNoMail && <NoEmailWarning visit={visit} />}
-      </div>
+      {invitations.length > 0 && <OpenInvitationsSection visit={visit} invitations={invitations} />}
+      {mayInvite && <InviteManySection visit={visit} />}
     </>
   );
 }

@@ -94,11 +94,10 @@ export class RelinkingPages {
     const confirmed = findJustConfirmedMember(visit);
     if ((told.length > 0 || confirmed !== undefined) && visit.query['lost'] === undefined) {
       const main = ConfirmIdentitiesPage({ visit, seen: answers, lost: rows.length, confirmed });
-      return this.pages.show(visit, { title: words.register.recognise.title, tab: 'members', main });
+      return this.pages.show(visit, { title: words.register.recognise.title, main });
     }
     return this.pages.show(visit, {
       title: words.standing.relinking.title,
-      tab: 'members',
       main: RelinkingsPage({ visit, rows }),
     });
   }
@@ -115,7 +114,6 @@ export class RelinkingPages {
     if (path === undefined && !visit.isPast && availableMemberActions(people, viewer, person, undefined).relink)
       return this.pages.show(visit, {
         title: words.standing.relinking.title,
-        tab: 'members',
         main: StartRelinkingPage({ visit, person }),
       });
     const url = shareableOriginOf(visit.origin, this.site) + (path ?? notFound('relinking', person));

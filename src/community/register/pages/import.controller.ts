@@ -31,7 +31,7 @@ export class ImportPages {
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
     const shown = findPendingImport(people);
     const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
-      this.pages.show(visit, { title: words.register.title, tab: 'invitations', main });
+      this.pages.show(visit, { title: words.register.title, main });
     if (shown === undefined || shown.import !== params['import']) return renderPage(ImportClosedPage({ visit }));
     const part = /^\d{1,3}$/.test(query['part'] ?? '') ? Number(query['part']) : 0;
     const names = await this.imports.listAffectedPeople(shown.import, part, viewer, position);
@@ -58,7 +58,7 @@ export class ImportPages {
     if (!now)
       return this.pages.show(visit, {
         title: visit.words.register.title,
-        tab: 'invitations',
+
         main: ImportSavedPage({ visit }),
       });
     return new SeeOther(

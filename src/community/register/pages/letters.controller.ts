@@ -65,7 +65,7 @@ export class LetterPages {
       made.length > 0
         ? PrintableLettersPage({ visit, letters: made, contact: contact ?? visit.name(viewer.person ?? ''), site })
         : LettersPage({ visit, letters, contact });
-    return this.pages.show(visit, { title: words.register.letters.title, tab: 'invitations', main });
+    return this.pages.show(visit, { title: words.register.letters.title, main });
   }
 
   @Form('', 'letters')

@@ -123,7 +123,7 @@ export class RegisterPages {
   private renderPage(visit: Visit, main: Parameters<Pages['show']>[1]['main'], status?: number): Html {
     return this.pages.show(visit, {
       title: visit.words.register.title,
-      tab: 'invitations',
+
       main,
       ...(status === undefined ? {} : { status }),
     });

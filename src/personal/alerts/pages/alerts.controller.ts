@@ -33,7 +33,7 @@ export class AlertPages {
       ...defined({ subject, after: cursor }),
     });
     const main = UndeliveredAlertsPage({ visit, page, subject });
-    return this.pages.show(visit, { title: visit.words.alerts.undelivered.title, tab: 'incidents', main });
+    return this.pages.show(visit, { title: visit.words.alerts.undelivered.title, main });
   }
 
   @Form('my-page/push', 'mine')

@@ -10,7 +10,7 @@ import type { Visit } from '#web/visit.ts';
 import { DisclosuresPage, UndeliveredNoticesPage } from './records.page.tsx';
 import { isKnownReader, redirectPathForUnknownReader } from '#community/people/pages/way-in.ts';
 
-const readPagingOptions = ({ query: { cursor } }: Visit) => ({ limit: 25, ...(cursor ? { after: cursor } : {}) });
+const readPagingOptions = ({ query: { cursor } }: Visit) => ({ limit: 15, ...(cursor ? { after: cursor } : {}) });
 
 @Controller()
 export class RecordPages {

@@ -21,7 +21,7 @@ const whyUndelivered = ({ state, cause }: ServiceRow) =>
 export function UndeliveredNoticesPage({ visit, rows, next }: Listed<ServiceRow>) {
   const { membership, joining, alerts } = visit.words;
   const { unreached: words } = membership;
-  const kinds: Readonly<Partial<Record<NoticeKind, string>>> = {
+  const kinds: Readonly<Record<NoticeKind, string>> = {
     ...alerts.undelivered.kinds,
     ...joining.letters.of,
     ...words.kinds,
@@ -38,7 +38,7 @@ export function UndeliveredNoticesPage({ visit, rows, next }: Listed<ServiceRow>
               <ListItem
                 title={visit.name(row.person)}
                 href={visit.people.member.get(row.person) ? visit.to(`/members/${row.person}`) : undefined}
-                detail={`${words.about({ kind: kinds[row.kind as NoticeKind] ?? words.other, when: visit.formatDayAndTime(row.at) })}. ${words.causes[whyUndelivered(row)]}`}
+                detail={`${words.about({ kind: kinds[row.kind as NoticeKind], when: visit.formatDayAndTime(row.at) })}. ${words.causes[whyUndelivered(row)]}`}
               />
             ))}
           </List>

@@ -117,7 +117,7 @@ test.each([
   ['voting', { 'rules.voting': 'a week' }, 'Enter a whole number.'],
   ['decision', { 'rules.decision.ordinary.threshold': '1/3' }, 'Enter 50% or more'],
   ['decision', { 'rules.decision.ordinary.quorum': '4/3' }, 'Enter a share, such as 1/3 or 40%.'],
-  ['privacy', { 'rules.privacy.usual': 'secret' }, 'Turn those rules off first'],
+  ['privacy', { 'rules.privacy.usual': 'secret' }, 'Turn those settings off first'],
   ['admission', { 'rules.admission': '2' }, 'cannot take more stewards than the minimum'],
   ['emergency', { 'rules.emergency.effect': '2' }, 'would end before an ordinary vote could ratify it'],
   ['emergency', { 'rules.emergency.decision.threshold': '50%' }, 'needs a higher majority'],

@@ -118,7 +118,7 @@ test('the founder has chosen what may be public', async () => {
 
 test('Today shows the next steps instead of empty sections', async () => {
   const { text } = await zara.open('/');
-  expect(text).toMatch(/Next steps Decide what stays here .* Take in your first load .* Invite everybody else/);
+  expect(text).toMatch(/Next steps .*Decide what stays here .* Take in your first load .* Invite everybody else/);
   expect(text).not.toMatch(/Elect a keeper|No vote is open|Refused at the gate/);
 });
 

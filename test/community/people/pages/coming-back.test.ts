@@ -160,7 +160,7 @@ test('people tick the notices they want, and pages switch to the language chosen
   expect((await oren.send('/my-page/notices', { 'wanted[]': 'result', language: 'de' })).status).toBe(303);
   const { html, text } = await oren.open('/my-page/notices');
   expect([...html.matchAll(/value="([a-z-]+)" checked/g)].map(([, kind]) => kind)).toEqual(['result']);
-  expect(text).toContain('Was Sie erfahren');
+  expect(text).toContain('Welche E-Mails Sie bekommen');
 });
 
 describe('a test letter', () => {
@@ -193,11 +193,11 @@ test('while letters go only to files, stewards are told, and others are not', as
       await browserOf(plain, town.zara.id),
       await browserOf(plain, (await town.member('Mara')).id),
     ];
-    for (const path of ['/invitations', '/my-page']) {
+    for (const path of ['/', '/my-page/notices']) {
       expect((await steward.open(path)).text).toContain('Emails are not being sent');
       expect((await member.open(path)).text).not.toContain('Emails are not being sent');
     }
-    expect((await zara.open('/invitations')).text).not.toContain('Emails are not being sent');
+    expect((await zara.open('/')).text).not.toContain('Emails are not being sent');
   } finally {
     await plain.close();
   }

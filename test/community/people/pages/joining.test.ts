@@ -83,6 +83,14 @@ describe('a link for one person', () => {
   });
 });
 
+test('stewards see the open invitations, but can only open their own, and visitors are sent to the members page', async () => {
+  const { page } = await invites();
+  const [own, others] = [await zara.open('/invitations'), await oren.open('/invitations')];
+  for (const { text } of [own, others]) expect(text).toContain('For one person Made by Zara, valid until');
+  expect([own, others].map(({ html }) => html.includes(`href="${page}"`))).toEqual([true, false]);
+  expect((await new Browser(here.url).open('/invitations')).location).toBe('/members');
+});
+
 test('a poster lets several people apply, each once, until it is taken down', async () => {
   const { page, path, code } = await invites({ 'several:boolean': 'true' });
   for (const name of ['Ada', 'Bo']) {
@@ -93,6 +101,7 @@ test('a poster lets several people apply, each once, until it is taken down', as
     expect((await new Browser(here.url).send(path, form)).status).toBe(303);
   }
   expect((await zara.open('/members')).text).toContain('Two more want to join.');
+  expect((await zara.open('/invitations')).text).toContain('Two applications are waiting for a decision');
   await zara.send(`${page}/revocation`);
   expect((await new Browser(here.url).send(path, { name: 'Cy', code })).status).toBe(409);
 });

@@ -32,7 +32,9 @@ test('a steward gets a link for her, which no other steward is shown', async () 
   const { html, text } = await zara.open(page);
   expect(text).toContain('Let Mara back in.');
   code = /\/return\/[^#]+#([\w-]{43})/.exec(html)?.[1] ?? '';
-  expect((await oren.open(page)).status).toBe(404);
+  const { html: others } = await oren.open(page);
+  expect([others.includes('Make a link for them'), others.includes(code)]).toEqual([true, false]);
+  expect((await lost.open(page)).status).toBe(404);
   expect((await lost.send(`/persons/${mara.id}/relinking`)).status).toBe(403);
 });
 

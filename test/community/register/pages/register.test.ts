@@ -42,7 +42,7 @@ const keptIn = (html: string): string => /name="kept" value="([^"]+)"/.exec(html
 const many = `number,name\n${Array.from({ length: 5_000 }, (_, n) => `${n + 1},Person ${randomUUID()}`).join('\n')}`;
 
 test('only signed-in stewards can import a register', async () => {
-  expect((await (mara as Browser).open('/register')).text).toContain('Only stewards can bring in a register.');
+  expect((await (mara as Browser).open('/register')).text).toContain('Only stewards can import a register.');
   expect((await sends(mara, '/register/look', {}, many)).status).toBe(403);
   expect((await sends(undefined, '/register/look', {}, many)).status).toBe(401);
   expect((await sends(zara, '/members', {}, many)).status).toBeGreaterThanOrEqual(400);
