@@ -1,8 +1,6 @@
 // Texts for case files and for checking them.
 import { message } from '#messages';
 
-type Said = { readonly who: string; readonly day: string };
-
 export const caseFiles = {
   link: {
     title: 'Take it to a mediator',
@@ -91,13 +89,15 @@ export const caseFiles = {
     speaksFor: message<{ name: string; party: string }>('{name}, speaking for {party},'),
     otherSide: 'the other side',
     complained: {
-      handover: message<Said>('{who} disputed this handover on {day}.'),
-      lot: message<Said>('{who} opened a dispute about this lot on {day}.'),
-      refusal: message<Said>('{who} disputed this refusal on {day}.'),
+      handover: message<{ who: string; day: string }>('{who} disputed this handover on {day}.'),
+      lot: message<{ who: string; day: string }>('{who} opened a dispute about this lot on {day}.'),
+      refusal: message<{ who: string; day: string }>('{who} disputed this refusal on {day}.'),
     },
     asked: {
-      recount: message<Said>('{who} disputed this vote on {day}, and asked for a recount.'),
-      annul: message<Said>('{who} disputed this vote on {day}, and asked for it to be annulled.'),
+      recount: message<{ who: string; day: string }>('{who} disputed this vote on {day}, and asked for a recount.'),
+      annul: message<{ who: string; day: string }>(
+        '{who} disputed this vote on {day}, and asked for it to be annulled.',
+      ),
     },
     somebodyDisputed: 'This vote was disputed. Only a member’s file says by whom, and why.',
     aboutVote: message<{ day: string }>('The complaint is about the result certified on {day}.'),
@@ -107,12 +107,12 @@ export const caseFiles = {
     ),
     attached: message<{ count: number }>('They attached {count, plural, =1 {one file} other {{count} files}}.'),
     textLeftOut: 'What they wrote is not in this copy.',
-    joined: message<Said>('{who} joined the complaint on {day}.'),
-    added: message<Said>('{who} added to the complaint on {day}.'),
+    joined: message<{ who: string; day: string }>('{who} joined the complaint on {day}.'),
+    added: message<{ who: string; day: string }>('{who} added to the complaint on {day}.'),
     moreJoined: message<{ count: number; formatted: string }>(
       '{count, plural, =1 {One more person} other {{formatted} more people}} joined the complaint.',
     ),
-    answered: message<Said>('{who} answered on {day}.'),
+    answered: message<{ who: string; day: string }>('{who} answered on {day}.'),
     nobodyAsked: 'The complaint names nobody, so nobody was asked to answer it.',
     ruled: {
       upheld: message<{ judge: string }>('{judge} upheld the complaint:'),
