@@ -110,13 +110,9 @@ export const decisions = {
   sponsorHint: message<{ needed: number }>(
     'If <spelled>{needed}</spelled> {needed, plural, =1 {member supports} other {members support}} it, it is admitted without a steward.',
   ),
-  search: 'Find a proposal',
+  search: 'Find a decision',
   find: 'Find',
   all: 'All proposals',
-  found: message<{ count: number; search: string }>(
-    '{count, plural, =0 {Nothing found for “{search}”.} other {Results for “{search}”}}',
-  ),
-  searchEverything: 'Search everything instead',
   open: 'Open votes',
   talked: 'Being discussed',
   called: 'Votes about to open',

@@ -561,7 +561,7 @@ describe('a session’s papers', () => {
         .filter((line) => line !== ''),
     ).toEqual([
       '# Agenda: \\*Spring\\* # \\<script\\>',
-      'Session of Mossgate, Main hall.',
+      'Meeting of Mossgate, Main hall.',
       'Why: \\- \\[soup\\](javascript:x)',
       '- Begins: T2',
       '- Ends at the latest: T3',
@@ -653,7 +653,7 @@ test('deadlines are in the community’s language, if calendars are translated i
   ]);
   expect(told('fi')).toEqual([
     ['p.closes@mossgate', 'Vote closes: Suppe', 'The outcome: passed.'],
-    ['s.begins@mossgate', 'Session: Frühling', 'Saal'],
+    ['s.begins@mossgate', 'Meeting: Frühling', 'Saal'],
   ]);
 });
 

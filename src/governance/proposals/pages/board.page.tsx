@@ -11,7 +11,7 @@ import {
 import type { Page } from '#runtime';
 import { seesAllDecisions } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { SearchForm, searchQueryOf } from '#web/kit/find.tsx';
+import { SearchForm } from '#web/kit/find.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Badge, List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
@@ -124,7 +124,7 @@ function BoardHeadline({ visit, tables, detail, children }: BoardHeadlineProps) 
       <More visit={visit}>
         {canPropose && community?.rules.delegation?.allowed && <a href="/delegations">{decisions.delegating.link}</a>}
         {hasAny && !visit.query['all'] && <a href={visit.to('/proposals?all=1')}>{decisions.all}</a>}
-        {hasAny && <SpreadsheetLink visit={visit} list="/proposals" filters={['search']} />}
+        {hasAny && <SpreadsheetLink visit={visit} list="/proposals" />}
       </More>
     </>
   );
@@ -193,20 +193,13 @@ export function DecidedPage({ visit, tables, decided }: BoardContext & { readonl
   );
 }
 
-/** All proposals in any state, or those that match a search. */
-export function FoundPage({
-  visit,
-  tables,
-  found: { rows, next },
-}: BoardContext & { readonly found: Page<ProposalRow> }) {
+export function AllPage({ visit, tables, all: { rows, next } }: BoardContext & { readonly all: Page<ProposalRow> }) {
   const { decisions } = visit.words;
-  const search = searchQueryOf(visit);
   return (
     <>
       <BoardHeadline visit={visit} tables={tables}>
-        <b>{search === '' ? decisions.all : decisions.found({ count: rows.length, search })}</b>
+        <b>{decisions.all}</b>
       </BoardHeadline>
-      <SearchForm visit={visit} label={decisions.search} />
       {rows.length > 0 && (
         <section>
           <List>
@@ -225,19 +218,7 @@ export function FoundPage({
           </List>
         </section>
       )}
-      {rows.length === 0 && search !== '' && (
-        <p>
-          <a href={visit.to(`/search?q=${encodeURIComponent(search)}`)}>{decisions.searchEverything}</a>
-        </p>
-      )}
-      <Pager
-        visit={visit}
-        next={next}
-        query={search ? { search } : { all: 1 }}
-        param="after"
-        label={decisions.more}
-        button
-      />
+      <Pager visit={visit} next={next} query={{ all: 1 }} param="after" label={decisions.more} button />
     </>
   );
 }

@@ -1,7 +1,6 @@
 // Builds the lists of proposals: the open ones, grouped by what people can do with them now, and the decided ones. Pure.
 import { admissionsOf } from '#community';
-import { maySee, seesAllDecisions, type Instant } from '#kernel';
-import { matchesSearch } from '#engine/kernel/search';
+import { seesAllDecisions, type Instant } from '#kernel';
 import type { Page } from '#runtime';
 import {
   awaitsBallot,
@@ -12,7 +11,6 @@ import {
   type ProposalRow,
   type ProposalState,
 } from '#governance';
-import { searchQueryOf } from '#web/kit/find.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export interface BoardEntry {
@@ -97,29 +95,6 @@ export function listDecided({ viewer, query: { after } }: Visit, tables: Governa
   return { ...votes, rows };
 }
 
-const KINDS_ABOUT_PEOPLE = ['grant-role', 'recall-role', 'expel-member'];
-
-/** The search index holds no personal names, so this searches the displayed titles of recent proposals about people. */
-function searchByPersonName({ viewer }: Visit, { proposal }: GovernanceTables, search: string): ProposalRow[] {
-  if (!maySee(viewer, ['community'])) return [];
-  const fits = matchesSearch(search);
-  const { rows } = proposal.list({ order: 'newest', limit: 500 });
-  return rows.filter(({ kind, title }) => KINDS_ABOUT_PEOPLE.includes(kind) && fits(title));
-}
-
-/** Returns the page of proposals that the query string asks for, or undefined if it asks for a tab's own list. */
-export function searchProposals(visit: Visit, tables: GovernanceTables): Page<ProposalRow> | undefined {
-  const { after, all } = visit.query;
-  const search = searchQueryOf(visit);
-  if (!search && !all) return undefined;
-  const page = listProposals(tables, visit.viewer, {
-    ...(search && { search }),
-    ...(after && { after }),
-    limit: PAGE_SIZE,
-  });
-  if (!search || after) return page;
-  const named = searchByPersonName(visit, tables, search).filter(
-    ({ key }) => !page.rows.some((row) => row.key === key),
-  );
-  return { ...page, rows: [...named, ...page.rows] };
-}
+/** A page of the proposals in any state, including those that never came to a vote. */
+export const listAll = ({ viewer, query: { after } }: Visit, tables: GovernanceTables): Page<ProposalRow> =>
+  listProposals(tables, viewer, { ...(after && { after }), limit: PAGE_SIZE });

@@ -28,6 +28,7 @@ import { buildReceiptStatement } from '#personal/my-page';
 import { renderProposalDisputes } from '../../disputes/pages/on-proposal.page.tsx';
 import type { Mark } from '#web/frame/core.tsx';
 import { Forms } from '#web/forms.ts';
+import { searchQueryOf } from '#web/kit/find.tsx';
 import { Pages } from '#web/pages.ts';
 import { listPollingLinks, renderPollingSections } from '../../polling/pages/on-proposal.page.tsx';
 import { awaitsInspection } from '../../polling/pages/roll/open-roll.ts';
@@ -40,8 +41,8 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import { Lookups } from '#web/today/lookups.ts';
 import type { Visit } from '#web/visit.ts';
 import { toCastBallot, FilledBallot } from '../../voting/pages/ballot.form.ts';
-import { buildProposalBoard, listDecided, searchProposals } from './board.ts';
-import { DecidedPage, FoundPage, OpenPage } from './board.page.tsx';
+import { buildProposalBoard, listAll, listDecided } from './board.ts';
+import { AllPage, DecidedPage, OpenPage } from './board.page.tsx';
 import { CommentReader } from '../../deliberation/pages/comments.controller.ts';
 import { describeProposalEffect, proposalHeadlineOf } from './effect.ts';
 import { FilledFreeze, toFreezeProposal } from './freeze.form.ts';
@@ -66,17 +67,18 @@ export class ProposalPages {
   ) {}
 
   @Page('')
-  async board(@Visiting() visit: Visit): Promise<Html> {
+  async board(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const search = searchQueryOf(visit);
+    if (search) return new SeeOther(visit.to(`/search?q=${encodeURIComponent(search)}&in=decisions`));
     const tables = await visit.read(protocolStatusView);
-    const found = searchProposals(visit, tables);
-    const isDecided = found !== undefined || visit.query['show'] === 'decided';
+    const { all, show } = visit.query;
     return this.pages.show(visit, {
       title: visit.words.decisions.title,
-      tab: isDecided ? 'decided' : 'open',
+      tab: all || show === 'decided' ? 'decided' : 'open',
       marks: this.protocolTimelineMarks(tables),
-      main: found
-        ? FoundPage({ visit, tables, found })
-        : isDecided
+      main: all
+        ? AllPage({ visit, tables, all: listAll(visit, tables) })
+        : show === 'decided'
           ? DecidedPage({ visit, tables, decided: listDecided(visit, tables) })
           : OpenPage({ visit, tables, board: buildProposalBoard(visit, tables) }),
     });

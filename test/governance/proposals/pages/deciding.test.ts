@@ -255,8 +255,9 @@ test('a generated title names the member to members alone, even if it was stored
   await town.passes({ days: 10 });
   const title = 'Mara becomes a keeper';
   const at = await voting({ title, measure: { kind: 'grant-role', person: mara.id, role: 'keeper' } });
-  for (const path of [at, '/proposals', '/proposals?search=mara', '/'])
-    expect((await browsers.iva.open(path)).text).toContain(title);
+  const results = (await browsers.iva.open('/proposals?search=mara')).location ?? '';
+  expect(results).toBe('/search?q=mara&in=decisions');
+  for (const path of [at, '/proposals', results, '/']) expect((await browsers.iva.open(path)).text).toContain(title);
   expect((await town.iva.reads(at)).body.title).toBe(title);
 
   await town.passes({ days: 3 });
