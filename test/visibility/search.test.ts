@@ -228,6 +228,12 @@ describe('somebody who has read nothing', () => {
     expect(page.text).toMatch(/Held by .* since .* yard/);
   });
 
+  test('is shown what matches most when no result has every word, and is told so', async () => {
+    const page = await search('member', 'return zeppelin pallets');
+    expect(linksIn(page)).toEqual([pages['decided']]);
+    expect(page.text).toContain('only some of your words');
+  });
+
   test('finds a lot by the number on its label, or by its address', async () => {
     for (const [reader, path = ''] of [
       ['member', pages['lot']],

@@ -32,7 +32,10 @@ function Hit({ visit, words, hit }: Pick<Props, 'visit' | 'words'> & { readonly 
   const excerpt = excerptOf(hit, words);
   const phrases = hit.describe().filter((phrase) => typeof phrase === 'string');
   const detail = [
-    phrases.map((text, n) => [n > 0 && ' · ', <WithMatchesInBold text={text} words={words} />]),
+    phrases.map((text, n) => [
+      <WithMatchesInBold text={n < phrases.length - 1 ? `${text}\u00a0·` : text} words={words} />,
+      ' ',
+    ]),
     excerpt && (
       <q>
         <WithMatchesInBold text={excerpt} words={words} />
@@ -65,7 +68,6 @@ function GroupSection({ shown: { group, hits }, ...props }: Props & { readonly s
           param="from"
           next={props.group ? to : 0}
           label={more[group]}
-          class="further"
         />
       )}
     </Section>

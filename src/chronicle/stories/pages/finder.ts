@@ -3,9 +3,9 @@ import type { Finder } from '#web/search/finder.ts';
 import { listStoryDrafts, storiesView } from '../index.ts';
 import { parsePassages, passageToPlainText } from './markdown.tsx';
 
-/** A story's paragraphs, without formatting and without the markers for quotes and pictures. */
+/** A story's paragraphs, without formatting. Quotes and pictures are left out. */
 const toPlainTexts = (text: string): string[] =>
-  parsePassages(text).map((passage) => passageToPlainText(passage, () => ''));
+  parsePassages(text).map((passage) => passageToPlainText(passage, () => '…'));
 
 export const finder: Finder = {
   async stories(visit, wanted) {

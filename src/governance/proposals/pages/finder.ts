@@ -1,6 +1,6 @@
 // Finds protocols in force and proposals.
-import { findPeopleMatching } from '#community/membership/pages/finder.ts';
 import { admissionsOf, isEligibleForNewRolls, type Clause } from '#community';
+import { findPeopleMatching } from '#community/membership/pages/finder.ts';
 import {
   findVisibleProposal,
   isVotingOpen,
@@ -40,13 +40,16 @@ async function listOwnProposals(visit: Visit, tables: GovernanceTables, wanted: 
   return [...about, ...whenLeaving.proposal.find({ ...wanted, where: { shown: 'public' } }).rows.map(({ key }) => key)];
 }
 
+/** Unlike `seesAllDecisions`, this includes a suspended member, who is still on every roll. */
+export const mayReadEveryDecision = ({ viewer }: Visit): boolean => maySee(viewer, [{ decision: '' }]);
+
 /** The proposals that the reader may see, and that may match. */
 export async function findProposals(visit: Visit, wanted: Wanted): Promise<readonly ProposalRow[]> {
   const { viewer } = visit;
   const tables = await visit.read(protocolStatusView);
   const readVisible = (ids: readonly string[]): ProposalRow[] =>
     [...new Set(ids)].flatMap((id) => findVisibleProposal(tables, viewer, id) ?? []);
-  if (!maySee(viewer, [{ decision: '' }])) return readVisible(await listOwnProposals(visit, tables, wanted));
+  if (!mayReadEveryDecision(visit)) return readVisible(await listOwnProposals(visit, tables, wanted));
   // The index holds no names, so a title such as "Ada becomes a steward" is found through the person.
   const people = await findPeopleMatching(visit, { ...wanted, limit: MOST_PEOPLE });
   const where = maySee(viewer, ['community']) ? {} : { shown: 'public' };

@@ -1,9 +1,8 @@
 // Finds meetings by their title, agenda and minutes, and barriers.
 import { mandatesView, sessionsView, type SessionRow } from '#governance';
-import { maySee } from '#kernel';
 import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
 import type { Visit } from '#web/visit.ts';
-import { findProposals } from '../../proposals/pages/finder.ts';
+import { findProposals, mayReadEveryDecision } from '../../proposals/pages/finder.ts';
 import type { SessionState } from '../sessions.view.ts';
 
 /** How many meetings to look up for each proposal. Few are on an agenda more often. */
@@ -21,7 +20,7 @@ function toCandidate({ words, say }: Visit, row: SessionRow, texts: readonly (st
 }
 
 async function findMeetings(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
-  if (!maySee(visit.viewer, [{ decision: '' }])) return [];
+  if (!mayReadEveryDecision(visit)) return [];
   const { session, item, note } = await visit.read(sessionsView);
   const proposals = item.count() === 0 ? [] : await findProposals(visit, wanted);
   const passages = [
