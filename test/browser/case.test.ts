@@ -59,7 +59,7 @@ inBrowser('a disputed weight', (browser) => {
     await submit(judge, 'Give my opinion');
 
     await home(buyer);
-    await follow(buyer, 'Read the outcome');
+    await follow(buyer, 'the complaint was upheld');
     await sees(buyer, 'The crate weighs 20 kg.');
     await buyer.locator('.headline summary').click();
     await follow(buyer, 'Take it to a mediator');

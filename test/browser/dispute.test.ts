@@ -99,7 +99,7 @@ inBrowser('disputing a vote', (browser) => {
       reasons: 'I heard it.',
     });
     const oren = await phoneOf(browser, here, people.get('Oren'));
-    await follow(oren, 'Read the case');
+    await follow(oren, 'Read the dispute');
     expect(await barriers(oren)).toEqual([]);
     await oren.getByRole('radio', { name: 'Uphold it' }).check();
     await oren.getByLabel('Your reasons').fill('Bo confirms it, and one ballot decided the vote.');

@@ -101,8 +101,7 @@ async function renderCases(visit: Visit, subject: string, thing: Disputable): Pr
 export const renderHandoverCases = (visit: Visit, row: TransferRow) =>
   renderCases(visit, row.key, toDisputableHandover(row, visit.words.cases.dispute.handover));
 
-/** `party` is the one that was refused: the outsider that asked, or whoever made a blocked offer. */
-export const renderRefusalCases = (visit: Visit, { key, party }: Pick<RefusedRequest, 'key' | 'party'>) =>
+export const renderRefusalCases = (visit: Visit, { key, party }: RefusedRequest) =>
   renderCases(visit, key, { named: { refusal: key }, entitled: [party], text: visit.words.cases.dispute.refusal });
 
 /** People are sent to a lot's page after a sale, so it also offers to dispute the latest handover. */

@@ -52,7 +52,7 @@ export function describeSubject(
     if (!row) return { title: subjects.refusal({ goods: stuff }) };
     return {
       title: subjects.refusal({ goods: formatAmountOfMaterial(row) }),
-      href: 'party' in row ? `/refused-requests/${subject}` : '/denied-offers',
+      href: `/${'party' in row ? 'refused-requests' : 'denied-offers'}/${subject}`,
     };
   }
   const row = transferById(tables.custody, viewer, subject);

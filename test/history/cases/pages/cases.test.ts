@@ -337,7 +337,9 @@ test('a keeper disputes an offer that the rules denied', async () => {
   await town.enacts('copper-stays', [clause]);
   await town.tries(town.kim, `POST /lots/${await town.lot(stuff, 5)}/offers`, { to: town.meridian, passes: SOLD });
   await town.shown();
-  const [, refusal = ''] = /cases\/new\?refusal=([\w-]+)/.exec((await kim.open('/denied-offers')).html) ?? [];
+  const [offer = ''] = /\/denied-offers\/[\w-]{36}/.exec((await kim.open('/denied-offers')).html) ?? [];
+  expect((await mara.open(offer)).text).not.toContain('Dispute this refusal');
+  const [, refusal = ''] = /cases\/new\?refusal=([\w-]+)/.exec((await kim.open(offer)).html) ?? [];
   const path = await opens(kim, { refusal });
   for (const judge of [zara, oren]) await judge.send(`${path}/opinions`, { finding: 'upheld', reasons: 'Too wide.' });
   const { text, html } = await kim.open(path);
