@@ -38,6 +38,7 @@ inBrowser('a disputed weight', (browser) => {
     await buyer.goto((await zara.locator('a[data-share]').first().getAttribute('data-share')) ?? '');
     await buyer.getByLabel('Your name').fill('Bo');
     await submit(buyer, /./);
+    await home(buyer);
     await follow(buyer, 'Check the handover');
     await follow(buyer, 'Dispute this handover');
     await sees(buyer, 'a steward will be drawn at random');
