@@ -65,6 +65,7 @@ export const materials = {
     sums: 'By material',
     list: 'Lots and who holds them',
     offered: message<{ receiver: string }>('on offer to {receiver}'),
+    from: message<{ source: string }>('source: {source}'),
     next: 'Older lots',
   },
 

@@ -1,8 +1,10 @@
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { RollBarWithCounts } from '#web/kit/roll.tsx';
 import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
+import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { DecidingRule, RefusalExplained } from './refusal.ts';
+import { mayWrite } from '#chronicle/media';
 
 function DecidingRuleDetails({
   visit,
@@ -84,7 +86,9 @@ export function RefusalNotice({ visit, refusal, labels }: RefusalProps) {
         )}
       </ul>
       {isOnRecord && <p class="soft">{visit.viewer.member ? visit.words.refused.onRecord : refused.seen}</p>}
-      {refusal.quotable && <QuoteThisButton visit={visit} kind="refusal" {...refusal.quotable} />}
+      <More visit={visit}>
+        {refusal.quotable && mayWrite(visit) && <QuoteThisButton visit={visit} kind="refusal" {...refusal.quotable} />}
+      </More>
     </div>
   );
 }

@@ -69,7 +69,8 @@ function BlockedOffers({ visit, tables, blocked }: HandoversOverview) {
       <List>
         {blocked.map((row) => (
           <ListItem
-            title={<b>{describeMaterialAmount(visit, tables, row)}</b>}
+            href={visit.to(`/denied-offers/${row.key}`)}
+            title={describeMaterialAmount(visit, tables, row)}
             detail={
               <>
                 {describeRoute(visit, row.from, row.intendedReceiver, row.at)}

@@ -8,6 +8,7 @@ import {
   type DecidingBarrier,
   type DecidingClause,
   type TransferRow,
+  type TransferState,
 } from '#custody';
 import { defenceLogView, listDeniedOffers } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';
@@ -27,7 +28,7 @@ const MOST_TASKS = 20;
 const OPEN_PER_PAGE = 5;
 const LATEST_BLOCKED = 3;
 const SETTLED_PER_PAGE = 12;
-/** How many rows to read for an outsider, who may see only a few of them. */
+/** The most transfers to read for each side and state of an outsider's party. The spreadsheet has them all. */
 const MOST_OWN = 100;
 
 async function loadTasks(visit: Visit, tables: CustodyTables): Promise<TaskLine[]> {
@@ -57,6 +58,33 @@ async function loadTasks(visit: Visit, tables: CustodyTables): Promise<TaskLine[
   ];
 }
 
+/** The transfers that the reader's parties made or received, newest first. */
+function listOwnTransfers({ viewer }: Visit, tables: CustodyTables, states: readonly TransferState[]): TransferRow[] {
+  const own = [viewer.person ?? '', ...viewer.parties]
+    .flatMap((party) =>
+      states.flatMap((state) => [
+        { to: party, state },
+        { from: party, state },
+      ]),
+    )
+    .flatMap((filter) => listTransfers(tables, viewer, { ...filter, limit: MOST_OWN }).rows);
+  return [...new Map(own.map((row) => [row.key, row])).values()].toSorted((a, b) =>
+    b.offeredAt.localeCompare(a.offeredAt),
+  );
+}
+
+function listSettledOffers(visit: Visit, tables: CustodyTables): Page<TransferRow> {
+  const { viewer, query } = visit;
+  if (!viewer.member)
+    return paginate(
+      visit,
+      listOwnTransfers(visit, tables, ['accepted', 'declined', 'withdrawn', 'lapsed']),
+      SETTLED_PER_PAGE,
+    );
+  const page = listTransfers(tables, viewer, { after: query['cursor'] || undefined, limit: SETTLED_PER_PAGE });
+  return { ...page, rows: page.rows.filter(({ state }) => state !== 'offered') };
+}
+
 /** Members see every open offer. Others see those that their parties made or received. */
 function listOpenOffers(visit: Visit, tables: CustodyTables): Page<TransferRow> & { readonly count: number } {
   const { viewer, query } = visit;
@@ -66,10 +94,7 @@ function listOpenOffers(visit: Visit, tables: CustodyTables): Page<TransferRow> 
     const rows = page.rows.flatMap(({ transfer }) => tables.transfer.get(transfer) ?? []);
     return { ...page, rows, count: tables.onOffer.count() };
   }
-  const own = [viewer.person, ...viewer.parties]
-    .flatMap((party) => [{ to: party }, { from: party }])
-    .flatMap((side) => listTransfers(tables, viewer, { ...side, limit: MOST_OWN }).rows);
-  const all = [...new Map(own.map((row) => [row.key, row])).values()];
+  const all = listOwnTransfers(visit, tables, ['offered']);
   return { ...paginate({ query: { cursor: after } }, all, OPEN_PER_PAGE), count: all.length };
 }
 
@@ -86,17 +111,14 @@ async function loadBlockedOffers(visit: Visit) {
 }
 
 export async function loadHandoversOverview(visit: Visit) {
-  const { viewer, query } = visit;
   const tables = await visit.read(materialCustodyView);
-  const after = query['cursor'] || undefined;
-  const { rows, next } = listTransfers(tables, viewer, { after, limit: viewer.member ? SETTLED_PER_PAGE : MOST_OWN });
   return {
     visit,
     tables,
     tasks: await loadTasks(visit, tables),
     open: listOpenOffers(visit, tables),
     blocked: await loadBlockedOffers(visit),
-    settled: { rows: rows.filter(({ state }) => state !== 'offered'), next },
+    settled: listSettledOffers(visit, tables),
   };
 }
 

@@ -77,7 +77,7 @@ function describeLotInList(visit: Visit, { key, custodian, owner, offeredTo, pro
     isTheirs && owner !== custodian && stock.ownedBy({ name: visit.name(owner) }),
     offeredTo !== null && stock.offered({ receiver: partyAsObject(visit, offeredTo) }),
     formatLotName(visit, key),
-    provenance,
+    provenance !== visit.name(custodian) && stock.from({ source: provenance }),
   ]
     .filter(Boolean)
     .join(' · ');

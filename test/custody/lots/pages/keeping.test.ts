@@ -56,7 +56,8 @@ describe('a sale', () => {
     expect((await mara.open('/transfers')).text).toMatch(/On offer 100 kg of glass From all of us to Meridian/);
     await rana.send(actionIn((await rana.open(lot)).html, 'refusal'));
     expect((await kim.open(lot)).text).toContain('Meridian declined an offer.');
-    expect((await mara.open('/transfers')).text).toMatch(/No offer is waiting.*to Meridian, [^,]* Declined/);
+    for (const reader of [mara, rana])
+      expect((await reader.open('/transfers')).text).toMatch(/No offer is waiting.*to Meridian, [^,]* Declined/);
   });
 
   test('comes back with what was typed when a name or an amount is wrong', async () => {
