@@ -72,7 +72,9 @@ test('a steward ticks published stories and numbers them, and a mistake keeps wh
   path = (await zara.send('/documentaries/new', { ...typed, ...YEAR })).location as string;
   expect((await visitor.open('/documentaries')).text).toContain('2 chapters · 1 January 2147 to 31 December 2147');
   expect((await visitor.open(path)).text).toMatch(/Download the.*<b>funders<\/b>.*1 <script>.*2 The copper stays/);
-  expect((await visitor.open(path)).text).toMatch(/How to check a copy.*biolithic verify documentary PATH --key KEY/);
+  expect((await visitor.open(path)).text).toMatch(
+    /How to open and check a copy.*biolithic verify documentary PATH --key KEY/,
+  );
 });
 
 test('the report has the decisions and tonnage of its period, and of no other', async () => {

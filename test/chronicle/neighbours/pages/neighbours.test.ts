@@ -60,8 +60,8 @@ test('a steward adds a neighbour by a link to any of its pages, and everybody se
   const { text, html } = await visitor.open('/neighbours');
   expect(text).toContain('Hold the gate North Quay · North Gate');
   expect(text).toContain('We have found no changes to its past records.');
-  expect(text).toContain('Any member can propose adopting');
-  expect(text).toContain('Stewards can add and remove neighbours.');
+  expect(text).not.toContain('Adopt it here');
+  expect(text).not.toContain('Add a neighbour');
   expect(html).toContain('&lt;script>barges');
   expect([...html.matchAll(/<a href="(http[^"]+)"/g)].map(([, href]) => href)).toEqual(
     ['/rallies', '/protocols/copper-stays/share', '/stories/barges'].map((path) => quay.url + path),

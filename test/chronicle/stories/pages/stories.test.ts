@@ -103,7 +103,9 @@ test('a steward answers a claim with quotes, and readers see what has changed si
   ])
     expect(text).toContain(said);
   expect(html).toContain('<meta property="og:description" content="We voted: 3 for, 0 against. We count 1 siphon');
-  const links = [...html.matchAll(/href="([^"]+)">Open (?:it|the rule) as it was then/g)].map(([, href]) => href ?? '');
+  const links = [...html.matchAll(/href="([^"]+)">Open (?:it|the protocol) as it was then/g)].map(
+    ([, href]) => href ?? '',
+  );
   const opened = await Promise.all(links.map((href) => visitor.open(href)));
   expect(opened.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
   expect(opened.at(-1)?.text).toContain('Siphon attempts 1');
