@@ -1,4 +1,4 @@
-// Lets a feature add tasks to the two pages that list them, "Today" and "My page".
+// Lets a feature add tasks to Today, and to the JSON of My page.
 import type { Provider, Type } from '@nestjs/common';
 import { valuesProvidedBy } from '#http';
 import { sortByUrgency, type Task, type Urgency, type Waiting } from '#personal/my-page';
@@ -30,9 +30,9 @@ export function combineTasks(modules: readonly Type[]): ReadTasks {
   };
 }
 
-type Listed = Exclude<keyof Waiting, 'charter' | 'batches'>;
+type Listed = Exclude<keyof Waiting, 'charter' | 'batches' | 'sabotage'>;
 
-/** Returns a function that turns each row of one list in `waiting`, such as `waiting.sabotage`, into a task. */
+/** Returns a function that turns each row of one list in `waiting`, such as `waiting.ballots`, into a task. */
 export const createTaskListMapper =
   ({ words }: Visit, waiting: Waiting) =>
   <K extends Listed>(

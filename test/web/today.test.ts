@@ -116,7 +116,10 @@ describe('the stock’s flow diagram', () => {
 
 describe('the task list', () => {
   const nothing = Object.fromEntries(
-    [...Object.keys(wordsIn('en').today.waits), 'batches'].map((kind) => [kind, kind === 'charter' ? null : []]),
+    [...Object.keys(wordsIn('en').today.waits), 'batches', 'sabotage'].map((kind) => [
+      kind,
+      kind === 'charter' ? null : [],
+    ]),
   ) as unknown as MyPage['waiting'];
   const ballot = (title: string, days: number) => ({ proposal: title, title, closesAt: after(NOON, { days }) });
   const waits = (waiting: Partial<MyPage['waiting']>) =>
@@ -129,7 +132,7 @@ describe('the task list', () => {
     expect(tasks.map(({ kind, title, href }) => [kind, title, href])).toEqual([
       ['ballots', 'Soon', '/proposals/Soon'],
       ['ballots', 'Later', '/proposals/Later'],
-      ['sabotage', 'Sabotage at a member: two more witnesses needed', '/sabotage/s'],
+      ['sabotage', 'Sabotage at a member', '/sabotage/s#report-s'],
       ['proposals', '“Bicycles” is waiting to be admitted', '/proposals/p'],
     ]);
   });
@@ -139,7 +142,7 @@ describe('the task list', () => {
     'has a task for each of the %s',
     async (kind) => {
       const isOfIds = ['applications', 'relinkings', 'strikings'].includes(kind);
-      const row = isOfIds ? 'id' : { key: 'k', lot: 'l', proposal: 'p', title: 'T', needed: 2, corroborations: 1 };
+      const row = isOfIds ? 'id' : { key: 'k', lot: 'l', proposal: 'p', title: 'T', sabotage: 's' };
       expect(await waits({ [kind]: [row] })).toMatchObject([{ kind }]);
     },
   );

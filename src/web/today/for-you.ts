@@ -2,7 +2,6 @@
 import { actsView, type CommunityTables } from '#community';
 import { accountsView, materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
-import { incidentsView } from '#defence/incidents';
 import {
   amendmentsView,
   commentsView,
@@ -14,14 +13,14 @@ import {
   trusteesView,
 } from '#governance';
 import type { Instant } from '#kernel';
-import { listAwaitingAttention, type MyPageTables, type Task, type Waiting } from '#personal/my-page';
+import { listAwaitingAttention, type MyPageTables, type Task } from '#personal/my-page';
 import type { ReadTasks } from '../tasks.ts';
 import type { Visit } from '../visit.ts';
 import { listComingUp } from './coming-up.ts';
 import { decidedSince } from './decided.ts';
 import { withoutRepeats, type Entry } from './entries.ts';
 import { lastVisitOf, listNewComments, listNews } from './news.ts';
-import { joinTasks, type ToDo, type WitnessCall } from './to-do.ts';
+import { joinTasks, type ToDo } from './to-do.ts';
 
 export interface ForYouShown {
   readonly toDos: readonly ToDo[];
@@ -57,15 +56,6 @@ export async function readOwnTables(visit: Visit): Promise<MyPageTables> {
   return { community: visit.people, defence, custody, accounts, acts, ...ofVotes };
 }
 
-async function listWitnessCalls(visit: Visit, reports: Waiting['sabotage']): Promise<WitnessCall[]> {
-  if (reports.length === 0) return [];
-  const { alarm, incident } = await visit.read(incidentsView);
-  return reports.map((report) => {
-    const [raised] = alarm.list({ where: { sabotage: report.sabotage }, limit: 1 }).rows;
-    return { ...report, incident: raised && (incident.get(raised.incident)?.partOf ?? raised.incident) };
-  });
-}
-
 /** The outcome of a dispute is news: there is nothing to do about it. */
 const isOutcome = ({ kind }: Task): boolean => kind === 'closed-cases' || kind === 'closed-disputes';
 /** A meeting is only coming up, until it is about to begin. */
@@ -83,7 +73,7 @@ export async function loadForYou(
   const tasks = waiting ? await readTasks(visit, waiting) : [];
   const toDos = joinTasks(
     tasks.filter((task) => !isOutcome(task) && !isDistantMeeting(task)),
-    await listWitnessCalls(visit, waiting?.sabotage ?? []),
+    waiting?.sabotage ?? [],
   );
   const since = lastVisitOf(visit, tables.acts);
   const comments = listNewComments(visit, tables, since);

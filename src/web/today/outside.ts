@@ -20,12 +20,10 @@ interface Asked {
   readonly at: Instant;
 }
 
-export interface RefusedShown {
+interface RefusedShown {
   readonly attempt: string;
-  readonly party: string;
   readonly material: string;
   readonly quantity: Quantity;
-  readonly act: string;
   readonly at: Instant;
   /** Title of the rule that refused it. */
   readonly because: string | undefined;
@@ -46,12 +44,10 @@ const newestFirst = <R extends { readonly at: Instant }>(rows: readonly R[]): R[
 type Row = ReturnType<typeof listRefusedRequests>['rows'][number];
 
 /** `materials`: a material's name by its code; `rules`: a rule's title. */
-export const refusedShown =
+const refusedShown =
   (materials: (code: string) => string, rules: (by: string) => string | undefined) =>
-  ({ key, party, material, amount, unit, act, at, clauses, barriers }: Row): RefusedShown => ({
+  ({ key, material, amount, unit, at, clauses, barriers }: Row): RefusedShown => ({
     attempt: key,
-    party,
-    act,
     at,
     material: materials(material),
     quantity: { amount, unit: unit as Unit },

@@ -56,12 +56,6 @@ const waits = {
     ),
     act: 'Decide',
   },
-  sabotage: {
-    title: message<{ facility: string; missing: number }>(
-      'Sabotage at {facility}: <spelled>{missing}</spelled> more {missing, plural, =1 {witness} other {witnesses}} needed',
-    ),
-    act: 'Answer',
-  },
   requests: { title: message<{ party: string; lot: string }>('{party} is asking for {lot}'), act: 'Answer' },
   overdue: {
     title: message<{ lot: string; holder: string }>('<capital>{lot}</capital> should have left {holder}'),

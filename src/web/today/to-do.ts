@@ -12,20 +12,17 @@ export interface ToDo {
   readonly report?: ReportToCorroborate | undefined;
 }
 
-/** A report that needs witnesses, and the incident that it belongs to. */
-export type WitnessCall = ReportToCorroborate & { readonly incident: string | undefined };
-
 const MOST_UNFOLDED = { urgent: 2, rows: 4, ofOneKind: 2 };
 const LEAST_UNFOLDED = 3;
 
-/** Keeps the tasks' order. `calls` has one entry for each task of the kind `sabotage`, in the same order. */
-export function joinTasks(tasks: readonly Task[], calls: readonly WitnessCall[]): ToDo[] {
+/** Keeps the tasks' order. `reports` has one entry for each task of the kind `sabotage`, in the same order. */
+export function joinTasks(tasks: readonly Task[], reports: readonly ReportToCorroborate[]): ToDo[] {
   const toDos: ToDo[] = [];
   const lastAbout = new Map<string, number>();
-  const unmatched = [...calls];
+  const unmatched = [...reports];
   for (const task of tasks) {
     const report = task.kind === 'sabotage' ? unmatched.shift() : undefined;
-    const subject = report?.incident ? `/incidents/${report.incident}` : task.href.replace(/[#?].*/, '');
+    const subject = task.href.replace(/[#?].*/, '');
     const index = lastAbout.get(subject) ?? -1;
     const known = toDos[index];
     // Tasks of one kind are different things even on one page, such as two applications to join.

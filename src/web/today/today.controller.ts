@@ -85,6 +85,8 @@ export class TodayPages {
   }
 
   private async show(visit: Visit, title: string, main: VNode): Promise<Html> {
+    // The core, which has the marks, is shown only in the past and on the wall.
+    if (!visit.isPast && !isWall(visit)) return this.pages.show(visit, { title, main });
     const defence = isInside(visit) ? await visit.read(defenceLogView) : undefined;
     const marks = marksOf(visit, await visit.read(protocolStatusView), defence);
     return this.pages.show(visit, { title, marks, wall: isWall(visit), main });
