@@ -106,7 +106,7 @@ test('members are told of a show of hands when it is called', () => {
   } as NoticeTables;
   const { facts } = addressNotice({ kind: 'vote-opens', subject: P, since: NOON }, tables, NOON) ?? {};
   expect(facts && composeNoticeEmail('vote-opens', facts, 'en', { timeZone: 'UTC', url: '' }).text).toMatch(
-    /will be decided by a show of hands at the session on Wednesday, June 24/,
+    /will be decided by a show of hands at the meeting on Wednesday, June 24/,
   );
 });
 
