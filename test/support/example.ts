@@ -3,6 +3,7 @@ import { cpSync, existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Page } from 'playwright-core';
 import { begin, type Running } from '../cli/biolithic.ts';
 
 export const startExample = (data: string): Running =>
@@ -31,4 +32,11 @@ export async function copyExample(directory: string): Promise<void> {
   while (!existsSync(finished)) await sleep(200);
   if (!existsSync(join(made, 'example', 'example.json'))) throw new Error('another suite failed to make the example');
   cpSync(made, directory, { recursive: true });
+}
+
+/** Picks a person in the example's bar. */
+export async function becomeInExample(page: Page, name: string): Promise<void> {
+  const bar = page.getByRole('form', { name: 'Example' });
+  await bar.locator('summary').click();
+  await Promise.all([page.waitForEvent('load'), bar.getByRole('button', { name }).click()]);
 }

@@ -43,7 +43,11 @@ export const runtimeRejections = defineRejections({
     'the service has paused because its clock may be wrong',
     'This protects deadlines. Try again in a minute. If it keeps happening, tell whoever runs the service.',
   ],
-  PositionBeyondHead: [422, 'the log has not reached this position yet', 'Choose an earlier one, or try again later.'],
+  PositionBeyondHead: [
+    422,
+    'the record has not reached this position yet',
+    'Choose an earlier one, or try again later.',
+  ],
   ViewLagging: [503, 'the service is still catching up with the latest changes', 'Try again in a moment.'],
   ShuttingDown: [503, 'the service is shutting down', 'Try again once it is back.'],
 });

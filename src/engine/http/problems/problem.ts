@@ -34,7 +34,7 @@ export interface Problem {
 
 /** `VotingNotOpen` → `Voting not open`. */
 const titleFromRejectionName = (name: string): string => {
-  const words = name.replace(/(?<=[a-z0-9])(?=[A-Z])/g, ' ').toLowerCase();
+  const words = name.replace(/(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, ' ').toLowerCase();
   return words.charAt(0).toUpperCase() + words.slice(1);
 };
 

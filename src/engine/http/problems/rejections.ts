@@ -34,10 +34,10 @@ export const edgeRejections = defineRejections({
     'the value of asOf is not a position, a date or a timestamp',
     'Write 4711, 2026-03-02 or 2026-03-02T10:00:00+01:00.',
   ],
-  InvalidWaitFor: [400, 'the value of waitFor is not a position in the log', 'Use a whole number, starting from 1.'],
+  InvalidWaitFor: [400, 'the value of waitFor is not a position in the record', 'Use a whole number, starting from 1.'],
   InvalidLastEventId: [
     400,
-    'the Last-Event-ID header is not a position in the log',
+    'the Last-Event-ID header is not a position in the record',
     'Send the id of the last event you received.',
   ],
   InstantInFuture: [422, 'the time you asked for is in the future', 'Choose an earlier one.'],

@@ -1,0 +1,98 @@
+// Every kind of page is finished, for every kind of reader.
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import type { Running } from '../cli/biolithic.ts';
+import { DESK, inBrowser } from '../support/browser.ts';
+import { Crawler } from '../support/crawler.ts';
+import { becomeInExample, copyExample, startExample } from '../support/example.ts';
+import { faultsInLayout, faultsInText } from '../support/page-faults.ts';
+import { temporaryDirectory } from '../support/temporary.ts';
+
+const PHONE = { width: 390, height: 800 };
+const FOR_MEMBERS = [
+  '/proposals/:',
+  '/proposals/new',
+  '/proposals?show=decided',
+  '/protocols',
+  '/sessions',
+  '/lots/:',
+  '/transfers',
+  '/alarm',
+  '/incidents/:',
+  '/barriers',
+  '/members',
+  '/record',
+  '/cases',
+  '/search',
+  '/my-page',
+  '/dashboard',
+];
+
+/** With the pages that each of them needs every day. */
+const READERS: [string, string[]][] = [
+  ['Zara Telos', [...FOR_MEMBERS, '/invitations', '/sessions/new']],
+  ['Rosa Quispe', FOR_MEMBERS],
+  ['Emre Castellanos', [...FOR_MEMBERS, '/yard/take-in', '/places']],
+  ['Nour Nakamura', FOR_MEMBERS],
+  ['Rosa Petrov', FOR_MEMBERS],
+  ['Iva Lumin', [...FOR_MEMBERS, '/stories']],
+  ['Lucan Vane', ['/lots', '/requests/new', '/protocols']],
+  ['a visitor', ['/charter', '/protocols', '/stories']],
+];
+
+inBrowser('every page', (browser) => {
+  describe('of the example', () => {
+    const files = temporaryDirectory();
+    const crawler = new Crawler();
+    let running: Running;
+    let url = '';
+
+    beforeAll(async () => {
+      await copyExample(files.path);
+      running = startExample(join(files.path, 'example'));
+      url = (await running.seen(/^Open (http:\S+)\/ /))[1] as string;
+    }, 900_000);
+    afterAll(async () => {
+      running.interrupt();
+      await running.ended;
+      files.remove();
+    });
+
+    test.each(READERS)(
+      'is finished for %s, and everyday pages are at most three taps from Today',
+      async (name, everyday) => {
+        const page = await browser.page(PHONE, { scripts: false });
+        await page.goto(url);
+        await becomeInExample(page, name);
+        for (const path of name === 'a visitor' ? ['/'] : ['/', '/lots', '/defence']) {
+          await page.goto(url + path);
+          const height = await page.evaluate('document.documentElement.scrollHeight');
+          expect({ path, over: Math.max(0, height - 2600) }).toEqual({ path, over: 0 });
+        }
+        const { faults, taps } = await crawler.crawl(page, name);
+        expect(faults).toEqual([]);
+        expect(everyday.filter((kind) => !(taps.get(kind) <= 3))).toEqual([]);
+      },
+      900_000,
+    );
+  });
+
+  test('would be reported if it were unfinished', async () => {
+    const page = await browser.page(DESK);
+    await page.setContent(`<main>
+      <p>published {title}</p><p>Raised a barrier (e4c80ff4)</p>
+      <section><h2>Nothing</h2></section>
+      <details><summary>Totals</summary>
+        <table style="table-layout: fixed; width: 100px"><tr><td>1,383,333.9059kg</td><td>89%</td></tr></table>
+      </details>
+    </main>`);
+    expect([...(await faultsInText(page)), ...(await faultsInLayout(page))]).toEqual([
+      'placeholder: published {title}',
+      'raw id: Raised a barrier (e4c80ff4)',
+      '0 headlines',
+      'empty card: Nothing',
+      'spills over: 1,383,333.9059kg',
+      'overlaps: 1,383,333.9059kg / 89%',
+    ]);
+  });
+});

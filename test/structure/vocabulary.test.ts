@@ -1,0 +1,46 @@
+// Pages and emails use one word for one thing. The API and the code keep their own names.
+import { expect, test } from '@jest/globals';
+import { englishCatalogue } from '#app/english-catalogue.ts';
+import { parsePattern, readCatalogue, type ParsedPattern } from '#messages';
+
+/** The word to use, and the ones that it replaces. */
+const VOCABULARY = {
+  en: {
+    meeting: /\bsessions?\b/i,
+    'the record': /\bthe log\b|read the past/i,
+    dispute: /\b(a|the|this|open|your) cases?\b(?! file)/i,
+    'siphon attempt': /refused requests?|\bstones?\b/i,
+    'blocked offer': /denied offers?/i,
+    'call for help': /\brall(y|ies)\b/i,
+    submit: /\bhand(s|ed)? (it |them )?in\b/i,
+    resolution: /only a statement|as a statement/i,
+    'random draw': /\bby lot\b/i,
+  },
+  de: { Abschöpfversuch: /abgewiesene\w* Anfrage|\bSteine?\b/i, '„…“': /”/ },
+  pt: { reunião: /\bsess(ão|ões) de emergência|\bna sessão\b/i, 'tentativa de desvio': /pedidos? recusados?/i },
+};
+
+/** Spreadsheet headings and generated titles are read by programs, so they never change. */
+const FROZEN = /^(spreadsheets|generatedTitles)\.|\.generatedTitles\./;
+
+/** What a reader can see of a pattern: not the names of its placeholders. */
+const wordsOf = (parsed: ParsedPattern): string =>
+  parsed
+    .map((element) => {
+      if ('children' in element) return wordsOf(element.children);
+      if ('options' in element)
+        return Object.values(element.options)
+          .map(({ value }) => wordsOf(value))
+          .join(' / ');
+      return element.type === 0 ? element.value.replace(/\]\([^)]*\)?|`[^`]*`/g, '') : '…';
+    })
+    .join('');
+
+test.each(Object.entries(VOCABULARY))('no text in %s uses a word that another has replaced', (language, words) => {
+  const catalogue = language === 'en' ? englishCatalogue() : readCatalogue(language);
+  const found = Object.entries(catalogue).flatMap(([key, pattern]) => {
+    const text = FROZEN.test(key) ? '' : wordsOf(parsePattern(pattern));
+    return Object.entries(words).flatMap(([word, replaced]) => (replaced.test(text) ? `${key}: say ${word}` : []));
+  });
+  expect(found).toEqual([]);
+});
