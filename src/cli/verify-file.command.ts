@@ -76,7 +76,12 @@ async function verifyFile(path: string, { key, receipt, proofs }: Options): Prom
   const { buildCaseFileReport: reportOf } = await import('#history/case-files/pages');
   const report = rejectIfUnreadable(() => reportOf(summary, 'en'));
   const lists = {
-    Outcome: report.outcome,
+    ...Object.fromEntries(
+      report.account.map(({ heading, paragraphs }) => [
+        heading,
+        paragraphs.map((one) => (typeof one === 'string' ? one : `“${one.quote}”`)),
+      ]),
+    ),
     Checked: [...report.checked, ...ofReceipt],
     'Only the service’s signed word': report.word,
     'Not shown': report.notShown,

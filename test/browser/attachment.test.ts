@@ -29,7 +29,7 @@ inBrowser('an attachment', (browser) => {
 
   test('survives a slow upload and a refused form, and is shown upright without its GPS position', async () => {
     const page = await reporting('x'.repeat(10_001));
-    await page.getByText('every member can fetch the unchanged original').waitFor();
+    await page.getByText('every member can download the original').waitFor();
     const photo = withPosition(
       await page.screenshot({ type: 'jpeg', scale: 'css', clip: { x: 0, y: 0, width: 300, height: 200 } }),
     );
@@ -63,7 +63,7 @@ inBrowser('an attachment', (browser) => {
     });
     await press(page, 'Report it');
     await page.getByText('You reported this.').waitFor();
-    expect(questions).toEqual(['The file is not attached. Go on without it?']);
+    expect(questions).toEqual(['The file is not attached. Continue without it?']);
 
     await choose(page, 'fence.heic', Buffer.from('ftypheic'));
     await press(page, 'Add to the report');

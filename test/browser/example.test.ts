@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Page, Request } from 'playwright-core';
 import { readSheet } from 'read-excel-file/node';
 import { barriers, DESK, inBrowser, PHONE } from '../support/browser.ts';
-import { copyExample, startExample } from '../support/example.ts';
+import { becomeInExample, copyExample, startExample } from '../support/example.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import type { Running } from '../cli/biolithic.ts';
 import { press, type } from './keyboard.ts';
@@ -39,8 +39,7 @@ inBrowser('the example', (browser) => {
   async function as(name: string, viewport = PHONE, options = {}): Promise<Page> {
     const page = await browser.page(viewport, options);
     await page.goto(url);
-    await page.getByRole('button', { name }).click();
-    await page.getByRole('button', { name, pressed: true }).waitFor();
+    await becomeInExample(page, name);
     return page;
   }
   const openProposal = async (page: Page, title: string): Promise<void> => {
@@ -301,7 +300,7 @@ inBrowser('the example', (browser) => {
       await openProposal(writer, 'A footbridge over the inlet');
       await writer.getByLabel('Your comment').fill('I will carry the first plank.');
       await writer.getByRole('button', { name: 'Comment' }).click();
-      const news = reader.getByRole('button', { name: /^New: / });
+      const news = reader.getByRole('button', { name: 'Show what’s new' });
       await news.waitFor();
       expect(await reader.getByText('I will carry the first plank.').count()).toBe(0);
       await news.click();
@@ -392,13 +391,14 @@ inBrowser('the example', (browser) => {
     const page = await as('Rosa Quispe', DESK);
     await page.goto(`${url}/balances`);
     const text = await page.getByRole('main').innerText();
-    expect(text).toMatch(/\d (kg|tonnes?)/);
+    expect(text).toMatch(/\d (kg|t)\b/);
     expect(text).not.toMatch(/KGM|Charter revision/);
-    await page.getByLabel('Or read any moment').fill('2147-09-24T13:00');
-    await page.getByRole('button', { name: 'Read it' }).click();
+    await page.getByRole('link', { name: 'See an earlier moment' }).click();
+    await page.getByLabel('Day and time').fill('2147-09-24T13:00');
+    await page.getByRole('button', { name: 'Show', exact: true }).click();
     // It names the last entry before that moment.
     const position = (await fetch(`${url}/protocols?asOf=2147-09-24T13:00:00Z`)).headers.get('biolithic-position');
-    await page.getByText(/You are reading .* September 2147/).waitFor();
+    await page.getByText(/This is how things stood on .* September 2147/).waitFor();
     expect(await page.evaluate('document.body.dataset.position')).toBe(position);
   });
 
@@ -434,8 +434,7 @@ inBrowser('the example', (browser) => {
     expect(await page.getByLabel('What you typed').inputValue()).toBe(words);
     const other = await page.context().newPage();
     await other.goto(url);
-    await other.getByRole('button', { name: 'Rosa Quispe' }).click();
-    await other.getByRole('button', { name: 'Rosa Quispe', pressed: true }).waitFor();
+    await becomeInExample(other, 'Rosa Quispe');
     await page.getByRole('button', { name: 'Send it again' }).click();
     await page.getByText(words).waitFor();
   });
@@ -443,9 +442,9 @@ inBrowser('the example', (browser) => {
   test('any page can be viewed read-only as of another day', async () => {
     const page = await as('Zara Telos', DESK);
     await page.goto(`${url}/proposals?at=2147-09-24T13:00`);
-    await page.getByText('You are reading Sunday 24 September 2147, 13:00').waitFor();
+    await page.getByText('This is how things stood on Sunday 24 September 2147, 13:00').waitFor();
     await page.getByRole('link', { name: 'The blockade stays until all is counted' }).click();
-    await page.getByText('You are reading').waitFor();
+    await page.getByText('This is how things stood on').waitFor();
     expect(await page.getByRole('button', { name: 'Cast my vote' }).count()).toBe(0);
     await page.getByRole('link', { name: 'Back to now' }).click();
     await page.getByText('It passed.').waitFor();
@@ -459,7 +458,7 @@ inBrowser('the example', (browser) => {
   ] as const)('%s finds no accessibility problems', async (name, viewport) => {
     const page = await browser.page(viewport);
     await page.goto(url);
-    if (name !== 'A visitor') await page.getByRole('button', { name }).click();
+    if (name !== 'A visitor') await becomeInExample(page, name);
     const found: string[] = [];
     for (const path of [
       '/',
@@ -500,12 +499,9 @@ inBrowser('the example', (browser) => {
     await page.getByRole('heading', { name: 'Your vote counts' }).waitFor();
     // The vote closes, the time for disputes ends, and so does the guardians' day.
     for (let skips = 0; skips < 3; skips += 1)
-      await Promise.all([
-        page.waitForEvent('load'),
-        page.getByRole('button', { name: 'Skip to the next deadline' }).click(),
-      ]);
+      await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Skip ahead' }).click()]);
     await page.getByRole('heading', { name: 'Copper stays here In force' }).waitFor();
-    await page.getByRole('button', { name: 'Lucan Vane' }).click();
+    await becomeInExample(page, 'Lucan Vane');
     await page.getByRole('link', { name: 'Ask for material' }).click();
     await page.getByLabel('Material').selectOption('copper-scrap');
     await page.getByLabel('How much').fill('40');

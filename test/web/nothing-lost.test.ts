@@ -144,7 +144,7 @@ describe('going back', () => {
     const comment = await tab(oren, at, `${at}/comments`);
     await comment({ text: 'Slate' });
     const { text } = await comment({ text: 'Tiles' });
-    expect(text).toContain('You have already sent this form with other details. Is this another one?');
+    expect(text).toContain('You have already sent this form with different details.');
     expect(text).not.toMatch(/idempotency/i);
   });
 });

@@ -156,8 +156,8 @@ const SPECS = {
     section: 'people',
     path: '/parties',
     isFor: isMember,
-    content: [any(communityView, 'party', { kind: 'external' })],
-    starters: ['steward'],
+    content: [any(communityView, 'party', { kind: 'external' }), any(communityView, 'party', { kind: 'carrier' })],
+    starters: ['steward', 'keeper'],
   },
   invitations: { section: 'people', path: '/invitations', covers: ['register'], isFor: holds('steward') },
 
