@@ -85,8 +85,7 @@ inBrowser('heaps', (browser) => {
     await open(heap);
     await follow('Taken without permission');
     await open('/defence');
-    await shows('Material was taken this week.');
-    await follow('80 kg of glass');
+    await page.getByRole('link', { name: '80 kg of glass' }).click();
     await chooses('Record what came back');
     await press('Record it');
     await page.getByRole('heading', { name: '80 kg of glass, held and owned' }).waitFor();

@@ -81,7 +81,6 @@ export const heaps = {
   thefts: {
     title: 'Taken without permission',
     none: 'Nothing has been reported as taken.',
-    thisWeek: 'Material was taken this week.',
     takenOn: message<{ day: string }>('Taken without permission on {day}.'),
     missing: message<{ amount: string; owner: string }>('Missing: {amount}, still owned by {owner}.'),
     recovered: 'All of it was recovered.',

@@ -8,7 +8,7 @@ import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeMaterialAmount } from '../../lots/pages/naming.ts';
 
-export interface TheftsPageProps {
+interface TheftsPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly page: Page<TheftRow>;
@@ -30,7 +30,7 @@ export function TheftNotice({ visit, theft }: { readonly visit: Visit; readonly 
   );
 }
 
-export function TheftList({ visit, tables, page: { rows, next } }: TheftsPageProps) {
+function TheftList({ visit, tables, page: { rows, next } }: TheftsPageProps) {
   const {
     words: {
       custody: { heaps },
