@@ -17,7 +17,7 @@ export interface StatementFound {
   readonly files?: number;
 }
 
-export interface JudgeFound {
+interface JudgeFound {
   readonly judge: string;
   readonly opinion?: { readonly finding: Finding; readonly reasons: string };
 }

@@ -5,7 +5,8 @@ export const caseFiles = {
   link: {
     title: 'Take it to a mediator',
     purpose: 'A case file tells what happened, and is signed by the community. Anybody can read, print and check it.',
-    anonymous: 'The file leaves out people’s names, and calls them “the complainant” or “person A”.',
+    anonymous:
+      'The file calls people “the complainant” or “person A”. A name appears only if somebody typed it into a text.',
     partiesOnly: 'Only the parties and judges of a dispute can include names and statements.',
     mayInclude:
       'You have a part in this dispute, so you can include the names and statements that you see on its page. Without them, a mediator cannot read what each side said.',

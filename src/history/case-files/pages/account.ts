@@ -5,7 +5,7 @@ import type { Words } from '#web/words';
 import { capitalise, type CaseFileNames } from './names.ts';
 
 /** A sentence of the service's, or something that a person wrote. */
-export type Paragraph = string | { readonly quote: string };
+type Paragraph = string | { readonly quote: string };
 
 export interface Chapter {
   readonly heading: string;

@@ -1,7 +1,7 @@
 // Cases over HTTP: who finds them, who is told, and what a ruling leads to.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { verifyCaseFile } from '#history/case-files';
-import { derivedId } from '#kernel';
+import { derivedId, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { keyShownTo } from '../../../support/case-file.ts';
@@ -9,6 +9,7 @@ import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { smtpServer, type SmtpServer } from '../../../support/smtp-server.ts';
 import type { Somebody } from '../../../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+import { until } from '../../../support/until.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
 const SOLD = 'ownership-and-custody';
@@ -150,6 +151,25 @@ describe('the case file of a disputed handover', () => {
     expect(disclosed?.people).toEqual({ [town.rana.id]: 'Rana' });
     expect(Object.values(disclosed?.statements ?? {})).toEqual(['It was <b>90</b> kg.', 'Our scale is old.']);
   });
+});
+
+test('a case file leaves out the name and words of somebody who was erased, even as of an earlier moment', async () => {
+  const edda = await town.member('Edda', ['keeper']);
+  const complaint = { lot: await town.lot(material, 5), statement: 'The crate was cracked.' };
+  const id = await town.makes(edda, 'POST /cases', complaint);
+  await town.shown();
+  const file = `/case-files/case/${id}?with=names&asOf=${logged().at(-1)?.position}`;
+  expect((await kim.open(file)).text).toMatch(/Edda, .* The crate was cracked/);
+  await town.does(edda, `POST /persons/${edda.id}/erasure-request`);
+  await town.does(town.zara, `POST /persons/${edda.id}/erasure`);
+  const [opened] = logged()
+    .filter(({ type }) => type === 'CaseOpened')
+    .slice(-1) as [Recorded];
+  const { statement } = opened.data as { statement: string };
+  await until(() => town.service.service.stores.secrets.open(statement) === undefined, 'her key to be destroyed');
+  const { text, html } = await kim.open(file);
+  expect(text).toMatch(/The complainant, .* What they wrote is not in this copy/);
+  expect(html).not.toMatch(/Edda|cracked/);
 });
 
 test('the other side, the judges and the complainant each get their letters', async () => {
