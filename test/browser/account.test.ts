@@ -61,7 +61,7 @@ inBrowser('an external account', (browser) => {
     expect(await barriers(mara)).toEqual([]);
 
     await mara.goto(`${here.url}/my-page`);
-    await mara.getByRole('heading', { name: 'Sign in' }).waitFor();
+    await mara.getByRole('heading', { name: 'Sign in', exact: true }).waitFor();
     expect(await barriers(mara)).toEqual([]);
     await mara.getByRole('link', { name: 'Sign in with Rivermouth ID' }).press('Enter');
     await mara.getByLabel('Account').pressSequentially('mara');

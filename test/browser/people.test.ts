@@ -101,7 +101,7 @@ inBrowser('people', (browser) => {
     await zara.getByRole('button', { name: 'Ask another steward to confirm it' }).click();
     await zara.getByRole('heading', { name: 'Should Nils be suspended?' }).waitFor();
     await oren.goto(`${here.url}/`);
-    await oren.getByRole('link', { name: 'Read and decide' }).click();
+    await oren.getByRole('link', { name: 'Should Nils be suspended?' }).first().click();
     await isSound(oren);
     await oren.getByRole('button', { name: /^Suspend until/ }).click();
     await oren.getByRole('heading', { name: /^Nils is suspended until/ }).waitFor();

@@ -99,13 +99,13 @@ inBrowser('a town’s register', (browser) => {
     await desk.goto(`${zara.url}/relinkings`);
     await desk.getByText('You made the code for them').waitFor();
     const phone = await signedIn(oren, PHONE);
-    await phone.getByRole('link', { name: /Do you recognise them/ }).click();
+    await phone.getByRole('link', { name: 'Pia Lind is asking for access' }).first().click();
     await phone.getByText(number, { exact: true }).waitFor();
     expect(await barriers(phone)).toEqual([]);
     await phone.getByRole('button', { name: 'Yes, this is Pia Lind' }).click();
     await phone.getByText('You have confirmed Pia Lind').waitFor();
 
-    await pia.getByRole('link', { name: 'Am I in?' }).click();
+    await pia.getByRole('link', { name: 'Check again' }).click();
     await heading(pia, 'You are signed in here as Pia Lind.');
     await pia.getByRole('link', { name: 'Add an email address' }).click();
     await heading(pia, 'Pia Lind, you are a member.');

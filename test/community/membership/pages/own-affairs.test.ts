@@ -51,7 +51,7 @@ test('a calendar link works until it is revoked', async () => {
 test('her activity says what she voted on', async () => {
   await town.decides({ kind: 'resolution' });
   const { html } = await zara.open('/my-page/acts');
-  expect(html).toMatch(/Voted<small>[^<]+<a href="\/proposals\/[\w-]+">[^<]+<\/a>/);
+  expect(html).toMatch(/Voted: <a href="\/proposals\/[\w-]+">[^<]+<\/a>/);
 });
 
 test('stewards see whom a notice did not reach, and that person sees who looked', async () => {
