@@ -72,7 +72,7 @@ export function StoryListPage({ visit, stories, next, drafts, seesTotals, hasLiv
   );
   return (
     <div class="chronicle">
-      <Headline detail={list.about} actions={actions}>
+      <Headline detail={stories.length > 0 && list.about} actions={actions}>
         {stories.length === 0 ? list.none : list.headline}
       </Headline>
       {live}

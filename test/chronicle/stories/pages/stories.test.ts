@@ -81,7 +81,7 @@ test('a steward answers a claim with quotes, and readers see what has changed si
   const attempt = await refusal();
   const edit = (await submits(await quoteThisOn(`/proposals/${vote}`), { title: 'Our answer' })).location as string;
   const path = edit.replace('/edit', '');
-  for (const page of ['/protocols/silk-stays', '/defence', `/refused-requests/${attempt}`])
+  for (const page of ['/protocols/silk-stays', '/refused-requests', `/refused-requests/${attempt}`])
     expect((await submits(await quoteThisOn(page))).location).toBe(edit);
 
   const writing = { text: 'We voted: [1]. We count [3].', 'claim.by': 'A newspaper', 'claim.text': '' };
@@ -126,10 +126,11 @@ test('a denied offer is quoted and counted apart from requests, without its lot,
   const form = fieldsOn((await iva.open(`/lots/${lot}`)).html, offer);
   const denied = await iva.send(offer, { ...form, to: town.meridian, passes: 'custody' });
   expect(denied.text).toContain('This refusal is on record.');
-  for (const link of [linkOn(denied.html, 'Quote this'), await quoteThisOn('/denied-offers')])
+  const [blocked = ''] = /\/denied-offers\/[\w-]{36}/.exec((await zara.open('/denied-offers')).html) ?? [];
+  for (const link of [linkOn(denied.html, 'Quote this'), await quoteThisOn(blocked)])
     expect((await zara.open(link)).text).toContain('312.5 kg of silk This was to be sold or handed over to Meridian');
 
-  const subject = /subject=([^&]+)/.exec(await quoteThisOn('/denied-offers'))?.[1];
+  const subject = /subject=([^&]+)/.exec(await quoteThisOn(blocked))?.[1];
   const path = await published(
     { text: 'We count [2].' },
     { kind: 'refusal', subject },
@@ -292,7 +293,9 @@ test('data that the charter stops publishing disappears from stories, including 
   for (const said of ['We have (figure not public)', 'Since then: It is no longer in force.'])
     expect(text).toContain(said);
   expect((await mara.open('/totals')).text).toContain('Only members can see these totals');
-  expect((await zara.open(await quoteThisOn('/defence'))).text).toContain('does not make totals or refusals public');
+  expect((await zara.open(await quoteThisOn('/refused-requests'))).text).toContain(
+    'does not make totals or refusals public',
+  );
 });
 
 test('a direction mark in a title reaches no page or feed, and stays in the data', async () => {
