@@ -11,13 +11,15 @@ import {
 import { materialCustodyView, type CustodyTables } from '#custody';
 import { protocolStatusView, withNamesInTitles, type GovernanceTables } from '#governance';
 import { readCookie, submittedFieldsOf } from '#http';
-import { instantOf, maySee, msOf, type Instant, type Quantity, type Rejection, type Viewer } from '#kernel';
+import { instantOf, maySee, msOf, type Instant, type Quantity, type Rejection, type Unit, type Viewer } from '#kernel';
 import type { ReaderOf, Tables, View } from '#runtime';
 import type { Tab } from './frame/sections.ts';
 import { findRuleLink } from './kit/rules.ts';
 import type { NamedPerson, NameIndex, PeopleQuery } from './name-index.ts';
 import { Formats } from './formats.ts';
 import { wordsIn, type Words } from './words/index.ts';
+
+const THOUSANDFOLD: Partial<Record<Unit, Unit>> = { GRM: 'KGM', KGM: 'TNE', LTR: 'MTQ' };
 
 /** A rejected form, with the input to show again. */
 export interface RefusedForm {
@@ -213,10 +215,10 @@ export class Visit {
     return found;
   }
 
-  /** Formats a quantity, such as `2,150 kg` or `10.4 t`. It is rounded for reading, and switches from kg to tonnes at 10,000 kg. */
+  /** Formats a quantity for reading, such as `2,150 kg` or `10.4 t`. From 10,000 on, it takes the next larger unit. */
   formatQuantity({ amount, unit }: Quantity): string {
-    const isHeavy = unit === 'KGM' && Number(amount) >= 10_000;
-    const [shown, as] = isHeavy ? [Number(amount) / 1000, 'TNE' as const] : [Number(amount), unit];
+    const larger = Number(amount) >= 10_000 ? THOUSANDFOLD[unit] : undefined;
+    const [shown, as] = larger ? [Number(amount) / 1000, larger] : [Number(amount), unit];
     return this.words.units[as]({ amount: this.say.decimal(shown), isPlural: shown !== 1 });
   }
 

@@ -39,11 +39,12 @@ const shapeOf = (kind: string, html: string): string =>
 const linksIn = (html: string): string[] =>
   [...html.matchAll(/<a [^>]*href="(\/[^"#]*)/g)].map(([, href]) => href.replaceAll('&amp;', '&'));
 
-/** What a phone shows without a tap on a fold or on the menu. Its bottom bar has the first three sections. */
+/** What a phone shows without a tap on a fold or on the menu. */
 const unfolded = (html: string): string =>
-  html
-    .replace(/<details(?![^>]* open).*?<\/details>|<div class="menu".*?<\/div>|<a class="me".*?<\/a>/gs, '')
-    .replace(/(<nav class="sections"[^>]*>(?:<a.*?<\/a>){3}).*?<\/nav>/s, '$1');
+  html.replace(
+    /<details(?![^>]* open).*?<\/details>|<div class="menu".*?<\/div>|<a class="(me|in-menu)".*?<\/a>/gs,
+    '',
+  );
 
 export interface Crawl {
   /** Each as `kind: fault`. */

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 function findFaultsInText() {
   const main = document.querySelector('main').cloneNode(true);
   // Hashes and keys are shown on purpose, as code. So are addresses, on paper.
-  for (const marked of main.querySelectorAll('code, pre, textarea, script')) marked.remove();
+  for (const marked of main.querySelectorAll('code, pre, textarea, script, .public-key, .verbatim')) marked.remove();
   const walker = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
   const texts = [document.title];
   while (walker.nextNode()) texts.push(walker.currentNode.data.replace(/https?:\S+/g, ''));

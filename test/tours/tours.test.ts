@@ -6,6 +6,7 @@ import { listApiRoutes } from '#engine/http/openapi/api-routes.ts';
 import type { Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
+import { findUnfinishedSentences } from '../history/record/unfinished.ts';
 import { amiss, Contract } from '../support/contract.ts';
 import { openIn, type ApiDescription } from '../support/openapi.ts';
 import type { Somebody } from '../support/person.ts';
@@ -171,6 +172,12 @@ describe.each([
     });
   });
 
+  test('the record fills in every sentence, for an auditor and for the public', async () => {
+    const auditor = watched.watchers.find(({ kinds }) => kinds.includes('auditor'));
+    for (const token of [auditor?.token, undefined])
+      expect(await findUnfinishedSentences(watched.town.url, token)).toEqual([]);
+  });
+
   test('a bad request with personal text in it is refused', async () => {
     expect((await sendPersonalTextsBadly(watched.town)).filter((status) => status < 400)).toEqual([]);
   });
@@ -214,6 +221,10 @@ describe('in the town with a yard', () => {
   afterAll(() => town?.close());
 
   test.each(Object.entries(YARD_TOURS))('the tour of %s', (_, tour) => takeTour(tour, town));
+
+  test('the record fills in every sentence', async () => {
+    expect(await findUnfinishedSentences(town.url, town.zara.token)).toEqual([]);
+  });
 
   // Only outsiders repeat requests here. A member who repeated the subscription in the tour of alerts would be sent messages.
   test('every bad request gets a documented answer', () => sendBadRequests(town, []));

@@ -148,6 +148,11 @@ export function Document({
             <main id="main" tabindex={-1}>
               {main}
             </main>
+            {replay && (
+              <a class="on-phone to-history" href={replay.path}>
+                {frame.showHistory}
+              </a>
+            )}
           </div>
         </div>
       </body>

@@ -13,16 +13,21 @@ interface Props {
 /** Opens the core. The page is shown as of its latest entry, from where the reader goes back. */
 const earlierPath = (visit: Visit): string => (visit.isPast ? '#core' : `${pathAt(visit, visit.position)}#core`);
 
+/** Each section's link leads to its first tab. */
 function SectionLinks({ visit, offered, current }: Props) {
-  return SECTIONS.map((section) => {
-    const first = offered.find((tab) => TABS[tab].section === section);
+  const firsts = SECTIONS.flatMap((section) => offered.find((tab) => TABS[tab].section === section) ?? []);
+  const inBottomBar = firsts.includes('yard') ? 4 : 3;
+  return firsts.map((tab, i) => {
+    const { section, path } = TABS[tab];
     const isOpen = current !== undefined && TABS[current].section === section;
     return (
-      first && (
-        <a href={visit.to(TABS[first].path)} aria-current={isOpen ? 'true' : undefined}>
-          {visit.words.frame[section]}
-        </a>
-      )
+      <a
+        class={i < inBottomBar ? undefined : 'in-menu'}
+        href={visit.to(path)}
+        aria-current={isOpen ? 'true' : undefined}
+      >
+        {visit.words.frame[section]}
+      </a>
     );
   });
 }
@@ -64,7 +69,7 @@ function Tools({ visit }: { readonly visit: Visit }) {
   );
 }
 
-/** On a phone the sections lie at the bottom. There is room for three; the menu behind "More" has them all. */
+/** On a phone the sections lie at the bottom. There is room for a few; the menu behind "More" has them all. */
 export function Header(props: Props) {
   const { visit } = props;
   const { words, community } = visit;
@@ -116,7 +121,7 @@ export function Tabs({ visit, offered, current, replay }: Props & { readonly rep
         </a>
       )}
       {!visit.isPast && (
-        <a class="aside earlier" href={earlierPath(visit)}>
+        <a class="aside" href={earlierPath(visit)}>
           <Plug />
           {frame.earlier}
         </a>

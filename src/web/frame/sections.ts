@@ -76,7 +76,6 @@ const SPECS = {
   meetings: {
     section: 'decisions',
     path: '/sessions',
-    covers: ['rallies'],
     isFor: readsDecisions,
     content: [any(sessionsView, 'session')],
     starters: ['steward'],
@@ -92,7 +91,7 @@ const SPECS = {
   handovers: {
     section: 'materials',
     path: '/transfers',
-    covers: ['requests', 'sale', 'denied-offers', 'refusals'],
+    covers: ['requests', 'denied-offers', 'refusals'],
     isFor: isKnown,
     content: [lots],
   },
@@ -115,7 +114,7 @@ const SPECS = {
   books: {
     section: 'materials',
     path: '/ledger',
-    covers: ['movements', 'corrections', 'balances', 'reports', 'due'],
+    covers: ['movements', 'corrections', 'balances', 'reports'],
     isFor: isMember,
     content: [lots],
   },
@@ -127,7 +126,7 @@ const SPECS = {
     covers: ['sabotage', 'plans', 'alerts'],
     isFor: isMember,
     content: [any(incidentsView, 'incident'), any(defenceLogView, 'sabotage')],
-    starters: ['steward'],
+    starters: ['steward', 'keeper'],
   },
   attempts: {
     section: 'defence',
@@ -142,7 +141,7 @@ const SPECS = {
     path: '/calls-for-help',
     covers: ['help', 'pledges'],
     isFor: isMember,
-    content: [any(callsView, 'call')],
+    content: [any(callsView, 'call'), any(mandatesView, 'rally')],
   },
   barriers: {
     section: 'defence',
