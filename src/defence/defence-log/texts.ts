@@ -43,7 +43,7 @@ export const defence = {
   },
   blocked: {
     title: 'Blocked offers',
-    about: 'Our own sales and offers that a protocol or a barrier stopped. Open one to see why.',
+    about: 'A blocked offer is a sale or an offer of our own that a protocol or a barrier stopped.',
     none: 'No offer has been blocked so far.',
     one: 'This offer was blocked.',
     lately: message<{ count: number }>(

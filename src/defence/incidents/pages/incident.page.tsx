@@ -69,11 +69,21 @@ export function IncidentPage(props: Props) {
   const { visit, row, sitesToChoose, number } = props;
   const { incidents: words, defence } = visit.words;
   const isOpen = row.state === 'open';
+  const detail = (
+    <>
+      {words.list.raisedBy({ name: visit.name(row.by), when: visit.formatDayAndTime(row.openedAt) })}{' '}
+      {sitesToChoose && (
+        <a href="#where">
+          <b>{words.location.title}</b>
+        </a>
+      )}
+    </>
+  );
   const labels = { text: words.known.text, evidence: words.known.photo, statement: defence.whatYouKnow };
   return (
     <div class="incident">
       {isOpen && row.kinds.includes('hurt') && <EmergencyCallButton visit={visit} number={number} />}
-      <Headline detail={words.list.raisedBy({ name: visit.name(row.by), when: visit.formatDayAndTime(row.openedAt) })}>
+      <Headline detail={detail}>
         <b>{incidentTitle(visit, row)}</b>
       </Headline>
       <ErrorSummary visit={visit} labels={labels} />

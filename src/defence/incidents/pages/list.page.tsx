@@ -57,7 +57,7 @@ export function IncidentListPage(props: Props) {
       )}
       <More visit={visit}>
         {mayRaise && <a href="/sabotage/new">{defence.telling.title}</a>}
-        <a href={visit.to('/alerts')}>{words.undelivered}</a>
+        {props.all.rows.length > 0 && <a href={visit.to('/alerts')}>{words.undelivered}</a>}
         {hasReports && <SpreadsheetLink visit={visit} list="/sabotage" />}
       </More>
     </>

@@ -15,7 +15,7 @@ interface Props {
 export function LocationForm({ visit, row, sites }: Props) {
   const { location: words } = visit.words.incidents;
   return (
-    <PostForm action={`/incidents/${row.key}/place`} class="yours where-is-it">
+    <PostForm action={`/incidents/${row.key}/place`} id="where" class="yours where-is-it">
       <SiteField visit={visit} label={words.question} sites={sites} />
       <div class="acts">
         <button class="btn wide">{words.submit}</button>
