@@ -12,6 +12,7 @@ export const callsForHelp = {
     onlyVoted: 'You see only the calls that were decided by a vote. The others are for members.',
     whatFor: 'Do you need help?',
     voted: 'Decided by a vote',
+    inEmergency: 'The call for help was decided in an emergency.',
     propose: 'Propose a call for help',
   },
   badges: { open: 'Open', enough: 'Enough', ended: 'Ended' },

@@ -66,6 +66,9 @@ export const network = {
     nothing: message<{ places: string }>('Nothing is stored at {places}. Choose another place.'),
     stored: message<{ places: string; materials: string }>('Stored at {places}: {materials}.'),
     everywhere: 'A barrier covers these materials everywhere, not only at the places you chose.',
+    byMeeting:
+      'The quickest vote is at an emergency meeting. Propose the barrier first, so that it can go on the agenda.',
+    callMeeting: 'Call an emergency meeting',
     clear: 'Clear my choice',
   },
   list: {

@@ -1,4 +1,4 @@
-// The printable alarm labels, each shown with its site's alarm plan.
+// The alarm labels and plans. The page of all sites lists them, and shows their labels only on paper.
 import { ALARM_PLAN_ROLES } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
@@ -6,6 +6,8 @@ import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { DEFAULT_EMERGENCY_NUMBER } from './advice.tsx';
 import type { AlarmSite } from './sites.ts';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -68,32 +70,42 @@ function AlarmPlanSummary({
 
 export function AlarmPlansPage(props: Props) {
   const { visit, sites, isOne, number } = props;
-  const { plans: words, title, emergency } = visit.words.incidents;
+  const { plans: words, emergency } = visit.words.incidents;
+  const detail = (
+    <>
+      {number === null ? words.noNumber({ usual: DEFAULT_EMERGENCY_NUMBER }) : words.number({ number })}{' '}
+      {mayEditPlans(visit) ? <a href="/incidents/emergency-number">{emergency.title}</a> : words.whoCan}
+    </>
+  );
+  const actions = (
+    <>
+      <button class="btn" data-print hidden>
+        {isOne ? words.printOne : words.print}
+      </button>
+      {isOne && <a href={visit.to('/incidents/plans')}>{words.all}</a>}
+    </>
+  );
   return (
     <div class="alarm-plans">
       <div class="no-print">
-        <p class="when">
-          <a href={visit.to('/incidents')}>{title}</a>
-        </p>
-        <h1>
+        <Headline detail={detail} actions={actions}>
           <b>{isOne ? words.one : words.title}</b>
-        </h1>
+        </Headline>
         <LocalOnlyWarning visit={visit} url={visit.origin} />
-        <p class="quote">
-          {number === null ? words.noNumber({ usual: DEFAULT_EMERGENCY_NUMBER }) : words.number({ number })}{' '}
-          {mayEditPlans(visit) ? <a href="/incidents/emergency-number">{emergency.title}</a> : words.whoCan}
-        </p>
-        <p class="acts">
-          <button class="btn" data-print hidden>
-            {isOne ? words.printOne : words.print}
-          </button>
-          {isOne && <a href={visit.to('/incidents/plans')}>{words.all}</a>}
-        </p>
+        {!isOne && sites.length > 0 && (
+          <section>
+            <List>
+              {sites.map(({ key, name, plan }) => (
+                <ListItem title={name} href={visit.to(`/incidents/plans?site=${key}`)} detail={plan?.firstStep} />
+              ))}
+            </List>
+          </section>
+        )}
       </div>
       <div class="sheet">
         {sites.map((site) => (
-          <section>
-            <AlarmPlanSummary visit={visit} site={site} />
+          <section class={isOne ? undefined : 'on-paper'}>
+            {isOne && <AlarmPlanSummary visit={visit} site={site} />}
             <PrintableAlarmLabel {...props} name={site.name} path={`/alarm/${site.key}`} />
           </section>
         ))}

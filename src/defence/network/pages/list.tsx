@@ -3,10 +3,10 @@ import type { NetworkPlace } from '../index.ts';
 import { LedgerPager } from '#custody/ledger/pages/links.tsx';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { Section } from '#web/kit/section.tsx';
 import { barrierCoverage, isPlaceSelected, toggleSelectionUrl, type NetworkPageData } from './page-data.ts';
 
 const MOST_NAMED = 3;
+const MOST_UNFOLDED = 6;
 
 function PlaceListItem({ seen, place }: { readonly seen: NetworkPageData; readonly place: NetworkPlace }) {
   const { visit, custody, all } = seen;
@@ -48,17 +48,20 @@ export function PlaceList({ seen }: { readonly seen: NetworkPageData }) {
   const { visit, listed, chosen } = seen;
   const { list } = visit.words.network;
   return (
-    <Section id="list" title={list.title}>
-      <ul class="news net-list">
-        {listed.rows.map((place) => (
-          <PlaceListItem seen={seen} place={place} />
-        ))}
-      </ul>
-      <LedgerPager visit={visit} page={listed} />
-      <p class="foot">
-        {chosen.length > 0 && <a href="#protect">{list.toBarrier}</a>}
-        {!visit.isPast && <a href="/places#add">{visit.words.custody.heaps.places.add}</a>}
-      </p>
-    </Section>
+    <section id="list" class="fold">
+      <details open={seen.all.size <= MOST_UNFOLDED || chosen.length > 0 || 'cursor' in visit.query}>
+        <summary>{list.title}</summary>
+        <ul class="news net-list">
+          {listed.rows.map((place) => (
+            <PlaceListItem seen={seen} place={place} />
+          ))}
+        </ul>
+        <LedgerPager visit={visit} page={listed} />
+        <p class="foot">
+          {chosen.length > 0 && <a href="#protect">{list.toBarrier}</a>}
+          {!visit.isPast && <a href="/places#add">{visit.words.custody.heaps.places.add}</a>}
+        </p>
+      </details>
+    </section>
   );
 }

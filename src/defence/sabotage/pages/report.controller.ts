@@ -10,14 +10,7 @@ import { defenceLogView } from '../../defence-log/index.ts';
 import { IncidentScreen } from '../../incidents/pages/incident-screen.ts';
 import { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate } from '../sabotage.commands.ts';
 import { AddEvidencePage, SabotageReportPage } from './report.page.tsx';
-import {
-  findIncidentOfReport,
-  loadReport,
-  reportPagePath,
-  reportSectionPath,
-  sabotageSiteName,
-  type ReportSeen,
-} from './report.ts';
+import { findIncidentOfReport, loadReport, reportSectionPath, sabotageSiteName, type ReportSeen } from './report.ts';
 
 @Controller('sabotage/:sabotage')
 export class SabotageReportPages {
@@ -47,8 +40,8 @@ export class SabotageReportPages {
   @Page('evidence')
   async evidence(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const seen = await this.requireReport(visit);
-    const back = await reportPagePath(visit, seen.report.key);
-    if (seen.part !== 'witness' && !visit.refused) return new SeeOther(visit.to(back));
+    const back = await reportSectionPath(visit, seen.report.key);
+    if (seen.part !== 'witness' && !visit.refused) return new SeeOther(visit.to(`/sabotage/${seen.report.key}`));
     const main = AddEvidencePage({ visit, ...seen, back });
     return this.pages.show(visit, { title: visit.words.defence.adding.title, main });
   }

@@ -98,7 +98,7 @@ export function listLinksAfterSabotage(visit: Visit, reports: readonly ReportSee
     actsAsGuardian(visit) && <a href="/barriers/new">{words.guardians.order.title}</a>,
     <a href={newProposalPath({ kind: 'raise-barrier' })}>{words.guardians.barriers.propose}</a>,
     sessionKindsCallableBy(viewer, community.rules).includes('emergency') && (
-      <a href="/sessions/new?kind=emergency">{words.guardians.ways.call}</a>
+      <a href="/sessions/new?kind=emergency">{words.network.protect.callMeeting}</a>
     ),
   ];
 }

@@ -10,7 +10,13 @@ import {
   type SabotageReport,
   type SabotageRow,
 } from '../../defence-log/index.ts';
-import { incidentById, incidentsView, withKindsOfParts, type IncidentRow } from '../../incidents/index.ts';
+import {
+  incidentById,
+  incidentsView,
+  maySeeIncidents,
+  withKindsOfParts,
+  type IncidentRow,
+} from '../../incidents/index.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** The name of the facility or place that a report is about. */
@@ -72,6 +78,7 @@ export function loadReport(
 
 /** The incident whose page shows a report, if the reader may see it. Reports older than incidents have none. */
 export async function findIncidentOfReport(visit: Visit, sabotage: string): Promise<IncidentRow | undefined> {
+  if (!maySeeIncidents(visit.viewer)) return undefined;
   const tables = await visit.read(incidentsView);
   const [alarm] = tables.alarm.scan({ sabotage });
   const own = alarm && incidentById(tables, visit.viewer, alarm.incident);
@@ -79,10 +86,9 @@ export async function findIncidentOfReport(visit: Visit, sabotage: string): Prom
   return whole && withKindsOfParts(tables, whole);
 }
 
-export async function reportPagePath(visit: Visit, sabotage: string): Promise<string> {
+/** Where the reader finds a report: on its incident's page, or else on its own. */
+export async function reportSectionPath(visit: Visit, sabotage: string): Promise<string> {
   const incident = await findIncidentOfReport(visit, sabotage);
-  return incident ? `/incidents/${incident.key}` : `/sabotage/${sabotage}`;
+  const page = incident ? `/incidents/${incident.key}` : `/sabotage/${sabotage}`;
+  return `${page}#report-${sabotage}`;
 }
-
-export const reportSectionPath = async (visit: Visit, sabotage: string): Promise<string> =>
-  `${await reportPagePath(visit, sabotage)}#report-${sabotage}`;

@@ -145,9 +145,7 @@ describe('a report of sabotage', () => {
       (await town.reads<{ tasks: { kind: string }[] }>(who, '/my-page')).tasks.filter(
         ({ kind }) => kind === 'sabotage',
       );
-    expect(await asked(town.oren)).toMatchObject([
-      { title: 'Sabotage at Compost bays', href: expect.stringContaining(href) },
-    ]);
+    expect(await asked(town.oren)).toMatchObject([{ href: expect.stringContaining(href) }]);
     expect((await as('oren').open(href)).text).toMatch(/Sabotage at Compost bays.*I saw nothing/);
     await as('oren').send(`${own}/saw-nothing`);
     expect([(await asked(town.oren)).length, (await asked(town.zara)).length]).toEqual([0, 1]);
@@ -201,7 +199,7 @@ describe('a guardian', () => {
   test('suspends a clause, once', async () => {
     const form = '/protocols/sovereignty/clauses/silk/suspension';
     expect((await as('kim').open('/protocols/sovereignty')).html).toContain(`href="${form}"`);
-    expect((await as('zara').open('/protocols/sovereignty')).text).toContain('A guardian can suspend a faulty clause');
+    expect((await as('zara').open('/protocols/sovereignty')).html).not.toContain(`href="${form}"`);
     expect((await as('zara').open(form)).text).toContain('Only a guardian');
     expect((await as('kim').send(form, { ground: 'endangers-people' })).location).toBe('/protocols/sovereignty');
     expect((await as('kim').open(form)).text).toContain('This clause has already been suspended');

@@ -1,4 +1,4 @@
-// Offers the reader the quickest way to raise a barrier: a guardian's order, or else an emergency session.
+// Offers the reader the quickest way to raise a barrier: a guardian's order, or else an emergency meeting.
 import { sessionKindsCallableBy, emergencyRuleOf } from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -24,7 +24,7 @@ function describeWhoCanOrder(visit: Visit): string {
 
 export function WaysToRaiseBarrier({ visit, ...draft }: BarrierDraft & { readonly visit: Visit }) {
   const { community, viewer, say, words } = visit;
-  const { ways, order, barriers } = words.guardians;
+  const { order, barriers } = words.guardians;
   if (!community || !mayPropose(visit)) return null;
   if (actsAsGuardian(visit))
     return (
@@ -38,7 +38,7 @@ export function WaysToRaiseBarrier({ visit, ...draft }: BarrierDraft & { readonl
     <>
       <p>{describeWhoCanOrder(visit)}</p>
       <p>
-        {conveners.length > 0 && `${ways.session} `}
+        {conveners.length > 0 && `${words.network.protect.byMeeting} `}
         {!mayCall && words.sessions.calling.notYours.emergency({ roles: say.list(conveners, 'disjunction') })}
       </p>
       <p class="acts">
@@ -47,7 +47,7 @@ export function WaysToRaiseBarrier({ visit, ...draft }: BarrierDraft & { readonl
         </ButtonLink>
         {mayCall && (
           <ButtonLink variant="secondary" href="/sessions/new?kind=emergency">
-            {ways.call}
+            {words.network.protect.callMeeting}
           </ButtonLink>
         )}
       </p>

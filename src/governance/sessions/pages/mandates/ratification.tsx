@@ -16,7 +16,8 @@ interface Props {
 /** Links to the vote that ratified the decision, or else to a proposal to ratify it. */
 export function RatificationStatus({ visit, decision: { key, what, until, ratifiedBy } }: Props) {
   const words = visit.words.guardians.emergencies;
-  const deed = words.what[what as (typeof EMERGENCY_DECISION_KINDS)[number]];
+  const deeds = { ...words.what, 'rally-mandated': visit.words.callsForHelp.list.inEmergency };
+  const deed = deeds[what as (typeof EMERGENCY_DECISION_KINDS)[number]];
   if (ratifiedBy !== null)
     return (
       <>
