@@ -174,7 +174,7 @@ describe('at a gate', () => {
     const lots = [await town.lot('timber', 2), await town.lot('glass', 3)];
     await town.does(town.kim, 'POST /containers', { name: 'Pallet 7', place: town.place, lots });
     const text = await atTheGate('pallet 7');
-    expect(text).toMatch(/leave\? No Pallet 7 Lot .* of glass “Glass stays”/);
+    expect(text).toMatch(/leave\? No Pallet 7 Lot .* of glass The barrier “Glass stays”/);
     expect(text).not.toContain('of timber');
   });
 
