@@ -76,12 +76,7 @@ async function verifyFile(path: string, { key, receipt, proofs }: Options): Prom
   const { buildCaseFileReport: reportOf } = await import('#history/case-files/pages');
   const report = rejectIfUnreadable(() => reportOf(summary, 'en'));
   const lists = {
-    ...Object.fromEntries(
-      report.account.map(({ heading, paragraphs }) => [
-        heading,
-        paragraphs.map((one) => (typeof one === 'string' ? one : `“${one.quote}”`)),
-      ]),
-    ),
+    Outcome: report.outcome,
     Checked: [...report.checked, ...ofReceipt],
     'Only the service’s signed word': report.word,
     'Not shown': report.notShown,

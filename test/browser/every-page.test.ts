@@ -66,12 +66,12 @@ inBrowser('every page', (browser) => {
         await becomeInExample(page, name);
         for (const path of name === 'a visitor' ? ['/'] : ['/', '/lots', '/defence']) {
           await page.goto(url + path);
-          const height = await page.evaluate('document.documentElement.scrollHeight');
+          const height = await page.evaluate<number>('document.documentElement.scrollHeight');
           expect({ path, over: Math.max(0, height - 2600) }).toEqual({ path, over: 0 });
         }
         const { faults, taps } = await crawler.crawl(page, name);
         expect(faults).toEqual([]);
-        expect(everyday.filter((kind) => !(taps.get(kind) <= 3))).toEqual([]);
+        expect(everyday.filter((kind) => (taps.get(kind) ?? Infinity) > 3)).toEqual([]);
       },
       900_000,
     );

@@ -1,12 +1,14 @@
 // Pages and emails use one word for one thing. The API and the code keep their own names.
 import { expect, test } from '@jest/globals';
 import { englishCatalogue } from '#app/english-catalogue.ts';
-import { parsePattern, readCatalogue, type ParsedPattern } from '#messages';
+import { parsePattern, readCatalogue, type Language, type ParsedPattern } from '#messages';
 
 /** The word to use, and the ones that it replaces. */
 const VOCABULARY = {
   en: {
     meeting: /\bsessions?\b/i,
+    email: /\b(test|by|send|sent|no) letters?\b|\bnotices\b/i,
+    judges: /arbiters (have|who|are drawn|decide|rule)/i,
     'the record': /\bthe log\b|read the past/i,
     dispute: /\b(a|the|this|open|your) cases?\b(?! file)/i,
     'siphon attempt': /refused requests?|\bstones?\b/i,
@@ -37,7 +39,7 @@ const wordsOf = (parsed: ParsedPattern): string =>
     .join('');
 
 test.each(Object.entries(VOCABULARY))('no text in %s uses a word that another has replaced', (language, words) => {
-  const catalogue = language === 'en' ? englishCatalogue() : readCatalogue(language);
+  const catalogue = language === 'en' ? englishCatalogue() : readCatalogue(language as Language);
   const found = Object.entries(catalogue).flatMap(([key, pattern]) => {
     const text = FROZEN.test(key) ? '' : wordsOf(parsePattern(pattern));
     return Object.entries(words).flatMap(([word, replaced]) => (replaced.test(text) ? `${key}: say ${word}` : []));

@@ -37,7 +37,7 @@ const shapeOf = (kind: string, html: string): string =>
   ].join(' ');
 
 const linksIn = (html: string): string[] =>
-  [...html.matchAll(/<a [^>]*href="(\/[^"#]*)/g)].map(([, href]) => href.replaceAll('&amp;', '&'));
+  [...html.matchAll(/<a [^>]*href="(\/[^"#]*)/g)].map(([, href = '']) => href.replaceAll('&amp;', '&'));
 
 /** What a phone shows without a tap on a fold or on the menu. */
 const unfolded = (html: string): string =>
@@ -45,6 +45,37 @@ const unfolded = (html: string): string =>
     /<details(?![^>]* open).*?<\/details>|<div class="menu".*?<\/div>|<a class="(me|in-menu)".*?<\/a>/gs,
     '',
   );
+
+/** Whether a link is offered often depends on the state of the page that it is on, so actions are tried from each shape. */
+const ACTION = /\/new\b|:\/[^?]/;
+
+/** Of the links that have the same name, a reader follows one. */
+function nameOfLink(address: string, from: Seen, isInFrame: boolean): string {
+  const kind = kindOf(address);
+  if (isInFrame || FILE.test(address)) return kind.replace(/.*asOf.*/, 'an earlier moment');
+  return `${ACTION.test(kind) ? from.shape : from.kind.split('?')[0]} ${kind}`;
+}
+
+interface Seen {
+  readonly kind: string;
+  readonly shape: string;
+  readonly html: string;
+  readonly is: 'page' | 'document' | 'other';
+  readonly fault: string | undefined;
+}
+
+async function open(url: URL, cookie: string): Promise<Seen> {
+  const response = await fetch(url, { headers: { cookie, accept: 'text/html', 'accept-language': 'en' } });
+  const [html, type, kind] = [await response.text(), response.headers.get('content-type') ?? '', kindOf(url.href)];
+  const isDownload = response.headers.has('content-disposition') || FILE.test(url.pathname);
+  const isSentAway = new URL(response.url).pathname === '/sign-in' && url.pathname !== '/sign-in';
+  const isRaw = html.includes(readable.api) || (type.includes('json') && !isDownload);
+  const fault =
+    !response.ok || isSentAway ? `refused with ${isSentAway ? 401 : response.status}` : isRaw ? 'raw data' : undefined;
+  const isHtml = fault === undefined && type.startsWith('text/html');
+  const is = isHtml && isDownload ? 'document' : isHtml && html.includes('<main id="main"') ? 'page' : 'other';
+  return { kind, shape: shapeOf(kind, html), html, is, fault };
+}
 
 export interface Crawl {
   /** Each as `kind: fault`. */
@@ -57,58 +88,51 @@ export class Crawler {
   /** What looks the same to two readers is looked at once. */
   private readonly lookedAt = new Set<string>();
 
+  /** Starts from Today, as whoever is signed in on the page. */
   async crawl(page: Page, reader: string): Promise<Crawl> {
     const { origin } = new URL(page.url());
     const cookie = (await page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
     const queue = [{ address: '/', from: '', taps: 0 }];
-    const [followed, shapes] = [new Set<string>(), new Set<string>()];
+    const [followed, opened, shapes] = [new Set<string>(), new Set<string>(), new Set<string>()];
     const found: Crawl = { faults: [], taps: new Map() };
     for (let link; (link = queue.sort((a, b) => a.taps - b.taps).shift());) {
       const { address, from, taps } = link;
-      const kind = kindOf(address);
+      if (opened.has(address)) continue;
+      opened.add(address);
+      const url = new URL(address, origin);
+      const seen = await open(url, cookie);
+      const { kind, shape, html } = seen;
       if (!found.taps.has(kind)) found.taps.set(kind, taps);
-      const response = await fetch(origin + address, {
-        headers: { cookie, accept: 'text/html', 'accept-language': 'en' },
-      });
-      const html = await response.text();
-      const isDownload = response.headers.has('content-disposition') || FILE.test(address);
-      const isSentAway = new URL(response.url).pathname === '/sign-in' && !address.startsWith('/sign-in');
-      const report = (faults: string[]) =>
-        found.faults.push(...faults.map((fault) => `${kind}: ${fault} (${address}, from ${from})`));
-      if (!response.ok || isSentAway) report([`refused with ${isSentAway ? 401 : response.status}`]);
-      else if (html.includes(readable.api) || (/json/.test(response.headers.get('content-type')) && !isDownload))
-        report(['raw data']);
-      const shape = shapeOf(kind, html);
-      const isPage = response.ok && html.includes('<main id="main"') && !isDownload;
-      if (!isPage || shapes.has(shape)) continue;
-      shapes.add(shape);
-      if (!this.lookedAt.has(shape)) report(await this.lookAt(page, origin + address, `${kind} ${reader}`));
-      this.lookedAt.add(shape);
+      const faults = seen.fault ?? (await this.lookAt(page, url, seen, reader));
+      found.faults.push(...[faults].flat().map((fault) => `${kind}: ${fault} (${address}, from ${from})`));
       // Every page exists at every moment, so the crawl stays in the present.
-      if (kind.includes('asOf')) continue;
+      if (seen.is !== 'page' || shapes.has(shape) || kind.includes('asOf')) continue;
+      shapes.add(shape);
       const inSight = new Set(linksIn(unfolded(html)));
-      // The frame's links are on every page, and are followed once.
       const inFrame = new Set(linksIn(html.slice(0, html.indexOf('<main'))));
       for (const next of linksIn(html)) {
-        const step = inFrame.has(next)
-          ? kindOf(next).replace(/.*asOf.*/, 'earlier')
-          : `${kind.split('?')[0]} ${kindOf(next)}`;
-        if (!followed.has(step)) queue.push({ address: next, from: kind, taps: taps + (inSight.has(next) ? 1 : 2) });
-        followed.add(step);
+        const name = nameOfLink(next, seen, inFrame.has(next));
+        if (!followed.has(name)) queue.push({ address: next, from: kind, taps: taps + (inSight.has(next) ? 1 : 2) });
+        followed.add(name);
       }
     }
+    if (process.env.COUNT) console.log(opened.size, 'opened');
     return found;
   }
 
-  private async lookAt(page: Page, url: string, name: string): Promise<string[]> {
-    await page.goto(url);
+  private async lookAt(page: Page, url: URL, { kind, shape, html, is }: Seen, reader: string): Promise<string[]> {
+    if (is === 'other' || this.lookedAt.has(shape)) return [];
+    this.lookedAt.add(shape);
+    // A saved document is opened without the service, and without its security policy.
+    await page.goto(is === 'page' ? url.href : 'about:blank');
+    if (is === 'document') await page.setContent(html);
     const faults = await faultsInText(page);
     const directory = process.env['BIOLITHIC_TEST_SCREENSHOTS'];
     // Starting with the width that the last page ended on saves a layout.
     for (const width of page.viewportSize()?.width === WIDTHS[0] ? WIDTHS : WIDTHS.toReversed()) {
       await page.setViewportSize({ width, height: 800 });
       faults.push(...(await faultsInLayout(page)).map((fault) => `at ${width} px ${fault}`));
-      const file = `${width}${name.replace(/\W+/g, '-')}-${this.lookedAt.size}.png`;
+      const file = `${width}${`${kind} ${reader}`.replace(/\W+/g, '-')}-${this.lookedAt.size}.png`;
       if (directory) await page.screenshot({ path: join(directory, file), fullPage: true });
     }
     return faults;

@@ -2,12 +2,13 @@
 import type { Page } from 'playwright-core';
 
 function findFaultsInText() {
-  const main = document.querySelector('main').cloneNode(true);
+  const main = (document.querySelector('main') ?? document.body).cloneNode(true) as Element;
   // Hashes and keys are shown on purpose, as code. So are addresses, on paper.
-  for (const marked of main.querySelectorAll('code, pre, textarea, script, .public-key, .verbatim')) marked.remove();
+  for (const marked of main.querySelectorAll('code, pre, textarea, script, style, .public-key, .verbatim'))
+    marked.remove();
   const walker = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
   const texts = [document.title];
-  while (walker.nextNode()) texts.push(walker.currentNode.data.replace(/https?:\S+/g, ''));
+  while (walker.nextNode()) texts.push((walker.currentNode as Text).data.replace(/https?:\S+/g, ''));
   const patterns = {
     placeholder: /\{\w+[,}]|\b(undefined|null|NaN)\b|\[object |Invalid Date|<\/?(b|a|capital|spelled)>/,
     'raw id': /\b(?=\d*[a-f])(?=[a-f]*\d)[\da-f]{8}\b|\d{4}-\d\d-\d\dT\d\d/,
@@ -29,14 +30,15 @@ function findFaultsInText() {
 
 function findFaultsInLayout() {
   const SLACK = 2;
-  const ancestors = (element) => (element ? [element, ...ancestors(element.parentElement)] : []);
+  const ancestors = (element: Element | null): Element[] =>
+    element ? [element, ...ancestors(element.parentElement)] : [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const lines = [];
   const faults = [];
   while (walker.nextNode()) {
-    const node = walker.currentNode;
+    const node = walker.currentNode as Text;
     const text = node.data.trim().slice(0, 40);
-    const parent = node.parentElement;
+    const parent = node.parentElement as Element;
     if (
       text === '' ||
       !parent.checkVisibility({ visibilityProperty: true }) ||
@@ -53,7 +55,7 @@ function findFaultsInLayout() {
     )
       continue;
     const scrolls = around.some(({ style }) => style.overflowX === 'auto');
-    const box = parent.closest('td, th, .btn, section, main, body').getBoundingClientRect();
+    const box = (parent.closest('td, th, .btn, section, main') ?? document.body).getBoundingClientRect();
     const range = document.createRange();
     range.selectNodeContents(node);
     for (const { left, right, top, height } of range.getClientRects()) {
@@ -65,8 +67,8 @@ function findFaultsInLayout() {
   }
   lines.sort((a, b) => a.top - b.top);
   for (const [i, one] of lines.entries())
-    for (let next = i + 1; next < lines.length && lines[next].top < one.bottom; next += 1) {
-      const other = lines[next];
+    for (const other of lines.slice(i + 1)) {
+      if (other.top >= one.bottom) break;
       if (other.node !== one.node && Math.min(one.right, other.right) - Math.max(one.left, other.left) > SLACK)
         faults.push(`overlaps: ${one.text} / ${other.text}`);
     }
@@ -78,8 +80,10 @@ export const faultsInText = (page: Page): Promise<string[]> => page.evaluate(fin
 
 /** Looks inside the page's folds too. */
 export async function faultsInLayout(page: Page): Promise<string[]> {
-  const setFolds = (open) => {
-    for (const fold of document.querySelectorAll('main details:not(.more)')) {
+  const setFolds = (open: boolean) => {
+    for (const fold of document.querySelectorAll<HTMLDetailsElement & { wasOpen?: boolean }>(
+      'main details:not(.more)',
+    )) {
       fold.wasOpen ??= fold.open;
       fold.open = open || fold.wasOpen;
     }

@@ -37,12 +37,14 @@ const any =
 
 const isMember = (viewer: Viewer): boolean => maySee(viewer, ['community']);
 const isKnown = (viewer: Viewer): boolean => viewer.linked;
+const isMemberOrParty = (viewer: Viewer): boolean => isMember(viewer) || viewer.parties.length > 0;
 const readsDecisions = (viewer: Viewer): boolean => maySee(viewer, [{ decision: '' }]);
+/** Under private decisions, somebody on a roll still reads that proposal. */
+const readsSomeDecisions = (viewer: Viewer): boolean => isKnown(viewer) || readsDecisions(viewer);
 const holds = (role: Role) => (viewer: Viewer) => viewer.roles.includes(role);
 
 const lots = any(materialCustodyView, 'lot');
 const protocols = any(protocolStatusView, 'protocol');
-const DECIDED = ['enacted', 'failed', 'enactment-failed', 'veto-upheld', 'annulled'];
 
 export const SECTIONS = ['today', 'yard', 'decisions', 'materials', 'defence', 'people', 'stories', 'record'] as const;
 export type Section = (typeof SECTIONS)[number];
@@ -57,14 +59,14 @@ const SPECS = {
     section: 'decisions',
     path: '/proposals',
     covers: ['delegations', 'receipts'],
-    isFor: (viewer) => isKnown(viewer) || readsDecisions(viewer),
+    isFor: readsSomeDecisions,
   },
   decided: {
     section: 'decisions',
     path: '/proposals?show=decided',
     covers: ['resolutions'],
-    isFor: (viewer) => isKnown(viewer) || readsDecisions(viewer),
-    content: DECIDED.map((state) => any(protocolStatusView, 'proposal', { state })),
+    isFor: readsSomeDecisions,
+    content: [any(protocolStatusView, 'milestone', { what: 'vote-decided' })],
   },
   rules: {
     section: 'decisions',
@@ -85,7 +87,7 @@ const SPECS = {
   stock: {
     section: 'materials',
     path: '/lots',
-    covers: ['materials', 'labels', 'containers', 'open-matters', 'tares', 'ticket-files', 'thefts'],
+    covers: ['materials', 'labels', 'containers', 'open-matters', 'tares', 'ticket-files'],
     isFor: isKnown,
   },
   handovers: {
@@ -119,7 +121,7 @@ const SPECS = {
     content: [lots],
   },
 
-  overview: { section: 'defence', path: '/defence', covers: ['alarm'], isFor: isKnown },
+  overview: { section: 'defence', path: '/defence', covers: ['alarm'], isFor: isMemberOrParty },
   incidents: {
     section: 'defence',
     path: '/incidents',
@@ -131,7 +133,7 @@ const SPECS = {
   attempts: {
     section: 'defence',
     path: '/refused-requests',
-    covers: ['reported-attempts'],
+    covers: ['reported-attempts', 'thefts'],
     isFor: isMember,
     content: [any(defenceLogView, 'attempt')],
     starters: ['member'],
@@ -142,6 +144,7 @@ const SPECS = {
     covers: ['help', 'pledges'],
     isFor: isMember,
     content: [any(callsView, 'call'), any(mandatesView, 'rally')],
+    starters: ['member'],
   },
   barriers: {
     section: 'defence',
