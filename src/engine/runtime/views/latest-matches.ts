@@ -9,6 +9,8 @@ const MOST_TOKENS_PER_PREFIX = 24;
 /** The index also holds the texts that rows once had. A search gives up after this many documents. */
 const MOST_DOCUMENTS = 5_000;
 
+type Document = { readonly doc: number; readonly _from: number };
+
 export class LatestMatches {
   private readonly nextToken: StatementSync;
   private readonly lastDocument: StatementSync;
@@ -28,29 +30,34 @@ export class LatestMatches {
   }
 
   /**
-   * Returns a list of up to `limit` row ids for each word, the latest first. If none of those lists is complete, there
-   * is one more, of the rows that contain every word.
+   * Returns a list of up to `checked` row ids for each word, the latest first. The caller keeps `limit` of each. If it
+   * may have to cut them all, there is one more list, of the rows that contain every word.
    */
   findIds(
     words: readonly (readonly string[])[],
     names: ReadonlyMap<string, string> | undefined,
     position: number,
-    limit: number,
+    { limit, checked }: { readonly limit: number; readonly checked: number },
   ): number[][] {
-    const last = this.lastDocumentAt(position);
+    const newest = this.lastDocument.get() as Document | undefined;
+    if (!newest) return [];
+    const last = this.lastDocumentAt(position, newest);
     if (last === 0) return [];
-    const phrasesOf = createPhraseLister(names, (prefix) => this.expand(prefix));
-    const queries = words.map((spellings) => spellings.flatMap(phrasesOf).join(' OR ')).filter(Boolean);
+    const phrasesOf = createPhraseLister(names, (prefix) => this.expand(prefix, newest.doc));
+    const queries = words.map((spellings) => [...new Set(spellings.flatMap(phrasesOf))].join(' OR ')).filter(Boolean);
     const find = (query: string): number[] =>
-      this.matches.all(query, last, position, limit).map(({ _id }) => _id as number);
+      this.matches.all(query, last, position, checked).map(({ _id }) => _id as number);
     const lists = queries.map(find);
-    if (lists.length > 1 && lists.every(({ length }) => length === limit))
+    if (lists.length > 1 && lists.every(({ length }) => length >= limit))
       lists.push(find(queries.map((query) => `(${query})`).join(' AND ')));
     return lists;
   }
 
-  /** If a prefix starts too many tokens, a vague one matches only itself, and any other is left to FTS5. */
-  private expand(prefix: string): string[] {
+  /**
+   * If a prefix starts too many tokens, a vague one matches only itself. Any other is left to FTS5 while the index is
+   * small enough to be read whole. After that it matches only its first tokens, of which the whole word is the first.
+   */
+  private expand(prefix: string, documents: number): string[] {
     const phrases: string[] = [];
     for (let from = prefix; phrases.length <= MOST_TOKENS_PER_PREFIX;) {
       const token = this.nextToken.get(from)?.['term'] as string | undefined;
@@ -58,14 +65,14 @@ export class LatestMatches {
       phrases.push(`"${token}"`);
       from = `${token} `;
     }
-    return [isVaguePrefix(prefix) ? `"${prefix}"` : toPrefixPhrase(prefix)];
+    if (isVaguePrefix(prefix)) return [`"${prefix}"`];
+    return documents <= MOST_DOCUMENTS ? [toPrefixPhrase(prefix)] : phrases;
   }
 
   /** Documents are numbered from 1 in the order of the log. Returns 0 if there was none yet. */
-  private lastDocumentAt(position: number): number {
-    const last = this.lastDocument.get() as { doc: number; _from: number } | undefined;
-    if (!last || last._from <= position) return last?.doc ?? 0;
-    let [low, high] = [0, last.doc];
+  private lastDocumentAt(position: number, newest: Document): number {
+    if (newest._from <= position) return newest.doc;
+    let [low, high] = [0, newest.doc];
     while (high - low > 1) {
       const middle = (low + high) >>> 1;
       if ((this.writtenAt.get(middle) as { _from: number })._from <= position) low = middle;

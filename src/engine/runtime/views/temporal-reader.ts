@@ -115,9 +115,9 @@ export class TemporalReader {
 
   private findLatest(position: number, words: readonly (readonly string[])[], request: FindRequest): ReadRow[] {
     const { names, sieve, limit } = request;
-    const wanted = sieve.length === 0 ? limit : limit * CHECKED_PER_ROW;
+    const checked = sieve.length === 0 ? limit : limit * CHECKED_PER_ROW;
     const found = (this.latest as LatestMatches)
-      .findIds(words, names, position, wanted)
+      .findIds(words, names, position, { limit, checked })
       .flatMap((ids) => this.sift(position, ids, request, limit));
     const distinct = new Map(found.map((cells) => [cells[0], cells]));
     return withRowDamageDetection(() => [...distinct.values()].map((cells) => this.decode(cells)));

@@ -14,9 +14,10 @@ type Written = Event<'Written', { readonly key: string; readonly text: string }>
 const notes = view<Written>()({
   name: 'notes',
   version: 1,
-  tables: { note: temporal({ text: 'text' }, [], { text: ['text'] }) },
+  tables: { note: temporal({ text: 'text', shown: 'text' }, [], { text: ['text'] }) },
   project: {
-    Written: ({ data: { key, text } }, { note }) => note[note.current(key) ? 'change' : 'open'](key, { text }),
+    Written: ({ data: { key, text } }, { note }) =>
+      note[note.current(key) ? 'change' : 'open'](key, { text, shown: 'public' }),
   },
 });
 
@@ -32,23 +33,32 @@ const EVENTS = [
   written('rewritten', 'linen'),
 ];
 
+/** These follow, in a second index, and make it too large to be read whole. */
+const MANY = [written('whole', 'carpet'), ...Array.from({ length: 5_000 }, (_, n) => written(`filler${n}`, 'felt'))];
+
 let place: TemporaryDirectory;
 let reader: ViewReader;
+let large: ViewReader;
 
-beforeAll(() => {
-  place = temporaryDirectory();
-  const file = LiveViewFile.create(`${place.path}/notes.sqlite`, notes, layoutOf(notes), {
+function index(name: string, events: readonly Written[]): ViewReader {
+  const file = LiveViewFile.create(`${place.path}/${name}.sqlite`, notes, layoutOf(notes), {
     position: 0,
     chain: 'same',
   });
   file.begin();
-  for (const event of recorded(EVENTS)) file.writer.apply(event as Recorded<Event>, catalogue);
-  file.commit({ position: EVENTS.length, chain: 'same' });
+  for (const event of recorded(events)) file.writer.apply(event as Recorded<Event>, catalogue);
+  file.commit({ position: events.length, chain: 'same' });
   file.close();
-  reader = new ViewReader(file.path, notes, { chainAt: () => 'same' });
+  return new ViewReader(file.path, notes, { chainAt: () => 'same' });
+}
+
+beforeAll(() => {
+  place = temporaryDirectory();
+  [reader, large] = [index('small', EVENTS), index('large', [...EVENTS, ...MANY])];
 });
 afterAll(() => {
   reader.close();
+  large.close();
   place.remove();
 });
 
@@ -59,6 +69,21 @@ const found = (words: string, position = EVENTS.length): string[] =>
 
 test('each word gives its latest rows, and an old row that has all the words is found too', () => {
   expect(found('red wool nowhere')).toEqual(['red29', 'red28', 'wool29', 'wool28', 'both']);
+});
+
+test('the old row that has all the words is found by a filtered search too', () => {
+  const { note } = tablesAt(notes, EVENTS.length, () => reader);
+  const { rows } = note.find({ anyOf: [['red'], ['wool']], where: { shown: 'public' }, limit: 2 });
+  expect(rows.map(({ key }) => key)).toContain('both');
+});
+
+test('in a large index, a stem that starts too many words finds only the first of them, and the whole word', () => {
+  const { note } = tablesAt(notes, EVENTS.length + MANY.length, () => large);
+  const keysFor = (...spellings: string[]) => note.find({ anyOf: [spellings], limit: 50 }).rows.map(({ key }) => key);
+  expect(keysFor('carpet')).toHaveLength(25);
+  expect(keysFor('carpet')).toContain('whole');
+  expect(keysFor('carpet')).not.toContain('wool9');
+  expect(keysFor('carpet9', 'carpet')).toContain('wool9');
 });
 
 test('a row is found by the text that it had at the position', () => {
