@@ -22,6 +22,8 @@ interface Entry extends NamedPerson {
 
 export interface PeopleQuery {
   readonly search?: string | undefined;
+  /** Instead of `search`: several tests of a name, answered in one pass. Each finds up to `limit` people. */
+  readonly matchers?: readonly ((name: Searchable) => boolean)[];
   /** The paging cursor: the last person on the previous page. */
   readonly after?: string | undefined;
   readonly limit: number;
@@ -129,21 +131,24 @@ export class NameIndex {
   }
 
   private *searchEntries(tables: CommunityTables, asked: PeopleQuery): Generator<void, NamedPerson[]> {
-    const { search, after, limit, keep } = asked;
+    const { search, matchers = [createSearchMatcher(search)], after, limit, keep } = asked;
     const { entries } = this;
-    const fits = createSearchMatcher(search);
+    let unfilled = matchers.map((fits) => ({ fits, found: 0 })).filter((one) => one.found < limit);
     const found = new Map<string, Entry>();
     const first =
       after === undefined ? 0 : countEntriesUpTo(entries, { person: after, name: this.nameOf(tables, after) });
-    for (let at = first, lookedUp = 0; at < entries.length && found.size < limit; at++) {
+    for (let at = first, lookedUp = 0; at < entries.length && unfilled.length > 0; at++) {
       if (at % COMPARISONS_PER_YIELD === COMPARISONS_PER_YIELD - 1) yield;
       const entry = entries[at] as Entry;
-      if (!fits(entry.terms)) continue;
+      if (!unfilled.some(({ fits }) => fits(entry.terms)) || found.has(entry.person)) continue;
       if (++lookedUp % LOOKUPS_PER_YIELD === 0) yield;
       if (!keep(entry.person)) continue;
       const name = this.nameOf(tables, entry.person);
-      if (name === entry.name) found.set(entry.person, entry);
-      else if ((name === undefined || entry.name === undefined) && this.moveStaleEntry(entry, name, entries))
+      if (name === entry.name) {
+        found.set(entry.person, entry);
+        for (const one of unfilled) if (one.fits(entry.terms)) one.found++;
+        unfilled = unfilled.filter((one) => one.found < limit);
+      } else if ((name === undefined || entry.name === undefined) && this.moveStaleEntry(entry, name, entries))
         return yield* this.searchEntries(tables, asked);
     }
     return [...found.values()];

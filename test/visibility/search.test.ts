@@ -1,7 +1,11 @@
 // The search shows each reader exactly what the things' own pages show them. Every text carries a word of its own that
 // starts with "Quibble", so one search finds them all.
+import { mock } from 'node:test';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { NameIndex } from '#web/name-index.ts';
 import { GROUPS } from '#web/search/finder.ts';
+import { parseQuery } from '#web/search/query.ts';
+import { wordsIn } from '#web/words';
 import { Browser, browserOf, type PageSeen } from '../support/plain-browser.ts';
 import { charterNow, positionOf } from '../support/requests.ts';
 import { kg } from '../support/town-builders.ts';
@@ -220,6 +224,41 @@ describe('somebody who has read nothing', () => {
     const page = await browser.open(`/search?q=${encodeURIComponent(question)}`);
     expect(linksIn(page)).toEqual([pages['decided']]);
     expect(page.html).toContain('<b>pallet</b>');
+  });
+
+  test('is led to the page that answers their question, if they may open it', async () => {
+    const question = 'why was the sale refused';
+    expect(linksIn(await search('member', question))).toEqual(['/denied-offers', '/refused-requests']);
+    expect(linksIn(await search('outsider', question))).toEqual(['/protocols', '/transfers']);
+    expect(linksIn(await search('visitor', question))).toEqual(['/protocols']);
+    const page = await search('visitor', 'what is locked now', `&asOf=${earlier}`);
+    expect(linksIn(page)).toEqual([`/barriers?asOf=${earlier}`]);
+    expect(page.text).not.toContain('Nothing was found');
+    expect(linksIn(await search('member', 'charter'))[0]).toBe('/charter');
+  });
+
+  test.each([
+    ['de', 'Warum wurde der Verkauf abgelehnt?', '/denied-offers'],
+    ['de', 'Was ist jetzt gesperrt?', '/barriers'],
+    ['pt', 'Porque foi recusada a venda?', '/denied-offers'],
+    ['pt', 'O que está trancado agora?', '/barriers'],
+  ])('is led to a page by asking in %s: %s', async (language, question, path) => {
+    const browser = new Browser(town.url, { 'accept-language': language, cookie: as('member').cookie });
+    expect(linksIn(await browser.open(`/search?q=${encodeURIComponent(question)}`))[0]).toBe(path);
+  });
+
+  test('has a word searched for whole and by its stem, but a number only whole', () => {
+    const vocabularies = [wordsIn('en').search.vocabulary, wordsIn('de').search.vocabulary];
+    const { words } = parseQuery('pallets 12ab34ed 12ab345e', vocabularies);
+    expect(words).toEqual([['pallets', 'pallet'], ['12ab34ed'], ['12ab345e']]);
+  });
+
+  test('costs one pass through the names, however many words they type', async () => {
+    const passes = mock.method(NameIndex.prototype, 'find');
+    const links = linksIn(await search('member', 'Müller Quibbleperson'));
+    const count = passes.mock.calls.length;
+    passes.mock.restore();
+    expect({ links, count }).toEqual({ links: [pages['person']], count: 1 });
   });
 
   test('learns who holds the copper', async () => {

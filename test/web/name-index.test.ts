@@ -41,6 +41,11 @@ test('a list is sorted across its pages, and namesakes are neither lost nor repe
   expect(listed.map((person) => nameOf.get(person))).toEqual(names.map((_, n) => `Kim ${Math.floor(n / 3)}`));
 });
 
+test('in a search for several words, a common one does not crowd out a rare one', async () => {
+  const matchers = ['a', 'zara'].map((word) => (name: string) => name.includes(word));
+  expect(await after([three], { matchers, limit: 1 })).toEqual(['ada', 'zara']);
+});
+
 test('a search decrypts only the names that are new, and those that it finds', async () => {
   expect(await after([three])).toEqual(['ada', 'emile', 'zara']);
   opened = 0;

@@ -49,6 +49,16 @@ type Find = (visit: Visit, wanted: Wanted) => readonly Candidate[] | Promise<rea
  */
 export type Finder = Readonly<Partial<Record<Group, Find>>>;
 
+/** Shares a look-up between the finders of one search, which all get the same `wanted`. */
+export function oncePerSearch<T>(lookUp: (visit: Visit, wanted: Wanted) => Promise<T>): typeof lookUp {
+  const results = new WeakMap<Wanted, Promise<T>>();
+  return (visit, wanted) => {
+    const result = results.get(wanted) ?? lookUp(visit, wanted);
+    results.set(wanted, result);
+    return result;
+  };
+}
+
 class ProvidedFinder {
   constructor(readonly finder: Finder) {}
 }

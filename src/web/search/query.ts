@@ -2,7 +2,7 @@
 import { hasWord, parseSearchQuery, wordsOf, type Searchable } from '#engine/kernel/search';
 import type { Words } from '../words/index.ts';
 
-/** The spellings of one word, in lower case and without accents. */
+/** The spellings of one word, in lower case and without accents. The first is the word as it was typed. */
 export type Word = readonly string[];
 
 export interface Query {
@@ -18,7 +18,7 @@ type Vocabulary = Words['search']['vocabulary'];
 
 const MOST_WORDS = 8;
 /** Below this length, cutting off an ending would match too many other words. */
-const SHORTEST_STEM = 4;
+export const SHORTEST_STEM = 4;
 
 export const toPhrase = (text: string): string => wordsOf(text).join(' ');
 
@@ -35,6 +35,7 @@ export function parseQuery(typed: string, vocabularies: readonly Vocabulary[]): 
   const listOf = (pick: (vocabulary: Vocabulary) => string): string[] => wordsOf(vocabularies.map(pick).join(' '));
   const endings = listOf((one) => one.endings);
   const stem = (word: string): string => {
+    if (/\d/.test(word)) return word;
     const ending = endings.find((one) => word.endsWith(one) && word.length - one.length >= SHORTEST_STEM);
     return ending === undefined ? word : word.slice(0, -ending.length);
   };
@@ -48,8 +49,10 @@ export function parseQuery(typed: string, vocabularies: readonly Vocabulary[]): 
   const meaningful = all.filter((word) => !word.some((spelling) => fillers.includes(spelling)));
   const subjects = meaningful.filter((word) => !isHint(word));
   const words = [subjects, meaningful].find(({ length }) => length > 0) ?? all;
-  const toStems = (some: readonly Word[]): Word[] => some.slice(0, MOST_WORDS).map((word) => word.map(stem));
-  return { words: toStems(words), hints: toStems(meaningful.filter(isHint)), phrase: toPhrase(typed) };
+  // The whole word stays, because an index may give up on a stem that starts too many words.
+  const withStems = (some: readonly Word[]): Word[] =>
+    some.slice(0, MOST_WORDS).map((word) => [...new Set([...word, ...word.map(stem)])]);
+  return { words: withStems(words), hints: withStems(meaningful.filter(isHint)), phrase: toPhrase(typed) };
 }
 
 /** The longest word to respell. Each letter costs another look-up in every index. */
@@ -65,8 +68,11 @@ function respell(word: string): string[] {
   return [single, ...doubled];
 }
 
+const stemsOf = (word: Word): Word =>
+  word.filter((one) => !word.some((other) => other !== one && one.startsWith(other)));
+
 /** The same query, forgiving mistakes with double letters. */
 export const withSimilarSpellings = (query: Query): Query => ({
   ...query,
-  words: query.words.map((word) => [...new Set([...word, ...word.flatMap(respell)])]),
+  words: query.words.map((word) => [...new Set([...word, ...stemsOf(word).flatMap(respell)])]),
 });

@@ -6,6 +6,7 @@ import { Pages } from '../pages.ts';
 import { Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
 import { wordsIn } from '../words/index.ts';
+import { findPages } from './destinations.ts';
 import { Finders, GROUPS, type Group } from './finder.ts';
 import { parseQuery, withSimilarSpellings, type Query } from './query.ts';
 import { searchGroups } from './ranking.ts';
@@ -27,11 +28,13 @@ export class SearchPages {
     const typed = (visit.query['q'] ?? '').trim().slice(0, LONGEST_QUERY).toWellFormed();
     const group = GROUPS.find((one) => one === visit.query['in']);
     // People often ask in the community's language, whatever their browser is set to.
-    const local = wordsIn(pickNoticeLanguage(visit.community?.language ?? null)).search;
-    const found = await this.find(visit, parseQuery(typed, [search.vocabulary, local.vocabulary]), group);
+    const local = wordsIn(pickNoticeLanguage(visit.community?.language ?? null));
+    const query = parseQuery(typed, [search.vocabulary, local.search.vocabulary]);
+    const pages = group ? [] : findPages(visit, query.words, [visit.words, local]);
+    const found = await this.find(visit, query, group);
     return this.pages.show(visit, {
       title: typed === '' ? search.title : `${search.title}: ${typed}`,
-      main: SearchPage({ visit, typed, group, ...found }),
+      main: SearchPage({ visit, typed, group, pages, ...found }),
     });
   }
 

@@ -26,6 +26,8 @@ interface Props extends Found {
   readonly typed: string;
   /** The only group to show. */
   readonly group: Group | undefined;
+  /** The site's own pages that match. */
+  readonly pages: readonly Candidate[];
 }
 
 function Hit({ visit, words, hit }: Pick<Props, 'visit' | 'words'> & { readonly hit: Candidate }) {
@@ -75,7 +77,7 @@ function GroupSection({ shown: { group, hits }, ...props }: Props & { readonly s
 }
 
 export function SearchPage(props: Props) {
-  const { visit, typed, group, results, isRespelled } = props;
+  const { visit, typed, group, pages, words, results, isRespelled } = props;
   const { search } = visit.words;
   const firstPartial = results.find(({ isFullMatch }) => !isFullMatch);
   const everywhere = visit.to(`/search?${new URLSearchParams({ q: typed }).toString()}`);
@@ -100,7 +102,16 @@ export function SearchPage(props: Props) {
           <a href={everywhere}>{search.everywhere}</a>
         </p>
       )}
-      {results.length === 0 && (
+      {pages.length > 0 && (
+        <Section title={search.pages}>
+          <List>
+            {pages.map((hit) => (
+              <Hit visit={visit} words={words} hit={hit} />
+            ))}
+          </List>
+        </Section>
+      )}
+      {results.length + pages.length === 0 && (
         <p>
           {typed === '' ? search.intro : search.nothing({ typed })}{' '}
           {visit.viewer.person === undefined && <a href={visit.signInPath}>{search.signIn}</a>}

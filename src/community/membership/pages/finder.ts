@@ -1,20 +1,23 @@
 // Finds people by name.
 import { listAppointments } from '#community';
+import { toSearchable, type Searchable } from '#engine/kernel/search';
 import type { Role } from '#kernel';
 import { describeRoles } from '#web/kit/roles.ts';
-import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
+import { oncePerSearch, type Candidate, type Finder } from '#web/search/finder.ts';
+import { contains } from '#web/search/query.ts';
 import type { Visit } from '#web/visit.ts';
 import type { MembershipState } from '../membership.ts';
 
-/** The people whose names the reader may see: those that contain all the words, then those that contain any. */
-export async function findPeopleMatching(visit: Visit, { anyOf, limit }: Wanted): Promise<string[]> {
+/** The people whose names the reader may see: a list of those that contain all the words, then one for each word. */
+export const findPeopleMatching = oncePerSearch(async (visit, { anyOf, limit }): Promise<string[][]> => {
   if (visit.viewer.person === undefined) return [];
-  const searches = new Set([anyOf.map(([first]) => first).join(' '), ...anyOf.flat()]);
-  const found = await Promise.all(
-    [...searches].map((search) => visit.listNamedPeople({ search, limit, keep: () => true })),
+  const matchers = [anyOf, ...anyOf.map((word) => [word])].map(
+    (words) => (name: Searchable) => words.every((word) => contains(name, word)),
   );
-  return [...new Set(found.flat().map(({ person }) => person))];
-}
+  const found = await visit.listNamedPeople({ matchers, limit, keep: () => true });
+  const named = found.map(({ person, name = '' }) => ({ person, terms: toSearchable(name) }));
+  return matchers.map((fits) => named.filter(({ terms }) => fits(terms)).map(({ person }) => person));
+});
 
 /** Somebody who only represents a party has no page of their own, so the party's page stands in. */
 function toCandidates(visit: Visit, person: string): Candidate[] {
@@ -41,5 +44,5 @@ function toCandidates(visit: Visit, person: string): Candidate[] {
 
 export const finder: Finder = {
   people: async (visit, wanted) =>
-    (await findPeopleMatching(visit, wanted)).flatMap((person) => toCandidates(visit, person)),
+    [...new Set((await findPeopleMatching(visit, wanted)).flat())].flatMap((person) => toCandidates(visit, person)),
 };

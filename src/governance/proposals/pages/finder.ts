@@ -11,12 +11,12 @@ import {
 } from '#governance';
 import { maySee } from '#kernel';
 import { clauseInWords } from '#web/kit/clause.ts';
-import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
+import { oncePerSearch, type Candidate, type Finder, type Wanted } from '#web/search/finder.ts';
 import type { Visit } from '#web/visit.ts';
 import { describeProposalState } from './state.ts';
 
 const MOST_PROTOCOLS = 500;
-/** How many of the people whose names match to look up proposals about. */
+/** How many of the people whose names match a word to look up proposals about. */
 const MOST_PEOPLE = 5;
 
 /** The ids of the latest proposals about these people or parties. */
@@ -44,20 +44,20 @@ async function listOwnProposals(visit: Visit, tables: GovernanceTables, wanted: 
 export const mayReadEveryDecision = ({ viewer }: Visit): boolean => maySee(viewer, [{ decision: '' }]);
 
 /** The proposals that the reader may see, and that may match. */
-export async function findProposals(visit: Visit, wanted: Wanted): Promise<readonly ProposalRow[]> {
+export const findProposals = oncePerSearch(async (visit, wanted): Promise<readonly ProposalRow[]> => {
   const { viewer } = visit;
   const tables = await visit.read(protocolStatusView);
   const readVisible = (ids: readonly string[]): ProposalRow[] =>
     [...new Set(ids)].flatMap((id) => findVisibleProposal(tables, viewer, id) ?? []);
   if (!mayReadEveryDecision(visit)) return readVisible(await listOwnProposals(visit, tables, wanted));
   // The index holds no names, so a title such as "Ada becomes a steward" is found through the person.
-  const people = await findPeopleMatching(visit, { ...wanted, limit: MOST_PEOPLE });
+  const people = new Set((await findPeopleMatching(visit, wanted)).flatMap((some) => some.slice(0, MOST_PEOPLE)));
   const where = maySee(viewer, ['community']) ? {} : { shown: 'public' };
   return [
     ...tables.proposal.find({ ...wanted, where }).rows,
-    ...readVisible(listProposalsAbout(tables, people, wanted.limit)),
+    ...readVisible(listProposalsAbout(tables, [...people], wanted.limit)),
   ];
-}
+});
 
 function toCandidate(visit: Visit, tables: GovernanceTables, row: ProposalRow): Candidate {
   const { words, say } = visit;
