@@ -62,12 +62,12 @@ inBrowser('an attachment', (browser) => {
       void dialog.accept();
     });
     await press(page, 'Report it');
-    await page.getByText('You reported this.').waitFor();
+    await page.getByText('Reported by Oren').waitFor();
     expect(questions).toEqual(['The file is not attached. Continue without it?']);
 
     await choose(page, 'fence.heic', Buffer.from('ftypheic'));
     await press(page, 'Add to the report');
-    await page.getByText('The unchanged file. It may reveal where it was made.').waitFor();
+    await page.getByText('This is the original file, which may reveal where it was made.').waitFor();
     expect(await page.locator('.evidence img').count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
   });

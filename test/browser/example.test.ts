@@ -7,6 +7,7 @@ import { barriers, DESK, inBrowser, PHONE } from '../support/browser.ts';
 import { becomeInExample, copyExample, startExample } from '../support/example.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import type { Running } from '../cli/biolithic.ts';
+import { unfold } from './founders.ts';
 import { press, type } from './keyboard.ts';
 
 /** One white pixel. */
@@ -44,7 +45,7 @@ inBrowser('the example', (browser) => {
   }
   const openProposal = async (page: Page, title: string): Promise<void> => {
     await page.goto(`${url}/proposals`);
-    await page.getByRole('link', { name: title }).click();
+    await page.getByRole('link', { name: title }).first().click();
   };
 
   describe('a member', () => {
@@ -55,7 +56,7 @@ inBrowser('the example', (browser) => {
       await press(page.getByRole('radio', { name: 'Yes' }), 'Space');
       await press(page.getByRole('button', { name: 'Cast my vote' }));
       await page.getByRole('heading', { name: 'Your vote counts' }).waitFor();
-      await page.getByText('You said yes.').waitFor();
+      await page.getByText('You voted yes.').waitFor();
       const [saved] = await Promise.all([
         page.waitForEvent('download'),
         press(page.getByRole('link', { name: 'Save the receipt' })),
@@ -64,7 +65,7 @@ inBrowser('the example', (browser) => {
       await press(page.getByRole('link', { name: 'Change your vote' }));
       await press(page.getByRole('radio', { name: 'Yes' }), 'ArrowDown');
       await press(page.getByRole('button', { name: 'Cast my vote' }));
-      await page.getByText('You said no.').waitFor();
+      await page.getByText('You voted no.').waitFor();
     });
 
     test('reads on the receipt which options they approved, without a ranking', async () => {
@@ -84,6 +85,7 @@ inBrowser('the example', (browser) => {
       const page = await as('Rosa Quispe', DESK);
       const rowsAt = async (path: string): Promise<Record<string, unknown>[]> => {
         await page.goto(url + path);
+        await unfold(page);
         const link = page.getByRole('link', { name: 'Download as a spreadsheet' }).first();
         const [saved] = await Promise.all([page.waitForEvent('download'), link.click()]);
         const [headings = [], ...rows] = await readSheet(await saved.path());
@@ -95,7 +97,7 @@ inBrowser('the example', (browser) => {
         '/sessions',
         '/materials',
         '/requests',
-        '/defence',
+        '/refused-requests',
         '/members',
         '/parties',
         '/transfers',
@@ -110,7 +112,7 @@ inBrowser('the example', (browser) => {
       await page.goto(`${url}/deadlines`);
       await page.getByRole('table').waitFor();
       expect(await page.getByRole('table').getByRole('link').count()).toBe(0);
-      await page.goto(`${url}/transfers`);
+      await page.goto(`${url}/sabotage`);
       expect(await page.getByRole('table').getByRole('link').count()).toBeGreaterThan(0);
     });
 
@@ -120,7 +122,7 @@ inBrowser('the example', (browser) => {
       await page.getByRole('radio', { name: 'Abstain' }).check();
       const before = await entries(page);
       await page.getByRole('button', { name: 'Cast my vote' }).dblclick();
-      await page.getByText('You said abstain.').waitFor();
+      await page.getByText('You voted abstain.').waitFor();
       expect((await entries(page)) - before).toBe(1);
     });
 
@@ -129,7 +131,7 @@ inBrowser('the example', (browser) => {
       await openProposal(page, 'Saturday market on the quay');
       await page.getByRole('radio', { name: 'No' }).check();
       await page.getByRole('button', { name: 'Cast my vote' }).click();
-      await page.getByText('You said no.').waitFor();
+      await page.getByText('You voted no.').waitFor();
     });
 
     test('ranks the options', async () => {
@@ -167,10 +169,10 @@ inBrowser('the example', (browser) => {
       await page.getByRole('button', { name: 'Check it' }).click();
       await page.getByRole('heading', { name: 'This receipt is genuine.' }).waitFor();
       expect(await barriers(page)).toEqual([]);
-      await page.goto(`${url}/proposals?search=filter+hall`);
+      await page.goto(`${url}/search?q=filter+hall&in=decisions`);
       await page.getByRole('link', { name: 'The old filter hall' }).click();
       await page.getByRole('link', { name: 'Check the count' }).click();
-      await page.getByRole('heading', { name: 'We have counted again: it is right.' }).waitFor();
+      await page.getByRole('heading', { name: 'We have counted again: the result is correct.' }).waitFor();
       await page.getByRole('heading', { name: 'Head to head' }).waitFor();
       expect(await barriers(page)).toEqual([]);
     });
@@ -183,12 +185,12 @@ inBrowser('the example', (browser) => {
         page.waitForRequest(/\/ballot$/),
         page.getByRole('button', { name: 'Cast my vote' }).click(),
       ]);
-      await page.getByText('Nobody else can see what you said.').waitFor();
+      await page.getByText('Nobody else can see how you voted.').waitFor();
       expect(new URLSearchParams(sent.postData() ?? '').get('choice')?.length).toBeGreaterThan(100);
       await page.goBack();
       await page.getByRole('radio', { name: 'No' }).check();
       await page.getByRole('button', { name: 'Cast my vote' }).click();
-      await page.getByText('Nobody else can see what you said.').waitFor();
+      await page.getByText('Nobody else can see how you voted.').waitFor();
     });
 
     test('is told when the browser cannot seal a ballot', async () => {
@@ -219,10 +221,10 @@ inBrowser('the example', (browser) => {
       await type(page.getByLabel('What and why?'), 'We can melt them ourselves.');
       await press(page.getByLabel('PET flakes'), 'Space');
       await press(page.getByRole('button', { name: 'See what it would do' }));
-      await page.getByRole('heading', { name: 'Whom this would have refused' }).waitFor();
+      await page.getByRole('heading', { name: 'What this would have stopped' }).waitFor();
       await page.getByText('Meridian Extraction Syndicate').waitFor();
       expect(await barriers(page)).toEqual([]);
-      await press(page.getByRole('button', { name: 'Hand it in' }));
+      await press(page.getByRole('button', { name: 'Submit it' }));
       await press(page.getByRole('link', { name: 'Change the text' }));
       await type(page.getByLabel('Title'), 'Our flakes stay here');
       await press(page.getByRole('button', { name: 'Save it' }));
@@ -233,7 +235,7 @@ inBrowser('the example', (browser) => {
       await other.getByText('Supported by Emre Castellanos.').waitFor();
     });
 
-    test('proposes several rules with an end date, and accepts another member’s amendment, without scripts', async () => {
+    test('proposes several clauses with an end date, and accepts another member’s amendment, without scripts', async () => {
       const page = await as('Rosa Quispe', PHONE, { scripts: false });
       await page.goto(`${url}/proposals/new?kind=adopt-protocol`);
       await page.getByLabel('Title').fill('Timber is counted');
@@ -248,7 +250,7 @@ inBrowser('the example', (browser) => {
         .getByText('Whoever holds or gets sorted timber reports every 14 days: How many planks are left.')
         .waitFor();
       await page.getByText('It ends by itself on 30 June.').waitFor();
-      await page.getByRole('button', { name: 'Hand it in' }).click();
+      await page.getByRole('button', { name: 'Submit it' }).click();
       const steward = await as('Zara Telos', DESK);
       await openProposal(steward, 'Timber is counted');
       await steward.getByRole('button', { name: 'Admit it' }).click();
@@ -271,6 +273,7 @@ inBrowser('the example', (browser) => {
     test('reports sabotage with a photo, by keyboard', async () => {
       const page = await as('Rosa Quispe');
       await page.goto(`${url}/defence`);
+      await press(page.getByText('Report something'));
       await press(page.getByRole('link', { name: 'Report sabotage' }));
       await type(page.getByLabel('Where?'), 'Bioreactor Three');
       await type(page.getByLabel('What happened?'), 'The valve was cut, and the floor is wet.');
@@ -282,8 +285,8 @@ inBrowser('the example', (browser) => {
       await page.getByText('The file is attached.').waitFor();
       expect(await barriers(page)).toEqual([]);
       await press(page.getByRole('button', { name: 'Report it' }));
-      await page.getByText('You reported this.').waitFor();
-      await page.getByRole('heading', { name: 'Evidence' }).waitFor();
+      await page.getByText('Reported by Rosa Quispe').waitFor();
+      await page.getByRole('img', { name: 'Picture 1, filed as evidence' }).waitFor();
     });
 
     test('writes a comment, which is shown as plain text', async () => {
@@ -316,20 +319,22 @@ inBrowser('the example', (browser) => {
     await page.getByText('The vote opens.').waitFor();
   });
 
-  test('a steward calls a session from a phone; a member finds it, checks in and reads the outcome', async () => {
+  test('a steward calls a meeting from a phone; a member finds it, checks in and reads the outcome', async () => {
     const [steward, member] = [await as('Zara Telos'), await as('Rosa Quispe')];
+    await steward.goto(`${url}/proposals?asOf=${await entries(steward)}`);
+    const now = await steward.getByLabel('Day and time').inputValue();
     await steward.goto(`${url}/proposals`);
-    await steward.getByRole('link', { name: 'Sessions' }).click();
-    await steward.getByRole('link', { name: 'Call a session' }).click();
+    await steward.getByRole('link', { name: 'Meetings' }).click();
+    await steward.getByRole('link', { name: 'Call a meeting' }).click();
     await steward.getByLabel('What is it called?').fill('On the quay');
-    const begins = steward.getByLabel('When does it begin?');
-    await begins.fill(await steward.getByLabel('Or read any moment').inputValue());
+    await steward.getByLabel('When does it begin?').fill(now);
     await steward.getByLabel('Where?').fill('Pier 4');
     await steward.getByLabel('A footbridge over the inlet').check();
     await steward.getByLabel('What else is there to talk about?').fill('- 5 % on the waste fee');
     expect(await barriers(steward)).toEqual([]);
-    await steward.getByRole('button', { name: 'Call the session' }).click();
-    await steward.getByRole('button', { name: 'Open the session' }).click();
+    await steward.getByRole('button', { name: 'Call the meeting' }).click();
+    await steward.getByRole('button', { name: 'Open the meeting' }).click();
+    await unfold(steward);
     await steward.getByRole('button', { name: 'Print' }).waitFor();
 
     await member.goto(url);
@@ -339,13 +344,13 @@ inBrowser('the example', (browser) => {
     expect(await barriers(member)).toEqual([]);
 
     const item = steward.getByRole('listitem').filter({ hasText: '- 5 % on the waste fee' });
-    await item.getByText('Write down what came of it').click();
-    await item.getByLabel('What came of it?').fill('Everybody agrees.');
+    await item.getByText('Note the outcome').click();
+    await item.getByLabel('What was the outcome?').fill('Everybody agrees.');
     expect(await barriers(steward)).toEqual([]);
     await item.getByRole('button', { name: 'Save' }).click();
     await steward.getByText('Everybody agrees.').first().waitFor();
-    await steward.getByRole('link', { name: 'Close the session' }).click();
-    await steward.getByRole('button', { name: 'Yes, close the session' }).click();
+    await steward.getByRole('link', { name: 'Close the meeting' }).click();
+    await steward.getByRole('button', { name: 'Yes, close the meeting' }).click();
     await steward.getByText('One member was there.').waitFor();
     expect(await barriers(steward)).toEqual([]);
   });
@@ -353,7 +358,7 @@ inBrowser('the example', (browser) => {
   test('a keeper takes in a lot of a new material and offers it, by keyboard', async () => {
     const page = await as('Emre Castellanos');
     await page.goto(`${url}/materials`);
-    await press(page.getByRole('link', { name: 'Add a material to the catalogue' }));
+    await press(page.getByRole('link', { name: 'Add a material' }));
     await type(page.getByLabel('What is it called?'), 'Brass fittings');
     await type(page.getByLabel('Waste code, if it is waste'), '17 04 01');
     await press(page.getByRole('button', { name: 'Add it' }));
@@ -369,6 +374,8 @@ inBrowser('the example', (browser) => {
     await press(takeIn);
     await press(page.getByRole('link', { name: '12.5 kg of brass fittings' }));
     await page.getByRole('heading', { name: '12.5 kg of brass fittings, held and owned by all of us' }).waitFor();
+    await press(page.locator('.headline .more summary'));
+    await press(page.getByRole('link', { name: 'Hand it over' }));
     await type(page.getByLabel('To whom?'), 'Rosa Quispe');
     await press(page.getByLabel('It still belongs to'), 'Space');
     await press(page.getByRole('button', { name: 'Offer it' }));
@@ -491,7 +498,7 @@ inBrowser('the example', (browser) => {
   });
 
   // Last, because it moves the town's clock.
-  test('one visitor votes, skips ahead until the rule is in force, and is refused as the outsider', async () => {
+  test('one visitor votes, skips ahead until the protocol is in force, and is refused as the outsider', async () => {
     const page = await as('Rosa Quispe');
     await openProposal(page, 'Copper stays here');
     await page.getByRole('radio', { name: 'Yes' }).check();
@@ -507,7 +514,7 @@ inBrowser('the example', (browser) => {
     await page.getByLabel('How much').fill('40');
     await page.getByLabel('What do you want it for?').fill('For a smelter');
     await page.getByRole('main').getByRole('button').click();
-    await page.getByText('The rule: Copper stays here').waitFor();
+    await page.getByText('Protocol: Copper stays here').waitFor();
   });
 
   /** Position of the log, as a page tells it. */

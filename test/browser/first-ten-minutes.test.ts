@@ -1,4 +1,4 @@
-// From an empty directory to a rule that stops a sale: on the real clock, without mail, and only through the pages.
+// From an empty directory to a protocol that stops a sale: on the real clock, without mail, and only through the pages.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, inBrowser } from '../support/browser.ts';
@@ -24,15 +24,15 @@ inBrowser('the first ten minutes', (browser) => {
     const [zara, oren, iva] = await found(browser, here);
     expect(await barriers(zara)).toEqual([]);
 
-    await follow(zara, 'Propose a rule');
+    await follow(zara, 'Propose a protocol');
     await zara.getByLabel('New material').fill('Copper');
     await zara.getByLabel('Title').fill('Copper stays here');
     await zara.getByLabel('What and why?').fill('We need it for our own wiring.');
     await submit(zara, 'See what it would do');
-    await submit(zara, 'Hand it in');
+    await submit(zara, 'Submit it');
 
     await home(oren);
-    await follow(oren, 'Read and admit');
+    await follow(oren, 'Review');
     await submit(oren, 'Admit it');
     await submit(oren, 'Bring it to a vote');
     await vote([zara, oren, iva], 'Copper stays here');
@@ -48,12 +48,12 @@ inBrowser('the first ten minutes', (browser) => {
     await sell(zara, /200 kg of glass/);
     await sees(zara, 'Entered by Zara, not confirmed by Private buyers.');
     await sell(zara, /40 kg of copper/);
-    await sees(zara, 'The rule: Copper stays here');
+    await sees(zara, 'Protocol: Copper stays here');
     expect(await barriers(zara)).toEqual([]);
 
-    await home(oren);
+    await turnTo(oren, 'Today', 'Dashboard');
     await sees(oren, /It refused (one|1) handover in the last 30 days/);
     await turnTo(oren, 'Defence');
-    await sees(oren, 'Protocols stopped one of our own sales or offers');
+    await sees(oren, 'One of our own offers was blocked.');
   });
 });

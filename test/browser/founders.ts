@@ -19,6 +19,9 @@ export const submit = (page: Page, name: string | RegExp) =>
 export const sees = (page: Page, text: string | RegExp) =>
   main(page).getByText(text).filter({ visible: true }).first().waitFor();
 
+/** Unfolds the rare actions of the page. */
+export const unfold = (page: Page) => main(page).locator('.more > summary').first().click();
+
 export const home = (page: Page) => leadsOn(page, page.getByRole('banner').getByRole('link').first().click());
 
 /** Opens a section, and then one of its tabs. A phone keeps most sections in its menu. */
@@ -31,8 +34,8 @@ export async function turnTo(page: Page, section: string, tab?: string): Promise
   if (tab !== undefined) await leadsOn(page, tabs.getByRole('link', { name: tab, exact: true }).click());
 }
 
-export async function openProposal(page: Page, title: string): Promise<void> {
-  await turnTo(page, 'Decisions');
+export async function openProposal(page: Page, title: string, tab?: 'Decided'): Promise<void> {
+  await turnTo(page, 'Decisions', tab);
   await follow(page, title);
 }
 

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { after, instantOf, type Duration } from '#kernel';
 import { inBrowser } from '../support/browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { admit, follow, found, home, openProposal, sees, submit, takeIn, turnTo, vote } from './founders.ts';
+import { admit, follow, found, home, openProposal, sees, submit, takeIn, turnTo, unfold, vote } from './founders.ts';
 
 const SCAN = { name: 'papers.txt', mimeType: 'text/plain', buffer: Buffer.from('one paper: yes') };
 
@@ -22,8 +22,8 @@ inBrowser('four months', (browser) => {
   afterAll(() => here.close());
 
   /** Oren has filled in a proposal's form. Zara admits it, and stays on its page. */
-  async function handIn(title: string): Promise<void> {
-    await submit(oren, 'Hand it in');
+  async function propose(title: string): Promise<void> {
+    await submit(oren, 'Submit it');
     await openProposal(zara, title);
     await submit(zara, 'Admit it');
   }
@@ -36,11 +36,11 @@ inBrowser('four months', (browser) => {
   }
 
   async function state(title: string): Promise<void> {
-    await begin('Make a statement');
+    await begin('Adopt a resolution');
     await oren.getByLabel('Title').fill(title);
     await oren.getByLabel('What and why?').fill('It is time.');
     await submit(oren, 'See what it would do');
-    await handIn(title);
+    await propose(title);
   }
 
   async function carry(title: string): Promise<void> {
@@ -50,22 +50,22 @@ inBrowser('four months', (browser) => {
   }
 
   async function outcomeOf(title: string, outcome: string): Promise<void> {
-    await openProposal(zara, title);
+    await openProposal(zara, title, 'Decided');
     await zara.getByRole('heading', { name: outcome }).first().waitFor();
   }
 
-  async function changeARule(): Promise<void> {
-    await turnTo(oren, 'Decisions');
-    await follow(oren, /charter/i);
+  async function changeTheCharter(): Promise<void> {
+    await turnTo(oren, 'Decisions', 'Charter');
+    await oren.getByText('Not in use').click();
     await oren.locator('#canvass').getByRole('link', { name: 'Propose a change' }).click();
     await oren.getByRole('textbox', { name: 'Time to count paper votes' }).fill('2');
     await oren.getByLabel('Why?').fill('Nils prefers paper.');
     await submit(oren, 'Write the draft');
-    await handIn('Rule change');
-    await carry('Rule change');
+    await propose('Charter change');
+    await carry('Charter change');
     await home(mara);
-    await turnTo(mara, 'Decisions');
-    await follow(mara, /charter/i);
+    await turnTo(mara, 'Decisions', 'Charter');
+    await mara.getByRole('heading', { name: 'Ballots', exact: true }).click();
     await sees(mara, 'Members can vote on paper.');
   }
 
@@ -75,17 +75,17 @@ inBrowser('four months', (browser) => {
     await oren.getByRole('radio', { name: /^Keeper/ }).check();
     await oren.getByLabel('Why?').fill('She knows the yard.');
     await submit(oren, 'See what it would do');
-    await handIn('Mara becomes a keeper');
+    await propose('Mara becomes a keeper');
     await carry('Mara becomes a keeper');
   }
 
   async function meet(): Promise<void> {
     await state('A footbridge');
-    await follow(zara, 'Call a session');
+    await follow(zara, 'Call a meeting');
     await zara.getByLabel('What is it called?').fill('April meeting');
     await zara.getByLabel('When does it begin?').fill(later({ days: 5 }).slice(0, 16));
     await zara.getByLabel('Where?').fill('The shed');
-    await submit(zara, 'Call the session');
+    await submit(zara, 'Call the meeting');
     await follow(zara, 'Decide it by a show of hands');
     await submit(zara, 'Call the show of hands');
     await follow(zara, 'Name the tellers');
@@ -98,7 +98,7 @@ inBrowser('four months', (browser) => {
     await passes({ days: 5, minutes: 5 });
     await home(zara);
     await follow(zara, 'See the agenda');
-    await submit(zara, 'Open the session');
+    await submit(zara, 'Open the meeting');
     await follow(zara, 'Tick off who is here');
     for (const box of await zara.getByRole('checkbox').all()) await box.check();
     await submit(zara, 'Save the list');
@@ -110,32 +110,31 @@ inBrowser('four months', (browser) => {
       await teller.getByLabel('Abstentions').fill('0');
       await submit(teller, 'Save my count');
     }
-    await follow(zara, 'Close the session');
-    await submit(zara, 'Yes, close the session');
+    await follow(zara, 'Close the meeting');
+    await submit(zara, 'Yes, close the meeting');
     await sees(zara, 'by a show of hands: 4 yes, 1 no');
   }
 
   async function meetInAnEmergency(): Promise<void> {
-    await begin('Call a rally', 'Rallies and emergencies');
-    await oren.getByLabel('What is the rally for?').fill('Sandbags');
+    await begin('Issue a call for help', 'Emergencies and calls for help');
+    await oren.getByLabel('What is the help needed for?').fill('Sandbags');
     await oren.getByLabel('Where do people gather?').fill('The quay');
     await oren.getByLabel('Last day').fill(later({ days: 3 }).slice(0, 10));
     await oren.getByLabel('Title').fill('To the quay');
     await oren.getByLabel(/why\?/i).fill('The river is rising.');
     await submit(oren, 'See what it would do');
-    await handIn('To the quay');
-    await turnTo(zara, 'Decisions');
-    await follow(zara, 'Sessions');
-    await follow(zara, 'Call a session');
-    await follow(zara, /emergency session/);
+    await propose('To the quay');
+    await turnTo(zara, 'Decisions', 'Meetings');
+    await follow(zara, 'Call a meeting');
+    await follow(zara, /emergency meeting/);
     await zara.getByLabel('What is it called?').fill('The flood');
     await zara.getByLabel('Where?').fill('The shed');
     await zara.getByLabel('Why can it not wait?').fill('The river is rising.');
     await zara.getByRole('checkbox', { name: 'To the quay' }).check();
-    await submit(zara, 'Call the emergency session');
+    await submit(zara, 'Call the emergency meeting');
     await passes({ hours: 1, minutes: 5 });
     await zara.reload();
-    await submit(zara, 'Open the session');
+    await submit(zara, 'Open the meeting');
     for (const member of [oren, iva, zara]) {
       await home(member);
       await follow(member, 'See the agenda');
@@ -150,6 +149,7 @@ inBrowser('four months', (browser) => {
   async function voteOnPaper(): Promise<void> {
     await state('A summer fair');
     await submit(zara, 'Bring it to a vote');
+    await unfold(zara);
     await follow(zara, 'Add a polling station');
     await zara.getByLabel('Name of the station').fill('The shed');
     for (const name of ['Mara', 'Nils']) await zara.getByRole('checkbox', { name }).check();
@@ -184,20 +184,20 @@ inBrowser('four months', (browser) => {
     await follow(nils, 'End the count');
     await submit(nils, 'End the count now');
     await passes({ days: 3 });
-    await turnTo(zara, 'Decisions');
-    await sees(zara, 'Adopted as a statement. 3 yes, 0 no');
+    await turnTo(zara, 'Decisions', 'Decided');
+    await zara.getByRole('listitem').filter({ hasText: 'A summer fair' }).getByText('3 yes, 0 no').waitFor();
+    await outcomeOf('A summer fair', 'Adopted as a resolution');
   }
 
   async function recordARun(): Promise<void> {
-    await turnTo(zara, 'Materials');
-    await follow(zara, 'Facilities');
+    await turnTo(zara, 'Materials', 'Facilities');
     await follow(zara, 'Add a facility');
     await zara.getByLabel('What is it called?').fill('Glass kiln');
     await submit(zara, 'Add the facility');
-    await turnTo(mara, 'Materials');
-    await follow(mara, 'Facilities');
+    await turnTo(mara, 'Materials', 'Facilities');
     await follow(mara, 'Glass kiln');
     const kiln = mara.url();
+    await unfold(mara);
     await follow(mara, 'Take in a load here');
     await takeIn(mara, 'Glass', 100);
     await mara.goto(kiln);
@@ -216,16 +216,17 @@ inBrowser('four months', (browser) => {
     for (const member of everybody()) await home(member);
   }
 
-  test('a rule change, an election, a meeting, an emergency, a paper vote, a run and a resignation', async () => {
+  test('a charter change, an election, a meeting, an emergency, a paper vote, a run and a resignation', async () => {
     [zara, oren, iva] = await found(browser, here);
     [mara, nils] = [await admit(browser, zara, 'Mara'), await admit(browser, zara, 'Nils')];
-    for (const month of [[changeARule, electAKeeper], [meet], [meetInAnEmergency, voteOnPaper], [recordARun]]) {
+    for (const month of [[changeTheCharter, electAKeeper], [meet], [meetInAnEmergency, voteOnPaper], [recordARun]]) {
       for (const step of month) await step();
       await aMonthPasses();
     }
     expect(later({}) > '2147-07-01').toBe(true);
 
     await turnTo(nils, 'Nils');
+    await unfold(nils);
     await follow(nils, 'Leave the community');
     await submit(nils, 'End my membership');
     // Their first sign-ins ran out after 90 days.

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
+import { unfold } from './founders.ts';
 
 inBrowser('writing a story', (browser) => {
   let town: TestTown;
@@ -17,6 +18,7 @@ inBrowser('writing a story', (browser) => {
     const vote = (await town.decides({ kind: 'resolution' })).page.key as string;
     const page = await signIn(await browser.page(PHONE), town.service, town.iva.id);
     await page.goto(`${url}/proposals/${vote}`);
+    await unfold(page);
     await page.getByRole('link', { name: 'Quote this' }).click();
     await page.getByLabel('Title of the new story').fill('Our first vote');
     await page.getByRole('button', { name: 'Add it to the draft' }).click();

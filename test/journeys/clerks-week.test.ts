@@ -96,7 +96,7 @@ describe('on Tuesday, the calendar', () => {
     expect(summaries(lines)).toEqual([
       'Reading ends\\, vote opens: night-ferry',
       'Vote closes: night-ferry',
-      'Latest close\\, if it turns late: night-ferry',
+      'Vote closes\\, if extended: night-ferry',
     ]);
     const community = (await town.anybody.reads('/community')).body as { community: string; timeZone: string };
     expect(lines).toContain(`X-WR-TIMEZONE:${community.timeZone}`);
@@ -107,11 +107,11 @@ describe('on Tuesday, the calendar', () => {
     expect(told(await town.anybody.reads('/my-page/calendar'))).toBe('401 TokenRequired');
     const opened = await town.passes({ days: 3 });
     expect(summaries(await calendar(mara, '/my-page/calendar', opened))).toContain(
-      'Your ballot is awaited: night-ferry',
+      'Waiting for your vote: night-ferry',
     );
     const cast = await mara.puts(`/proposals/${ferry}/ballot`, { choice: 'yes' });
     expect(summaries(await calendar(mara, '/my-page/calendar', cast.body.position as number))).not.toContain(
-      'Your ballot is awaited: night-ferry',
+      'Waiting for your vote: night-ferry',
     );
   });
 });
@@ -136,7 +136,7 @@ describe('on Wednesday, the council’s session', () => {
     const called = await clerk.posts('/sessions', call);
     session = called.body.id as string;
     expect(await papers('agenda', called.body.position as number)).toMatch(/night-ferry[^]*Who mends the lamp\?/);
-    expect(summaries(await calendar(town.anybody, '/calendar'))).toContain('Session: The harbour');
+    expect(summaries(await calendar(town.anybody, '/calendar'))).toContain('Meeting: The harbour');
   });
 
   test('has minutes that say who took part and what happened during it', async () => {
@@ -147,7 +147,7 @@ describe('on Wednesday, the council’s session', () => {
       expect(told(await who.puts(`/sessions/${session}/presence`, {}))).toBe('200 CheckedIn');
     expect(told(await clerk.posts(`/sessions/${session}/votes`, { proposal: ferry }))).toBe('409 WrongPhase');
     const closed = await clerk.posts(`/sessions/${session}/close`);
-    expect(await papers('minutes', closed.body.position as number)).toContain('2 persons were present.');
+    expect(await papers('minutes', closed.body.position as number)).toContain('2 people were present.');
     expect(told(await clerk.posts(`/sessions/${session}/close`))).toBe('409 NoSuchSession');
   });
 });

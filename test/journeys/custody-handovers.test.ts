@@ -145,11 +145,13 @@ test('sold material leaves our yard, and the stock says who has it', async () =>
   expect(await page(town.kim, `/places/${town.place}?material=${bricks}`)).toMatch(/70\skg of bricks<\/b> in 1 lot/);
   const stock = () => page(town.kim, `/lots?material=${bricks}`);
   expect(await stock()).toMatch(
-    /We have <b>70\skg of bricks<\/b> in 1 lot\. Not included: 30\skg that outside parties own/,
+    /We have <b>70\skg of bricks<\/b> in 1 lot\.<\/h1><p>Not included: 30\skg that outside parties own/,
   );
   const lent = await offer(heap, { quantity: kg(20), passes: 'custody' });
   await town.does(town.rana, `POST ${lent.path}/acceptance`);
-  expect(await stock()).toMatch(/We have <b>70\skg of bricks<\/b> in 2 lots\. Outside parties hold 20\skg of it/);
+  expect(await stock()).toMatch(
+    /We have <b>70\skg of bricks<\/b> in 2 lots\.<\/h1><p>Outside parties hold 20\skg of it/,
+  );
 });
 
 test('whoever chooses a place for an outsider’s load is told that the outsider will see it', async () => {

@@ -158,7 +158,7 @@ describe('splitting, merging and moving', () => {
       expect([named, moved, nearby].map((lot) => html.includes(lot))).toEqual([true, true, false]);
     }
     expect(await page(`/places/${shed}`, town.mara)).toMatch(/42\skg/);
-    expect(await page('/places', town.mara)).toMatch(/Old shed<\/a><span>[^<]*2\slots/);
+    expect(await page('/places', town.mara)).toMatch(/Old shed<\/a><small>2\slots/);
   });
 
   test('a lot cannot leave the community by being moved', async () => {

@@ -183,8 +183,9 @@ describe('an entry from a phone', () => {
     ];
     expect([first, again, await stockOf(material)]).toMatchObject([{ state: 'recorded' }, first, ['80', '10', '10']]);
     const rana = await browserOf(town.service, town.rana.id);
-    expect((await rana.open('/')).text).toContain('No more will be sent');
-    expect((await rana.open('/my-page')).html).toContain('href="/requests/new"');
+    const today = await rana.open('/');
+    expect(today.text).toContain('No more will be sent');
+    expect(today.html).toContain('href="/requests/new"');
   });
 
   test('that is refused after its material left stays one open matter until a keeper resolves it', async () => {

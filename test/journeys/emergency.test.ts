@@ -88,7 +88,7 @@ describe('given a blockade at the gate', () => {
     expect((await town.anybody.reads(`/sessions/${session}/agenda`, called)).text).toContain(
       '**Nothing leaves the gate**',
     );
-    expect((await town.anybody.reads('/calendar', called)).text).toContain('SUMMARY:Emergency session: The blockade');
+    expect((await town.anybody.reads('/calendar', called)).text).toContain('SUMMARY:Emergency meeting: The blockade');
     expect(told(await (mara as Person).puts(`/sessions/${session}/presence`, {}))).toBe('409 SessionNotBegun');
     expect((await (nils as Person).reads('/my-page', called)).body.waiting.sessions).toMatchObject([
       { session, kind: 'emergency' },
@@ -159,12 +159,12 @@ describe('given a blockade at the gate', () => {
       await (mara as Person).reads(`/sessions/${session}/minutes`, head),
       await town.anybody.reads(`/sessions/${session}/minutes`, head),
     ];
-    expect(own.text).toContain('5 persons were present: Goro, Mara, Nils, Oren, Zara.');
-    expect(others.text).toContain('5 persons were present.');
+    expect(own.text).toContain('5 people were present: Goro, Mara, Nils, Oren, Zara.');
+    expect(others.text).toContain('5 people were present.');
     expect(others.text).toMatch(
       /Result: \*\*passed\*\* \(3 yes, 1 no, 0 abstentions; 4 on the roll\)\. \(position \d+\)/,
     );
-    expect(others.text).toContain('Not voted on: 2 of 6 were present, too few');
+    expect(others.text).toContain('Not voted on: only 2 of 6 were present');
     expect(others.headers['content-type']).toContain('text/markdown');
     expect((await town.anybody.reads(`/sessions/${session}/minutes?asOf=${before}`)).text).toContain(
       'It is still open.',

@@ -158,7 +158,7 @@ describe('given a calendar program, which can send no token', () => {
     const head = await town.passes({ days: 3 });
     const [shown, own] = [await opens(url), await nils.reads('/my-page/calendar', head)];
     expect(shown.type).toBe('text/calendar');
-    expect(shown.text).toContain('Your ballot is awaited: lamps-blue');
+    expect(shown.text).toContain('Waiting for your vote: lamps-blue');
     expect(shown.text).toBe(own.text);
     expect(JSON.stringify(given.body.events)).not.toContain(/\.(.{43})\.ics$/.exec(url)?.[1]);
     expect(told(await opens(url.replace(/.{5}\.ics$/, 'AAAAA.ics')))).toBe('404 NotFound');

@@ -158,7 +158,9 @@ describe('while decisions are kept to members', () => {
 
   test('a member who is signed out is asked to sign in, and programs are told why', async () => {
     expect((await new Browser(town.url).open(`/proposals/${resolution}`)).html).toContain('href="/sign-in?to=');
-    expect((await new Browser(town.url).open('/proposals')).text).toContain('keeps its proposals, votes and minutes');
+    expect((await new Browser(town.url).open('/proposals')).text).toContain(
+      'Only members can read this community’s proposals',
+    );
     await town.refuses('DecisionsArePrivate', town.anybody, `GET /proposals/${resolution}`);
   });
 

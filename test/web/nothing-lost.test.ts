@@ -122,7 +122,7 @@ describe('going back', () => {
     const { log } = town.service.service.stores;
     for (const choice of ['yes', 'no', 'yes']) {
       await Promise.all([vote({ choice }), vote({ choice })]);
-      expect((await oren.open(`${at}/receipt`)).text).toContain(`You said ${choice}`);
+      expect((await oren.open(`${at}/receipt`)).text).toContain(`You voted ${choice}`);
     }
     expect(log.readAll(1, 10_000).filter(({ type }) => type.includes('ballot-cast'))).toHaveLength(3);
   });
@@ -134,7 +134,9 @@ describe('going back', () => {
     const terms = { to: town.zara.id, passes: 'custody' };
     expect((await offer({ ...terms, amount: '50' })).status).toBe(303);
     const asked = await offer({ ...terms, amount: '60' });
-    expect(asked.text).toContain('You have already offered 50 kg to Zara. Is this another load?');
+    expect(asked.text).toContain(
+      'You have already offered 50 kg to Zara. If this is another load, send the form again.',
+    );
     const { location } = await oren.send(page, fieldsOn(asked.html, page));
     expect((await oren.open(location ?? '')).text).toContain('60 kg');
   });
