@@ -18,7 +18,7 @@ export const writing = {
         'Keep a material here',
         'Nobody from outside can buy it or be given it. Biolithic refuses every attempt.',
       ),
-      'grant-role': told('Give somebody a role', 'Make one member a steward, keeper, guardian, auditor or arbiter.'),
+      'grant-role': told('Give somebody a role', 'Give one member an office, such as steward or keeper.'),
       resolution: told('Adopt a resolution', 'Put an opinion or a plan on record. Nothing is enforced.'),
       'choose-one': told('Choose between options', 'Members tick or rank several options, and one wins.'),
       'change-rules': told('Change how we decide', 'Voting times, majorities, meetings and other charter settings.'),

@@ -198,10 +198,10 @@ describe('clauses', () => {
 });
 
 describe('a proposal about a member', () => {
-  test('explains each role, offers no chronicler, and stores no name', async () => {
+  test('explains each role, and stores no name', async () => {
     const page = await form(`kind=grant-role&person=${mara.id}`);
     expect(page.text).toContain('Keeper Takes in and hands over material');
-    expect(page.text).not.toMatch(/chronicler/i);
+    expect(page.text).toContain('Chronicler Publishes stories');
     const sent = await send(page, { prose: 'She knows the yard.', role: 'keeper', until: '2148-01-31' });
     expect(await stored(sent)).toMatchObject({
       measure: { kind: 'grant-role', person: mara.id, role: 'keeper', until: expect.stringMatching(/^2148-01-31/) },

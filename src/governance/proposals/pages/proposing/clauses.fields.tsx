@@ -1,6 +1,5 @@
 // The fields of a protocol's clauses.
 import type { BarrierResponse, Clause, ClauseKind, Untouchable } from '#community';
-import type { Role } from '#kernel';
 import { clauseInWords, materialInWords } from '#web/kit/clause.ts';
 import { fieldErrorOf } from '#web/kit/form.tsx';
 import {
@@ -131,8 +130,6 @@ function clauseInput(sheet: Sheet): Input<Clause> {
   const which = { materials: materialsInput(sheet, { label: words.which }) };
   const freesProducts = checkboxInput(sheet, words.frees);
   const exempt = { exceptions: anyPartiesInput(sheet, { label: words.exempt }) };
-  const secondPersonRoleInput = (before?: Role) =>
-    selectInput(sheet, { label: words.second }, roleOptions(sheet, before && [before]), 'keeper');
   return inputByKind<Clause>(sheet, words.add, {
     untouchable: () => untouchableClauseInput(sheet),
     'certified-keeper': () =>
@@ -144,7 +141,7 @@ function clauseInput(sheet: Sheet): Input<Clause> {
     'two-person': () =>
       groupInput(sheet, {
         ...which,
-        second: { ...secondPersonRoleInput(), show: (at, was) => secondPersonRoleInput(was).show(at) },
+        second: selectInput(sheet, { label: words.second }, roleOptions(sheet), 'keeper'),
         freesProducts,
       }),
     dwell: () =>

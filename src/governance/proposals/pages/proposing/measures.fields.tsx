@@ -19,11 +19,8 @@ export type EditMode = 'open' | 'settled' | 'option';
 type MeasureOfKind<K extends SingleMeasure['kind']> = Extract<SingleMeasure, { kind: K }>;
 
 function officeInput(sheet: Sheet, standing: EditMode): Input<Office> {
-  const inputIncludingOffice = (before?: Office) => {
-    const offices = roleOptions(sheet, before && [before]).filter(([role]) => role !== 'member') as Options<Office>;
-    return (standing === 'option' ? selectInput : radioInput)(sheet, { label: sheet.words.measures.role }, offices);
-  };
-  return { ...inputIncludingOffice(), show: (at, before) => inputIncludingOffice(before).show(at) };
+  const offices = roleOptions(sheet).filter(([role]) => role !== 'member') as Options<Office>;
+  return (standing === 'option' ? selectInput : radioInput)(sheet, { label: sheet.words.measures.role }, offices);
 }
 
 export const officeAndTermInputs = (sheet: Sheet, standing: EditMode) => ({

@@ -191,17 +191,9 @@ export function requirementsInput(sheet: Sheet): Input<readonly string[]> {
   };
 }
 
-/**
- * The roles to offer in a form. The chronicler has no powers yet, so that role is offered only if the text being
- * rewritten already names it.
- */
-export const roleOptions = ({ words }: Sheet, before: readonly Role[] = []): Options<Role> =>
-  ROLES.filter((role) => role !== 'chronicler' || before.includes(role)).map((role) => [role, ...words.roles[role]]);
+export const roleOptions = ({ words }: Sheet): Options<Role> => ROLES.map((role) => [role, ...words.roles[role]]);
 
 export function rolesInput(sheet: Sheet, asked: FieldSpec): Input<readonly Role[]> {
-  const roleCheckboxesInput = (before?: readonly Role[]) =>
-    checkboxListInput(sheet, asked, { of: roleOptions(sheet, before).map(([id, name]) => ({ id, name })) }) as Input<
-      readonly Role[]
-    >;
-  return { ...roleCheckboxesInput(), show: (at, before) => roleCheckboxesInput(before).show(at) };
+  const of = roleOptions(sheet).map(([id, name]) => ({ id, name }));
+  return checkboxListInput(sheet, asked, { of }) as Input<readonly Role[]>;
 }
