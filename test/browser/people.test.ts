@@ -53,6 +53,8 @@ inBrowser('people', (browser) => {
     await rana.getByText('You will represent Meridian there.').waitFor();
     await rana.getByLabel('Your name').fill('Rana');
     await rana.getByRole('button', { name: 'Join' }).click();
+    await rana.getByRole('link', { name: 'Ask for material' }).waitFor();
+    await rana.goto(new URL('/my-page', rana.url()).href);
     await rana.getByRole('heading', { name: 'Rana, you act for Meridian.' }).waitFor();
     await rana.getByRole('link', { name: 'Meridian' }).click();
     await rana.getByText('May ask for, receive and hand over material').waitFor();

@@ -43,6 +43,9 @@ import { Join } from './joining.commands.ts';
 import { readPublicFigures, listJoiningSteps, type Offer } from './joining.ts';
 import { ClosedInvitationPage, JoinPage, AlreadyJoinedPage } from './joining.page.tsx';
 
+/** Where somebody goes after accepting an invitation. An applicant's own page says how the application stands. */
+const FIRST_PAGES = { founder: '/founding', member: '/my-page', representative: '/' };
+
 type Accepted = Extract<InvitationEvent, { type: 'InvitationAccepted' }>;
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
@@ -131,7 +134,7 @@ export class JoiningPages {
       await this.obligations.settled((await this.commands.run(new AcceptCharter(), actingForStep('charter'))).position);
     await this.visits.waitForViews(this.log.head());
     return new SeeOther(
-      purpose === 'founder' ? '/founding' : '/my-page',
+      FIRST_PAGES[purpose],
       signedIn && this.browsers.signInCookieHeader(request, signedIn.dataOf<SignedIn>('SignedIn')),
     );
   }

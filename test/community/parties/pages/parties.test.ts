@@ -40,7 +40,7 @@ test('a new person joins through the steward’s link and acts for the party', a
     name: 'Rana',
     code: /#([\w-]{43})/.exec(html)?.[1] ?? '',
   });
-  expect(joined).toMatchObject({ status: 303, location: '/my-page' });
+  expect(joined).toMatchObject({ status: 303, location: '/' });
   expect((await rana.open('/my-page')).text).toContain('you act for Meridian.');
   for (const browser of [zara, member, rana])
     expect((await browser.open(meridian)).text).toContain('Rana May ask for material, until');
