@@ -43,7 +43,7 @@ export const alerts = {
     device: 'A member’s device',
     webhook: message<{ number: number }>('Connected service (webhook {number})'),
     causes: {
-      NoDevice: 'Has not switched on alerts',
+      NoDevice: 'Alerts are not switched on',
       Gone: 'The device no longer accepts alerts, and was removed',
       NotPublic: 'The device gave an address that is not public',
       Refused: 'The receiver refused it',

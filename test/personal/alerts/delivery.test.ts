@@ -142,7 +142,9 @@ describe('an alarm', () => {
     const incident = await alarmAt('Cellar', [town.kim, town.lee]);
     expect(await missed(incident)).toMatchObject([{ kind: 'alarm', person: town.lee.id, cause: 'NoDevice' }]);
     const [mara, rana] = [await browserOf(town.service, town.mara.id), await browserOf(town.service, town.rana.id)];
-    expect((await mara.open(`/alerts?subject=${incident}`)).text).toContain('Alarm: Cellar Lee Has not switched on');
+    expect((await mara.open(`/alerts?subject=${incident}`)).text).toContain(
+      'Alarm: Cellar Lee Alerts are not switched on',
+    );
     expect((await rana.open('/alerts')).status).toBe(403);
     expect((await town.tries(town.rana, 'GET /alerts')).status).toBe(403);
   });

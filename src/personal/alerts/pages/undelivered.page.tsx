@@ -3,9 +3,9 @@ import type { Undelivered } from '../index.ts';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
-import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
+import { UnreachedList } from '../../notices/pages/unreached.tsx';
 
 const PATHS = {
   alarm: '/incidents',
@@ -16,18 +16,14 @@ const PATHS = {
   'call-ended': '/calls-for-help',
 };
 
-function UndeliveredRow({ visit, row }: { readonly visit: Visit; readonly row: Undelivered }) {
+function describeMiss(visit: Visit, { person, webhook, cause, status, at }: Undelivered) {
   const { undelivered: words } = visit.words.alerts;
-  const { person, webhook, cause, status, at } = row;
-  return (
-    <ListItem
-      title={
-        person === null ? (webhook === null ? words.device : words.webhook({ number: webhook })) : visit.name(person)
-      }
-      href={person !== null && visit.people.member.get(person) ? visit.to(`/members/${person}`) : undefined}
-      detail={`${words.causes[cause]}${status === null ? '' : ` (HTTP ${status})`}, ${visit.formatDayAndTime(at)}`}
-    />
-  );
+  const device = webhook === null ? words.device : words.webhook({ number: webhook });
+  return {
+    person,
+    name: person === null ? device : visit.name(person),
+    why: `${words.causes[cause]}${status === null ? '' : ` (HTTP ${status})`}, ${visit.formatDayAndTime(at)}`,
+  };
 }
 
 export function UndeliveredAlertsPage({
@@ -52,11 +48,7 @@ export function UndeliveredAlertsPage({
             <h2>
               <a href={visit.to(`${PATHS[kind]}/${id}`)}>{[words.kinds[kind], title].filter(Boolean).join(': ')}</a>
             </h2>
-            <List>
-              {missed.map((row) => (
-                <UndeliveredRow visit={visit} row={row} />
-              ))}
-            </List>
+            <UnreachedList visit={visit} misses={missed.map((row) => describeMiss(visit, row))} />
           </section>
         );
       })}

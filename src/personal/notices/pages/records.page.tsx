@@ -6,6 +6,7 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { UnreachedList } from './unreached.tsx';
 
 interface Listed<Row> {
   readonly visit: Visit;
@@ -33,15 +34,14 @@ export function UndeliveredNoticesPage({ visit, rows, next }: Listed<ServiceRow>
       </Headline>
       {rows.length > 0 && (
         <section>
-          <List>
-            {rows.map((row) => (
-              <ListItem
-                title={visit.name(row.person)}
-                href={visit.people.member.get(row.person) ? visit.to(`/members/${row.person}`) : undefined}
-                detail={`${words.about({ kind: kinds[row.kind as NoticeKind], when: visit.formatDayAndTime(row.at) })}. ${words.causes[whyUndelivered(row)]}`}
-              />
-            ))}
-          </List>
+          <UnreachedList
+            visit={visit}
+            misses={rows.map((row) => ({
+              person: row.person,
+              name: visit.name(row.person),
+              why: `${words.about({ kind: kinds[row.kind as NoticeKind], when: visit.formatDayAndTime(row.at) })}. ${words.causes[whyUndelivered(row)]}`,
+            }))}
+          />
         </section>
       )}
       <Pager visit={visit} next={next} class="foot" />
@@ -89,7 +89,7 @@ export function DisclosuresPage({
       <Pager visit={visit} next={next} query={{ matter: matter || undefined }} class="foot" />
       <Section title={words.common}>
         <List>
-          {COMMON_MATTERS.map((one) => (
+          {COMMON_MATTERS.filter((one) => one !== matter).map((one) => (
             <ListItem title={words.matters[one]} href={visit.to(`/disclosures?matter=${one}`)} />
           ))}
         </List>
