@@ -75,14 +75,14 @@ describe('the situation', () => {
 
   test('counts several votes', () => {
     expect(said({ votes: [vote('passed'), vote('NotApproved'), vote('NoQuorum')] })).toBe(
-      'Three votes are open: as they stand, one would pass, one would fail and one has too few voters.',
+      'Three votes are open. As they stand, one would pass, one would fail and one has too few voters.',
     );
     expect(said({ votes: [vote('passed'), vote('passed')] })).toBe('Two votes are open, and all would pass.');
     const ten = Array.from({ length: 10 }, (_, n) =>
       vote(n < 6 ? 'passed' : n < 9 ? 'NotApproved' : 'unknown', `Vote ${n}`),
     );
     expect(said({ votes: ten })).toBe(
-      'Ten votes are open: as they stand, six would pass, three would fail and one has no count until it closes.',
+      'Ten votes are open. As they stand, six would pass, three would fail and one has no count until it closes.',
     );
     expect(said({ votes: ten }, { language: 'de' })).toBe(
       'Zehn Abstimmungen laufen. Sechs würden durchkommen, drei würden scheitern und eine verrät vor dem Schluss nichts.',

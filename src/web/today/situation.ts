@@ -1,4 +1,4 @@
-// What is going on, in at most three sentences, the most pressing first.
+// What is going on, in at most three statements, the most pressing first.
 import { SELF, type CommunityTables } from '#community';
 import type { Instant } from '#kernel';
 import type { Sentence } from '#messages';
@@ -69,7 +69,8 @@ export function foundingProgressOf({ community, seat, invitation }: CommunityTab
 export const describeFounding = (speaker: Speaker, progress: FoundingProgress): Sentence =>
   speaker.words.today.situation.forming({ link: linkTo(speaker.to('/founding')), ...progress });
 
-function ofVotes(speaker: Speaker, votes: readonly OpenVote[]): Sentence {
+/** The first sentence is short enough for a headline. */
+function ofVotes(speaker: Speaker, votes: readonly OpenVote[]): Sentence[] {
   const {
     words: {
       today: { situation },
@@ -79,12 +80,14 @@ function ofVotes(speaker: Speaker, votes: readonly OpenVote[]): Sentence {
   const [first, ...others] = votes as readonly [OpenVote, ...OpenVote[]];
   if (others.length === 0) {
     const title = first.title.length > LONGEST_TITLE ? undefined : first.title;
-    return situation.oneVote({
-      link: linkTo(speaker.to(`/proposals/${first.proposal}`)),
-      title,
-      prospect: first.prospect,
-      closes: say.end.date(first.closesAt),
-    });
+    return [
+      situation.oneVote({
+        link: linkTo(speaker.to(`/proposals/${first.proposal}`)),
+        title,
+        prospect: first.prospect,
+        closes: say.end.date(first.closesAt),
+      }),
+    ];
   }
   const prospects = PROSPECTS.flatMap((prospect) => {
     const count = votes.filter((vote) => vote.prospect === prospect).length;
@@ -92,8 +95,8 @@ function ofVotes(speaker: Speaker, votes: readonly OpenVote[]): Sentence {
   });
   const all = { link: linkTo(speaker.to('/proposals')), count: votes.length };
   return prospects.length === 1
-    ? situation.votesAlike({ ...all, prospect: first.prospect })
-    : situation.votesMixed({ ...all, prospects: say.list(prospects) });
+    ? [situation.votesAlike({ ...all, prospect: first.prospect })]
+    : [situation.votesMixed(all), [situation.prospects({ prospects: say.list(prospects) })]];
 }
 
 function ofEmergency(
@@ -137,28 +140,28 @@ function ofRefused(speaker: Speaker, refused: number, since: 'emergency' | 'week
 function pressing(
   speaker: Speaker,
   { votes, emergencies, sabotage }: Situation,
-): { readonly sentences: Sentence[]; readonly told?: Emergency } {
+): { readonly statements: Sentence[][]; readonly told?: Emergency } {
   const [emergency] = emergencies;
   const vote = emergency && votes.find(({ ratifies }) => ratifies === emergency.decision);
-  const sentences: Sentence[] = [];
-  if (emergency && !vote) sentences.push(ofEmergency(speaker, emergency, false));
+  const statements: Sentence[][] = [];
+  if (emergency && !vote) statements.push([ofEmergency(speaker, emergency, false)]);
   // “If it fails” speaks of the vote that was named before.
-  if (vote && votes.length > 1) sentences.push(ofEmergency(speaker, emergency as Emergency, false));
-  if (votes.length > 0) sentences.push(ofVotes(speaker, votes));
-  if (vote && votes.length === 1) sentences.push(ofEmergency(speaker, emergency as Emergency, true));
-  if (sabotage.length > 0) sentences.push(ofSabotage(speaker, sabotage));
-  return { sentences, ...(emergency ? { told: emergency } : {}) };
+  if (vote && votes.length > 1) statements.push([ofEmergency(speaker, emergency as Emergency, false)]);
+  if (votes.length > 0) statements.push(ofVotes(speaker, votes));
+  if (vote && votes.length === 1) statements.push([ofEmergency(speaker, emergency as Emergency, true)]);
+  if (sabotage.length > 0) statements.push([ofSabotage(speaker, sabotage)]);
+  return { statements, ...(emergency ? { told: emergency } : {}) };
 }
 
 export function situationInWords(speaker: Speaker, situation: Situation): readonly Sentence[] {
   const { situation: words } = speaker.words.today;
   const { forming, refused = 0 } = situation;
   if (forming) return [describeFounding(speaker, forming)];
-  const { sentences, told } = pressing(speaker, situation);
-  if (sentences.length === 0) sentences.push([words.nothing]);
+  const { statements, told } = pressing(speaker, situation);
+  if (statements.length === 0) statements.push([[words.nothing]]);
   // Since an emergency that was just spoken of, or else lately.
   const isLast = told !== undefined && situation.sabotage.length === 0;
-  if (isLast && told.refused) sentences.push(ofRefused(speaker, told.refused, 'emergency'));
-  else if (refused > 0) sentences.push(ofRefused(speaker, refused, 'week'));
-  return sentences.slice(0, MOST);
+  if (isLast && told.refused) statements.push([ofRefused(speaker, told.refused, 'emergency')]);
+  else if (refused > 0) statements.push([ofRefused(speaker, refused, 'week')]);
+  return statements.slice(0, MOST).flat();
 }

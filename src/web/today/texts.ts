@@ -14,9 +14,10 @@ const situation = {
   votesAlike: sentence<{ link: Link; count: number; prospect: Prospect }>(
     '<link><b><capital><spelled>{count}</spelled></capital> votes</b></link> are open{prospect, select, passed {, and all would pass} NotApproved {, and all would fail} Tied {, and all are tied} NoQuorum {, but too few have voted so far} other {}}.',
   ),
-  votesMixed: sentence<{ link: Link; count: number; prospects: string }>(
-    '<link><b><capital><spelled>{count}</spelled></capital> votes</b></link> are open: as they stand, {prospects}.',
+  votesMixed: sentence<{ link: Link; count: number }>(
+    '<link><b><capital><spelled>{count}</spelled></capital> votes</b></link> are open.',
   ),
+  prospects: message<{ prospects: string }>('As they stand, {prospects}.'),
   prospect: message<{ count: number; prospect: Prospect }>(
     '<spelled>{count}</spelled> {prospect, select, passed {would pass} NotApproved {would fail} Tied {{count, plural, =1 {is tied} other {are tied}}} NoQuorum {{count, plural, =1 {has too few voters} other {have too few voters}}} other {{count, plural, =1 {has no count until it closes} other {have no count until they close}}}}',
   ),

@@ -10,7 +10,7 @@ interface Props {
   readonly isWall: boolean;
 }
 
-const MOST_OTHERS = { wall: 2, page: 5 };
+const MOST_OTHERS = 2;
 
 function Standing({ visit, vote }: { readonly visit: Visit; readonly vote: VoteShown }) {
   if (vote.bar)
@@ -32,7 +32,7 @@ export function Votes({ visit, votes, isWall }: Props) {
   const { today } = visit.words;
   const [first, ...others] = votes;
   if (!first) return null;
-  const listed = others.slice(0, MOST_OTHERS[isWall ? 'wall' : 'page']);
+  const listed = others.slice(0, MOST_OTHERS);
   const titleOf = ({ title, proposal }: VoteShown) =>
     isWall ? <b>{title}</b> : <a href={visit.to(`/proposals/${proposal}`)}>{title}</a>;
   return (
@@ -50,6 +50,11 @@ export function Votes({ visit, votes, isWall }: Props) {
             </li>
           ))}
         </ul>
+      )}
+      {!isWall && others.length > listed.length && (
+        <p class="foot">
+          <a href={visit.to('/proposals')}>{today.more({ count: others.length - listed.length })}</a>
+        </p>
       )}
     </section>
   );
