@@ -10,7 +10,6 @@ export const membership = {
       'Your membership and your roles end at once. The community looks after any lots you hold, and you keep what you own. Ballots you have cast still count. You can apply again later.',
     submit: 'End my membership',
   },
-  more: 'More options',
   apply: {
     title: 'Apply again',
     fields: {},

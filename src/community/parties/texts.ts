@@ -30,7 +30,7 @@ export const parties = {
   enter: 'Add the party',
   addFacility: {
     title: 'Add a facility',
-    fields: { name: { label: 'What is it called?', hint: 'For example: Glass kiln' } },
+    fields: { name: { label: 'What is it called?', hint: 'For example, “Glass kiln”.' } },
     consequence: 'It becomes one of the community’s own facilities.',
     submit: 'Add the facility',
   },

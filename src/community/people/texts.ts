@@ -166,7 +166,7 @@ export const joining = {
       guardian: ['Guardians', 'Can veto a decision, so that everybody votes again.'],
       chronicler: ['Chroniclers', 'Write and publish our stories.'],
       auditor: ['Auditors', 'Can read and check everything.'],
-      arbiter: ['Arbiters', 'Serve as judges in disputes about votes.'],
+      arbiter: ['Arbiters', 'Serve as judges in disputes.'],
     } as Readonly<Record<Office, readonly [string, string]>>,
   },
   invitations: {
@@ -296,9 +296,9 @@ export const joining = {
   },
   letters: {
     to: pair<{ address: string }>('We write to', '{address}.'),
-    toNowhere: ['We cannot write to you', 'yet.'],
+    toNowhere: ['We cannot email you', 'yet.'],
     which: 'Which emails you get',
-    where: 'Where we send them',
+    where: 'Where emails go',
     always:
       'We always tell you about anything that affects your rights, such as a dispute that concerns you or a suspension.',
     notThen: 'You cannot change this while viewing an earlier moment.',

@@ -80,24 +80,12 @@ export const guardians = {
   ways: {
     ask: message<{ names: string }>('A guardian can order a barrier at once. Ask {names}.'),
     noGuardian: 'The community has no guardian, so a barrier takes a vote.',
-    session:
-      'The quickest vote is in an emergency session. Propose the barrier first, so that it can go on the agenda.',
-    call: 'Call an emergency session',
   },
   barriers: {
-    title: 'Barriers',
-    about:
-      'A barrier stops material from going to outsiders for a time. A vote can raise one, or a guardian can order one for up to 72 hours.',
-    none: 'No barrier has been raised so far.',
     propose: 'Propose a barrier',
     lift: 'Propose lifting it',
-    allMaterials: 'It covers all materials.',
-    materials: message<{ names: string }>('It covers {names}.'),
-    allOutsiders: 'It applies to all outsiders.',
-    parties: message<{ names: string }>('It applies to {names}.'),
     except: message<{ names: string }>('Exempt: {names}.'),
     stands: message<{ until: string }>('In force until {until}.'),
-    ended: message<{ when: string }>('Ended: {when}.'),
     lifted: 'Lifted by a vote.',
     liftedUntil: message<{ until: string }>('Lifted until {until}.'),
     byVote: message<{ when: string }>('Raised by a vote, {when}'),
@@ -106,21 +94,13 @@ export const guardians = {
     ifRatified: message<{ until: string }>('If it is ratified in time, it stays in force until {until}.'),
   },
   rallies: {
-    title: 'Rallies',
-    about: 'A rally calls everybody to one place. It takes a vote.',
-    none: 'No rally has been called so far.',
-    propose: 'Propose a rally',
     on: message<{ place: string; until: string }>('Come to {place}, until {until}.'),
     over: message<{ place: string; until: string }>('{place}. Ended: {until}.'),
   },
   emergencies: {
-    title: 'Emergency decisions',
-    about: 'What an emergency session decides, or a guardian orders, expires unless an ordinary vote ratifies it.',
-    none: 'Nothing has been decided in an emergency so far.',
     what: {
       'barrier-raised': 'The barrier was raised in an emergency.',
       'barrier-lifted': 'The barrier was lifted in an emergency.',
-      'rally-mandated': 'The rally was called in an emergency.',
       'protocol-adopted': 'The protocol was adopted in an emergency.',
     },
     ratified: 'A vote has ratified this.',

@@ -121,7 +121,7 @@ export const proposal = {
   forms: {
     decline: {
       title: 'Decline this proposal',
-      fields: { reason: { label: 'Why can it not go to a vote?', hint: 'Members can read this. It stays on record.' } },
+      fields: { reason: { label: 'Why can it not go to a vote?', hint: 'Your reason stays on record.' } },
       consequence: 'The proposer is told. If enough members support the proposal, it is admitted anyway.',
       submit: 'Decline it',
     },

@@ -228,8 +228,7 @@ export const decisions = {
   withdrawn: 'This comment was withdrawn.',
   moreComments: 'More comments',
   admit: 'Admit it',
-  admitHint:
-    'This confirms that you have read the text and that it can be discussed and voted on. It does not mean that you support it.',
+  admitHint: 'Is it ready to be discussed and voted on? Admitting it does not mean that you support it.',
   freeze: 'Bring it to a vote',
   unanswered: 'A suggested change has not been answered yet.',
   submit: 'Submit it',

@@ -114,7 +114,7 @@ export const sessions = {
     urgent: 'What is to be decided?',
     urgentHint: 'An emergency meeting can only decide on barriers, calls for help and protocols with an end date.',
     noneUrgent:
-      'There is no proposal that an emergency meeting could decide: a barrier, a call for help or a protocol with an end date. One has to be proposed and admitted first.',
+      'An emergency meeting can decide only a barrier, a call for help or a protocol with an end date. One has to be proposed and admitted first.',
     items: 'What else is there to talk about?',
     itemsHint: 'One item on each line.',
     rules: 'What the charter says',

@@ -80,7 +80,8 @@ function HeldRoleItem({
   const {
     words: {
       standing: { member: words },
-      joining: { members, mine },
+      joining: { mine },
+      decisions: { proposing },
     },
     say,
     isPast,
@@ -93,7 +94,7 @@ function HeldRoleItem({
   ].join(', ');
   const detail = (
     <>
-      {members.roles[role][1]} {resting && words.resting}
+      {proposing.roles[role][1]} {resting && words.resting}
       <br />
       {proposal === null ? (
         capitalise(term)

@@ -45,7 +45,7 @@ const PeopleWithStatusList = ({ visit, page }: Props) => (
   <List>
     {page.rows.map((person) => (
       <ListItem
-        title={visit.name(person)}
+        title={visit.capitalisedName(person)}
         href={visit.to(`/members/${person}`)}
         detail={describeMemberStatus(visit, person)}
       />

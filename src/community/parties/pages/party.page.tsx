@@ -191,7 +191,7 @@ function describeParty({
   const isUnrepresented =
     dealings && kind !== 'facility' && isActiveParty(party) && currentRepresentativesOf(party, now).length === 0;
   return [
-    words.since({ day: say.date(registeredAt) }),
+    words.since({ day: say.day(registeredAt) }),
     standing !== 'registered' && words.standing[standing],
     formerNames.length > 0 && `${words.formerly({ names: say.list(formerNames) })}.`,
     isUnrepresented && words.nobodyAsks,

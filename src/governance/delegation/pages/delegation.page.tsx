@@ -1,6 +1,7 @@
 import type { DelegationShown } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 import type { Named } from '#web/kit/members.ts';
 import { describeDelegationScope } from '#web/kit/scope.ts';
 import { Section } from '#web/kit/section.tsx';
@@ -93,10 +94,10 @@ function DelegationForm(seen: DelegationPageProps) {
             label={words.about}
             options={scopes.map((scope) => [scope, describeScope(seen, scope)] as const)}
           />
+          <p class="consequence">{words.note}</p>
           <div class="acts">
             <button class="btn">{words.act}</button>
           </div>
-          <p class="soft">{words.note}</p>
         </PostForm>
       )}
     </Section>
@@ -115,7 +116,7 @@ export function DelegationPage(seen: DelegationPageProps) {
   } = visit;
   const isOff = !community?.rules.delegation?.allowed;
   return (
-    <>
+    <div class="slim">
       {proposal === undefined ? (
         <a class="back" href="/proposals">
           {back}
@@ -125,16 +126,12 @@ export function DelegationPage(seen: DelegationPageProps) {
           {titleOf(proposal)}
         </a>
       )}
-      <h1>
+      <Headline detail={rows.length === 0 && (viewer.member ? words.nobody : words.membersOnly)}>
         {words.headline[0]} <b>{words.headline[1]}</b>
-      </h1>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ to: words.to, scope: words.about }} />
-      {rows.length > 0 ? (
-        <DelegationList {...seen} />
-      ) : (
-        <p class="big">{viewer.member ? words.nobody : words.membersOnly}</p>
-      )}
+      {rows.length > 0 && <DelegationList {...seen} />}
       {viewer.member && !isPast && (isOff ? <p>{words.off}</p> : <DelegationForm {...seen} />)}
-    </>
+    </div>
   );
 }

@@ -21,17 +21,15 @@ export function VetoesSection({ visit, row }: { readonly visit: Visit; readonly 
   return (
     <Section title={guardians.vetoes}>
       {vetoes.map(({ guardian, ground, reasons, at }) => (
-        <>
-          <p>
-            <b>{guardians.veto.fields.ground.options[ground]}</b>
-          </p>
+        <div class="dispute-voice complains">
+          <h3>{guardians.veto.fields.ground.options[ground]}</h3>
           <UserText>{reasons}</UserText>
           <p class="soft">{guardians.vetoedBy({ name: visit.name(guardian), when: visit.formatDayAndTime(at) })}</p>
-        </>
+        </div>
       ))}
       {mayVeto && (
         <>
-          <p>{guardians.vetoUntil({ deadline: visit.formatDeadline(until) })}</p>
+          <p class="dispute-note">{guardians.vetoUntil({ deadline: visit.formatDeadline(until) })}</p>
           <div class="acts">
             <ButtonLink variant="secondary" href={`/proposals/${row.key}/veto`}>
               {guardians.veto.title}

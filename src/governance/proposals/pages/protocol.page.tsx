@@ -96,7 +96,7 @@ function EnactingVote({ visit, seen: { vote, standing } }: Props) {
     <Section title={protocols.vote}>
       {standing && <VoteFigures visit={visit} standing={standing} />}
       <p class="foot">
-        <a href={visit.to(`/proposals/${vote.key}`)}>{vote.title}</a>
+        <a href={visit.to(`/proposals/${vote.key}`)}>{visit.words.adoption.share.seeVote}</a>
         {vote.certificate !== null && <a href={visit.to(`/proposals/${vote.key}/recount`)}>{count.title}</a>}
       </p>
     </Section>

@@ -235,7 +235,11 @@ export function CallSessionPage({ visit, calling }: { readonly visit: Visit; rea
               <a href="/proposals">{words.admit}</a>
             </div>
           )}
-          {kind === 'emergency' && <SessionRules visit={visit} calling={calling} />}
+          {kind === 'emergency' && (
+            <div class="lead proposing">
+              <SessionRules visit={visit} calling={calling} />
+            </div>
+          )}
         </>
       )}
     </>

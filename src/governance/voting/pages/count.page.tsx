@@ -1,5 +1,6 @@
 // Shows step by step how a closed vote was counted, and compares a recount with the announced result.
 import type { Certificate, ProposalRow, Recount } from '#governance';
+import { Headline } from '#web/kit/headline.tsx';
 import { RollBarWithCounts } from '#web/kit/roll.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -37,7 +38,7 @@ export function CountTable({
   } = visit;
   const again = recount && new Map(countTableRows(visit, row, recount.recounted));
   return (
-    <div class="wide">
+    <div class="wide counted">
       <table>
         <thead>
           <tr>
@@ -191,11 +192,9 @@ export function CountPage(seen: VoteCountPageProps) {
       <p class="when">
         <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
       </p>
-      <h1>
+      <Headline detail={certificate && (recount ? words.how : words.membersOnly)}>
         {first} <b>{rest}</b>
-      </h1>
-      {certificate && !recount && <p class="soft">{words.membersOnly}</p>}
-      {recount && <p class="soft">{words.how}</p>}
+      </Headline>
       {certificate && <CountDetails {...seen} certificate={certificate} />}
     </>
   );

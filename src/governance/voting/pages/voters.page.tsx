@@ -2,6 +2,8 @@
 import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import { SearchForm } from '#web/kit/find.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 import { hasReadableBallots, type Voters } from './voters.ts';
@@ -44,23 +46,21 @@ export function VotersPage({
       <p class="when">
         <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
       </p>
-      <h1>
+      <Headline detail={list === 'roll' ? `${size} ${words.fixed}` : `${words.named} ${words.others}`}>
         <b>{words[list]}</b>
-      </h1>
-      <p class="soft">{list === 'roll' ? `${size} ${words.fixed}` : `${words.named} ${words.others}`}</p>
+      </Headline>
       {(next || search || after) && <SearchForm visit={visit} label={words.search} />}
       {rows.length === 0 ? (
         <p class="big">{search ? words.nobody : words.noBallots}</p>
       ) : (
         <section>
-          <ul class="news">
+          <List>
             {rows.map(({ person, name, note }) => (
-              <li>
-                <a href={visit.to(`/members/${person}`)}>{name}</a>
-                {note && <span>{note}</span>}
-              </li>
+              <ListItem title={name} href={visit.to(`/members/${person}`)}>
+                {note && <span class="soft">{note}</span>}
+              </ListItem>
             ))}
-          </ul>
+          </List>
         </section>
       )}
       <p class="foot">

@@ -29,7 +29,7 @@ export interface Voters {
   readonly next: string | undefined;
 }
 
-const VOTERS_PER_PAGE = 100;
+const VOTERS_PER_PAGE = 30;
 /** Up to this many ballots, scanning them all is faster than looking up each person's ballot. */
 const MAX_BALLOTS_TO_SCAN = 10_000;
 

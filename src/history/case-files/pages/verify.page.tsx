@@ -23,6 +23,14 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
       </Headline>
       <ErrorSummary visit={visit} labels={{ file: words.file }} />
       <PostForm class="verify" action="/verify" enctype="multipart/form-data">
+        <FileField
+          visit={visit}
+          name="file"
+          label={words.file}
+          limit={LARGEST_FILE}
+          accept=".html,text/html"
+          required
+        />
         <Field
           visit={visit}
           name="key"
@@ -32,14 +40,6 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
           autocomplete="off"
           autocapitalize="off"
           spellcheck={false}
-        />
-        <FileField
-          visit={visit}
-          name="file"
-          label={words.file}
-          limit={LARGEST_FILE}
-          accept=".html,text/html"
-          required
         />
         <p class="acts">
           <button class="btn">{words.submit}</button>

@@ -60,18 +60,20 @@ export function ActsPage({ next, ...list }: Props & { readonly next: string | un
   const { visit } = list;
   const { mine } = visit.words.joining;
   return (
-    <>
+    <div class="slim">
       <p class="when">
         <a href={visit.to('/my-page')}>{mine.back}</a>
       </p>
-      <Headline>{mine.allActs}</Headline>
+      <Headline>
+        <b>{mine.allActs}</b>
+      </Headline>
       {list.acts.length > 0 && (
         <section>
           <ActList {...list} />
         </section>
       )}
       <Pager visit={visit} next={next} path="/my-page/acts" class="foot" />
-    </>
+    </div>
   );
 }
 

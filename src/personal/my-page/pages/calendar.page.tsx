@@ -38,7 +38,9 @@ export function CalendarPage({ visit, addresses }: { readonly visit: Visit; read
       <p class="when">
         <a href="/my-page">{visit.words.joining.mine.back}</a>
       </p>
-      <Headline detail={words.how}>{words.title}</Headline>
+      <Headline detail={words.how}>
+        <b>{words.title}</b>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ label: words.label }} />
       {addresses.map((shown) => (
         <CalendarLink visit={visit} shown={shown} />

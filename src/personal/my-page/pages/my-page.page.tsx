@@ -185,7 +185,7 @@ function RepresentedPartiesSection({
             title={name}
             href={visit.to(`/parties/${party}`)}
             detail={[
-              visit.say.list(scope.map((one) => mine.scopes[one])),
+              visit.say.list(scope.map((one) => mine.scopes[one])).replace(/^./, (letter) => letter.toUpperCase()),
               until !== null && `, ${mine.until({ day: visit.say.end.day(until) })}`,
             ]}
           />

@@ -168,7 +168,7 @@ describe('an ordinary session', () => {
 describe('an emergency session', () => {
   test('says what the rules are before it is called, and offers what it can decide', async () => {
     expect((await (steward as Browser).open('/sessions/new?kind=emergency')).text).toContain(
-      'There is no proposal that an emergency meeting could decide',
+      'One has to be proposed and admitted first.',
     );
     const barrier = await proposed('Nothing leaves the gate', {
       kind: 'raise-barrier',

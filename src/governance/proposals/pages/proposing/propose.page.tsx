@@ -7,6 +7,7 @@ import { startingPointPath, measureKindOfStart, STARTING_POINTS, type StartingPo
 import { whyNothingToPropose } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
 import { CannotProposeNotice, ProposalErrorSummary, ProposalForm } from './text.page.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 
 const hasNoProtocol = ({ choices }: Sheet): boolean => choices.governance.protocol.count() === 0;
 
@@ -82,10 +83,10 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
       <p class="when">
         <a href="/proposals/new">{words.question.join(' ')}</a>
       </p>
-      <h1>
+      <Headline detail={start !== 'resolution' && !lack && hint}>
         <b>{name}</b>
-      </h1>
-      {start !== 'resolution' && <p class={lack ? 'big' : 'soft'}>{lack || hint}</p>}
+      </Headline>
+      {lack && <p class="big">{lack}</p>}
       {sheet.get('kind') === 'adopt-protocol' && hasNoProtocol(sheet) && <ModelLinks visit={visit} />}
       <ProposalErrorSummary visit={visit} />
       {!lack && (
