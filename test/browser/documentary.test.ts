@@ -24,7 +24,7 @@ inBrowser('a documentary', (browser) => {
     const page = await browser.page(PHONE, { expects: /Connecting to 'file:[^']*style\.css'/ });
     await page.goto(`${town.service.url}/documentaries/${id}`);
     const saving = page.waitForEvent('download');
-    await page.getByRole('link', { name: 'Download the documentary' }).click();
+    await page.getByRole('link', { name: 'Download the report' }).click();
     const saved = await saving;
     expect(saved.suggestedFilename()).toBe('our-first-year.zip');
     unpack(readFileSync(await saved.path()), stick.path);

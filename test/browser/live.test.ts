@@ -36,7 +36,7 @@ inBrowser('a live page', (browser) => {
     await post('The band has started.');
     // Coming back to the tab asks at once, which saves waiting ten seconds.
     await page.evaluate(`setInterval(() => document.dispatchEvent(new Event('visibilitychange')), 250)`);
-    const button = page.getByRole('button', { name: 'Show 2 new lines' });
+    const button = page.getByRole('button', { name: 'Show 2 new posts' });
     await button.waitFor();
     expect(await page.getByText('The key is under the mat.').isVisible()).toBe(false);
     expect(await page.getByText('Soup is ready.').count()).toBe(0);

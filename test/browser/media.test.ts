@@ -31,7 +31,7 @@ inBrowser('a chronicler on a phone', (browser) => {
     expect(await barriers(page)).toEqual([]);
     await page.locator('form:has(.medium-fields) button.btn').click();
     await page.getByRole('link', { name: 'Give people their withdrawal link' }).click();
-    await page.getByRole('img', { name: 'Link to withdraw' }).waitFor();
+    await page.getByRole('img', { name: 'Withdrawal link' }).waitFor();
     await page.getByAltText('Ada at the gate.').evaluate((picture: HTMLImageElement) => picture.decode());
     expect(await barriers(page)).toEqual([]);
   });

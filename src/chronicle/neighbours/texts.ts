@@ -12,8 +12,8 @@ export const neighbours = {
   none: 'We have no neighbours yet.',
   communities: 'Communities',
   calls: { title: 'Their calls for help', on: message<{ place: string; until: string }>('{place}, until {until}') },
-  rules: { title: 'Their latest protocols', adopt: 'Adopt it here' },
-  stories: { title: 'Their latest stories' },
+  rules: { title: 'Their latest protocols', older: 'Older protocols', adopt: 'Adopt it here' },
+  stories: { title: 'Their latest stories', older: 'Older stories' },
   standing: {
     intact: 'We have found no changes to its past records.',
     unchecked: 'We have not checked its record yet.',

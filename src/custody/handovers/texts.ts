@@ -11,6 +11,8 @@ export const handovers = {
       '{count, plural, =0 {<b>No offer</b> is} =1 {<b>One offer</b> is} other {<b><capital><spelled>{count}</spelled></capital> offers</b> are}} waiting to be accepted.',
     ),
     how: 'A lot changes hands when its holder offers it and the recipient accepts.',
+    ownOnly:
+      'This page lists the latest handovers to and from you. The spreadsheet under More has them all, including those of lots that you own but do not hold.',
     route: message<{ giver: string; receiver: string; day: string }>('From {giver} to {receiver}, {day}'),
     yours: 'Waiting for you',
     olderOffers: 'Older offers',
@@ -25,7 +27,7 @@ export const handovers = {
       newOwner: 'New owner',
       declined: 'Declined',
       withdrawn: 'Withdrawn',
-      lapsed: 'Lapsed',
+      lapsed: 'Expired',
     },
     older: 'Older handovers',
   },
@@ -96,7 +98,7 @@ export const handovers = {
     title: 'Earlier offers',
     declined: message<{ receiver: string }>('{receiver} declined an offer.'),
     withdrawn: message<{ receiver: string }>('An offer to {receiver} was withdrawn.'),
-    lapsed: message<{ receiver: string }>('An offer to {receiver} lapsed.'),
+    lapsed: message<{ receiver: string }>('An offer to {receiver} expired.'),
   },
   loads: {
     title: 'Loads so far',

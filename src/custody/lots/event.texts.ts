@@ -24,7 +24,7 @@ export const materialsEvents = {
       '{actor} recorded a [handover](/transfers/{transfer}) of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
     'OfferAccepted arrival':
       '{to} [accepted](/transfers/{transfer}) lot {lot} from {from}: {what} sent, {arrival_arrived} arrived.',
-    OfferLapsed: 'The offer of lot {lot} to {to} lapsed.',
+    OfferLapsed: 'The offer of lot {lot} to {to} expired.',
     MaterialRequested: '{party} [asked](/requests/{request}) {holder} for {what}.',
     OfferDeclined: '{to} declined {what} (lot {lot}) from {from}.',
     OfferWithdrawn: '{from} withdrew the offer of lot {lot} to {to}.',
@@ -36,7 +36,7 @@ export const materialsEvents = {
     OwnershipGivenUp: '{person} gave lot {lot} to the community.',
     RequestAnswered: '{holder} answered a [request](/requests/{request}) from {party} with lot {lot}.',
     RequestLapsed:
-      'A [request](/requests/{request}) from {party} lapsed, because the protocol {because_protocol} forbids it.',
+      'A [request](/requests/{request}) from {party} expired, because the protocol {because_protocol} forbids it.',
     'StayJudged clauses_length=0': 'Lot {lot} was within its time limit with {custodian}.',
     StayJudged: '{custodian} had kept lot {lot} for longer than allowed.',
     TrustSettled: 'Biolithic checked whether lot {lot} must be held in trust for {person}.',

@@ -370,7 +370,7 @@ export const materials = {
       declined: message<{ holder: string }>('Declined by {holder}'),
       withdrawn: message('Withdrawn'),
       lapsed: message<{ rule?: string | undefined }>(
-        '{hasRule, select, true {Lapsed when “{rule}” came into force} other {Lapsed}}',
+        '{hasRule, select, true {Expired when “{rule}” came into force} other {Expired}}',
       ),
     },
     asked: message<{ who: string }>('{who} asked for it.'),
@@ -378,7 +378,6 @@ export const materials = {
     mark: 'The request',
     lot: 'See the lot',
     withdraw: 'Withdraw the request',
-    withdrawNote: 'Nothing happens to the lot.',
     answerOffer: 'Answer the offer',
   },
   ...materialsEvents,

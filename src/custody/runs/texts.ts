@@ -100,7 +100,7 @@ export const runs = {
     choose: 'Choose',
     product: message<{ number: number }>('Product {number}'),
     loss: message<{ number: number }>('Loss {number}'),
-    lostAs: 'Lost as (water, off-gas…)',
+    lostAs: 'Lost as (e.g. water)',
     massHint: 'Only pieces and volumes need a weight.',
     proposes: message<{ amount: string; input: string }>('Expect {amount} per {input} put in.'),
     more: {

@@ -15,7 +15,7 @@ interface Props {
   readonly report: Report;
   /** Turns a path on the service into the URL to link to. */
   readonly link: (path: string) => string;
-  /** The site rounds figures and folds long lists. The download shows everything, with exact figures in its table. */
+  /** The site rounds figures and folds long lists. The download shows everything, with exact figures. */
   readonly isOnline?: boolean;
 }
 
@@ -65,7 +65,7 @@ function TonnageSummary({ visit, totals, isOnline = false }: TotalsProps) {
         {TOTALS.map((total) => (
           <div>
             <dt>{formatTotalLabel(visit, total, null)}</dt>
-            <dd class="figure">{formatRoundedFigure(visit, totals[total])}</dd>
+            <dd class="figure">{(isOnline ? formatRoundedFigure : formatExactFigure)(visit, totals[total])}</dd>
           </div>
         ))}
       </dl>

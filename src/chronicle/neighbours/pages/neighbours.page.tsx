@@ -9,6 +9,7 @@ import type { Visit } from '#web/visit.ts';
 import { HistoryChangedWarning, hostOf, findRecentHistoryConflict, NeighbourStatus, NeighbourLink } from './parts.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 
+/** Any older ones are folded away. */
 const MOST_HEADLINES = 10;
 
 interface Props {
@@ -47,29 +48,37 @@ interface HeadlinesProps extends Props {
 }
 
 function NeighbourHeadlinesSection({ visit, neighbours, kind, pathOf, action }: HeadlinesProps) {
-  const { title } = visit.words.neighbours[kind];
+  const { title, older } = visit.words.neighbours[kind];
   const all = neighbours
     .flatMap((neighbour) => neighbour[kind].map((headline) => ({ neighbour, headline })))
-    .toSorted((a, b) => msOf(b.headline.at) - msOf(a.headline.at))
-    .slice(0, MOST_HEADLINES);
+    .toSorted((a, b) => msOf(b.headline.at) - msOf(a.headline.at));
   if (all.length === 0) return null;
+  const renderList = (some: typeof all) => (
+    <ul class="news headlines">
+      {some.map(({ neighbour, headline }) => (
+        <li>
+          <div>
+            <NeighbourLink neighbour={neighbour} path={pathOf(headline.id)}>
+              {headline.title}
+            </NeighbourLink>
+            <span>
+              {neighbour.name} · {visit.say.day(headline.at)}
+            </span>
+          </div>
+          {action?.(neighbour, headline)}
+        </li>
+      ))}
+    </ul>
+  );
   return (
     <Section title={title}>
-      <ul class="news headlines">
-        {all.map(({ neighbour, headline }) => (
-          <li>
-            <div>
-              <NeighbourLink neighbour={neighbour} path={pathOf(headline.id)}>
-                {headline.title}
-              </NeighbourLink>
-              <span>
-                {neighbour.name} · {visit.say.day(headline.at)}
-              </span>
-            </div>
-            {action?.(neighbour, headline)}
-          </li>
-        ))}
-      </ul>
+      {renderList(all.slice(0, MOST_HEADLINES))}
+      {all.length > MOST_HEADLINES && (
+        <details>
+          <summary>{older}</summary>
+          {renderList(all.slice(MOST_HEADLINES))}
+        </details>
+      )}
     </Section>
   );
 }

@@ -36,22 +36,15 @@ export function listDraftItems(
   return labelled.toSorted((a, b) => a.number - b.number);
 }
 
-function StoryFormHeading({ visit, title }: { readonly visit: Visit; readonly title: string }) {
-  return (
-    <>
-      <p class="when">
-        <a href="/stories">{visit.words.stories.title}</a>
-      </p>
-      <h1>
-        <b>{title}</b>
-      </h1>
-    </>
-  );
-}
+const StoryFormHeading = ({ title }: { readonly title: string }) => (
+  <h1>
+    <b>{title}</b>
+  </h1>
+);
 
 export const NotAWriterPage = ({ visit, title }: { readonly visit: Visit; readonly title: string }) => (
   <div class="slim">
-    <StoryFormHeading visit={visit} title={title} />
+    <StoryFormHeading title={title} />
     <WhoMayPublishNote visit={visit} />
   </div>
 );
@@ -95,7 +88,7 @@ export function EditorPage(props: EditorProps) {
   const fieldProps = (name: keyof typeof labels) => ({ visit, name, label: labels[name] });
   return (
     <div class="slim">
-      <StoryFormHeading visit={visit} title={title} />
+      <StoryFormHeading title={title} />
       <PostForm action={visit.path} class="story-editor" data-keep>
         <ErrorSummary visit={visit} labels={labels} />
         <div class="meanwhile" data-restored hidden role="status">
@@ -146,7 +139,7 @@ export function QuotingPage({ visit, action, card, stories, latestDraft }: Quoti
   const { title, about, into, other, newTitle, submit } = visit.words.stories.quoting;
   return (
     <div class="slim">
-      <StoryFormHeading visit={visit} title={title} />
+      <StoryFormHeading title={title} />
       <ErrorSummary visit={visit} labels={{ story: into, title: newTitle }} />
       <p class="quote">{about}</p>
       {card}
@@ -172,7 +165,7 @@ export function QuotingPage({ visit, action, card, stories, latestDraft }: Quoti
 
 export const NotQuotablePage = ({ visit, why, isByRule }: { visit: Visit; why: string; isByRule: boolean }) => (
   <div class="slim">
-    <StoryFormHeading visit={visit} title={visit.words.stories.quoting.title} />
+    <StoryFormHeading title={visit.words.stories.quoting.title} />
     <p class="big">{why}</p>
     {isByRule && <a href="/charter#publicity">{visit.words.media.seeRule}</a>}
   </div>

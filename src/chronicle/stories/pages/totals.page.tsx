@@ -58,11 +58,16 @@ export function TotalsPage(props: Props) {
         <Section title={words.all}>
           <TotalsList {...props} />
         </Section>
-        {sortByName(totals.materials).map((material) => (
-          <Section title={material.name}>
-            <TotalsList {...props} of={material} />
+        {totals.materials.length > 0 && (
+          <Section title={visit.words.documentaries.report.byMaterial}>
+            {sortByName(totals.materials).map((material) => (
+              <details>
+                <summary>{material.name}</summary>
+                <TotalsList {...props} of={material} />
+              </details>
+            ))}
           </Section>
-        ))}
+        )}
       </div>
     </>
   );

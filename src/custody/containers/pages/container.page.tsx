@@ -55,7 +55,9 @@ function ContainerContents(seen: ContainerPageProps) {
       </ul>
       {canChangeContainer(seen) && (
         <div class="acts">
-          <ButtonLink href={`/containers/${row.key}/packings/new`}>{words.add}</ButtonLink>
+          <ButtonLink variant="secondary" href={`/containers/${row.key}/packings/new`}>
+            {words.add}
+          </ButtonLink>
           {lots.length > 1 && renderUnpackButton(lots, words.unpackAll)}
         </div>
       )}

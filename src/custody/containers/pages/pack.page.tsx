@@ -17,7 +17,7 @@ interface PackPageProps {
 }
 
 const MOST_READ = 500;
-const MOST_SHOWN = 30;
+const MOST_SHOWN = 15;
 
 /**
  * Each checkbox is named with this prefix plus the lot's id, because a rejected form remembers only one value per name.
@@ -106,9 +106,11 @@ export function PackPage(packing: PackPageProps) {
           ))}
         </fieldset>
         {!container && <NewContainerFields visit={visit} tables={tables} lot={chosen[0]} />}
-        <div class="acts">
-          <button class="btn wide tall">{words.act}</button>
-        </div>
+        {(!container || lots.length > 0) && (
+          <div class="acts">
+            <button class="btn wide tall">{words.act}</button>
+          </div>
+        )}
       </PostForm>
       <p class="foot">
         <a href={back}>{container?.name ?? title}</a>

@@ -133,6 +133,7 @@ export function HandoversPage(seen: HandoversOverview) {
   const { overview: words, asking } = custody.handovers;
   const [handsOver, asks] = [canHandOver(seen), mayRequestMaterial(visit)];
   const hasOffers = open.count + settled.rows.length > 0;
+  const isOutside = !visit.viewer.member && visit.viewer.person !== undefined;
   const actions = (
     <>
       {handsOver && <ButtonLink href="/yard/hand-over">{custody.intake.offer.title}</ButtonLink>}
@@ -140,13 +141,13 @@ export function HandoversPage(seen: HandoversOverview) {
       <More visit={visit}>
         {handsOver && asks && <a href="/requests/new">{asking.title}</a>}
         <a href={visit.to('/requests')}>{materials.requests.title}</a>
-        {hasOffers && <SpreadsheetLink visit={visit} list="/transfers" />}
+        {(hasOffers || isOutside) && <SpreadsheetLink visit={visit} list="/transfers" />}
       </More>
     </>
   );
   return (
     <>
-      <Headline detail={!hasOffers && words.how} actions={actions}>
+      <Headline detail={isOutside ? words.ownOnly : !hasOffers && words.how} actions={actions}>
         <Phrase of={words.heading({ count: open.count })} />
       </Headline>
       <div class="halves">

@@ -130,6 +130,7 @@ export function RecordPage(seen: RecordPageProps) {
   const { visit, tables, transfer, refusal } = seen;
   const { record: words } = visit.words.custody.handovers;
   const load = breakDownLoad(transfer);
+  const difference = differenceInWords(visit, load);
   const actions = (
     <>
       <ButtonLink variant="secondary" href={visit.to(`/lots/${transfer.lot}`)}>
@@ -141,35 +142,37 @@ export function RecordPage(seen: RecordPageProps) {
     </>
   );
   return (
-    <div class="handover">
-      <Headline actions={actions}>
-        {offerInWords(visit, tables, transfer)} <b>{differenceInWords(visit, load)}</b>
+    <>
+      <Headline detail={difference && <b>{difference}</b>} actions={actions}>
+        {offerInWords(visit, tables, transfer)}
       </Headline>
-      <RefusalNotice
-        visit={visit}
-        refusal={refusal}
-        labels={{ explanation: words.explanation, evidence: words.photo.label }}
-      />
-      {transfer.state === 'accepted' && (
-        <>
-          <LoadBar visit={visit} material={transfer.material} load={load} />
-          <DifferenceResponse {...seen} />
-          <div class="lead">
-            <ReceiverRemarks {...seen} />
-            <Section title={visit.words.materials.request.story}>
-              <DatedStepList visit={visit} steps={buildHandoverTimeline(visit, transfer)} />
-              {transfer.arrivedAt && transfer.settledAt && isLate(transfer.arrivedAt, transfer.settledAt) && (
-                <HappenedAndRecordedDates
-                  visit={visit}
-                  timing={{ kind: 'late', happenedAt: transfer.arrivedAt, recordedAt: transfer.settledAt }}
-                />
-              )}
-            </Section>
-            {seen.cases}
-          </div>
-          <AddPhotoForm {...seen} />
-        </>
-      )}
-    </div>
+      <div class="handover">
+        <RefusalNotice
+          visit={visit}
+          refusal={refusal}
+          labels={{ explanation: words.explanation, evidence: words.photo.label }}
+        />
+        {transfer.state === 'accepted' && (
+          <>
+            <LoadBar visit={visit} material={transfer.material} load={load} />
+            <DifferenceResponse {...seen} />
+            <div class="lead">
+              <ReceiverRemarks {...seen} />
+              <Section title={visit.words.materials.request.story}>
+                <DatedStepList visit={visit} steps={buildHandoverTimeline(visit, transfer)} />
+                {transfer.arrivedAt && transfer.settledAt && isLate(transfer.arrivedAt, transfer.settledAt) && (
+                  <HappenedAndRecordedDates
+                    visit={visit}
+                    timing={{ kind: 'late', happenedAt: transfer.arrivedAt, recordedAt: transfer.settledAt }}
+                  />
+                )}
+              </Section>
+              {seen.cases}
+            </div>
+            <AddPhotoForm {...seen} />
+          </>
+        )}
+      </div>
+    </>
   );
 }

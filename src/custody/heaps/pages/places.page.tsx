@@ -137,7 +137,7 @@ export function PlacePage(seen: StockPageProps & { readonly place: PlaceRow }) {
   );
   return (
     <>
-      <p class="when">{visit.name(place.party)}</p>
+      {visit.name(place.party) !== place.name && <p class="when">{visit.name(place.party)}</p>}
       <Headline detail={isStocked ? <Phrase of={stock.heading} /> : heaps.places.empty} actions={actions}>
         <b>{place.name}</b>
       </Headline>

@@ -7,6 +7,7 @@ import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeMaterialAmount } from '../../lots/pages/naming.ts';
+import { Headline } from '#web/kit/headline.tsx';
 
 interface TheftsPageProps {
   readonly visit: Visit;
@@ -38,9 +39,8 @@ function TheftList({ visit, tables, page: { rows, next } }: TheftsPageProps) {
     },
     say,
   } = visit;
-  if (rows.length === 0 && next === undefined) return <p class="soft">{heaps.thefts.none}</p>;
   return (
-    <>
+    <section>
       <ul class="news">
         {rows.map((theft) => (
           <li>
@@ -56,19 +56,19 @@ function TheftList({ visit, tables, page: { rows, next } }: TheftsPageProps) {
         ))}
       </ul>
       <Pager visit={visit} next={next} path="/thefts" label={heaps.older} class="foot" />
-    </>
+    </section>
   );
 }
 
-export const TheftsPage = (seen: TheftsPageProps) => (
-  <>
-    <h1>
-      <b>{seen.visit.words.custody.heaps.thefts.title}</b>
-    </h1>
-    <div class="lead">
-      <section>
-        <TheftList {...seen} />
-      </section>
-    </div>
-  </>
-);
+export function TheftsPage(seen: TheftsPageProps) {
+  const { thefts } = seen.visit.words.custody.heaps;
+  const isEmpty = seen.page.rows.length === 0 && seen.page.next === undefined;
+  return (
+    <>
+      <Headline detail={isEmpty && thefts.none}>
+        <b>{thefts.title}</b>
+      </Headline>
+      {!isEmpty && <TheftList {...seen} />}
+    </>
+  );
+}

@@ -10,6 +10,7 @@ import type { Visit } from '#web/visit.ts';
 import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
 import { MOST_LISTED, mayManageYard } from './yard.queries.ts';
+import { Headline } from '#web/kit/headline.tsx';
 
 interface MatterPageProps {
   readonly visit: Visit;
@@ -49,10 +50,9 @@ export function MattersPage({ yard, ...seen }: MatterPageProps & { readonly yard
       <a class="back" href="/yard">
         {back}
       </a>
-      <h1>
+      <Headline detail={open.length === 0 ? words.none : words.waiting({ count: open.length })}>
         <b>{words.title}</b>
-      </h1>
-      <p class="big">{open.length === 0 ? words.none : words.waiting({ count: open.length })}</p>
+      </Headline>
       {open.length > 0 && <ul class="yard-rows">{open.map(renderMatterRow)}</ul>}
       {resolved.length > 0 && (
         <>

@@ -7,6 +7,7 @@ import { quantityOf } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import type { YardTables } from '../yard.view.ts';
 import { MOST_LISTED, mayManageYard } from './yard.queries.ts';
+import { Headline } from '#web/kit/headline.tsx';
 
 /**
  * Lists the saved tares. The form compares this whole list to detect concurrent edits, because saving an existing name
@@ -36,10 +37,9 @@ export function TaresPage({ visit, yard }: { readonly visit: Visit; readonly yar
       <a class="back" href="/yard">
         {back}
       </a>
-      <h1>
+      <Headline detail={words.lead}>
         <b>{words.title}</b>
-      </h1>
-      <p class="big">{words.lead}</p>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ name: words.name, mass: words.mass }} />
       {tares.length === 0 ? <p class="soft">{words.none}</p> : <ul class="yard-rows">{tares}</ul>}
       {mayManageYard(visit) && (

@@ -169,9 +169,15 @@ function LotHeadlineActions({ seen: { visit, row, parts, acts } }: { readonly se
     ...links.filter(({ isMain }) => !isMain),
   ];
   const main = all.find(({ isMain }) => isMain);
+  // Answering a request comes first, and has its own button.
+  const isAsked = acts?.may.offer.may && acts.requests.some(({ state }) => state === 'open');
   return (
     <>
-      {main && <ButtonLink href={main.href}>{main.text}</ButtonLink>}
+      {main && (
+        <ButtonLink href={main.href} {...(isAsked && { variant: 'secondary' })}>
+          {main.text}
+        </ButtonLink>
+      )}
       <More visit={visit}>
         {all
           .filter((link) => link !== main)

@@ -3,7 +3,7 @@ import type { RefusedRequest } from '#defence/defence-log';
 import type { GovernanceTables } from '#governance';
 import type { Sentence } from '#messages';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { PostForm } from '#web/kit/form.tsx';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -158,9 +158,16 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
   ];
   const lotId = (request.transfer && transferById(tables, visit.viewer, request.transfer)?.lot) ?? request.lot;
   const isOffered = !visit.isPast && request.state === 'offered' && viewerActsFor(visit, request.party, 'transfers');
+  const actions = takesBack !== undefined && (
+    <More visit={visit}>
+      <ActionButton action={`/requests/${request.key}/withdrawal`} onBehalfOf={takesBack}>
+        {words.withdraw}
+      </ActionButton>
+    </More>
+  );
   return (
     <>
-      <h1>
+      <Headline actions={actions}>
         <Phrase
           of={words.title({
             party,
@@ -168,7 +175,7 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
             isOpen: isRequestPending(request),
           })}
         />
-      </h1>
+      </Headline>
       <UserText class="quote">{visit.words.materials.quoted({ text: request.purpose })}</UserText>
       <RefusalNotice visit={visit} refusal={refusal} />
       {acts && lot && request.state === 'open' && (
@@ -194,14 +201,6 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
             </p>
           )}
         </Section>
-        {takesBack !== undefined && (
-          <section>
-            <PostForm action={`/requests/${request.key}/withdrawal`} onBehalfOf={takesBack}>
-              <button class="btn line">{words.withdraw}</button>
-              <p class="soft">{words.withdrawNote}</p>
-            </PostForm>
-          </section>
-        )}
       </div>
     </>
   );

@@ -39,7 +39,8 @@ const hasStock = ({ rows, stock }: StockPageProps): boolean =>
 function StockTotals({ visit, asked, stock: { weighed, unweighed } }: StockPageProps) {
   const { stock: words } = visit.words.materials;
   const sums = [...weighed, ...unweighed];
-  if (sums.length === 0) return null;
+  const repeatsHeadline = asked.material !== undefined && unweighed.length === 0;
+  if (sums.length === 0 || repeatsHeadline) return null;
   const renderSums = (some: readonly Sum[]) => (
     <ul class="stocked">
       {some.map(({ material, name, amount, part }) => (

@@ -12,6 +12,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { TicketColumnSummary, materialName, StepForm, type TicketPageProps, type Step } from './step.tsx';
+import { Headline } from '#web/kit/headline.tsx';
 
 export const mayUpload = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('keeper') && !isPast;
 
@@ -28,7 +29,7 @@ function ChooseFileForm({
   const facilities = listActiveParties(visit, 'facility').map(({ id, name }) => [id, name] as const);
   const parties = [[visit.community?.community ?? '', intake.us] as const, ...facilities];
   return (
-    <PostForm action="/ticket-files/check" enctype="multipart/form-data" class="yours ticket-step">
+    <PostForm action="/ticket-files/check" enctype="multipart/form-data" class="ticket-step">
       <PlaceField visit={visit} label={words.place} value={options.place} options={places} />
       <Select
         visit={visit}
@@ -57,7 +58,6 @@ export function StartPage({ files, ...seen }: TicketPageProps & { readonly files
   const {
     words: {
       custody: { tickets: words },
-      materials,
     },
     say,
   } = visit;
@@ -65,16 +65,16 @@ export function StartPage({ files, ...seen }: TicketPageProps & { readonly files
   const { line, material } = visit.refused?.rejection.details ?? {};
   return (
     <div class="slim">
-      <p class="when">
-        <a href={visit.to('/lots')}>{materials.title}</a>
-      </p>
-      <h1>
+      <Headline detail={mayUpload(visit) ? words.intro : words.keepersOnly}>
         <b>{words.title}</b>
-      </h1>
-      <p class="big">{mayUpload(visit) ? words.intro : words.keepersOnly}</p>
+      </Headline>
       <ErrorSummary visit={visit} labels={{ place: words.place, newPlace: words.place }} />
       {typeof line === 'number' && <p>{words.refusedAt({ line, material: materialName(seen, String(material)) })}</p>}
-      {mayUpload(visit) && <ChooseFileForm {...seen} options={latest[0] ?? {}} />}
+      {mayUpload(visit) && (
+        <section>
+          <ChooseFileForm {...seen} options={latest[0] ?? {}} />
+        </section>
+      )}
       {latest.length > 0 && (
         <Section title={words.latest}>
           <ul class="tickets">

@@ -1,12 +1,10 @@
-// Renders the record's entries grouped by day, and the history section that other pages embed.
+// Renders the record's entries grouped by day.
 import type { ComponentChildren } from 'preact';
 import { instantOf } from '#kernel';
-import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
-import { Section } from '#web/kit/section.tsx';
 import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
-import { recordPath, type Line, type HistoryLines } from './histories.ts';
+import type { Line } from './histories.ts';
 
 interface EntriesProps {
   readonly visit: Visit;
@@ -69,20 +67,5 @@ export function LogEntriesByDay({ lines, ...props }: EntriesProps) {
         </>
       ))}
     </div>
-  );
-}
-
-/** A section with a subject's latest entries, oldest first. Load them with `Histories.load`. */
-export function HistorySection({ visit, history }: { readonly visit: Visit; readonly history: HistoryLines }) {
-  const { record } = visit.words;
-  const { about, lines, before } = history;
-  return (
-    <Section title={record.history}>
-      <Pager visit={visit} next={before} path="/record" query={{ about }} param="before" label={record.older} />
-      {lines.length === 0 ? <p>{record.nothing}</p> : <LogEntriesByDay visit={visit} lines={lines.toReversed()} />}
-      <p>
-        <a href={visit.to(recordPath({ about }))}>{record.openInRecord}</a>
-      </p>
-    </Section>
   );
 }

@@ -1,45 +1,32 @@
 // Looks up names and links for the ids in the record, as far as the reader may see them.
 import { lotById, materialCustodyView, transferById, type CustodyTables } from '#custody';
-import { findVisibleProposal, protocolStatusView, regenerateTitles, type GovernanceTables } from '#governance';
+import { findVisibleProposal, protocolStatusView, type GovernanceTables } from '#governance';
 import type { Marked } from '#messages';
 import { nameInSentence } from '#web/kit/clause.ts';
 import { findRuleLink } from '#web/kit/rules.ts';
 import { formatNonBreakingLotNumber } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
 
-export const shortId = (id: string): string => id.slice(0, 8);
-
 export class RecordNames {
   private constructor(
     private readonly visit: Visit,
     readonly governance: GovernanceTables,
     readonly custody: CustodyTables,
-    /** If true, people appear as short ids instead of names. */
-    private readonly anonymous: boolean,
   ) {}
 
-  static async of(visit: Visit, anonymous = false): Promise<RecordNames> {
-    return new RecordNames(
-      visit,
-      await visit.read(protocolStatusView),
-      await visit.read(materialCustodyView),
-      anonymous,
-    );
+  static async of(visit: Visit): Promise<RecordNames> {
+    return new RecordNames(visit, await visit.read(protocolStatusView), await visit.read(materialCustodyView));
   }
 
   /** The name of a person, a party or the community. */
   displayName(id: string): string {
-    const { visit } = this;
-    const isPerson = visit.people.party.get(id) === undefined && id !== visit.community?.community;
-    return this.anonymous && isPerson ? shortId(id) : (visit.nameOf(id) ?? visit.words.people.somebody);
+    return this.visit.nameOf(id) ?? this.visit.words.people.somebody;
   }
 
   proposalLink(id: string): Marked | undefined {
-    const { viewer, words, say } = this.visit;
+    const { viewer, words } = this.visit;
     const row = findVisibleProposal(this.governance, viewer, id);
-    if (!row) return undefined;
-    const { title } = this.anonymous ? regenerateTitles(row, shortId, say.language) : row;
-    return { text: words.people.said({ text: title }), to: `/proposals/${id}` };
+    return row && { text: words.people.said({ text: row.title }), to: `/proposals/${id}` };
   }
 
   /** The title and link of a protocol, given its code. Also accepts the id of a barrier. */

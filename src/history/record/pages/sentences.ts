@@ -174,18 +174,17 @@ class SentenceBuilder {
 /**
  * Returns a function that turns events into sentences. The caller must check that the reader may see them. Links keep
  * the visit's position.
- * Use `anonymous` for text that leaves the service: people appear as short ids, and links are dropped.
  */
-export async function createEventDescriber(visit: Visit, { anonymous = false } = {}): Promise<DescribeEvent> {
+export async function createEventDescriber(visit: Visit): Promise<DescribeEvent> {
   const lookups = {
-    names: await RecordNames.of(visit, anonymous),
+    names: await RecordNames.of(visit),
     things: await loadThings(visit),
     cases: await visit.read(casesView),
   };
   const templates = eventTextsOf(visit.words).recordSentences;
   const adjustLink = (part: Part): Part => {
     if (typeof part === 'string') return part;
-    return anonymous || part.to === undefined ? part.text : { ...part, to: visit.to(part.to) };
+    return part.to === undefined ? part.text : { ...part, to: visit.to(part.to) };
   };
   return (event) => new SentenceBuilder(visit, lookups, event).buildSentence(templates).map(adjustLink);
 }

@@ -1,5 +1,5 @@
 // The subjects that have a history in the record: their names, their pages, and searching for them by name.
-import { findLotUnchecked, findEmptyLotByNumber, maySeePlace, searchLots } from '#custody';
+import { findLotUnchecked, findEmptyLotByNumber, searchLots } from '#custody';
 import { defenceLogView, findRefusedRequest } from '#defence/defence-log';
 import { listProposals, listProtocolVersions, mandatesView, textsView } from '#governance';
 import { isUuid } from '#kernel';
@@ -71,9 +71,14 @@ export async function searchSubjects(visit: Visit, search: string): Promise<Name
   const lots = [...searchLots(custody, viewer, asked).rows, findEmptyLotByNumber(custody, viewer, search) ?? []].flat();
   const protocols = [...(await visit.read(textsView)).protocolTexts.scan()];
   const parties = [...people.party.scan()].filter(({ key }) => viewer.member || viewer.parties.includes(key));
-  const places = [...custody.place.scan()].filter((place) => maySeePlace(viewer, place));
+  const places = viewer.member
+    ? custody.place.find({ text: search, limit: MOST_FOUND }).rows
+    : [viewer.person ?? '', ...viewer.parties].flatMap((party) => [...custody.place.scan({ party })]);
+  // The index also matches a barrier's reasons, which the filter leaves out again.
   const barriers = filterBySearch(
-    [...(await visit.read(mandatesView)).barrier.scan()].map(({ key, title }) => ({ id: key, name: title })),
+    (await visit.read(mandatesView)).barrier
+      .find({ text: search })
+      .rows.map(({ key, title }) => ({ id: key, name: title })),
   );
   const found: Readonly<Record<keyof typeof words.record.kinds, readonly Named[]>> = {
     // A barrier has the id of the proposal that raised it, so the two share one history.

@@ -71,6 +71,17 @@ test('a steward adds a neighbour by a link to any of its pages, and everybody se
   expect((await visitor.open(`/neighbours?asOf=${before}`)).text).toContain('We have no neighbours yet.');
 });
 
+test('stories beyond the latest ten are folded away', async () => {
+  const stories = Array.from({ length: 10 }, (_, n) => ({ id: `tale-${n}`, title: `Tale ${n}`, at: town.in({}) }));
+  const marsh = await openOtherTown({ stories });
+  await added();
+  await added(marsh);
+  await marsh.close();
+  const text = await shown();
+  expect(text).toContain('Older stories');
+  for (const title of ['barges', ...stories.map((story) => story.title)]) expect(text).toContain(title);
+});
+
 test('nobody but a steward can make the service contact an address', async () => {
   const { status, text } = await mara.send('/neighbours', { address: quay.url });
   expect([status, quay.asked]).toEqual([403, []]);

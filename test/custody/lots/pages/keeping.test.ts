@@ -84,7 +84,10 @@ describe('a sale', () => {
     mara = await browserOf(town.service, town.mara.id);
     expect((await mara.open('/transfers')).text).toMatch(/Blocked offers.*to Scrap Ltd, .* Blocked by copper-stays/);
     const rana = await browserOf(town.service, town.rana.id);
-    expect((await rana.open('/transfers')).text).not.toContain('Scrap Ltd');
+    const own = await rana.open('/transfers');
+    expect(own.text).not.toContain('Scrap Ltd');
+    expect(own.text).toContain('The spreadsheet under More has them all');
+    expect(own.html).toContain('href="/transfers.xlsx"');
   });
 
   test('of a single piece asks for no amount', async () => {

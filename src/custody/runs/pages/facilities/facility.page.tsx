@@ -191,7 +191,7 @@ export function FacilityPage(seen: FacilityPageProps & { readonly runs: Page<Run
   } = seen;
   const { facilities: words, form, supply, yields } = visit.words.custody.runs;
   const takes = description?.takes?.map((code) => materialInSentence(visit, custody, code));
-  const stock = listFacilityStock(seen);
+  const stock = listFacilityStock(seen).toSorted((a, b) => compare(b.mass, a.mass));
   const runs = canRecordRun(seen);
   const actions = (
     <>
@@ -219,22 +219,24 @@ export function FacilityPage(seen: FacilityPageProps & { readonly runs: Page<Run
       </Headline>
       <ErrorSummary visit={visit} />
       <WaitingLoads {...seen} />
-      {stock.length > 0 && (
-        <Section title={words.stock}>
-          <CapacityBar {...seen} />
-          <ul class="stocked">
-            {stock.map(({ material, quantity }) => (
-              <li>
-                <a href={stockListHref(visit, { custodian: facility, material })}>{materialName(seen, material)}</a>{' '}
-                <b>{visit.formatQuantity(inLargeUnits(quantity))}</b>
-              </li>
-            ))}
-          </ul>
-        </Section>
-      )}
-      <div class="two">
-        <RunList {...seen} />
-        <RecipeList {...seen} />
+      <div class="halves">
+        {stock.length > 0 && (
+          <Section title={words.stock}>
+            <CapacityBar {...seen} />
+            <ul class="stocked">
+              {stock.map(({ material, quantity }) => (
+                <li>
+                  <a href={stockListHref(visit, { custodian: facility, material })}>{materialName(seen, material)}</a>{' '}
+                  <b>{visit.formatQuantity(inLargeUnits(quantity))}</b>
+                </li>
+              ))}
+            </ul>
+          </Section>
+        )}
+        <div>
+          <RunList {...seen} />
+          <RecipeList {...seen} />
+        </div>
       </div>
     </>
   );

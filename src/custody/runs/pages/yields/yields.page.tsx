@@ -200,7 +200,7 @@ export function AccountPage(seen: AccountPageProps) {
           <ShareProgress visit={visit} share={share} />
         </section>
       ))}
-      <div class="two">
+      <div class="lead halves">
         {(deliveries.rows.length > 0 || deliveries.next !== undefined) && (
           <Section title={words.deliveries}>
             <List>
