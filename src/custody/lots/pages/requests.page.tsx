@@ -167,7 +167,10 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
   );
   return (
     <>
-      <Headline actions={actions}>
+      <Headline
+        detail={<UserText as="span">{visit.words.materials.quoted({ text: request.purpose })}</UserText>}
+        actions={actions}
+      >
         <Phrase
           of={words.title({
             party,
@@ -176,7 +179,6 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
           })}
         />
       </Headline>
-      <UserText class="quote">{visit.words.materials.quoted({ text: request.purpose })}</UserText>
       <RefusalNotice visit={visit} refusal={refusal} />
       {acts && lot && request.state === 'open' && (
         <AnswerRequestForm visit={visit} row={lot} acts={acts} request={request} isAlone />

@@ -73,10 +73,13 @@ test('a steward adds a neighbour by a link to any of its pages, and everybody se
 
 test('stories beyond the latest ten are folded away', async () => {
   const stories = Array.from({ length: 10 }, (_, n) => ({ id: `tale-${n}`, title: `Tale ${n}`, at: town.in({}) }));
-  const marsh = await openOtherTown({ stories });
   await added();
-  await added(marsh);
-  await marsh.close();
+  // A bulletin has at most five stories.
+  for (const some of [stories.slice(0, 5), stories.slice(5)]) {
+    const other = await openOtherTown({ stories: some });
+    await added(other);
+    await other.close();
+  }
   const text = await shown();
   expect(text).toContain('Older stories');
   for (const title of ['barges', ...stories.map((story) => story.title)]) expect(text).toContain(title);
