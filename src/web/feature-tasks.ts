@@ -1,7 +1,7 @@
 // Supplies the `/my-page` API with the same tasks that the Today page shows.
 import type { FastifyRequest } from 'fastify';
 import type { Instant } from '#kernel';
-import type { Task, TaskSource, Waiting } from '#personal/my-page';
+import type { JoinableTask, Task, TaskSource, Waiting } from '#personal/my-page';
 import type { ReadTasks } from './tasks.ts';
 import type { Visits } from './visits.ts';
 
@@ -12,6 +12,7 @@ export class FeatureTasks implements TaskSource {
   ) {}
 
   async tasksFor(request: FastifyRequest, position: number, now: Instant, waiting: Waiting): Promise<readonly Task[]> {
-    return this.read(await this.visits.beginForApiRoute(request, position, now), waiting);
+    const tasks = await this.read(await this.visits.beginForApiRoute(request, position, now), waiting);
+    return tasks.map(({ partOf: _partOf, ...task }: JoinableTask) => task);
   }
 }

@@ -36,6 +36,7 @@ export const defence = {
     asked: message<{ party: string; goods: string; isTaken: boolean }>(
       '{party} {isTaken, select, true {tried to take} other {asked for}} {goods}',
     ),
+    refusedAt: message<{ when: string }>('<capital>{when}</capital>. Refused.'),
     refusedBy: message<{ when: string; rules: string }>('<capital>{when}</capital>. Refused under {rules}.'),
     reportedBy: message<{ when: string; name: string }>('<capital>{when}</capital>. Reported by {name}.'),
     taken: message<{ goods: string }>('Somebody took {goods} without permission'),
@@ -56,7 +57,8 @@ export const defence = {
 
   refusedTitle: 'A siphon attempt',
   asked: 'Asked',
-  staysHere: sentence<{ material: string }>('<b><capital>{material}</capital> stays here</b>'),
+  staysHere: sentence<{ material: string }>('<b>We are keeping the {material}</b>'),
+  barrierThen: message<{ when: string }>('It was in force at the time, and due to end on {when}.'),
   youAsked: message<{ goods: string; party: string; isTaken: boolean }>(
     'You {isTaken, select, true {tried to take} other {asked for}} {goods} for {party}.',
   ),

@@ -23,6 +23,11 @@ export interface Task {
   readonly deadline?: Instant | undefined;
 }
 
+export interface JoinableTask extends Task {
+  /** The path of the thing whose row it joins on Today, if that is not `href`. The API leaves it out. */
+  readonly partOf?: string | undefined;
+}
+
 const urgencyRankOf = ({ urgency }: Task): number => URGENCIES.indexOf(urgency);
 const deadlineMsOf = ({ deadline }: Task): number =>
   deadline === undefined ? Number.MAX_SAFE_INTEGER : msOf(deadline);

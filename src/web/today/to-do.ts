@@ -1,5 +1,5 @@
 // Turns the features' tasks into the things that wait for the reader. Several tasks about one thing become one row.
-import type { ReportToCorroborate, Task } from '#personal/my-page';
+import type { JoinableTask, ReportToCorroborate, Task } from '#personal/my-page';
 
 export interface ToDo {
   /** The path of the thing that it is about. */
@@ -16,13 +16,13 @@ const MOST_UNFOLDED = { urgent: 2, rows: 4, ofOneKind: 2 };
 const LEAST_UNFOLDED = 3;
 
 /** Keeps the tasks' order. `reports` has one entry for each task of the kind `sabotage`, in the same order. */
-export function joinTasks(tasks: readonly Task[], reports: readonly ReportToCorroborate[]): ToDo[] {
+export function joinTasks(tasks: readonly JoinableTask[], reports: readonly ReportToCorroborate[]): ToDo[] {
   const toDos: ToDo[] = [];
   const lastAbout = new Map<string, number>();
   const unmatched = [...reports];
   for (const task of tasks) {
     const report = task.kind === 'sabotage' ? unmatched.shift() : undefined;
-    const subject = task.href.replace(/[#?].*/, '');
+    const subject = (task.partOf ?? task.href).replace(/[#?].*/, '');
     const index = lastAbout.get(subject) ?? -1;
     const known = toDos[index];
     // Tasks of one kind are different things even on one page, such as two applications to join.

@@ -41,7 +41,7 @@ const openingForm = commandForm(OpenCallForHelp, {
     const calls = (await listCallsForSubject(visit, subject)).filter(({ state }) => state !== 'ended');
     const running = h(
       'section',
-      { class: 'lead' },
+      { class: 'lead already-called' },
       h('h2', null, visit.words.callsForHelp.already),
       CallLinkList({ visit, calls }),
     );

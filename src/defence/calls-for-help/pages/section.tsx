@@ -41,7 +41,7 @@ export async function renderCallsForHelpSection(
   const mayCall = cause.mayCall && !running && !visit.isPast && visit.viewer.member;
   if (calls.length === 0 && !mayCall) return null;
   return (
-    <Section id={running && 'call'} class="help" title={running?.title ?? words.title}>
+    <Section class="help" title={running?.title ?? words.title}>
       {running && (
         <>
           <NeedList visit={visit} board={running} />

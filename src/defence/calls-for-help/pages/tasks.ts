@@ -1,7 +1,7 @@
 // Tasks on the Today page for calls that still need something. A task disappears once the reader has pledged.
 import { callsView, listPledges, listRunningCalls, type CallDetails } from '../index.ts';
 import { after } from '#kernel';
-import type { Task } from '#personal/my-page';
+import type { JoinableTask } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { loadOccasionDetails } from './occasions.ts';
 import { isOwnPledge } from './pledge.form.tsx';
@@ -9,11 +9,11 @@ import { isOwnPledge } from './pledge.form.tsx';
 /** How long before a gathering its call appears on Today. Until then it is only on the gathering's page. */
 const LEAD_TIME = { days: 7 };
 
-export async function callTasks(visit: Visit): Promise<Task[]> {
+export async function callTasks(visit: Visit): Promise<JoinableTask[]> {
   if (visit.isPast || !visit.viewer.member) return [];
   const { now, words } = visit;
   const tables = await visit.read(callsView);
-  async function buildTasksForCall(call: CallDetails): Promise<Task[]> {
+  async function buildTasksForCall(call: CallDetails): Promise<JoinableTask[]> {
     if (call.state !== 'open' || listPledges(tables, call.key, now).some((one) => isOwnPledge(visit, one))) return [];
     const { from = now } = (await loadOccasionDetails(visit, call)) ?? {};
     if (from > after(now, LEAD_TIME)) return [];
@@ -23,8 +23,8 @@ export async function callTasks(visit: Visit): Promise<Task[]> {
         urgency: call.occasion === 'gathering' ? 'low' : 'high',
         title: words.callsForHelp.task.title({ title: call.title }),
         action: words.callsForHelp.task.action,
-        // With its incident's address, Today shows the call in that incident's row.
-        href: call.occasion === 'incident' ? `/incidents/${call.subject}#call` : `/calls-for-help/${call.key}`,
+        href: `/calls-for-help/${call.key}`,
+        partOf: call.occasion === 'incident' ? `/incidents/${call.subject}` : undefined,
         deadline: call.until,
       },
     ];

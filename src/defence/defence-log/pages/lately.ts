@@ -58,9 +58,12 @@ export async function listLatestAttempts(visit: Visit, names: SummaryNames): Pro
     at,
   });
   return [
-    ...requests.rows.map((row) => describeRefusedRequest(visit, names, row)),
+    ...requests.rows.map((row) => ({
+      ...describeRefusedRequest(visit, names, row),
+      detail: attempts.refusedAt({ when: visit.formatDayAndTime(row.at) }),
+    })),
     ...reports.rows.map(({ statement, reporter, occurredAt }) => ({
-      title: statement === null ? words.response.erased : words.people.said({ text: shortenToExcerpt(statement, 80) }),
+      title: statement === null ? words.response.erased : words.people.said({ text: shortenToExcerpt(statement, 60) }),
       href: '/reported-attempts',
       ...credit(reporter, occurredAt),
     })),

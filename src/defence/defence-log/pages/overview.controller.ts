@@ -2,6 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#governance';
 import { Secrets, SeeOther, type Html } from '#http';
+import { defined } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -30,8 +31,10 @@ export class DefenceOverviewPages {
   async overview(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, query, position, say } = visit;
     if (viewer.parties.length === 0) assertMembersOnly(viewer);
-    const { party } = query;
-    if (party) return new SeeOther(visit.to(`/refused-requests?${new URLSearchParams({ party }).toString()}`));
+    const ofAttempts = new URLSearchParams(
+      defined({ party: query['party'] || undefined, cursor: query['cursor'] || undefined }),
+    );
+    if (ofAttempts.size > 0) return new SeeOther(visit.to(`/refused-requests?${ofAttempts.toString()}`));
     const [defence, siphoning] = await Promise.all([visit.read(defenceLogView), visit.read(siphoningView)]);
     const isInside = maySeeAllParties(viewer);
     const names = await loadSummaryNames(visit);
@@ -41,7 +44,10 @@ export class DefenceOverviewPages {
       .filter((group) => countRefusals(group) > 0)
       .toSorted((a, b) => countRefusals(b) - countRefusals(a));
     const monthsOf = await this.trends.monthlyRefusals(position, say.now);
-    const reports = listSabotageReports(defence, viewer, this.secrets, { limit: MOST_REPORTS }).rows;
+    const reports = listSabotageReports(defence, viewer, this.secrets, {
+      limit: MOST_REPORTS,
+      after: query['reports'] || undefined,
+    });
     const main = DefenceOverviewPage({
       visit,
       incidents: await loadOpenIncidents(visit),
@@ -58,7 +64,11 @@ export class DefenceOverviewPages {
       lately: await listLatestAttempts(visit, names),
       reports,
     });
-    const marks = reports.map((row) => ({ at: row.since, title: sabotageSiteName(visit, row), time: row.reportedAt }));
+    const marks = reports.rows.map((row) => ({
+      at: row.since,
+      title: sabotageSiteName(visit, row),
+      time: row.reportedAt,
+    }));
     return this.pages.show(visit, { title: visit.words.frame.defence, scripts: ['alarm-copy'], marks, main });
   }
 }

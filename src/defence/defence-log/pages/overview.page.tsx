@@ -1,8 +1,10 @@
 // Defence's front page: the open incidents, who is after what, and the latest attempts and sabotage.
+import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { Badge, List, ListItem } from '#web/kit/list.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -23,7 +25,7 @@ interface Props {
   readonly blocked: number;
   readonly summaries: SummariesData;
   readonly lately: readonly Line[];
-  readonly reports: readonly WithDecryptedStatement<SabotageRow>[];
+  readonly reports: Page<WithDecryptedStatement<SabotageRow>>;
 }
 
 function ReportButtons({ visit }: Props) {
@@ -63,9 +65,9 @@ function MembersHeadline(props: Props) {
 function SabotageSection({ visit, reports }: Props) {
   const { defence, people } = visit.words;
   return (
-    <Section title={defence.sabotage}>
+    <Section id="sabotage" title={defence.sabotage}>
       <List>
-        {reports.map((report) => {
+        {reports.rows.map((report) => {
           const state = findReportEnding(report) ?? 'open';
           const said = report.statement && people.said({ text: shortenToExcerpt(report.statement, 60) });
           return (
@@ -79,6 +81,7 @@ function SabotageSection({ visit, reports }: Props) {
           );
         })}
       </List>
+      <Pager visit={visit} next={reports.next} param="reports" anchor="sabotage" label={defence.older} class="foot" />
     </Section>
   );
 }
@@ -103,7 +106,7 @@ export function DefenceOverviewPage(props: Props) {
             <LineList visit={visit} lines={lately} />
           </Section>
         )}
-        {reports.length > 0 && <SabotageSection {...props} />}
+        {(reports.rows.length > 0 || reports.next !== undefined) && <SabotageSection {...props} />}
       </div>
     </>
   );

@@ -14,7 +14,8 @@ import { clauseInWords } from '#web/kit/clause.ts';
 import type { RollTally } from '#web/kit/roll.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialCustodyView } from '#custody';
-import { describeBarrierScope, describeBarrierState } from '#governance/sessions/pages/mandates/barriers.page.tsx';
+import { describeBarrierScope } from '#governance/sessions/pages/mandates/barriers.page.tsx';
+import type { Mandates } from '#governance/sessions/pages/mandates/ratification.tsx';
 
 export interface RuleShown {
   readonly kind: 'protocol' | 'barrier';
@@ -64,21 +65,21 @@ function describeVote(
 
 /**
  * Describes the protocols and barriers that blocked a request.
- * @param before the governance tables just before the refusal, so that each rule is shown as it was then
+ * @param before the tables just before the refusal, so that each rule is shown as it was then
  */
 export async function describeBlockingRules(
   visit: Visit,
   refusal: RecordedRefusal,
-  before: GovernanceTables,
+  before: { readonly governance: GovernanceTables; readonly mandates: Mandates },
 ): Promise<readonly RuleShown[]> {
   const [governance, mandates, custody] = await Promise.all([
     visit.read(protocolStatusView),
     visit.read(mandatesView),
     visit.read(materialCustodyView),
   ]);
-  const { clauses, barriers } = explainRefusal(refusal, before);
+  const { clauses, barriers } = explainRefusal(refusal, before.governance);
   const protocols = [...new Set(clauses.map(({ protocol }) => protocol))].flatMap((code): RuleShown[] => {
-    const text = before.protocol.get(code);
+    const text = before.governance.protocol.get(code);
     if (!text) return [];
     const denied = new Set(clauses.filter(({ protocol }) => protocol === code).map(({ clause }) => clause));
     const says = (text.clauses as readonly Clause[])
@@ -98,13 +99,17 @@ export async function describeBlockingRules(
   const raised = barriers.flatMap(({ barrier: id }): RuleShown[] => {
     const barrier = mandates.barrier.get(id);
     if (!barrier) return [];
+    const { until } = before.mandates.barrier.get(id) ?? barrier;
     return [
       {
         kind: 'barrier',
         title: barrier.title,
         to: `/barriers/${id}`,
         prose: barrier.reasons,
-        says: [describeBarrierScope({ visit, custody }, barrier), describeBarrierState(visit, barrier)],
+        says: [
+          describeBarrierScope({ visit, custody }, barrier),
+          visit.words.defence.barrierThen({ when: visit.say.end.moment(until) }),
+        ],
         ...describeVote(visit, governance, { proposal: id, enactedAt: barrier.raisedAt, askedAt: refusal.at }),
       },
     ];

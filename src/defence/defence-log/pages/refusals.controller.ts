@@ -134,7 +134,10 @@ export class RefusalPages {
   private async loadBlockingRules(visit: Visit, id: string): Promise<readonly RuleShown[]> {
     const refusal = findRecordedRefusal(await visit.read(defenceLogView), visit.viewer, id) ?? notFound('refusal', id);
     const asOf = refusal.position - 1;
-    const before = await this.views.read(protocolStatusView, { asOf, waitFor: asOf });
-    return describeBlockingRules(visit, refusal, before.tables);
+    const [governance, mandates] = await Promise.all([
+      this.views.read(protocolStatusView, { asOf, waitFor: asOf }),
+      this.views.read(mandatesView, { asOf, waitFor: asOf }),
+    ]);
+    return describeBlockingRules(visit, refusal, { governance: governance.tables, mandates: mandates.tables });
   }
 }

@@ -81,9 +81,18 @@ function ProgrammeItemsByDay({ visit, items, isOn }: { visit: Visit; items: read
   ));
 }
 
-/** The gathering's programme. While the gathering is running, finished items are collapsed. */
+/** The gathering's programme. Finished items are folded away, and so is all of it afterwards. */
 function ProgrammeSection({ visit, gathering: { programme, state } }: Props) {
   const words = visit.words.gatherings;
+  if (state === 'over')
+    return (
+      <section class="fold">
+        <details>
+          <summary>{words.programme}</summary>
+          <ProgrammeItemsByDay visit={visit} items={programme} isOn={false} />
+        </details>
+      </section>
+    );
   const isOn = state === 'on';
   const earlier = isOn ? programme.filter(({ timing }) => timing === 'over') : [];
   return (

@@ -2,6 +2,7 @@
 import { isUpcomingOrRunning, type GatheringDetails } from '../index.ts';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Badge, List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -21,18 +22,24 @@ function GatheringList({
 }) {
   const { states } = visit.words.gatherings;
   return (
-    <ul class="news gatherings">
+    <List>
       {gatherings.map((one) => (
-        <li>
-          <a href={visit.to(`/gatherings/${one.key}`)}>{one.title}</a>
-          {(one.state === 'on' || one.state === 'cancelled') && <b class={one.state}> {states[one.state]}</b>}
-          <span>
-            {formatGatheringTimes(visit, one)} · {one.where}
-          </span>
-          {one.state !== 'over' && one.announcements[0] && <span class="urgent">{one.announcements[0].text}</span>}
-        </li>
+        <ListItem
+          title={one.title}
+          href={visit.to(`/gatherings/${one.key}`)}
+          detail={
+            <>
+              {formatGatheringTimes(visit, one)} · {one.where}{' '}
+              {one.state !== 'over' && one.announcements[0] && <b class="announced">{one.announcements[0].text}</b>}
+            </>
+          }
+        >
+          {(one.state === 'on' || one.state === 'cancelled') && (
+            <Badge tone={one.state === 'on' ? 'good' : 'alarm'}>{states[one.state]}</Badge>
+          )}
+        </ListItem>
       ))}
-    </ul>
+    </List>
   );
 }
 

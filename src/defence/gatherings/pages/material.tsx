@@ -4,6 +4,8 @@ import type { MaterialReport, MaterialTotal } from '../index.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
+const MOST_UNFOLDED = 4;
+
 interface Props {
   readonly visit: Visit;
   readonly custody: CustodyTables;
@@ -14,8 +16,8 @@ interface Props {
 export function MaterialReportSection({ visit, custody, site, report }: Props) {
   const { material: words } = visit.words.gatherings;
   const renderTotalsTable = (title: string, totals: readonly MaterialTotal[]) => (
-    <>
-      <h3>{title}</h3>
+    <details open={totals.length <= MOST_UNFOLDED}>
+      <summary>{title}</summary>
       {totals.length === 0 ? (
         <p class="soft">{words.nothing}</p>
       ) : (
@@ -30,7 +32,7 @@ export function MaterialReportSection({ visit, custody, site, report }: Props) {
           </tbody>
         </table>
       )}
-    </>
+    </details>
   );
   return (
     <Section title={words.title}>

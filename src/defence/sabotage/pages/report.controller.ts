@@ -29,7 +29,7 @@ export class SabotageReportPages {
     const incident = await findIncidentOfReport(visit, key);
     // A redirect would lose a refused form's message and what was typed.
     if (incident && visit.refused) return this.incidents.show(visit, incident);
-    if (incident) return new SeeOther(visit.to(`/incidents/${incident.key}`));
+    if (incident) return new SeeOther(`${visit.to(`/incidents/${incident.key}`)}#report-${key}`);
     return this.pages.show(visit, {
       title: visit.words.defence.sabotageAt({ facility: sabotageSiteName(visit, seen.report) }),
       replay: await this.histories.loadReplayControls(visit, key),

@@ -70,6 +70,28 @@ function PartyMaterialsSection({ visit, summary: { materials, party, affiliates,
   );
 }
 
+/** Each protocol or barrier that refused the party, with how often it did so for each material. */
+function RefusingRulesSection({ visit, names, summary }: Props) {
+  const { say, words } = visit;
+  const refusals = summary.materials.flatMap(({ material, refusedBy }) => refusedBy.map((by) => ({ ...by, material })));
+  return (
+    <Section title={words.siphoning.byRule}>
+      <List>
+        {[...Map.groupBy(refusals, ({ rule }) => rule)].map(([rule, ofRule]) => {
+          const link = names.rule(rule);
+          return (
+            <ListItem
+              title={link?.title ?? rule}
+              href={link && visit.to(link.to)}
+              detail={say.list(ofRule.map((one) => `${names.stuff(one.material)} (${say.number(one.refused)})`))}
+            />
+          );
+        })}
+      </List>
+    </Section>
+  );
+}
+
 function PatternFold({ visit, names, pattern }: Props & { readonly pattern: PatternWithEntries }) {
   const { patterns: words } = visit.words.siphoning;
   return (
@@ -207,6 +229,7 @@ export function PartySummaryPage(props: Props) {
         </div>
         <div>
           {mayPropose(visit) && <ProtectionFold {...props} />}
+          {summary.refused > 0 && <RefusingRulesSection {...props} />}
           <LatestReportedAttempts visit={visit} names={names} page={reports} />
           {handovers.length > 0 && <HandoversSection {...props} />}
         </div>

@@ -22,6 +22,7 @@ export async function loadSummaryNames(visit: Visit) {
     stuff: materialNameInSentence,
     what: (quantity: Quantity, code: string): string =>
       visit.words.materials.of({ amount: visit.formatQuantity(quantity), material: materialNameInSentence(code) }),
+    rule: (by: string) => findRuleLink(governance, by),
     quotedRule: (by: string): string => visit.words.people.said({ text: findRuleLink(governance, by)?.title ?? by }),
     pattern: ({ kind, material, party, later }: Pattern): string =>
       visit.words.siphoning.patterns.told[kind]({

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
+import { LASTING_EMERGENCY } from '../../../support/town-with-cast.ts';
 import { browserOf, Browser } from '../../../support/plain-browser.ts';
 
 let town: TestTown;
@@ -14,7 +15,7 @@ const browsers = new Map<string, Browser>();
 const as = (name: string): Browser => browsers.get(name) as Browser;
 
 beforeAll(async () => {
-  town = await openTown();
+  town = await openTown({ rules: { emergency: { ...LASTING_EMERGENCY, effect: { days: 14 } } } });
   const { zara, oren } = town;
   const kim = await town.member('Kim', ['keeper']);
   await town.elects({ guardian: [kim.id] });
@@ -37,7 +38,7 @@ describe('a siphon attempt', () => {
   test('tells the party what was refused, by which rule and vote, and what it can ask for instead', async () => {
     const { status, text } = await as('rana').open(`/refused-requests/${attempt}`);
     expect(status).toBe(200);
-    expect(text).toContain('Silk stays here You asked for 80 kg of silk for Meridian.');
+    expect(text).toContain('We are keeping the silk You asked for 80 kg of silk for Meridian.');
     expect(text).toContain('The protocol: sovereignty');
     expect(text).toMatch(/Yes 3 No 0 Abstain 0 Not voted 1/);
     expect(text).toMatch(/What you can ask for glass Ask for material/);
@@ -50,7 +51,8 @@ describe('a siphon attempt', () => {
     ]);
     expect((await as('oren').open('/defence')).text).toContain('Outsiders were refused once in the last 30 days.');
     expect((await as('rana').open('/defence')).text).toContain('One of your requests has been refused.');
-    expect((await as('oren').open(`/defence?party=${meridian}`)).location).toBe(`/refused-requests?party=${meridian}`);
+    for (const query of [`party=${meridian}`, 'cursor=7', `party=${meridian}&cursor=7`])
+      expect((await as('oren').open(`/defence?${query}`)).location).toBe(`/refused-requests?${query}`);
     expect((await as('oren').open('/refused-requests')).text).toMatch(
       /One siphon attempt has been refused.*Meridian asked for 80 kg of silk .* Refused under “sovereignty”/,
     );
@@ -85,7 +87,7 @@ describe('the first page', () => {
 });
 
 describe('a report of sabotage', () => {
-  let press: string, report: string, incident: string;
+  let press: string, report: string, section: string, incident: string;
 
   beforeAll(async () => {
     press = await town.party('facility', 'The press');
@@ -95,11 +97,12 @@ describe('a report of sabotage', () => {
       evidence: [],
     });
     report = `/sabotage/${body.id}`;
-    incident = (await as('oren').open(`${report}?waitFor=${body.position}`)).location ?? '';
+    section = (await as('oren').open(`${report}?waitFor=${body.position}`)).location ?? '';
+    incident = section.replace(/#.*/, '');
   });
 
   test('is shown on its incident’s page, where anybody but its reporter can confirm it, once', async () => {
-    expect(incident).toMatch(/^\/incidents\//);
+    expect(section).toMatch(new RegExp(`^/incidents/.+#report-${report.split('/').at(-1)}$`));
     expect((await as('zara').open(incident)).text).not.toContain('Did you see it too?');
     expect((await as('oren').open(incident)).text).toMatch(
       /Two more witnesses are needed “Somebody cut the lock.” .* Did you see it too\?/,
@@ -137,7 +140,7 @@ describe('a report of sabotage', () => {
     expect(text).not.toContain('Propose a barrier');
   });
 
-  test('can name a new place, gives its task the incident’s address, and lets a member who saw nothing go', async () => {
+  test('can name a new place, gives its task the report’s own address, and lets a member who saw nothing go', async () => {
     const filled = { place: ':new', newPlace: 'Compost bays', statement: 'The fence is down.' };
     const own = (await as('kim').send('/sabotage', filled)).location ?? '';
     const href = (await as('kim').open(own)).location ?? '';
@@ -145,10 +148,27 @@ describe('a report of sabotage', () => {
       (await town.reads<{ tasks: { kind: string }[] }>(who, '/my-page')).tasks.filter(
         ({ kind }) => kind === 'sabotage',
       );
-    expect(await asked(town.oren)).toMatchObject([{ href: expect.stringContaining(href) }]);
+    expect(await asked(town.oren)).toEqual([
+      {
+        kind: 'sabotage',
+        urgency: 'high',
+        title: 'Sabotage at Compost bays',
+        action: 'Did you see it too?',
+        href: own.replace(/[?#].*/, ''),
+      },
+    ]);
     expect((await as('oren').open(href)).text).toMatch(/Sabotage at Compost bays.*I saw nothing/);
     await as('oren').send(`${own}/saw-nothing`);
     expect([(await asked(town.oren)).length, (await asked(town.zara)).length]).toEqual([0, 1]);
+  });
+
+  test('can still be found from the overview after three newer ones', async () => {
+    for (const statement of ['A belt is cut.', 'A fuse is gone.'])
+      await town.zara.posts('/sabotage', { facility: press, statement, evidence: [] });
+    const { html } = await as('oren').open(`/defence?waitFor=${await town.head()}`);
+    expect(html).not.toContain(`href="${report}"`);
+    const [older = ''] = /\/defence\?reports=[^#"]+/.exec(html) ?? [];
+    expect((await as('oren').open(older)).html).toContain(`href="${report}"`);
   });
 
   test('is not for outsiders', async () => {
@@ -209,7 +229,9 @@ describe('a guardian', () => {
   });
 });
 
-test('a voted call for help tells anybody where to come and why, and an expired barrier says so', async () => {
+test('a voted call for help tells anybody where to come and why, and an expired barrier says so, but not of what it refused', async () => {
+  const glass = await town.ownLot('glass', town.oren, '10');
+  const { body } = await rana.posts('/requests', { party: meridian, lot: glass, purpose: 'To melt.' });
   const until = town.in({ days: 12 });
   await town.decides({ kind: 'mandate-rally', purpose: 'Guard the press.', place: 'the north gate', until });
   expect((await as('visitor').open('/rallies')).location).toBe('/calls-for-help');
@@ -218,4 +240,26 @@ test('a voted call for help tells anybody where to come and why, and an expired 
   );
   await town.passes({ days: 3 });
   expect((await as('visitor').open('/barriers')).text).toMatch(/No barrier is in force.*No glass leaves Expired on/);
+  const { text } = await as('rana').open(`/refused-requests/${body.details.attempt}`);
+  expect(text).toMatch(/No glass leaves .* It was in force at the time, and due to end on/);
+  expect(text).not.toContain('Expired');
+});
+
+test('a call for help that was voted in an emergency awaits ratification, and does not count as locked', async () => {
+  const { zara, oren, iva } = town;
+  const measure = { kind: 'mandate-rally', purpose: 'Soup.', place: 'the quay', until: town.in({ days: 12 }) };
+  const draft = { title: 'To the quay', prose: 'As told.', measure, writtenAgainst: 1 };
+  const proposal = (await oren.posts('/proposals', draft)).body.id;
+  await oren.posts(`/proposals/${proposal}/submission`);
+  await zara.posts(`/proposals/${proposal}/admission`);
+  const meeting = { kind: 'emergency', title: 'The blockade', place: 'Hall', proposals: [proposal] };
+  const session = `/sessions/${(await zara.posts('/sessions', meeting)).body.id}`;
+  await zara.posts(`${session}/opening`);
+  for (const who of [zara, oren, iva]) await who.puts(`${session}/presence`, {});
+  await zara.posts(`${session}/votes`, { proposal });
+  await town.passes({ seconds: 1 });
+  for (const who of [zara, oren, iva]) await who.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' });
+  const { text } = await as('oren').open(`/barriers?waitFor=${await town.passes({ minutes: 2 })}`);
+  expect(text).toMatch(/Nothing is locked now.*Awaiting ratification To the quay/);
+  expect(text).not.toContain('Locked now');
 });

@@ -158,6 +158,12 @@ describe('the summary of a party', () => {
     expect(text).toContain('Aurelia received 40 kg of silk from Mara');
   });
 
+  test('says which protocol refused what', async () => {
+    const { text, html } = await mara.open(`/defence/parties/${aurelia}`);
+    expect(text).toMatch(/Why it was refused .+ silk \(2\)/);
+    expect(html).toContain('href="/protocols/silk-stays"');
+  });
+
   test('can be read as of any moment', async () => {
     const then = await summary(town.mara, town.meridian, `?asOf=${beforeAffiliation}`);
     expect([then.affiliates, then.patterns.map(({ kind }) => kind)]).toEqual([[], ['repeated-tries']]);

@@ -22,8 +22,10 @@ interface Props {
   readonly custody: CustodyTables;
   readonly holds: readonly HoldRow[];
   readonly barriers: readonly MandateRow<'barrier'>[];
-  /** Emergency decisions in force that await ratification. One that raised a barrier is listed as that barrier. */
+  /** Protocols adopted in an emergency and not yet ratified. A decision that raised a barrier is listed as that barrier. */
   readonly decisions: readonly EmergencyListItem[];
+  /** Emergency decisions that await ratification but lock nothing. */
+  readonly awaiting: readonly EmergencyListItem[];
   readonly earlierBarriers: Page<MandateRow<'barrier'>>;
   readonly earlierDecisions: Page<EmergencyListItem>;
   readonly hasProtocols: boolean;
@@ -75,6 +77,16 @@ function LockedNow(props: Props) {
     </Section>
   );
 }
+
+const AwaitingRatification = ({ visit, awaiting }: Props) => (
+  <Section title={visit.words.network.locked.awaiting}>
+    <List>
+      {awaiting.map((decision) => (
+        <DecisionItem visit={visit} decision={decision} />
+      ))}
+    </List>
+  </Section>
+);
 
 function Earlier(props: Props) {
   const { visit, earlierBarriers: barriers, earlierDecisions: decisions } = props;
@@ -163,6 +175,7 @@ export function LockedPage(props: Props) {
       <div class="two">
         <div>
           {count > 0 && <LockedNow {...props} />}
+          {props.awaiting.length > 0 && <AwaitingRatification {...props} />}
           <Earlier {...props} />
         </div>
         {isInside && <Gates {...props} />}

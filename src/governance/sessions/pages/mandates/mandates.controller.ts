@@ -17,14 +17,16 @@ const newestAfter = (cursor: string | undefined) =>
   ({ ...toPageOptions({ after: cursor || undefined, limit: 10 }), order: 'newest' }) as const;
 
 async function loadEmergencyDecisions(visit: Visit) {
-  if (!seesAllDecisions(visit.viewer)) return { decisions: [], earlierDecisions: { rows: [] } };
+  if (!seesAllDecisions(visit.viewer)) return { decisions: [], awaiting: [], earlierDecisions: { rows: [] } };
   const [{ decision, barrier }, { proposal }] = [await visit.read(mandatesView), await visit.read(protocolStatusView)];
   const isPending = ({ ratified, until }: MandateRow<'decision'>): boolean => !ratified && visit.now < until;
   const toItems = (rows: readonly MandateRow<'decision'>[]): EmergencyListItem[] =>
     rows.flatMap((row) => (barrier.get(row.key) ? [] : { ...row, title: proposal.get(row.key)?.title ?? '' }));
   const page = decision.list(newestAfter(visit.query['decisions']));
+  const pending = toItems([...decision.scan({ ratified: false })].filter(isPending));
   return {
-    decisions: toItems([...decision.scan({ ratified: false })].filter(isPending)),
+    decisions: pending.filter(({ what }) => what === 'protocol-adopted'),
+    awaiting: pending.filter(({ what }) => what !== 'protocol-adopted'),
     earlierDecisions: { ...page, rows: toItems(page.rows.filter((row) => !isPending(row))) },
   };
 }
