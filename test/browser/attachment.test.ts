@@ -62,13 +62,16 @@ inBrowser('an attachment', (browser) => {
       void dialog.accept();
     });
     await press(page, 'Report it');
-    await page.getByText('Reported by Oren').waitFor();
+    // Reports at one place share their incident's page.
+    const report = page.locator('section.report', { hasText: 'The fence is down.' });
+    await report.getByText('Reported by Oren').waitFor();
     expect(questions).toEqual(['The file is not attached. Continue without it?']);
 
+    await report.getByRole('link', { name: 'Add evidence' }).click();
     await choose(page, 'fence.heic', Buffer.from('ftypheic'));
     await press(page, 'Add to the report');
-    await page.getByText('This is the original file, which may reveal where it was made.').waitFor();
-    expect(await page.locator('.evidence img').count()).toBe(0);
+    await report.getByText('This is the original file, which may reveal where it was made.').waitFor();
+    expect(await report.locator('.evidence img').count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
   });
 });
