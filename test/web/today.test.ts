@@ -132,7 +132,7 @@ describe('the task list', () => {
     expect(tasks.map(({ kind, title, href }) => [kind, title, href])).toEqual([
       ['ballots', 'Soon', '/proposals/Soon'],
       ['ballots', 'Later', '/proposals/Later'],
-      ['sabotage', 'Sabotage at a member', '/sabotage/s#report-s'],
+      ['sabotage', 'Sabotage at a member', '/sabotage/s'],
       ['proposals', '“Bicycles” is waiting to be admitted', '/proposals/p'],
     ]);
   });

@@ -72,7 +72,12 @@ describe('a call for help', () => {
   test('counts what is missing, on its way and here, and a late pledge is missing again', async () => {
     const incident = await town.makes(town.mara, 'POST /incidents', { site: town.place, kind: 'heat' });
     const { path, link } = await calls('incident', incident);
-    expect((await kim.open('/')).text).toContain('Help is needed: Bring <ice>');
+    const today = await kim.open('/');
+    expect(today.text).toContain('Help is needed: Bring <ice>');
+    expect(today.html).toContain(`<small><a href="${path}">Help is needed`);
+    expect((await town.reads<{ tasks: object[] }>(town.kim, '/my-page')).tasks).toContainEqual(
+      expect.objectContaining({ kind: 'calls-for-help', href: path }),
+    );
 
     const bo = visitor();
     // Bo may pass on the address that is shown next, so it must not be the pledge's own.
