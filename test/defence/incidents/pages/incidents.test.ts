@@ -122,7 +122,7 @@ test('a facility and its own place share one label and one incident, which a sab
   const path = await taps(mara, `/alarm/${own}`, 'break-in');
   expect(await taps(kim, `/alarm/${town.loom}`, 'other')).toBe(path);
   const { location } = await kim.send('/sabotage', { place: town.loom, statement: 'The warp is cut.' });
-  expect((await mara.open(`${location}`)).location).toBe(path);
+  expect((await mara.open(`${location}`)).location).toContain(`${path}#report-`);
   expect((await mara.open(path)).text).toContain('The warp is cut.');
 });
 

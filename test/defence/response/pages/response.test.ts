@@ -150,7 +150,7 @@ describe('a hold', () => {
     expect((await mara.open('/barriers')).text).toMatch(/One hold is in force.*The lots at Copper shed/);
     expect((await new Browser(town.service.url).open('/barriers')).text).not.toContain('Copper shed');
     const { text } = await kim.open(`/lots/${lot}`);
-    expect(text).toMatch(/On hold\. Kim put the lots at Copper shed on hold until .* Move it to safety/);
+    expect(text).toMatch(/Move it to safety .* On hold\. Kim put the lots at Copper shed on hold until /);
     expect((await kim.open(`/lots/${lot}`)).html).not.toMatch(/#hand-over|\/sale"|change\/split/);
     expect((await kim.send(`/lots/${lot}/offers`, terms)).html).toMatch(
       /id="mend".{0,40}Kim put the lots at Copper shed/,
