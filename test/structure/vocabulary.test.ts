@@ -25,6 +25,9 @@ const VOCABULARY = {
 /** Spreadsheet headings and generated titles are read by programs, so they never change. */
 const FROZEN = /^(spreadsheets|generatedTitles)\.|\.generatedTitles\./;
 
+/** Some lists of texts have codes among them. */
+const CODE = /^[a-z-]+$/;
+
 /** What a reader can see of a pattern: not the names of its placeholders. */
 const wordsOf = (parsed: ParsedPattern): string =>
   parsed
@@ -41,7 +44,7 @@ const wordsOf = (parsed: ParsedPattern): string =>
 test.each(Object.entries(VOCABULARY))('no text in %s uses a word that another has replaced', (language, words) => {
   const catalogue = language === 'en' ? englishCatalogue() : readCatalogue(language as Language);
   const found = Object.entries(catalogue).flatMap(([key, pattern]) => {
-    const text = FROZEN.test(key) ? '' : wordsOf(parsePattern(pattern));
+    const text = FROZEN.test(key) || CODE.test(pattern) ? '' : wordsOf(parsePattern(pattern));
     return Object.entries(words).flatMap(([word, replaced]) => (replaced.test(text) ? `${key}: say ${word}` : []));
   });
   expect(found).toEqual([]);
