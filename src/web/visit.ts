@@ -219,7 +219,8 @@ export class Visit {
   formatQuantity({ amount, unit }: Quantity): string {
     const larger = Number(amount) >= 10_000 ? THOUSANDFOLD[unit] : undefined;
     const [shown, as] = larger ? [Number(amount) / 1000, larger] : [Number(amount), unit];
-    return this.words.units[as]({ amount: this.say.decimal(shown), isPlural: shown !== 1 });
+    const parts = { amount: this.say.decimal(shown), isPlural: shown !== 1 };
+    return as === 'TNE' ? this.words.shortTonnes(parts) : this.words.units[as](parts);
   }
 
   /** Formats a time as `tomorrow, 13:00` if it is yesterday, today or tomorrow, and otherwise with its date. */

@@ -55,7 +55,7 @@ const wordsIn = translatable('deadlines', {
     '{hasUntil, select, true {This was an emergency decision. If an ordinary vote ratifies it in time, it lasts until {until}.} other {It ends automatically, unless a vote decides otherwise.}}',
   ),
   'offer-lapses': pair<{ lot?: string | undefined }>(
-    'Offer lapses',
+    'Offer expires',
     'Lot {lot} is waiting to be accepted or declined.',
   ),
 });

@@ -69,7 +69,7 @@ export const caseFiles = {
       entered: 'A keeper recorded the handover. The receiver did not confirm it.',
       declined: 'The offer was declined.',
       withdrawn: 'The offer was withdrawn.',
-      lapsed: 'The offer lapsed.',
+      lapsed: 'The offer expired.',
     },
     arrived: message<{ amount: string }>('Recorded on arrival: {amount}.'),
     corrected: message<{ first: string; last: string }>(
@@ -152,7 +152,7 @@ export const caseFiles = {
       'People’s names, and the words of the complaint and the answers. The entries hold these only in encrypted form.',
     complete: 'That no entry has been left out. A signed proof of a missing entry would show otherwise.',
     actors: 'Who made each entry, and when.',
-    inEffect: 'That each entry took effect, and was not void because another came first.',
+    inEffect: 'That each entry took effect, and was not overtaken by another made at the same moment.',
     names: 'The title, and the names of parties and materials.',
     turnout: message<{ day: string }>('How the votes were split in the result of {day}. The ballots cannot be read.'),
     certificate: message<{ day: string }>('The count certified on {day}. Only a member’s file has the ballots.'),

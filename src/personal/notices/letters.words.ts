@@ -80,7 +80,7 @@ export const letterWordsIn = translatable('letters', {
     ),
     inadmissible: pair<{ title: string }>(
       'Your proposal was found inadmissible: {title}',
-      'A steward has found “{title}” inadmissible. Its page says why. It can still go ahead if enough members sponsor it.',
+      'A steward has found “{title}” inadmissible. Its page says why. It can still go ahead if enough members support it.',
     ),
     rebase: pair<{ title: string }>(
       'Your proposal needs to be rewritten: {title}',

@@ -16,7 +16,7 @@ const isForPrograms = (name: string): boolean =>
 const MOST_COLUMNS = 6;
 const DEEPEST = 5;
 /** Lists without a page of their own whose rows have an address. */
-const HAS_ROW_ADDRESSES = /\/(barriers|comments|disputes|refused-requests|sabotage|transfers)$/;
+const HAS_ROW_ADDRESSES = /\/sabotage$/;
 
 type Fields = Readonly<Record<string, unknown>>;
 const isFields = (value: unknown): value is Fields =>

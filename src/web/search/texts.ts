@@ -45,7 +45,7 @@ const vocabulary = {
     invitations: 'invite',
     gatherings: 'events festival',
     history: 'record happened log',
-    disputes: 'complaint appeal judges',
+    disputes: 'complaint appeal judges mediator case file',
     verify: 'verify proof',
   },
   /** Endings to cut off, the longest first, so that a plural finds its singular. */

@@ -87,12 +87,15 @@ export const time = {
 
 export const units = {
   KGM: message<{ amount: string }>('{amount} kg'),
-  TNE: message<{ amount: string }>('{amount} t'),
+  TNE: message<{ amount: string; isPlural: boolean }>('{amount} {isPlural, select, true {tonnes} other {tonne}}'),
   GRM: message<{ amount: string }>('{amount} g'),
   LTR: message<{ amount: string; isPlural: boolean }>('{amount} {isPlural, select, true {litres} other {litre}}'),
   MTQ: message<{ amount: string }>('{amount} m³'),
   H87: message<{ amount: string; isPlural: boolean }>('{amount} {isPlural, select, true {pieces} other {piece}}'),
 };
+
+/** In lists and headlines. Forms and spreadsheets spell the unit out. */
+export const shortTonnes = message<{ amount: string }>('{amount} t');
 
 export const people = {
   /** Puts quotation marks around somebody's words. */
@@ -176,7 +179,7 @@ export const readable = {
   data: 'Recorded data',
   from: message<{ entry: string }>('As of entry {entry} of the record.'),
   nothing: 'There is nothing here yet.',
-  next: 'More',
+  next: 'Show more',
   yes: 'yes',
   no: 'no',
   api: 'The API reference says what can be done here.',

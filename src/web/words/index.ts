@@ -51,13 +51,14 @@ import { search } from '../search/texts.ts';
 import { spreadsheets } from '../spreadsheets/texts.ts';
 import { today } from '../today/texts.ts';
 import { form } from './form.ts';
-import { example, faults, frame, people, readable, refused, time, units } from './general.ts';
+import { example, faults, frame, people, readable, refused, shortTonnes, time, units } from './general.ts';
 import { refusalsIn, type Refusals } from './refusals.ts';
 
 const textsIn = translatable('', {
   frame,
   time,
   units,
+  shortTonnes,
   people,
   refused,
   faults,

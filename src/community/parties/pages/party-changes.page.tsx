@@ -8,6 +8,7 @@ import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { possibleAffiliates, mayInviteRepresentative } from './parties.ts';
+import { partySummaryPath } from '#defence/siphoning/pages/summary-names.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -81,6 +82,7 @@ export function PartyActions({ visit, party, mayRetire }: Props & { readonly may
         {registrablePartyKinds(visit.viewer.roles).includes(kind) && (
           <a href={`/parties/${id}/name`}>{words.rename.title}</a>
         )}
+        {isOutsider && <a href={partySummaryPath(id)}>{visit.words.siphoning.fromParty}</a>}
         {mayDeclare && <a href={`/parties/${id}/affiliates`}>{words.declare.title}</a>}
         {isOutsider && standing === 'registered' && (
           <a href={`/proposals/new?kind=ally-party&party=${id}`}>{words.ally}</a>

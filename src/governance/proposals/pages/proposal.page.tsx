@@ -53,7 +53,9 @@ function ProposalButtons({ visit, seen: { row, possible, rareLinks } }: Props) {
         {rareLinks}
         {/* No page asks first: that takes a dry run, which a confidential vote refuses. The voter can vote again. */}
         {isPresent && possible.vote && possible.ballot?.castAt && (
-          <ActionButton action={`${at}/ballot/withdrawal`}>{decisions.forms.unvote.submit}</ActionButton>
+          <ActionButton action={`${at}/ballot/withdrawal`}>
+            {decisions.forms.unvote.submit} <span class="hint">{decisions.forms.unvote.consequence}</span>
+          </ActionButton>
         )}
         {isPresent && possible.withdraw && <a href={`${at}/withdrawal`}>{decisions.withdraw}</a>}
         {isCertified && QuoteThisButton({ visit, kind: 'vote', subject: row.key })}

@@ -71,7 +71,8 @@ export class ProposalPages {
     const search = searchQueryOf(visit);
     if (search) return new SeeOther(visit.to(`/search?q=${encodeURIComponent(search)}&in=decisions`));
     const tables = await visit.read(protocolStatusView);
-    const { all, show } = visit.query;
+    const { show, after } = visit.query;
+    const all = visit.query['all'] ?? (show === undefined && after);
     return this.pages.show(visit, {
       title: visit.words.decisions.title,
       tab: all || show === 'decided' ? 'decided' : 'open',

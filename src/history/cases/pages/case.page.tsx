@@ -117,7 +117,7 @@ function Statements({ visit, tables, row, statements }: Props) {
           who={formatAuthor(one)}
           at={one.at}
           text={one.statement}
-          isComplaint={one.party === row.party}
+          isComplaint={one.by === row.by || (one.party === row.party && !row.named.includes(one.by))}
         >
           {one.evidence.length > 0 && (
             <EvidenceList

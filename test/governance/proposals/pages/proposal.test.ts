@@ -192,7 +192,7 @@ describe('a proposal’s status', () => {
     const { tables, row } = seen(statement, ...passed.slice(1), concluded);
     expect(describeProposalState(reader(), row, tables)).toBe('Adopted as a resolution');
     expect(describeProposalEffect(reader(), tables, row).sentences).toEqual([
-      'This is a resolution, so Biolithic does not enforce it.',
+      'There is nothing in it for Biolithic to enforce.',
     ]);
   });
 
