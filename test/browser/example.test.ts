@@ -73,12 +73,12 @@ inBrowser('the example', (browser) => {
       await openProposal(page, 'When is the workshop open for all?');
       for (const box of await page.getByRole('checkbox').all()) await box.uncheck();
       await page.getByRole('button', { name: 'Cast my vote' }).click();
-      await page.getByText('You said no to all of them.').waitFor();
+      await page.getByText('You voted for none of them.').waitFor();
       await page.getByRole('link', { name: 'Change your vote' }).click();
       await page.getByRole('checkbox', { name: 'On Tuesdays' }).check();
       await page.getByRole('checkbox', { name: 'On Sundays' }).check();
       await page.getByRole('button', { name: 'Cast my vote' }).click();
-      await page.getByText('You said yes to: On Tuesdays and On Sundays').waitFor();
+      await page.getByText('You voted for: On Tuesdays and On Sundays').waitFor();
     });
 
     test('downloads each list as a spreadsheet, with the page’s filters', async () => {
