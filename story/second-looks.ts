@@ -107,7 +107,7 @@ function recounted(s: Script): void {
   };
   s.send('latecomer', 'POST /proposals/{channel}/disputes', claim, {
     save: { 'six-votes': 'id' },
-    tell: 'Six votes: those who lost want them counted again. An arbiter is drawn by lot.',
+    tell: 'Six votes: those who lost want them counted again. A judge is drawn at random.',
   });
   s.send(
     LOSER,

@@ -116,7 +116,6 @@ export class Crawler {
         followed.add(name);
       }
     }
-    if (process.env.COUNT) console.log(opened.size, 'opened');
     return found;
   }
 

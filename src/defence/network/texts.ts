@@ -28,6 +28,7 @@ export const network = {
     about: 'Barriers, holds and emergency decisions lock material for a limited time.',
     protocols: sentence<{ link: Link }>('For lasting limits, see the <link>rules in force</link>.'),
     now: 'Locked now',
+    see: 'See what is locked now',
     awaiting: 'Awaiting ratification',
     hold: 'On hold',
     barrier: 'Barrier',

@@ -13,6 +13,7 @@ import { withLaterEntries } from '../../ledger/pages/later.page.tsx';
 import { paginate } from '../../ledger/pages/links.tsx';
 import { parseLotFilters, loadStockList } from './stock.ts';
 import { StockPage } from './stock.page.tsx';
+import { renderLockedNotice } from '#governance/sessions/pages/mandates/locked-notice.tsx';
 
 const MATERIALS_PER_PAGE = 20;
 
@@ -38,7 +39,7 @@ export class StockPages {
       asked.search !== undefined && list.rows.length === 0 && findEmptyLotByNumber(tables, visit.viewer, asked.search);
     if (emptied) return new SeeOther(visit.to(`/lots/${emptied.key}`));
     const about = { material: asked.material, party: asked.custodian ?? asked.owner };
-    const main = await withLaterEntries(visit, this.views, about, StockPage(list));
+    const main = await withLaterEntries(visit, this.views, about, StockPage(list, await renderLockedNotice(visit)));
     return this.pages.show(visit, { title: visit.words.materials.title, main });
   }
 

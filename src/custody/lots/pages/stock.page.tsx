@@ -1,4 +1,5 @@
 // The Stock tab: how much there is of each material, then the lots in short pages.
+import type { VNode } from 'preact';
 import type { CustodyTables, LotRow, LotSearch } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -156,7 +157,7 @@ function explainEmptyStock({ visit, asked }: StockPageProps) {
   return visit.viewer.member ? [stock.empty, stock.emptyWhy] : [stock.ownEmpty, stock.ownEmptyWhy];
 }
 
-export function StockPage(seen: StockPageProps) {
+export function StockPage(seen: StockPageProps, locked?: VNode) {
   const { visit, asked, stock } = seen;
   const isStocked = hasStock(seen);
   const note = asked.search === undefined ? stock.note : visit.words.materials.stock.found({ search: asked.search });
@@ -166,6 +167,7 @@ export function StockPage(seen: StockPageProps) {
       <Headline detail={detail} actions={<StockActions {...seen} />}>
         {heading}
       </Headline>
+      {locked}
       {(isStocked || hasFilters(asked)) && <StockSearchForm {...seen} />}
       {isStocked && <StockAndLots {...seen} />}
     </>

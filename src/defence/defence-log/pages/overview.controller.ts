@@ -15,6 +15,7 @@ import { MONTH, Trends } from '../../siphoning/trends.service.ts';
 import { countRefusedRequests, defenceLogView, listSabotageReports } from '../index.ts';
 import { listLatestAttempts } from './lately.ts';
 import { DefenceOverviewPage } from './overview.page.tsx';
+import { renderLockedNotice } from '#governance/sessions/pages/mandates/locked-notice.tsx';
 
 const MOST_SUMMARIES = 5;
 const MOST_REPORTS = 3;
@@ -51,6 +52,7 @@ export class DefenceOverviewPages {
     const main = DefenceOverviewPage({
       visit,
       incidents: await loadOpenIncidents(visit),
+      locked: await renderLockedNotice(visit),
       refused: isInside
         ? groups.reduce((sum, group) => sum + (monthsOf(group).at(-1) ?? 0), 0)
         : countRefusedRequests(defence, viewer, {}),

@@ -1,5 +1,6 @@
 // Defence's front page: the open incidents, who is after what, and the latest attempts and sabotage.
 import type { Page } from '#runtime';
+import type { VNode } from 'preact';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Headline } from '#web/kit/headline.tsx';
@@ -19,6 +20,7 @@ import { LineList } from './refusals.page.tsx';
 interface Props {
   readonly visit: Visit;
   readonly incidents: OpenIncidents;
+  readonly locked: VNode | undefined;
   /** For members, the refusals of the last 30 days. For a representative, all of their own. */
   readonly refused: number;
   /** How many of our own offers were blocked in the last 30 days. */
@@ -99,6 +101,7 @@ export function DefenceOverviewPage(props: Props) {
         </Headline>
       )}
       <IncidentBanners visit={visit} incidents={incidents} />
+      {props.locked}
       {summaries.shown.length > 0 && <PartySummariesSection visit={visit} {...summaries} />}
       <div class="two flush">
         {lately.length > 0 && (

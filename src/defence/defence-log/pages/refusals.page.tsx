@@ -45,6 +45,7 @@ function AttemptsHeadline({ visit, party, count, hasThefts }: AttemptsProps) {
     <>
       <ReportAttemptButton visit={visit} party={party} />
       <More visit={visit}>
+        {isInside && <a href={visit.to('/denied-offers')}>{defence.blocked.title}</a>}
         {hasThefts && <a href={visit.to('/thefts')}>{defence.attempts.thefts}</a>}
         {count > 0 && <SpreadsheetLink visit={visit} list="/refused-requests" filters={['party']} />}
         {count > 0 && mayWrite(visit) && <QuoteThisButton visit={visit} kind="total" subject="refusals" />}

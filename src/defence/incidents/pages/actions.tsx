@@ -38,13 +38,15 @@ interface Props {
   readonly may: Awaited<ReturnType<typeof loadPermissions>>;
   /** Other features' links. */
   readonly links: ComponentChildren;
+  readonly orderHold: ComponentChildren;
 }
 
-export function IncidentActions({ visit, row: { key }, site, may, links }: Props) {
+export function IncidentActions({ visit, row: { key }, site, may, links, orderHold }: Props) {
   const { incidents: words, callsForHelp, live } = visit.words;
   const path = `/incidents/${key}`;
   return (
     <div class="acts no-print">
+      {orderHold}
       {may.call && (
         <ButtonLink variant="secondary" href={newCallPath({ occasion: 'incident', subject: key })}>
           {callsForHelp.open.title}

@@ -70,7 +70,7 @@ export class IncidentScreen {
       work: [response.countdowns, response.tasks, await Promise.all(calls)],
       aside: [h(ReportSections, { visit, reports }), response.hold, await Promise.all(livePages)],
       folds: response.folds,
-      actions: IncidentActions({ visit, row, site, may, links }),
+      actions: IncidentActions({ visit, row, site, may, links, orderHold: response.orderHold }),
     });
     const replay = await this.histories.loadReplayControls(visit, row.key);
     return this.pages.show(visit, {

@@ -104,7 +104,11 @@ function EndedHold({ visit, hold }: Props) {
 function renderOrderHoldLink({ viewer, community, words }: Visit, incident: IncidentRow): VNode | undefined {
   const mayOrder = viewer.roles.some((role) => role === 'keeper' || role === 'guardian');
   if (!mayOrder || !community?.rules.holds || incident.location === null) return undefined;
-  return <a href={`/incidents/${incident.key}/hold`}>{words.holds.order.submit}</a>;
+  return (
+    <ButtonLink variant="secondary" href={`/incidents/${incident.key}/hold`}>
+      {words.holds.order.submit}
+    </ButtonLink>
+  );
 }
 
 /** The incident's hold, or else the link for ordering one. */

@@ -31,8 +31,8 @@ export async function renderResponseSections(
     ),
     hold: hold.section,
     folds: tasks.length === 0 && addTask,
+    orderHold: hold.link,
     links: [
-      hold.link,
       isLive && !tables.countdown.get(incident.key) && (
         <a href={`/incidents/${incident.key}/countdown/set`}>{visit.words.response.countdown.set.title}</a>
       ),

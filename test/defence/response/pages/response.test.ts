@@ -147,6 +147,8 @@ describe('a hold', () => {
     expect((await kim.send(`${path}/hold`, { hours: '73' })).status).toBe(400);
     await kim.send(`${path}/hold`, { hours: '72' });
 
+    for (const path of ['/lots', '/defence'])
+      expect((await mara.open(path)).text).toMatch(/One hold is in force\. See what is locked now/);
     expect((await mara.open('/barriers')).text).toMatch(/One hold is in force.*The lots at Copper shed/);
     expect((await new Browser(town.service.url).open('/barriers')).text).not.toContain('Copper shed');
     const { text } = await kim.open(`/lots/${lot}`);

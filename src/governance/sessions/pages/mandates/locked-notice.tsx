@@ -1,0 +1,25 @@
+// Tells members that material is locked, on the pages where they would otherwise miss it.
+import type { VNode } from 'preact';
+import { isHoldActive } from '#community';
+import { holdsView, recentHolds } from '#custody';
+import { activeBarriers } from '#defence/network';
+import { mandatesView } from '#governance';
+import { maySee } from '#kernel';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+
+export async function renderLockedNotice(visit: Visit): Promise<VNode | undefined> {
+  const { viewer, now, words, say } = visit;
+  if (!maySee(viewer, ['community'])) return undefined;
+  const holds = recentHolds(await visit.read(holdsView), now).filter((hold) => isHoldActive(hold, now)).length;
+  const barriers = activeBarriers(await visit.read(mandatesView), now).length;
+  if (holds + barriers === 0) return undefined;
+  const { locked } = words.network;
+  const what = [holds > 0 && locked.holds({ count: holds }), barriers > 0 && locked.barriers({ count: barriers })];
+  return (
+    <p class="meanwhile">
+      <Phrase of={locked.inForce({ what: say.list(what.filter((one) => one !== false)), count: holds + barriers })} />{' '}
+      <a href={visit.to('/barriers')}>{locked.see}</a>
+    </p>
+  );
+}
