@@ -47,7 +47,7 @@ const lots = any(materialCustodyView, 'lot');
 const protocols = any(protocolStatusView, 'protocol');
 
 export const SECTIONS = ['today', 'yard', 'decisions', 'materials', 'defence', 'people', 'stories', 'record'] as const;
-export type Section = (typeof SECTIONS)[number];
+type Section = (typeof SECTIONS)[number];
 
 const SPECS = {
   forYou: { section: 'today', path: '/' },

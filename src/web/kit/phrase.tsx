@@ -5,9 +5,6 @@ export const linkTo =
   (to: string | undefined): Link =>
   (text, how) => ({ text, to, ...(how === 'strong' ? { strong: true } : {}) });
 
-/** Emphasises the most important part of a sentence, usually a figure. */
-export const strong = (text: string): Part => ({ text, strong: true });
-
 function SentencePart({ part, links }: { readonly part: Part; readonly links: boolean }) {
   if (typeof part === 'string') return <>{part}</>;
   const text = part.strong ? <b>{part.text}</b> : part.text;
