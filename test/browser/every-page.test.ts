@@ -6,7 +6,9 @@ import { DESK, inBrowser } from '../support/browser.ts';
 import { Crawler } from '../support/crawler.ts';
 import { becomeInExample, copyExample, startExample } from '../support/example.ts';
 import { faultsInLayout, faultsInText } from '../support/page-faults.ts';
+import { startTestService } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
+import { found } from './founders.ts';
 
 const PHONE = { width: 390, height: 800 };
 const FOR_MEMBERS = [
@@ -76,6 +78,21 @@ inBrowser('every page', (browser) => {
       900_000,
     );
   });
+
+  test('of a community that was just founded is finished', async () => {
+    const here = await startTestService();
+    try {
+      const [zara] = await found(browser, here);
+      const page = await browser.page(PHONE, { scripts: false });
+      await page.context().addCookies(await zara.context().cookies());
+      await page.goto(here.url);
+      const { faults, taps } = await new Crawler().crawl(page, 'a founder');
+      expect(faults).toEqual([]);
+      expect(['/proposals/new', '/invitations'].filter((kind) => (taps.get(kind) ?? Infinity) > 3)).toEqual([]);
+    } finally {
+      await here.close();
+    }
+  }, 900_000);
 
   test('would be reported if it were unfinished', async () => {
     const page = await browser.page(DESK);

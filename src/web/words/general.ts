@@ -102,7 +102,6 @@ export const people = {
   said: message<{ text: string }>('“{text}”'),
   somebody: 'somebody',
   member: 'a member',
-  allOfUs: 'all of us',
   you: 'you',
 };
 

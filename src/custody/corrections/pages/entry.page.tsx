@@ -7,6 +7,9 @@ import { formatEntryTitle, entryPath, type CorrectionPageProps } from './correct
 import { BackToLot, CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
 import { CorrectionErrors } from './refused.page.tsx';
 
+const mayCorrectSource = ({ viewer }: Visit, { cause, by }: EntryRow): boolean =>
+  cause === 'intake' && (viewer.roles.includes('keeper') || (viewer.member && viewer.person === by));
+
 function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: EntryRow }) {
   const words = visit.words.custody.corrections;
   return (
@@ -54,7 +57,7 @@ export function EntryPage({
       <CorrectionErrors visit={visit} />
       <WaitingCorrections {...shown} />
       {!visit.isPast && mayCorrect(visit.viewer, entry) && <EntryForms visit={visit} entry={entry} />}
-      {!visit.isPast && entry.cause === 'intake' && mayCorrect(visit.viewer, entry) && (
+      {!visit.isPast && mayCorrectSource(visit, entry) && (
         <p class="foot">
           <a href={`/lots/${entry.lot}/source`}>{visit.words.custody.names.source.title}</a>
         </p>

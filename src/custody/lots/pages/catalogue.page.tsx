@@ -89,11 +89,14 @@ export function MaterialPage({ row, ...seen }: CatalogueData & { readonly row: M
     wasteCode === null ? productClass !== UNCLASSIFIED && productClass : catalogue.waste({ code: wasteCode }),
     bindings.length === 0 && catalogue.free,
   ];
+  // Only stewards rename a material that a protocol names.
+  const isNamed = bindings.some(({ clauses }) => clauses.some(({ materials }) => typeof materials !== 'string'));
+  const mayRename = isNamed ? visit.viewer.roles.includes('steward') : mayEditCatalogue(visit);
   const actions = (
     <>
       {inStock && <ButtonLink href={visit.to(`/lots?material=${key}`)}>{catalogue.see}</ButtonLink>}
       <More visit={visit}>
-        {!visit.isPast && mayEditCatalogue(visit) && (
+        {!visit.isPast && mayRename && (
           <a href={`/materials/${key}/name`}>{visit.words.custody.names.material.title}</a>
         )}
       </More>

@@ -21,7 +21,7 @@ h1 { font: 700 1.75rem/1.2 Georgia, serif; margin: 0.25rem 0 }
 h2 { font: 700 1.2rem/1.3 Georgia, serif; margin: 2rem 0 0.5rem; break-after: avoid }
 summary { margin-top: 2rem; font-weight: 700; cursor: pointer }
 p, ul, blockquote { margin: 0.5rem 0 }
-blockquote { border-left: 3px solid #bbb; padding-left: 0.75rem; white-space: pre-wrap }
+blockquote { border-left: 3px solid #bbb; padding-left: 0.75rem; white-space: pre-line }
 table { width: 100%; border-collapse: collapse }
 th, td { text-align: left; vertical-align: top; padding: 0.3rem 0.75rem 0.3rem 0 }
 th { padding-top: 1rem; border-bottom: 1px solid #bbb }
