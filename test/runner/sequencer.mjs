@@ -2,7 +2,7 @@
 import Sequencer from '@jest/test-sequencer';
 
 const SLOWEST_FIRST = [
-  /browser\/example|tours\/tours|faults\/(replica|damage|kill)/,
+  /browser\/(example|every-page)|tours\/tours|faults\/(replica|damage|kill)/,
   /test\/(faults|contract|visibility|app|engine\/http)\//,
   /test\/(cli|browser|engine\/(runtime|event-log))\/|laws/,
   /test\/journeys\//,
