@@ -66,7 +66,11 @@ describe('given a steward who says that she has moved away', () => {
     await zara.send(`${page}/striking`, { because: 'moved-away' });
     const [first, second, member] = [await zara.open(page), await oren.open(page), await hers.open(page)];
     for (const { text } of [first, second, member]) expect(text).toContain('Zara says that Mara has moved away.');
-    expect([first, second, member].map(({ text }) => text.includes('Yes, end Mara’s membership'))).toEqual([false, true, false]);
+    expect([first, second, member].map(({ text }) => text.includes('Yes, end Mara’s membership'))).toEqual([
+      false,
+      true,
+      false,
+    ]);
     await oren.send(`${page}/striking/confirmation`);
     expect((await zara.open(page)).text).toContain('Mara’s membership ends');
     expect((await hers.send(`${page}/striking/end`)).location).toBe(page);
@@ -103,7 +107,9 @@ describe('given a steward who wants her suspended', () => {
 });
 
 test('a steward is not suspended by stewards', async () => {
-  expect((await zara.open(`/members/${town.oren.id}/suspension`)).text).toContain('Only a vote can remove them from office');
+  expect((await zara.open(`/members/${town.oren.id}/suspension`)).text).toContain(
+    'Only a vote can remove them from office',
+  );
 });
 
 test('a role holder can resign, unless they are indispensable', async () => {
