@@ -113,7 +113,12 @@ describe('a build', () => {
     ])
       write(`src/${file}`);
     // The build packs the yard's texts for each language.
-    for (const path of ['src/engine/messages', 'src/locales', 'src/custody/intake/texts.ts'])
+    for (const path of [
+      'src/engine/messages',
+      'src/locales',
+      'src/custody/intake/texts.ts',
+      'src/custody/intake/event.texts.ts',
+    ])
       cpSync(join(root, path), join(checkout, path), { recursive: true });
     write('dist/cli.js', 'before');
   });

@@ -105,7 +105,8 @@ test('the second community sees the rules, stories and rallies of the first, but
 
   neighbour = (await second.does(second.zara, 'POST /neighbours', { address })).body['neighbour'] as string;
   const text = await nextDay();
-  for (const news of ['copper-stays', 'The night of the barges', 'Come to North Gate']) expect(text).toContain(news);
+  for (const news of ['copper-stays', 'The night of the barges', 'Rivermouth · North Gate'])
+    expect(text).toContain(news);
   expect(text).not.toContain('Not ready yet');
 });
 

@@ -215,11 +215,11 @@ describe('a proposal’s status', () => {
   });
 });
 
-test('a large town’s ballots are listed a hundred at a time', async () => {
+test('a large town’s ballots are listed thirty at a time', async () => {
   const members = Array.from({ length: 101 }, (_, n) => ({ person: `voter-${n + 1}`, name: `Voter ${n + 1}` }));
   const { tables, row } = seen(...inVoting, ...members.map(({ person }) => cast(person, 'yes')));
   const events = [{ type: 'MembersEntered', data: { members } }];
   const { rows, next } = await loadBallotsPage(reader({ viewer: member, events }), tables, row);
-  expect(rows).toHaveLength(100);
-  expect(next).toBe('voter-100');
+  expect(rows).toHaveLength(30);
+  expect(next).toBe('voter-30');
 });
