@@ -19,6 +19,7 @@ const DESTINATIONS: readonly Destination[] = [
   // This page has no tab of its own. It has the readers of the siphon attempts.
   {
     ...TABS.attempts,
+    section: 'materials',
     path: '/denied-offers',
     name: ({ defence }) => defence.blocked.title,
     keywords: ({ search }) => search.vocabulary.pages.blocked,
