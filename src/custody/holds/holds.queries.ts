@@ -22,6 +22,9 @@ const MAX_LOTS_BY_LOCATION = 500;
 export const recentHolds = ({ hold }: HoldTables, now: Instant): HoldRow[] =>
   [...hold.scan()].filter((row) => now < repeatNeedsVoteUntil(row));
 
+export const activeHolds = (tables: HoldTables, now: Instant): HoldRow[] =>
+  recentHolds(tables, now).filter((row) => isHoldActive(row, now));
+
 const holdsLotWasMovedUnder = ({ moved }: HoldTables, lot: string) =>
   (moved.get(lot)?.holds ?? []) as readonly string[];
 

@@ -1,5 +1,6 @@
 // Queries on the defence log. The tables are read at a fixed position, and rows are filtered by what the viewer may
 // see.
+import type { DecidingBarrier, DecidingClause } from '#custody';
 import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
@@ -168,3 +169,11 @@ export function reportsToCorroborate(tables: DefenceTables, viewer: Viewer, limi
     if (isAskedToCorroborate(tables, viewer, row) && waiting.push(row) === limit) break;
   return waiting;
 }
+
+/** The codes of the protocols and the ids of the barriers that refused a request or an offer, each once. */
+export const decidingRulesOf = ({ clauses, barriers }: RefusedRequest | DeniedOfferRow): string[] => [
+  ...new Set([
+    ...(clauses as readonly DecidingClause[]).map(({ protocol }) => protocol),
+    ...(barriers as readonly DecidingBarrier[]).map(({ barrier }) => barrier),
+  ]),
+];

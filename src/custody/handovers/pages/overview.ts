@@ -5,12 +5,10 @@ import {
   listTransfers,
   materialCustodyView,
   type CustodyTables,
-  type DecidingBarrier,
-  type DecidingClause,
   type TransferRow,
   type TransferState,
 } from '#custody';
-import { defenceLogView, listDeniedOffers } from '#defence/defence-log';
+import { decidingRulesOf, defenceLogView, listDeniedOffers } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';
 import type { Page } from '#runtime';
 import { findRuleLink } from '#web/kit/rules.ts';
@@ -101,13 +99,10 @@ function listOpenOffers(visit: Visit, tables: CustodyTables): Page<TransferRow> 
 async function loadBlockedOffers(visit: Visit) {
   if (!visit.viewer.member) return [];
   const [defence, governance] = [await visit.read(defenceLogView), await visit.read(protocolStatusView)];
-  return listDeniedOffers(defence, visit.viewer, { limit: LATEST_BLOCKED }).rows.map((row) => {
-    const causes = new Set([
-      ...(row.clauses as readonly DecidingClause[]).map(({ protocol }) => protocol),
-      ...(row.barriers as readonly DecidingBarrier[]).map(({ barrier }) => barrier),
-    ]);
-    return { ...row, causes: [...causes].flatMap((id) => findRuleLink(governance, id) ?? []) };
-  });
+  return listDeniedOffers(defence, visit.viewer, { limit: LATEST_BLOCKED }).rows.map((row) => ({
+    ...row,
+    causes: decidingRulesOf(row).flatMap((id) => findRuleLink(governance, id) ?? []),
+  }));
 }
 
 export async function loadHandoversOverview(visit: Visit) {

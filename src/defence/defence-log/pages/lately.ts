@@ -1,11 +1,17 @@
 // Describes attempts to get our material as lines of a list: refused requests, members' reports and thefts.
-import { heapsView, listThefts, type DecidingBarrier, type DecidingClause } from '#custody';
+import { heapsView, listThefts } from '#custody';
 import { quantityOf, type Instant, type Viewer } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
 import { listReportedAttempts, maySeeAllParties, siphoningView } from '../../siphoning/index.ts';
 import type { SummaryNames } from '../../siphoning/pages/summary-names.ts';
-import { defenceLogView, listRefusedRequests, type DeniedOfferRow, type RefusedRequest } from '../index.ts';
+import {
+  decidingRulesOf,
+  defenceLogView,
+  listRefusedRequests,
+  type DeniedOfferRow,
+  type RefusedRequest,
+} from '../index.ts';
 
 export interface Line {
   readonly title: string;
@@ -19,11 +25,7 @@ const MOST = 5;
 
 /** The titles of the protocols and barriers that refused a request or an offer. */
 export function nameDecidingRules({ say }: Visit, names: SummaryNames, row: RefusedRequest | DeniedOfferRow): string {
-  const rules = new Set([
-    ...(row.clauses as readonly DecidingClause[]).map(({ protocol }) => protocol),
-    ...(row.barriers as readonly DecidingBarrier[]).map(({ barrier }) => barrier),
-  ]);
-  return say.list([...rules].map((rule) => names.quotedRule(rule)));
+  return say.list(decidingRulesOf(row).map((rule) => names.quotedRule(rule)));
 }
 
 /** The party to filter by if a non-member represents just one. The rows that they may not see would leave gaps. */

@@ -1,7 +1,6 @@
 // Tells members that material is locked, on the pages where they would otherwise miss it.
 import type { VNode } from 'preact';
-import { isHoldActive } from '#community';
-import { holdsView, recentHolds } from '#custody';
+import { activeHolds, holdsView } from '#custody';
 import { activeBarriers } from '#defence/network';
 import { mandatesView } from '#governance';
 import { maySee } from '#kernel';
@@ -11,7 +10,7 @@ import type { Visit } from '#web/visit.ts';
 export async function renderLockedNotice(visit: Visit): Promise<VNode | undefined> {
   const { viewer, now, words, say } = visit;
   if (!maySee(viewer, ['community'])) return undefined;
-  const holds = recentHolds(await visit.read(holdsView), now).filter((hold) => isHoldActive(hold, now)).length;
+  const holds = activeHolds(await visit.read(holdsView), now).length;
   const barriers = activeBarriers(await visit.read(mandatesView), now).length;
   if (holds + barriers === 0) return undefined;
   const { locked } = words.network;

@@ -1,7 +1,7 @@
 // Pages of barriers, holds and emergency decisions.
 import { Controller } from '@nestjs/common';
-import { isHoldActive, toPageOptions } from '#community';
-import { holdsView, materialCustodyView, recentHolds } from '#custody';
+import { toPageOptions } from '#community';
+import { activeHolds, holdsView, materialCustodyView } from '#custody';
 import { activeBarriers } from '#defence/network';
 import { mandatesView, protocolStatusView } from '#governance';
 import { notFound, SeeOther, type Html } from '#http';
@@ -39,12 +39,12 @@ export class MandatePages {
   async locked(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, now, query } = visit;
     const [mandates, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustodyView)]);
-    const holds = maySee(viewer, ['community']) ? recentHolds(await visit.read(holdsView), now) : [];
+    const holds = maySee(viewer, ['community']) ? activeHolds(await visit.read(holdsView), now) : [];
     const page = mandates.barrier.list(newestAfter(query['cursor']));
     const main = LockedPage({
       visit,
       custody,
-      holds: holds.filter((hold) => isHoldActive(hold, now)),
+      holds,
       barriers: activeBarriers(mandates, now),
       earlierBarriers: { ...page, rows: page.rows.filter((barrier) => !isInForce(visit, barrier)) },
       ...(await loadEmergencyDecisions(visit)),
