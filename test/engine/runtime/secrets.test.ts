@@ -146,7 +146,14 @@ describe('key files', () => {
   test.each([
     ['truncated', (file: string) => truncateSync(file, 20)],
     ['emptied', (file: string) => truncateSync(file, 0)],
-    ['changed', (file: string) => writeFileSync(file, readFileSync(file, 'utf8').replace(/\n./, '\n_'))],
+    [
+      'changed',
+      (file: string) =>
+        writeFileSync(
+          file,
+          readFileSync(file, 'utf8').replace(/(?<=\n)./, (first) => (first === '_' ? '-' : '_')),
+        ),
+    ],
     ['something else', (file: string) => writeFileSync(file, 'hello')],
   ])('that are %s are refused with a named error and left unchanged', (_, damage) => {
     const sealed = open().seal('zara', 'Zara');
