@@ -2,6 +2,8 @@
 import { Module, type DynamicModule, type Type } from '@nestjs/common';
 import { HttpModule, type EdgeParts } from '#engine/http/http.module.ts';
 import { AdoptionModule } from '#chronicle/adoption/adoption.module.ts';
+import { DashboardsModule } from '#chronicle/dashboards/dashboards.module.ts';
+import { DisplaysModule } from '#chronicle/displays/displays.module.ts';
 import { DocumentariesModule } from '#chronicle/documentaries/documentaries.module.ts';
 import { LiveModule } from '#chronicle/live/live.module.ts';
 import { MediaModule } from '#chronicle/media/media.module.ts';
@@ -115,6 +117,8 @@ export const FEATURE_MODULES: readonly Type[] = [
   MediaModule,
   StoriesModule,
   LiveModule,
+  DashboardsModule,
+  DisplaysModule,
   DocumentariesModule,
   NeighboursModule,
   AdoptionModule,

@@ -4,6 +4,8 @@ import { ledgerView } from './ledger.view.ts';
 export * from './check.ts';
 export * from './entries.ts';
 export * from './equation.ts';
+export * from './figures.queries.ts';
+export * from './figures.ts';
 export * from './ledger.view.ts';
 export * from './timing.ts';
 

@@ -4,6 +4,7 @@ import { defenceLogView } from './defence-log.view.ts';
 export * from './attempt-counts.ts';
 export * from './defence-log.queries.ts';
 export * from './defence-log.view.ts';
+export * from './figures.queries.ts';
 export * from './refusal.ts';
 
 export const defenceLogRegistry: Registered = { views: [defenceLogView] };

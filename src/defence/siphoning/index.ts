@@ -2,6 +2,7 @@ import type { Registered } from '#runtime';
 import { attemptReportEvents } from './report.ts';
 import { siphoningView } from './siphoning.view.ts';
 
+export * from './figures.queries.ts';
 export * from './patterns.queries.ts';
 export { type Channel } from './report.ts';
 export type { Entry } from './siphoning.tables.ts';

@@ -99,6 +99,7 @@ export { parseJsonBody } from './requests/body.ts';
 export { formToBody, OPENED_OVER, applyFormToRequest, submittedFieldsOf } from './requests/form-body.ts';
 export { asksForPage, FormRoute, PageRoute } from './requests/representation.ts';
 export { Listing, Paging, PathId, Reading, parseReading } from './requests/reading.ts';
+export { parsePeriod, PeriodQuery } from './requests/period.ts';
 export { callerOf, Viewing, type Identity } from './auth/caller.ts';
 export { CallerStanding, LogDisclosures, Renewals } from './auth/standing.ts';
 export { momentOf } from './requests/moment.ts';

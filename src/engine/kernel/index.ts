@@ -7,6 +7,7 @@ export * from './event.ts';
 export * from './ids.ts';
 export * from './local-time.ts';
 export * from './merkle.ts';
+export * from './period.ts';
 export * from './quantity.ts';
 export * from './rejection.ts';
 export * from './signed-code.ts';

@@ -26,6 +26,8 @@ export interface Viewer {
   readonly parties: readonly string[];
   /** When the first of these roles or mandates expires, if any does. The viewer must then be worked out again. */
   readonly until?: Instant;
+  /** Set if the reader is not a person, but a screen link or a read key of the community. */
+  readonly accessKey?: 'screen' | 'read';
   /** Whether today's charter lets everybody read decisions. It applies to the past too. */
   readonly decisionsArePublic?: boolean;
   /** For a non-member: whether they are on a proposal's roll, or its subject. */

@@ -13,6 +13,7 @@ export * from './clocks.ts';
 export * from './deadline.words.ts';
 export * from './deadlines.ts';
 export * from './deliberation.ts';
+export * from './figures.queries.ts';
 export * from './freezing.ts';
 export * from './inactivity.ts';
 export * from './involvement.ts';

@@ -1,6 +1,8 @@
 // Lists the texts of every feature. Write short sentences that a native speaker would say. Names, dates and numbers are
 // passed in already formatted.
 import { adoption } from '#chronicle/adoption/texts.ts';
+import { dashboards } from '#chronicle/dashboards/texts.ts';
+import { displays } from '#chronicle/displays/texts.ts';
 import { documentaries } from '#chronicle/documentaries/texts.ts';
 import { live } from '#chronicle/live/texts.ts';
 import { media } from '#chronicle/media/texts.ts';
@@ -102,6 +104,8 @@ const textsIn = translatable('', {
   erasure,
   neighbours,
   adoption,
+  dashboards,
+  displays,
   documentaries,
   live,
   stories,

@@ -34,6 +34,8 @@ export const edgeRejections = defineRejections({
     'the value of asOf is not a position, a date or a timestamp',
     'Write 4711, 2026-03-02 or 2026-03-02T10:00:00+01:00.',
   ],
+  InvalidDay: [400, 'the start or the end of the period is not a date', 'Write it like this: 2026-03-02.'],
+  PeriodEndsBeforeStart: [400, 'the period ends before it starts', 'Swap the two dates, or correct one of them.'],
   InvalidWaitFor: [400, 'the value of waitFor is not a position in the record', 'Use a whole number, starting from 1.'],
   InvalidLastEventId: [
     400,

@@ -36,10 +36,12 @@ export class Paging {
 }
 
 const POSITION = /^(0|[1-9][0-9]{0,14})$/;
-const DAY = /^[1-9]\d{3}-\d{2}-\d{2}$/;
+export const DAY = /^[1-9]\d{3}-\d{2}-\d{2}$/;
 /** A `+` that was not escaped in a query string arrives as a space. */
 const LOST_PLUS = / (?=\d{2}:\d{2}$)/;
 const WITHOUT_SECONDS = /T\d{2}:\d{2}(?=[Z+-])/;
+
+export const mendTimestamp = (text: string): string => text.replace(LOST_PLUS, '+').replace(WITHOUT_SECONDS, '$&:00');
 
 /** The log and the clock, as needed to convert `asOf` from a time to a position. */
 export interface Timeline {
@@ -62,7 +64,7 @@ function parseAsOf(text: unknown, timeline: Timeline): number {
   const position = parsePosition(text);
   if (position !== undefined) return position;
   if (typeof text !== 'string') throw edgeRejections.InvalidAsOf();
-  return timeline.positionAt(parseAsOfTime(text.replace(LOST_PLUS, '+').replace(WITHOUT_SECONDS, '$&:00'), timeline));
+  return timeline.positionAt(parseAsOfTime(mendTimestamp(text), timeline));
 }
 
 /** A date without a time means the end of that day in the community's time zone. Today's date means now. */

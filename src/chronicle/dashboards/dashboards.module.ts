@@ -1,0 +1,11 @@
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { DashboardsController } from './dashboards.controller.ts';
+
+@Module(
+  featureModule({
+    controllers: [DashboardsController],
+    pages: [],
+  }),
+)
+export class DashboardsModule {}

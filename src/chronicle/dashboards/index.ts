@@ -1,0 +1,3 @@
+export * from './clearance.ts';
+export * from './dashboard.queries.ts';
+export * from './dashboard.ts';

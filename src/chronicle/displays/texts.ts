@@ -1,0 +1,2 @@
+// English texts of the wall and of embedded charts.
+export const displays = {};

@@ -1,0 +1,40 @@
+// The query parameters `from` and `to`, which every route reads as the same days.
+import { isISO8601, IsString } from 'class-validator';
+import { dayOf, FIRST_DAY, INSTANT, LAST_DAY, msOf, type Day, type Period } from '#kernel';
+import { Doc, Optional } from '#validation';
+import { edgeRejections } from '../problems/rejections.ts';
+import { DAY, mendTimestamp } from './reading.ts';
+
+/** Add to a list's query with `IntersectionType`, and read with `parsePeriod`. */
+export class PeriodQuery {
+  @Doc('The first day, in the community’s time zone, such as `2147-01-01`. A timestamp stands for its day.')
+  @Optional()
+  @IsString()
+  readonly from?: string | undefined;
+
+  @Doc('The last day, which is included. A timestamp stands for its day.')
+  @Optional()
+  @IsString()
+  readonly to?: string | undefined;
+}
+
+function parseDay(property: string, text: string | undefined, timeZone: string): Day | undefined {
+  if (!text) return undefined;
+  const time = mendTimestamp(text);
+  const isTime = (DAY.test(time) || INSTANT.test(time)) && isISO8601(time, { strict: true });
+  const day = isTime && !DAY.test(time) ? dayOf(msOf(time), timeZone) : time;
+  if (!isTime || !DAY.test(day)) throw edgeRejections.InvalidDay({ property });
+  return day;
+}
+
+/**
+ * Returns undefined if the query gives neither end. An end that is left out is open.
+ * @throws Rejection InvalidDay, PeriodEndsBeforeStart
+ */
+export function parsePeriod(query: PeriodQuery, timeZone: string): Period | undefined {
+  const [from, to] = [parseDay('from', query.from, timeZone), parseDay('to', query.to, timeZone)];
+  if (from === undefined && to === undefined) return undefined;
+  const period = { from: from ?? FIRST_DAY, to: to ?? LAST_DAY };
+  if (period.to < period.from) throw edgeRejections.PeriodEndsBeforeStart(period);
+  return period;
+}
