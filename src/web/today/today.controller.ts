@@ -58,7 +58,6 @@ export class TodayPages {
     return this.show(visit, '', await this.forVisitor(visit));
   }
 
-  @Page('dashboard')
   async dashboard(@Visiting() visit: Visit): Promise<Html> {
     if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
     const { today, frame } = visit.words;
