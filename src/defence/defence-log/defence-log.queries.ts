@@ -5,7 +5,7 @@ import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#co
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import { sabotageVisibility } from '../sabotage/sabotage.ts';
-import { corroborationKey, defenceLogView } from './defence-log.view.ts';
+import { corroborationKey, defenceLogView, listDecidingRules } from './defence-log.view.ts';
 
 type T = typeof defenceLogView.tables;
 export type DefenceTables = ReaderOf<T>;
@@ -170,10 +170,5 @@ export function reportsToCorroborate(tables: DefenceTables, viewer: Viewer, limi
   return waiting;
 }
 
-/** The codes of the protocols and the ids of the barriers that refused a request or an offer, each once. */
-export const decidingRulesOf = ({ clauses, barriers }: RefusedRequest | DeniedOfferRow): string[] => [
-  ...new Set([
-    ...(clauses as readonly DecidingClause[]).map(({ protocol }) => protocol),
-    ...(barriers as readonly DecidingBarrier[]).map(({ barrier }) => barrier),
-  ]),
-];
+export const decidingRulesOf = ({ clauses, barriers }: RefusedRequest | DeniedOfferRow): string[] =>
+  listDecidingRules({ clauses: clauses as DecidingClause[], barriers: barriers as DecidingBarrier[] });

@@ -1,8 +1,9 @@
 // The defence log view: refused requests, denied offers, evidence, and sabotage reports with their corroborations.
-import { instantOf } from '#kernel';
+import { instantOf, msOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { AttemptEvent } from '#custody';
-import type { EvidenceEvent } from '#community';
+import type { CharterEvent, EvidenceEvent, PartyEvent } from '#community';
+import { addEntry, dayCountTables, setTimeZone, type Group } from '../day-counts/index.ts';
 import type { Alarm, IncidentEvent } from '../incidents/index.ts';
 import type { SabotageEvent } from '../sabotage/sabotage.ts';
 
@@ -69,17 +70,32 @@ const tables = {
   declined: temporal({ at: 'instant' }),
   /** The ids of each incident's sabotage reports, keyed by the incident's id. */
   incidentReports: temporal({ ids: 'json' }),
+  /** The ids of the outside parties. */
+  outsider: temporal({}),
+  ...dayCountTables,
 };
 
 type Rows = RowsOf<typeof tables>;
 type Attempted = Extract<AttemptEvent, { type: 'SiphonAttempted' }>['data'];
 
+/** The codes of the protocols and the ids of the barriers that refused a request or an offer, each once. */
+export const listDecidingRules = ({ clauses, barriers = [] }: Pick<Attempted, 'clauses' | 'barriers'>): string[] => [
+  ...new Set([...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)]),
+];
+
+const groupOfRefusal = (rows: Rows, party: string, refusal: AttemptEvent['data']): Group => ({
+  party,
+  isOutside: rows.outsider.current(party) && true,
+  material: refusal.material,
+  rules: listDecidingRules(refusal),
+});
+
 /** Adds an attempt to the party's running totals. */
-function countAttempt(rows: Rows, { party, clauses, barriers = [] }: Attempted): void {
+function countAttempt(rows: Rows, attempt: Attempted): void {
+  const { party } = attempt;
   const before = rows.attempts.current(party);
   const under: Record<string, number> = { ...(before?.under as Readonly<Record<string, number>> | undefined) };
-  for (const rule of new Set([...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)]))
-    under[rule] = (under[rule] ?? 0) + 1;
+  for (const rule of listDecidingRules(attempt)) under[rule] = (under[rule] ?? 0) + 1;
   if (before) rows.attempts.change(party, { all: before.all + 1, under });
   else rows.attempts.open(party, { all: 1, under });
 }
@@ -96,11 +112,18 @@ function linkReportToIncident({ data: { incident, sabotage } }: { readonly data:
 
 export const corroborationKey = (sabotage: string, by: string): string => `${sabotage}/${by}`;
 
-export const defenceLogView = view<AttemptEvent | EvidenceEvent | IncidentEvent | SabotageEvent>()({
+type DefenceEvent = AttemptEvent | CharterEvent | EvidenceEvent | IncidentEvent | PartyEvent | SabotageEvent;
+
+export const defenceLogView = view<DefenceEvent>()({
   name: 'defence-log',
-  version: 7,
+  version: 8,
   tables,
   project: {
+    CommunityFounded: ({ data }, rows) => setTimeZone(rows, data.timeZone),
+    PartyRegistered({ data: { party, kind } }, rows) {
+      if (kind !== 'facility') rows.outsider.open(party, {});
+    },
+
     SiphonAttempted({ data, time }, rows) {
       const {
         attempt,
@@ -114,10 +137,12 @@ export const defenceLogView = view<AttemptEvent | EvidenceEvent | IncidentEvent 
       } = data;
       rows.attempt.open(attempt, { ...rest, ...quantity, lot, passes, transfer, barriers, at: instantOf(time) });
       countAttempt(rows, data);
+      addEntry(rows, { kind: 'attempt', id: attempt, time, group: groupOfRefusal(rows, data.party, data) });
     },
     OfferDenied({ data, time }, rows) {
       const { attempt, quantity, request = null, barriers = [], ...rest } = data;
       rows.deniedOffer.open(attempt, { ...rest, ...quantity, request, barriers, at: instantOf(time) });
+      addEntry(rows, { kind: 'offer', id: attempt, time, group: groupOfRefusal(rows, data.intendedReceiver, data) });
     },
     EvidenceFiled: ({ data: { hash, ...filed }, time }, rows) =>
       rows.evidence.open(hash, { ...filed, filedAt: instantOf(time) }),
@@ -127,6 +152,8 @@ export const defenceLogView = view<AttemptEvent | EvidenceEvent | IncidentEvent 
       const waiting = { corroborations: 0, state: 'reported', confirmedAt: null, outcome: null, awaitsWitnesses: true };
       const reported = { ...rest, occurredAt, facility, place, location, ...waiting };
       rows.sabotage.open(sabotage, { ...reported, reportedAt: instantOf(time) });
+      const happened = occurredAt === null ? time : msOf(occurredAt);
+      addEntry(rows, { kind: 'sabotage', id: sabotage, time: happened, group: { party: data.facility } });
     },
     SabotageCorroborated({ data, time }, rows) {
       const { sabotage, by, statement = null } = data;

@@ -1,9 +1,14 @@
 // Counts refusals and sabotage reports in periods. Does no access control.
 import type { Period } from '#kernel';
-import type { DefenceTables } from './defence-log.queries.ts';
+import { countEntriesBySteps, countGroups, listEntries, type Group } from '../day-counts/index.ts';
+import type { AttemptCounts } from './attempt-counts.ts';
+import type { DefenceTables, SabotageRow } from './defence-log.queries.ts';
 
 export interface RefusalCount {
-  /** The outside party that asked, or that the offer was meant for. */
+  /**
+   * The outside party that asked, or that the offer was meant for. It is '' for an offer to anybody else, so it is never
+   * a person's id.
+   */
   readonly party: string;
   readonly material: string;
   /** The protocols' codes and the barriers' ids. One refusal can have several. */
@@ -11,19 +16,41 @@ export interface RefusalCount {
   readonly count: number;
 }
 
+function toRefusalCount({ party = '', isOutside, material = '', rules = [], count }: Group & { count: number }) {
+  return { party: isOutside ? party : '', material, rules, count };
+}
+
 /**
- * Each step's siphon attempts: outside parties' own requests and acceptances that a protocol or a barrier refused.
+ * Each step's siphon attempts: outside parties' own requests and acceptances that a protocol or a barrier refused. A
+ * clause can also name a member or a facility. Their refusals are recorded in the same way, but are left out here.
  * @param steps periods that follow each other without a gap
  */
-export function countSiphonAttempts(_defence: DefenceTables, steps: readonly Period[]): RefusalCount[][] {
-  return steps.map(() => []);
-}
+export const countSiphonAttempts = (defence: DefenceTables, steps: readonly Period[]): RefusalCount[][] =>
+  countGroups(defence, 'attempt', steps).map((all) => all.filter(({ isOutside }) => isOutside).map(toRefusalCount));
 
 /** Each step's offers of our own that a protocol or a barrier refused. */
-export function countBlockedOffers(_defence: DefenceTables, steps: readonly Period[]): RefusalCount[][] {
-  return steps.map(() => []);
+export const countBlockedOffers = (defence: DefenceTables, steps: readonly Period[]): RefusalCount[][] =>
+  countGroups(defence, 'offer', steps).map((all) => all.map(toRefusalCount));
+
+/** All siphon attempts so far, by protocol code or barrier id. */
+export function countRefusalsByRule({ attempts, outsider }: DefenceTables): ReadonlyMap<string, number> {
+  const sums = new Map<string, number>();
+  for (const { key, under } of attempts.scan()) {
+    if (!outsider.get(key)) continue;
+    for (const [rule, count] of Object.entries(under as AttemptCounts['under']))
+      sums.set(rule, (sums.get(rule) ?? 0) + count);
+  }
+  return sums;
 }
 
-export function countSabotageReports(_defence: DefenceTables, steps: readonly Period[]): number[] {
-  return steps.map(() => 0);
-}
+/**
+ * A report counts on the day on which the sabotage happened, or else on which it was made. It cannot be withdrawn, and
+ * still counts after a false alarm, as it is still listed.
+ */
+export const countSabotageReports = (defence: DefenceTables, steps: readonly Period[]): number[] =>
+  countEntriesBySteps(defence, 'sabotage', steps);
+
+/** The period's latest reports, newest first. Their statements are still encrypted. */
+export const listSabotageReportsIn = (defence: DefenceTables, period: Period, limit: number): readonly SabotageRow[] =>
+  listEntries(defence, { kind: 'sabotage', period, includes: () => true }, { limit }, (id) => defence.sabotage.get(id))
+    .rows;

@@ -1,11 +1,11 @@
 // Counts the siphon attempts that members reported in periods. Does no access control.
 import type { Period } from '#kernel';
 import type { ReaderOf } from '#runtime';
+import { countEntriesBySteps } from '../day-counts/index.ts';
 import type { siphoningView } from './siphoning.view.ts';
 
-export function countReportedAttempts(
-  _tables: ReaderOf<typeof siphoningView.tables>,
+/** A report counts on the day on which the attempt happened, and not at all once it is withdrawn. */
+export const countReportedAttempts = (
+  tables: ReaderOf<typeof siphoningView.tables>,
   steps: readonly Period[],
-): number[] {
-  return steps.map(() => 0);
-}
+): number[] => countEntriesBySteps(tables, 'report', steps);

@@ -1,6 +1,7 @@
 // The tables of the siphoning view. It keeps running totals, so reads do not slow down as the log grows.
 import type { Instant, Quantity } from '#kernel';
 import { facts, temporal } from '#runtime';
+import { dayCountTables } from '../day-counts/index.ts';
 
 export const ENTRY_KINDS = ['request', 'refusal', 'handover'] as const;
 
@@ -104,4 +105,5 @@ export const siphoningTables = {
     },
     [['party']],
   ),
+  ...dayCountTables,
 };

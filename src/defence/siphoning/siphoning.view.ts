@@ -3,6 +3,7 @@ import type { CharterEvent, PartyEvent } from '#community';
 import type { AttemptEvent, LotEvent, MovementEvent, RequestEvent } from '#custody';
 import { instantOf, msOf, negated, quantityOf, subtract, type Quantity, type Recorded } from '#kernel';
 import { view, type Row, type RowsOf } from '#runtime';
+import { addEntry, removeEntry, setTimeZone } from '../day-counts/index.ts';
 import type { AttemptReportEvent } from './report.ts';
 import {
   TOTAL_ROW,
@@ -29,6 +30,7 @@ type SiphoningEvent =
 type RecordedOfType<T extends SiphoningEvent['type']> = Recorded<Extract<SiphoningEvent, { type: T }>>;
 type Rows = RowsOf<typeof siphoningTables>;
 type Tally = Row<typeof siphoningTables.tally.columns>;
+type Report = Row<typeof siphoningTables.report.columns>;
 type Handover = Row<typeof siphoningTables.handover.columns>;
 
 const EMPTY_TALLY = {
@@ -146,26 +148,35 @@ function recordQuantityChange({ data: { lot, left, reweighed } }: RecordedOfType
   addToReceived(rows, before, quantity, negated(before.quantity as Quantity));
 }
 
+const toCountedReport = (id: string, { party, occurredAt }: Pick<Report, 'party' | 'occurredAt'>) =>
+  ({ kind: 'report', id, time: msOf(occurredAt), group: { party: party ?? undefined } }) as const;
+
 function recordReport({ data, time }: RecordedOfType<'AttemptReported'>, rows: Rows): void {
   const reportedAt = instantOf(time);
   const { report, party = null, material = null, occurredAt = reportedAt, ...said } = data;
   rows.report.open(report, { ...said, party, material, occurredAt, reportedAt });
+  addEntry(rows, toCountedReport(report, { party, occurredAt }));
   if (party !== null) recordOutsiderActivity(rows, party, time, 'reports');
 }
 
 function removeReport({ data: { report } }: RecordedOfType<'AttemptReportWithdrawn'>, rows: Rows): void {
-  const party = rows.report.cell(report, 'party');
+  const withdrawn = rows.report.current(report) as Report;
   rows.report.close(report);
+  removeEntry(rows, toCountedReport(report, withdrawn));
+  const { party } = withdrawn;
   const before = party && rows.outsider.current(party);
   if (before) rows.outsider.change(party, { reports: before.reports - 1 });
 }
 
 export const siphoningView = view<SiphoningEvent>()({
   name: 'siphoning',
-  version: 2,
+  version: 3,
   tables: siphoningTables,
   project: {
-    CommunityFounded: ({ data }, rows) => rows.ours.open(data.community, {}),
+    CommunityFounded({ data }, rows) {
+      rows.ours.open(data.community, {});
+      setTimeZone(rows, data.timeZone);
+    },
     PartyRegistered({ data: { party, kind } }, rows) {
       if (kind === 'facility') rows.ours.open(party, {});
       else rows.outsider.open(party, { refused: 0, reports: 0, activeAt: null });
