@@ -116,8 +116,8 @@ export class Visit {
 
   /** A copy of this visit without a signed-in viewer, for text that leaves the service. */
   asVisitor(): Visit {
-    const { decisionsArePublic = false } = this.viewer;
-    return new Visit({ ...this.facts, viewer: { ...PUBLIC, decisionsArePublic }, signIn: undefined });
+    const { decisionsArePublic = false, totalsArePublic = false } = this.viewer;
+    return new Visit({ ...this.facts, viewer: { ...PUBLIC, decisionsArePublic, totalsArePublic }, signIn: undefined });
   }
 
   /** The origin that the reader used to reach the service, such as `https://commons.example`. */

@@ -1,5 +1,4 @@
 // Which figures a reader may see.
-import type { Publicity } from '#community';
 import { maySee, seesAllDecisions, type Viewer } from '#kernel';
 
 export interface Clearance {
@@ -11,8 +10,11 @@ export interface Clearance {
   readonly decisions: boolean;
 }
 
-/** @param publicity what today's charter releases. It applies to the past too. */
-export function clearanceOf(viewer: Viewer, publicity: Publicity): Clearance {
+export function clearanceOf(viewer: Viewer): Clearance {
   const everything = maySee(viewer, ['community']) || viewer.accessKey !== undefined;
-  return { everything, totals: everything || publicity.totals, decisions: everything || seesAllDecisions(viewer) };
+  return {
+    everything,
+    totals: everything || viewer.totalsArePublic === true,
+    decisions: everything || seesAllDecisions(viewer),
+  };
 }

@@ -3,6 +3,13 @@
 import type { Amounts, MaterialFigures } from '#custody';
 import type { ProtocolCourse, VoteCount } from '#governance';
 import type { Day, Instant, Period, Step } from '#kernel';
+import type { Clearance } from './clearance.ts';
+
+export interface DashboardQuery {
+  readonly period: Period;
+  readonly today: Day;
+  readonly clearance: Clearance;
+}
 
 /** A count for the whole period, and for each of the dashboard's `steps`. */
 export interface Counted {
@@ -10,19 +17,24 @@ export interface Counted {
   readonly bySteps: readonly number[];
 }
 
+type ForMembers = 'found' | 'used' | 'disposed' | 'lost' | 'stolen';
+
+/** Visitors get only the measures that `/totals` has, so for them the equation has gaps. */
+export type ShownAmounts = Omit<Amounts, ForMembers> & Readonly<Record<ForMembers, string | null>>;
+
 /** Kilograms of everything that is measured by weight. */
-export interface Masses extends Amounts {
+export interface Masses extends ShownAmounts {
   /** 1 − wentOut / takenIn. Null unless that is between 0 and 1. */
   readonly keptHere: number | null;
 }
 
 export const HOLDERS = ['community', 'facilities', 'members', 'outsiders'] as const;
 
-export interface MaterialShown extends MaterialFigures {
+export interface MaterialShown extends Pick<MaterialFigures, 'material' | 'unit'>, ShownAmounts {
   readonly name: string;
   /** The stock at the end of each step. */
   readonly stockBySteps: readonly string[];
-  /** Who holds our stock now. Null for a period that is over, and for visitors. */
+  /** Who holds it now, including what we keep for outside owners. Null for a period that is over, and for visitors. */
   readonly holders: Readonly<Record<(typeof HOLDERS)[number], string>> | null;
   /** The keys of the protocols and barriers in force that cover it. */
   readonly protectedBy: readonly string[];
@@ -39,7 +51,7 @@ export interface CustodyShown extends Masses {
 export interface ProtocolShown extends ProtocolCourse {
   /** The siphon attempts that it refused in the period. */
   readonly refusals: number | null;
-  /** The weeks with refusals; days or the dashboard's steps, where those are shorter or the period is long. */
+  /** The weeks with refusals, if the period is about a year; otherwise the steps with refusals. */
   readonly refusalsOverTime: readonly (Period & { readonly count: number })[] | null;
   /** Our own offers that it blocked in the period. */
   readonly blockedOffers: number | null;

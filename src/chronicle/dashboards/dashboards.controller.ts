@@ -1,4 +1,115 @@
-import { Controller } from '@nestjs/common';
+// Routes for figures over time: one measure as a series, and a period's whole dashboard.
+import { Controller, Get } from '@nestjs/common';
+import { IsIn, IsString, IsUUID, MaxLength } from 'class-validator';
+import { communityView, readCommunity } from '#community';
+import {
+  Answers,
+  Describes,
+  Listing,
+  LogReader,
+  momentOf,
+  notFound,
+  parsePeriod,
+  PeriodQuery,
+  Public,
+  Reading,
+  Rejects,
+  ServiceClock,
+  timeDependentAnswer,
+  Viewing,
+  Views,
+} from '#http';
+import { dayOf, msOf, STEPS, type Step, type Viewer } from '#kernel';
+import { Doc, Optional } from '#validation';
+import type { ReadView } from '../stories/index.ts';
+import { clearanceOf } from './clearance.ts';
+import { readDashboard } from './dashboard.queries.ts';
+import { dashboardSchema, seriesSchema } from './dashboards.schemas.ts';
+import { DIMENSIONS, MEASURES, type Dimension, type Measure } from './measures.ts';
+import { closePeriod } from './periods.ts';
+import { assertMayRead, readNames, readSeries } from './series.queries.ts';
+
+class SeriesListing extends PeriodQuery {
+  @Doc('What to measure. `inStock` is the stock at the end of each step, and `turnout` a share between 0 and 1.')
+  @IsIn(MEASURES)
+  readonly measure!: Measure;
+
+  @Doc('The length of a step; a month by default. Weeks begin on Monday.')
+  @Optional()
+  @IsIn(STEPS)
+  readonly step?: Step;
+
+  @Doc('Gives each material, protocol or outside party its own rows, where the measure has them.')
+  @Optional()
+  @IsIn(DIMENSIONS)
+  readonly by?: Dimension;
+
+  @Doc('Only the material with this code.')
+  @Optional()
+  @IsString()
+  @MaxLength(128)
+  readonly material?: string;
+
+  @Doc('Only the refusals under the protocol with this code, or the barrier with this id.')
+  @Optional()
+  @IsString()
+  @MaxLength(128)
+  readonly protocol?: string;
+
+  @Doc('Only the outside party with this id.')
+  @Optional()
+  @IsUUID()
+  readonly party?: string;
+}
+
+const PERIOD =
+  'An entry counts on the day on which it happened. Without `from` and `to`, the period is the last twelve months.';
+const BAD_PERIOD = ['InvalidDay', 'PeriodEndsBeforeStart'];
 
 @Controller()
-export class DashboardsController {}
+export class DashboardsController {
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+  ) {}
+
+  @Get('series')
+  @Public()
+  @Describes(
+    'One measure over time',
+    `${PERIOD} Empty steps are zero. Visitors get the measures of \`/totals\` if the charter makes totals public, and votes if decisions are public.`,
+  )
+  @Answers(seriesSchema)
+  @Rejects(...BAD_PERIOD, 'MeasureNotKeptThatWay', 'FigureNotPublic', 'NotFound', 'SeriesTooLong')
+  async series(@Reading() at: Reading, @Listing(SeriesListing) listing: SeriesListing, @Viewing() viewer: Viewer) {
+    const { position, read, period, clearance } = await this.open(at, listing, viewer);
+    const { measure, step = 'month', by, material, protocol, party } = listing;
+    const query = { measure, period, step, by, material, protocol, party };
+    assertMayRead(query, clearance);
+    for (const dimension of DIMENSIONS) {
+      const key = query[dimension];
+      if (key !== undefined && (await readNames(read, dimension))(key) === undefined) notFound(dimension, key);
+    }
+    return timeDependentAnswer(position, { rows: await readSeries(read, query) });
+  }
+
+  @Get('dashboard')
+  @Public()
+  @Describes('Protocol status and material custody in a period', `${PERIOD} What the caller may not see is null.`)
+  @Answers(dashboardSchema)
+  @Rejects(...BAD_PERIOD, 'PeriodTooLong')
+  async dashboard(@Reading() at: Reading, @Listing(PeriodQuery) asked: PeriodQuery, @Viewing() viewer: Viewer) {
+    const { position, read, ...query } = await this.open(at, asked, viewer);
+    return timeDependentAnswer(position, await readDashboard(read, query));
+  }
+
+  private async open(at: Reading, asked: PeriodQuery, viewer: Viewer) {
+    const { position, tables } = await this.views.read(communityView, at);
+    const read: ReadView = async (view) => (await this.views.read(view, { asOf: position, waitFor: position })).tables;
+    const timeZone = readCommunity(tables)?.timeZone ?? 'UTC';
+    const today = dayOf(msOf(momentOf(at, this.log, this.clock)), timeZone);
+    const period = closePeriod(parsePeriod(asked, timeZone), today);
+    return { position, read, today, period, clearance: clearanceOf(viewer) };
+  }
+}

@@ -1,3 +1,4 @@
 export * from './clearance.ts';
 export * from './dashboard.queries.ts';
 export * from './dashboard.ts';
+export * from './periods.ts';

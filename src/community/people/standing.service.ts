@@ -8,7 +8,7 @@ import { loadViewer, type LoadNow, type Somebody } from '../directory/viewer.ts'
 import { isLinked, person, resolvePersonOfIdentity, personStream } from './person.ts';
 import { signInDecider, signInStream, type Device } from './sign-in.ts';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
-import { decisionsArePublic } from '../charter/publicity.ts';
+import { decisionsArePublic, publicityOf } from '../charter/publicity.ts';
 
 /** Whether a non-member is on a proposal's roll, or its subject. */
 type InvolvementCheck = (viewer: Somebody, proposal: string, load: LoadNow) => boolean;
@@ -96,6 +96,7 @@ export class Standing implements CallerStanding {
     const viewer = {
       ...loadViewer(id, this.load, instantOf(this.clock.now())),
       decisionsArePublic: self.status === 'absent' || decisionsArePublic(self.rules),
+      totalsArePublic: self.status !== 'absent' && publicityOf(self).totals,
     };
     if (id === undefined || !viewer.linked || seesAllDecisions(viewer)) return viewer;
     return { ...viewer, isInvolvedIn: (proposal) => this.isInvolved({ ...viewer, person: id }, proposal, this.load) };

@@ -79,6 +79,10 @@ export const add = (a: Quantity, b: Quantity): Quantity => ({
   unit: a.unit,
 });
 
+/** Exact sum of two amounts in the same unit. */
+export const addAmounts = (a: string, b: string): string =>
+  a === '0' ? b : b === '0' ? a : new Exact(a).plus(b).toFixed();
+
 /** Exact difference a − b in the unit of a; may be negative. @throws UnitsDoNotAgree */
 export const subtract = (a: Quantity, b: Quantity): Quantity => ({
   amount: new Exact(a.amount).minus(convert(b, a.unit).amount).toFixed(),

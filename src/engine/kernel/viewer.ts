@@ -30,6 +30,8 @@ export interface Viewer {
   readonly accessKey?: 'screen' | 'read';
   /** Whether today's charter lets everybody read decisions. It applies to the past too. */
   readonly decisionsArePublic?: boolean;
+  /** Whether today's charter lets everybody read totals. It applies to the past too. */
+  readonly totalsArePublic?: boolean;
   /** For a non-member: whether they are on a proposal's roll, or its subject. */
   readonly isInvolvedIn?: (proposal: string) => boolean;
 }

@@ -1,9 +1,14 @@
 // Reads the dashboard's figures for a page.
-import type { Period } from '#kernel';
+import { dayOf, type Period } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import type { Dashboard } from '../index.ts';
+import { clearanceOf, closePeriod, readDashboard, type Dashboard } from '../index.ts';
 
-/** The figures that the visit's reader may see. */
-export async function loadDashboard(_visit: Visit, _period: Period): Promise<Dashboard> {
-  throw new Error('lands shortly');
+/**
+ * The figures that the visit's reader may see. Open ends of the period are closed, as on `/series`.
+ * @throws Rejection PeriodTooLong
+ */
+export async function loadDashboard(visit: Visit, period?: Period): Promise<Dashboard> {
+  const today = dayOf(visit.say.now, visit.say.timeZone);
+  const clearance = clearanceOf(visit.viewer);
+  return readDashboard((view) => visit.read(view), { period: closePeriod(period, today), today, clearance });
 }

@@ -1,0 +1,147 @@
+// The response types of `/series` and `/dashboard`.
+import { PROTOCOL_STATES, type Phase } from '#governance';
+import { count, flag, instant, listOf, objectOf, orNull, text, textOrNull, uuid } from '#http';
+import { STEPS, UNITS, type Period } from '#kernel';
+import type {
+  AttemptsShown,
+  Counted,
+  CustodyShown,
+  Dashboard,
+  Masses,
+  MaterialShown,
+  ProtocolShown,
+  SabotageShown,
+  VotesShown,
+} from './dashboard.ts';
+import type { SeriesRow } from './series.queries.ts';
+
+const day = (description: string) => ({ type: 'string', format: 'date', description });
+const share = (description: string) => ({ type: ['number', 'null'], minimum: 0, description });
+
+export const seriesSchema = objectOf<{ rows: unknown }>({
+  rows: listOf(
+    objectOf<SeriesRow>({
+      start: day('The first day of the step. The first step starts with the period.'),
+      group: textOrNull('The code or id of the material, protocol or party. Null without `by`.'),
+      name: textOrNull('The group’s name.'),
+      amount: text('An exact decimal.'),
+      unit: { enum: [...UNITS, null], description: 'Kilograms, litres or pieces. Null for counts and turnout.' },
+    }),
+    'One row for each step, group and unit. A refusal under several protocols counts in each of their groups.',
+  ),
+});
+
+const period = { from: day('The first day.'), to: day('The last day, which is included.') };
+
+const amounts = {
+  stockAtStart: text('The stock before the first day.'),
+  takenIn: text('What was taken in.'),
+  made: text('What runs made.'),
+  found: textOrNull('What was found, for example in a count. Null for visitors.'),
+  wentOut: text('What passed into the ownership of outside parties, less what came from them.'),
+  used: textOrNull('What was used up. Null for visitors.'),
+  disposed: textOrNull('What was disposed of. Null for visitors.'),
+  lost: textOrNull('What was lost. Null for visitors.'),
+  stolen: textOrNull('What was stolen. Null for visitors.'),
+  inStock: text('The stock after the last day.'),
+};
+
+const masses = { ...amounts, keptHere: share('1 − wentOut / takenIn. Null unless that is between 0 and 1.') };
+
+const material = objectOf<MaterialShown>({
+  material: text('The material’s code.'),
+  name: text('Its name.'),
+  unit: { enum: UNITS, description: 'The unit of this row: kilograms, litres or pieces.' },
+  ...amounts,
+  stockBySteps: listOf(text(), 'The stock at the end of each step.'),
+  holders: orNull(
+    objectOf<NonNullable<MaterialShown['holders']>>({
+      community: text('What the community holds.'),
+      facilities: text('What its facilities hold.'),
+      members: text('What members hold.'),
+      outsiders: text('What outside parties, such as carriers, hold for us.'),
+    }),
+    'Who holds it now, including what we keep for outside owners. Null for visitors, and for a period that is over.',
+  ),
+  protectedBy: listOf(text(), 'The keys of the protocols and barriers in force that cover it.'),
+});
+
+const custody = objectOf<CustodyShown>({
+  ...masses,
+  bySteps: listOf(objectOf<Masses>(masses), 'The same for each step.'),
+  before: orNull(
+    objectOf<NonNullable<CustodyShown['before']>>({ ...period, takenIn: amounts.takenIn }),
+    'The period of the same length before. Null unless the community existed from its start.',
+  ),
+  materials: listOf(material, 'One row for each material and unit.'),
+});
+
+const protocol = objectOf<ProtocolShown>({
+  kind: { enum: ['protocol', 'barrier'], description: 'Barriers are listed too, because they refuse as protocols do.' },
+  key: text('The protocol’s code, or the barrier’s id.'),
+  title: text('Its title, as it was typed.'),
+  state: { enum: PROTOCOL_STATES, description: 'Its state at the moment of reading, whatever the period.' },
+  proposal: uuid('Id of the proposal of its latest text.'),
+  materials: { anyOf: [listOf(text()), { const: 'all' }], description: 'The codes of the materials that it covers.' },
+  phases: listOf(
+    objectOf<Phase>({
+      kind: { enum: ['proposed', 'in-force'], description: '`proposed` lasts from admission to enactment.' },
+      proposal: uuid('Id of the proposal.'),
+      start: instant('When the phase began.'),
+      end: orNull(instant(), 'When it ended. Null while it lasts.'),
+    }),
+    'Its course. An amendment ends one `in-force` phase and starts the next.',
+  ),
+  refusals: orNull(count(), 'The siphon attempts that it refused in the period.'),
+  refusalsOverTime: orNull(
+    listOf(objectOf({ ...period, count: count('How many it refused on those days.') })),
+    'The weeks, or else the steps, in which it refused any.',
+  ),
+  blockedOffers: orNull(count(), 'Our own offers that it blocked in the period.'),
+});
+
+const counted = { count: count('How many in the period.'), bySteps: listOf(count(), 'How many in each step.') };
+
+const attempts = objectOf<AttemptsShown>({
+  ...counted,
+  parties: orNull(
+    listOf(objectOf({ party: uuid('The outside party’s id.'), name: text('Its name.'), ...counted })),
+    'The same by party. Null for visitors.',
+  ),
+});
+
+const votes = objectOf<VotesShown>({
+  votes: count('How many votes were decided.'),
+  eligible: count('The sum of their rolls.'),
+  voted: count('How many of those voted.'),
+  turnout: share('`voted / eligible`. Null without votes.'),
+  turnoutBySteps: listOf({ type: ['number', 'null'] }, 'The turnout in each step.'),
+});
+
+const sabotage = objectOf<SabotageShown>({
+  ...counted,
+  latest: listOf(
+    objectOf<SabotageShown['latest'][number]>({
+      sabotage: uuid('The report’s id.'),
+      facility: textOrNull('The facility’s name. Null if it happened anywhere else.'),
+      at: instant('When it happened.'),
+      isOpen: flag('Whether its incident is still open.'),
+    }),
+    'The latest reports of the period.',
+  ),
+});
+
+export const dashboardSchema = objectOf<Dashboard>({
+  ...period,
+  timeZone: text('The community’s time zone.'),
+  today: day('The day at the moment of reading.'),
+  step: { enum: STEPS, description: 'The length of a step.' },
+  steps: listOf(objectOf<Period>(period), 'The period, divided for charts. Lists by step follow this one.'),
+  custody: orNull(custody, 'The material figures. Sums over materials are in kilograms.'),
+  protocols: listOf(protocol, 'Those that were proposed or in force during the period.'),
+  siphonAttempts: orNull(attempts, 'Outside parties’ requests and acceptances that a protocol or a barrier refused.'),
+  blockedOffers: orNull(objectOf<Counted>(counted), 'Our own offers that a protocol or a barrier refused.'),
+  reportedAttempts: orNull(objectOf<Counted>(counted), 'Siphon attempts that members reported.'),
+  votes: orNull(votes, 'The votes that were decided, and their turnout.'),
+  sabotageReports: orNull(sabotage, 'Reports of sabotage.'),
+});

@@ -1,0 +1,111 @@
+// The measures of `/series`: how each can be divided, who may see it, and where it is read from.
+import { communityView, readCommunity } from '#community';
+import { ledgerView, MATERIAL_MEASURES, sumMaterials, sumWentOutByParty, type MaterialMeasure } from '#custody';
+import {
+  countBlockedOffers,
+  countSabotageReports,
+  countSiphonAttempts,
+  defenceLogView,
+  type RefusalCount,
+} from '#defence/defence-log';
+import { countReportedAttempts, siphoningView } from '#defence/siphoning';
+import { countVotes, protocolStatusView, type VoteCount } from '#governance';
+import type { Period, Unit } from '#kernel';
+import type { ReadView } from '../stories/index.ts';
+import type { Clearance } from './clearance.ts';
+
+export const DIMENSIONS = ['material', 'protocol', 'party'] as const;
+export type Dimension = (typeof DIMENSIONS)[number];
+
+export const MEASURES = [
+  ...MATERIAL_MEASURES,
+  'siphonAttempts',
+  'blockedOffers',
+  'reportedAttempts',
+  'sabotageReports',
+  'votes',
+  'turnout',
+] as const;
+export type Measure = (typeof MEASURES)[number];
+
+/** Part of one step's figure. A refusal can fall under several protocols. */
+export interface Part extends Partial<Record<Dimension, readonly string[]>> {
+  readonly amount: string;
+  readonly unit?: Unit;
+}
+
+interface Definition {
+  readonly dimensions: readonly Dimension[];
+  readonly needs: keyof Clearance;
+  /** Each step's parts. They name their party only if `byParty` is set. */
+  readonly read: (read: ReadView, steps: readonly Period[], byParty: boolean) => Promise<Part[][]>;
+}
+
+/** The material measures that `/totals` has, and that the charter can therefore release. */
+const PUBLIC_MEASURES = ['takenIn', 'made', 'wentOut', 'inStock'] as const;
+
+export const isMaterialMeasure = (measure: Measure): measure is MaterialMeasure =>
+  MATERIAL_MEASURES.some((one) => one === measure);
+
+/** Rounded to four decimals. Null without votes. */
+export const turnoutOf = ({ voted, eligible }: VoteCount): number | null =>
+  eligible > 0 ? Math.round((voted / eligible) * 10_000) / 10_000 : null;
+
+const materialMeasure = (measure: MaterialMeasure): Definition => ({
+  dimensions: measure === 'wentOut' ? ['material', 'party'] : ['material'],
+  needs: PUBLIC_MEASURES.some((one) => one === measure) ? 'totals' : 'everything',
+  async read(read, steps, byParty) {
+    const ledger = await read(ledgerView);
+    if (byParty)
+      return sumWentOutByParty(ledger, steps).map((step) =>
+        step.map(({ party, material, ...quantity }) => ({ party: [party], material: [material], ...quantity })),
+      );
+    return sumMaterials(ledger, steps).map((step) =>
+      step.map((one) => ({ material: [one.material], amount: one[measure], unit: one.unit })),
+    );
+  },
+});
+
+const toPart = ({ party, material, rules, count }: RefusalCount): Part => ({
+  party: [party],
+  material: [material],
+  protocol: rules,
+  amount: String(count),
+});
+
+const refusals = (count: typeof countSiphonAttempts): Definition => ({
+  dimensions: DIMENSIONS,
+  needs: 'totals',
+  read: async (read, steps) => count(await read(defenceLogView), steps).map((step) => step.map(toPart)),
+});
+
+const undivided = (
+  needs: keyof Clearance,
+  count: (read: ReadView, steps: readonly Period[]) => Promise<number[]>,
+): Definition => ({
+  dimensions: [],
+  needs,
+  read: async (read, steps) => (await count(read, steps)).map((amount) => [{ amount: String(amount) }]),
+});
+
+const ofVotes = (figure: (votes: VoteCount) => number): Definition =>
+  undivided('decisions', async (read, steps) => {
+    const timeZone = readCommunity(await read(communityView))?.timeZone ?? 'UTC';
+    return countVotes(await read(protocolStatusView), steps, timeZone).map(figure);
+  });
+
+const COUNTS: Readonly<Record<Exclude<Measure, MaterialMeasure>, Definition>> = {
+  siphonAttempts: refusals(countSiphonAttempts),
+  blockedOffers: refusals(countBlockedOffers),
+  reportedAttempts: undivided('everything', async (read, steps) =>
+    countReportedAttempts(await read(siphoningView), steps),
+  ),
+  sabotageReports: undivided('everything', async (read, steps) =>
+    countSabotageReports(await read(defenceLogView), steps),
+  ),
+  votes: ofVotes(({ votes }) => votes),
+  turnout: ofVotes((votes) => turnoutOf(votes) ?? 0),
+};
+
+export const definitionOf = (measure: Measure): Definition =>
+  isMaterialMeasure(measure) ? materialMeasure(measure) : COUNTS[measure];

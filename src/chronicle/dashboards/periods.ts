@@ -1,0 +1,50 @@
+// The period that a dashboard shows, its steps, and the period that it is compared with.
+import {
+  addDays,
+  countDays,
+  countSteps,
+  FIRST_DAY,
+  LAST_DAY,
+  lastTwelveMonths,
+  stepAround,
+  type Day,
+  type Period,
+  type Step,
+} from '#kernel';
+import { dashboardRejections, MOST_YEARS } from './rejections.ts';
+
+/** Without an end, the period lasts until today. Without a start, it has twelve months. */
+export function closePeriod({ from, to }: Period = { from: FIRST_DAY, to: LAST_DAY }, today: Day): Period {
+  const end = to !== LAST_DAY ? to : from > today ? from : today;
+  return from === FIRST_DAY ? lastTwelveMonths(end) : { from, to: end };
+}
+
+const MOST_COLUMNS: readonly (readonly [Step, number])[] = [
+  ['day', 31],
+  ['week', 27],
+  ['month', 25],
+  ['quarter', 25],
+  ['year', MOST_YEARS],
+];
+
+/**
+ * The shortest step at which a chart is still readable.
+ * @throws Rejection PeriodTooLong
+ */
+export function chooseStep(period: Period): Step {
+  const [step] = MOST_COLUMNS.find(([one, most]) => countSteps(period, one) <= most) ?? [];
+  if (!step) throw dashboardRejections.PeriodTooLong({ ...period });
+  return step;
+}
+
+/** As many months before, if the period is whole months, and otherwise as many days. */
+export function periodBefore(period: Period): Period {
+  const { from, to } = period;
+  const isWholeMonths = stepAround(from, 'month').from === from && stepAround(to, 'month').to === to;
+  return {
+    from: isWholeMonths
+      ? stepAround(from, 'month', -countSteps(period, 'month')).from
+      : addDays(from, -countDays(period)),
+    to: addDays(from, -1),
+  };
+}
