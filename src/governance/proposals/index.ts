@@ -10,10 +10,11 @@ export * from './binding.queries.ts';
 export * from './charter-changes.rows.ts';
 export * from './charter-changes.ts';
 export * from './clocks.ts';
+export * from './courses.queries.ts';
+export * from './courses.rows.ts';
 export * from './deadline.words.ts';
 export * from './deadlines.ts';
 export * from './deliberation.ts';
-export * from './figures.queries.ts';
 export * from './freezing.ts';
 export * from './inactivity.ts';
 export * from './involvement.ts';
@@ -33,6 +34,7 @@ export * from './revising.ts';
 export * from './rivals.queries.ts';
 export * from './text-checks.ts';
 export * from './undertaking.events.ts';
+export * from './votes.queries.ts';
 
 export const proposalsRegistry: Registered = {
   events: [proposalEvents, undertakingEvents],

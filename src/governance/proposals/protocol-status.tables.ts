@@ -1,10 +1,13 @@
 // The tables of the protocol status projection.
 import type { SuspensionGround } from '#community';
-import { facts, temporal } from '#runtime';
+import { instantOf } from '#kernel';
+import { facts, temporal, type RowsOf } from '#runtime';
 import { ballotTables } from './ballots.rows.ts';
 import { charterChangeTables } from './charter-changes.rows.ts';
+import { courseTables } from './courses.rows.ts';
 import { queueTables } from './queue.ts';
 import type { Veto } from './proposal.events.ts';
+import { voteTables } from './votes.rows.ts';
 import { presenceTables } from '../sessions/presence.rows.ts';
 
 export const tables = {
@@ -124,7 +127,7 @@ export const tables = {
       vetoes: 'json?',
       vetoedCertificate: 'json?',
     },
-    [['state'], ['shown'], ['shown', 'state'], ['proposer']],
+    [['state'], ['shown'], ['shown', 'state'], ['proposer'], ['kind', 'state']],
     { text: ['title', 'prose', 'protocol'] },
   ),
   /** The people and parties that a proposal is about, or was about in an earlier revision. */
@@ -134,6 +137,8 @@ export const tables = {
   /** Decisions in the order they took effect. `about` is a proposal id or a protocol code. */
   milestone: facts({ what: 'text', about: 'text', title: 'text', at: 'instant' }, [['what'], ['about']]),
   ...ballotTables,
+  ...voteTables,
+  ...courseTables,
   ...charterChangeTables,
   ...queueTables,
   ...presenceTables,
@@ -141,6 +146,14 @@ export const tables = {
 
 const MILESTONES = ['vote-decided', 'protocol-enacted', 'protocol-ended', 'barrier-raised'] as const;
 export type Milestone = (typeof MILESTONES)[number];
+
+export const addMilestone = (
+  rows: RowsOf<typeof tables>,
+  what: Milestone,
+  about: string,
+  title: string,
+  { time }: { readonly time: number },
+): void => rows.milestone.add({ what, about, title, at: instantOf(time) });
 
 /** A guardian's veto, with the time it was cast. */
 export type VetoShown = Veto & { readonly at: string };

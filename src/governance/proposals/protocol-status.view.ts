@@ -6,9 +6,9 @@ import type { MarkEvent } from '../polling/marking.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
 import { ballotKey, projectBallot, voteKey } from './ballots.rows.ts';
-import { recordCharterExpiry, recordCharterChange, recordRules, recordRulesChange } from './charter-changes.rows.ts';
+import { charterProjection } from './charter.projection.ts';
 import { decisionClassOf, partiesConcernedBy, personsConcernedBy, type Measure, type ProposedText } from './measure.ts';
-import { tables, type Milestone, type SuspendedClause, type VetoShown } from './protocol-status.tables.ts';
+import { addMilestone, tables, type VetoShown } from './protocol-status.tables.ts';
 import { removeFromAdmissionQueue, addToAdmissionQueue } from './queue.ts';
 import { withoutNames } from '../deliberation/generated-titles.ts';
 import type { SponsorEvent } from '../deliberation/sponsoring.ts';
@@ -19,6 +19,7 @@ import type { PresenceEvent } from '../sessions/presence.ts';
 import type { AboutProposal } from './proposal-id.ts';
 import type { Extended } from '../voting/certificate.ts';
 import type { ProposalState } from './machine.ts';
+import { recordVote } from './votes.rows.ts';
 import { addExtensionReason } from '../voting/extensions.ts';
 
 type Rows = RowsOf<typeof tables>;
@@ -77,14 +78,6 @@ const textColumnsOf = ({ title, prose, measure, topic, requires = [], privacy }:
   decisionClass: decisionClassOf(measure),
 });
 
-const addMilestone = (
-  rows: Rows,
-  what: Milestone,
-  about: string,
-  title: string,
-  { time }: { readonly time: number },
-): void => rows.milestone.add({ what, about, title, at: instantOf(time) });
-
 function addSubjects(
   rows: Rows,
   { proposal, measure }: { readonly proposal: string; readonly measure: Measure },
@@ -103,16 +96,6 @@ function shiftSwingStart(closesAt: Instant, rows: Rows, proposal: string): { rea
       swingFrom === null || closed === null ? null : instantOf(msOf(closesAt) - (msOf(closed) - msOf(swingFrom))),
   };
 }
-
-const suspendedClausesOf = (rows: Rows, protocol: string) =>
-  (rows.protocol.current(protocol)?.suspended ?? []) as readonly SuspendedClause[];
-const setSuspensionEnd = (
-  rows: Rows,
-  { protocol, clause, until }: { readonly protocol: string; readonly clause: string; readonly until: Instant },
-): void =>
-  rows.protocol.change(protocol, {
-    suspended: suspendedClausesOf(rows, protocol).map((one) => (one.clause === clause ? { ...one, until } : one)),
-  });
 
 const setState = (state: ProposalState) => (event: AboutProposal, rows: Rows) =>
   rows.proposal.change(event.data.proposal, { state });
@@ -136,60 +119,10 @@ export const protocolStatusView = view<
   CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 27,
+  version: 28,
   tables,
   project: {
-    ProtocolEnacted(event, rows) {
-      const { data, time } = event;
-      const { protocol, title, prose, clauses, proposal, charterRevision, until = null, ifRatified } = data;
-      const row = {
-        title,
-        prose,
-        clauses,
-        proposal,
-        charterRevision,
-        enactedAt: instantOf(time),
-        until,
-        announcedAt: null,
-        suspended: [],
-      };
-      if (rows.protocol.current(protocol)) rows.protocol.change(protocol, row);
-      else rows.protocol.open(protocol, row);
-      if (ifRatified === undefined) recordCharterChange(rows, `protocol ${protocol}`, charterRevision, proposal);
-      addMilestone(rows, 'protocol-enacted', protocol, title, event);
-    },
-    BarrierRaised: (event, rows) => addMilestone(rows, 'barrier-raised', event.data.proposal, event.data.title, event),
-    ClauseSuspended: ({ data: { protocol, clause, ground, by, until } }, rows) =>
-      rows.protocol.change(protocol, {
-        suspended: [
-          ...suspendedClausesOf(rows, protocol).filter((one) => one.clause !== clause),
-          { clause, ground, by, until },
-        ],
-      }),
-    SuspensionRatified: ({ data }, rows) => setSuspensionEnd(rows, data),
-    EmergencyAnnulled: ({ data: { suspended } }, rows) => suspended && setSuspensionEnd(rows, suspended),
-    SuspensionEnded({ data: { protocol, clause, charterRevision } }, rows) {
-      const text = rows.protocol.current(protocol);
-      if (text?.charterRevision !== charterRevision) return;
-      rows.protocol.change(protocol, {
-        suspended: (text.suspended as readonly SuspendedClause[]).filter((one) => one.clause !== clause),
-      });
-    },
-    SunsetAnnounced: ({ data, time }, rows) => rows.protocol.change(data.protocol, { announcedAt: instantOf(time) }),
-    ProtocolRepealed({ data }, rows) {
-      rows.protocol.close(data.protocol);
-      recordCharterChange(rows, `protocol ${data.protocol}`, data.charterRevision, data.proposal);
-    },
-    CommunityFounded: ({ data }, rows) => recordRules(rows, data.rules),
-    RulesChanged: ({ data }, rows) => recordRulesChange(rows, data.rules, data.charterRevision, data.proposal),
-    ProtocolEnded(event, rows) {
-      const { protocol, charterRevision, proposal } = event.data;
-      addMilestone(rows, 'protocol-ended', protocol, rows.protocol.current(protocol)?.title ?? protocol, event);
-      rows.protocol.close(protocol);
-      recordCharterExpiry(rows, `protocol ${protocol}`, charterRevision, proposal);
-    },
-    ResolutionAdopted: ({ data: { proposal, title, prose }, time }, rows) =>
-      rows.resolution.open(proposal, { title, prose, adoptedAt: instantOf(time) }),
+    ...charterProjection,
     ProposalDrafted({ data, time }, rows) {
       const { proposal, proposer, writtenAgainst, renews = null } = data;
       const row = {
@@ -239,6 +172,7 @@ export const protocolStatusView = view<
     ProposalAdmitted({ data: { proposal }, time }, rows) {
       removeFromAdmissionQueue(rows, proposal);
       rows.proposal.change(proposal, { state: 'deliberation', shown: 'public', standsSince: instantOf(time) });
+      rows.admission.open(proposal, { admittedAt: instantOf(time) });
     },
     ProposalSponsored: ({ data }, rows) => adjustSponsorCount(rows, data.proposal, 1),
     SponsorshipWithdrawn: ({ data }, rows) => adjustSponsorCount(rows, data.proposal, -1),
@@ -287,17 +221,6 @@ export const protocolStatusView = view<
     CheckedOut: projectPresence,
     MarkedPresent: projectPresence,
     MarkedAbsent: projectPresence,
-    EmergencyRatified({ data: { decision, stands } }, rows) {
-      if (stands?.kind !== 'protocol') return;
-      const { protocol, until } = stands;
-      rows.protocol.change(protocol, { until });
-      recordCharterChange(
-        rows,
-        `protocol ${protocol}`,
-        rows.protocol.current(protocol)?.charterRevision ?? 0,
-        decision,
-      );
-    },
     ProposalExpired: setFinalState('expired'),
     ProposalSuperseded: ({ data: { proposal, touched, by = null } }, rows) =>
       rows.proposal.change(proposal, { state: 'superseded', touched, supersededBy: by }),
@@ -343,6 +266,7 @@ export const protocolStatusView = view<
     ProposalCertified(event, rows) {
       const { proposal, ...certificate } = event.data;
       addMilestone(rows, 'vote-decided', proposal, rows.proposal.current(proposal)?.title ?? '', event);
+      recordVote(rows, { proposal, round: roundOf(rows, proposal), time: event.time }, certificate);
       const state = certificate.outcome === 'passed' ? 'passed' : 'failed';
       rows.proposal.change(proposal, {
         state,

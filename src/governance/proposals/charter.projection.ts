@@ -1,0 +1,100 @@
+// The part of the protocol status projection that follows the charter: protocols, barriers, rules and resolutions.
+import { instantOf, type Instant } from '#kernel';
+import type { CharterEvent } from '#community';
+import type { Projection, RowsOf } from '#runtime';
+import { recordCharterChange, recordCharterExpiry, recordRules, recordRulesChange } from './charter-changes.rows.ts';
+import { courseKey, endInForce, materialsCoveredBy, restoreBarrier, startInForce } from './courses.rows.ts';
+import { addMilestone, type SuspendedClause, type tables } from './protocol-status.tables.ts';
+
+type Rows = RowsOf<typeof tables>;
+
+const protocolRef = (rule: string) => ({ kind: 'protocol', rule }) as const;
+const barrierRef = (rule: string) => ({ kind: 'barrier', rule }) as const;
+
+const suspendedClausesOf = (rows: Rows, protocol: string) =>
+  (rows.protocol.current(protocol)?.suspended ?? []) as readonly SuspendedClause[];
+
+function setSuspendedClauses(rows: Rows, protocol: string, suspended: readonly SuspendedClause[]): void {
+  rows.protocol.change(protocol, { suspended });
+  rows.course.change(courseKey(protocolRef(protocol)), { state: suspended.length > 0 ? 'suspended' : 'in-force' });
+}
+
+const setSuspensionEnd = (
+  rows: Rows,
+  { protocol, clause, until }: { readonly protocol: string; readonly clause: string; readonly until: Instant },
+): void =>
+  rows.protocol.change(protocol, {
+    suspended: suspendedClausesOf(rows, protocol).map((one) => (one.clause === clause ? { ...one, until } : one)),
+  });
+
+function endProtocol(rows: Rows, protocol: string, state: 'repealed' | 'expired', time: number): void {
+  endInForce(rows, protocolRef(protocol), state, time, { ...rows.protocol.current(protocol), suspended: [] });
+  rows.protocol.close(protocol);
+}
+
+export const charterProjection: Projection<CharterEvent, typeof tables> = {
+  CommunityFounded: ({ data }, rows) => recordRules(rows, data.rules),
+  RulesChanged: ({ data }, rows) => recordRulesChange(rows, data.rules, data.charterRevision, data.proposal),
+  ResolutionAdopted: ({ data: { proposal, title, prose }, time }, rows) =>
+    rows.resolution.open(proposal, { title, prose, adoptedAt: instantOf(time) }),
+
+  ProtocolEnacted(event, rows) {
+    const { data, time } = event;
+    const { protocol, title, prose, clauses, proposal, charterRevision, until = null, ifRatified } = data;
+    const row = {
+      title,
+      prose,
+      clauses,
+      proposal,
+      charterRevision,
+      enactedAt: instantOf(time),
+      until,
+      announcedAt: null,
+      suspended: [],
+    };
+    if (rows.protocol.current(protocol)) rows.protocol.change(protocol, row);
+    else rows.protocol.open(protocol, row);
+    startInForce(rows, protocolRef(protocol), { title, proposal, materials: materialsCoveredBy(clauses) }, time);
+    if (ifRatified === undefined) recordCharterChange(rows, `protocol ${protocol}`, charterRevision, proposal);
+    addMilestone(rows, 'protocol-enacted', protocol, title, event);
+  },
+  EmergencyRatified({ data: { decision, stands } }, rows) {
+    if (stands?.kind !== 'protocol') return;
+    const { protocol, until } = stands;
+    rows.protocol.change(protocol, { until });
+    recordCharterChange(rows, `protocol ${protocol}`, rows.protocol.current(protocol)?.charterRevision ?? 0, decision);
+  },
+  SunsetAnnounced: ({ data, time }, rows) => rows.protocol.change(data.protocol, { announcedAt: instantOf(time) }),
+  ProtocolRepealed({ data, time }, rows) {
+    endProtocol(rows, data.protocol, 'repealed', time);
+    recordCharterChange(rows, `protocol ${data.protocol}`, data.charterRevision, data.proposal);
+  },
+  ProtocolEnded(event, rows) {
+    const { protocol, charterRevision, proposal } = event.data;
+    addMilestone(rows, 'protocol-ended', protocol, rows.protocol.current(protocol)?.title ?? protocol, event);
+    endProtocol(rows, protocol, 'expired', event.time);
+    recordCharterExpiry(rows, `protocol ${protocol}`, charterRevision, proposal);
+  },
+
+  ClauseSuspended: ({ data: { protocol, clause, ground, by, until } }, rows) =>
+    setSuspendedClauses(rows, protocol, [
+      ...suspendedClausesOf(rows, protocol).filter((one) => one.clause !== clause),
+      { clause, ground, by, until },
+    ]),
+  SuspensionRatified: ({ data }, rows) => setSuspensionEnd(rows, data),
+  EmergencyAnnulled: ({ data: { suspended } }, rows) => suspended && setSuspensionEnd(rows, suspended),
+  SuspensionEnded({ data: { protocol, clause, charterRevision } }, rows) {
+    if (rows.protocol.current(protocol)?.charterRevision !== charterRevision) return;
+    const others = suspendedClausesOf(rows, protocol).filter((one) => one.clause !== clause);
+    setSuspendedClauses(rows, protocol, others);
+  },
+
+  BarrierRaised(event, rows) {
+    const { proposal, title, scope } = event.data;
+    startInForce(rows, barrierRef(proposal), { title, proposal, materials: scope.materials }, event.time);
+    addMilestone(rows, 'barrier-raised', proposal, title, event);
+  },
+  BarrierLifted: ({ data, time }, rows) => endInForce(rows, barrierRef(data.barrier), 'repealed', time),
+  BarrierRestored: ({ data, time }, rows) => restoreBarrier(rows, data.barrier, time),
+  BarrierEnded: ({ data, time }, rows) => endInForce(rows, barrierRef(data.barrier), 'expired', time),
+};

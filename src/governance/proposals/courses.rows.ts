@@ -1,0 +1,100 @@
+// The course of each protocol and barrier that has ever been in force: when it was proposed, applied and ended.
+import { instantOf, type Instant } from '#kernel';
+import type { CharterPart, Clause } from '#community';
+import { temporal, type RowsOf } from '#runtime';
+
+/** The states of a protocol that has been in force. It is `suspended` while any of its clauses is. */
+export const ENACTED_STATES = ['in-force', 'suspended', 'repealed', 'expired'] as const;
+export type EnactedState = (typeof ENACTED_STATES)[number];
+
+/** An amendment ends one `in-force` phase and starts the next. Its own `proposed` phase overlaps the earlier one. */
+export interface Phase {
+  /** `proposed` lasts from admission to enactment. */
+  readonly kind: 'proposed' | 'in-force';
+  readonly proposal: string;
+  readonly start: Instant;
+  /** Null while it lasts. */
+  readonly end: Instant | null;
+}
+
+export type Materials = readonly string[] | 'all';
+
+export const courseTables = {
+  /** Keyed by `courseKey`. */
+  course: temporal(
+    {
+      kind: 'text',
+      /** The protocol's code or the barrier's id. */
+      rule: 'text',
+      state: 'text',
+      title: 'text',
+      proposal: 'text',
+      materials: 'json',
+      phases: 'json',
+      /** For a protocol that has ended, its last row in the table `protocol`. */
+      lastText: 'json?',
+    },
+    [['kind'], ['kind', 'state']],
+  ),
+  /** When each proposal was admitted, keyed by its id. */
+  admission: temporal({ admittedAt: 'instant' }),
+};
+
+type Rows = RowsOf<typeof courseTables>;
+
+export interface CourseRef {
+  readonly kind: 'protocol' | 'barrier';
+  readonly rule: string;
+}
+
+export const courseKey = ({ kind, rule }: CourseRef): CharterPart => `${kind} ${rule}`;
+
+export const materialsCoveredBy = (clauses: readonly Clause[]): Materials =>
+  clauses.some(({ materials }) => materials === 'all')
+    ? 'all'
+    : [...new Set(clauses.flatMap(({ materials }) => materials))];
+
+/** The phases so far, with the one that still lasts ended at this time. */
+const endPhases = (rows: Rows, ref: CourseRef, time: number): Phase[] =>
+  ((rows.course.cell(courseKey(ref), 'phases') ?? []) as readonly Phase[]).map((phase) => ({
+    ...phase,
+    end: phase.end ?? instantOf(time),
+  }));
+
+/** Brings a text into force, whether it is the first, an amendment, a renewal, or one that follows a repeal. */
+export function startInForce(
+  rows: Rows,
+  ref: CourseRef,
+  text: { readonly title: string; readonly proposal: string; readonly materials: Materials },
+  time: number,
+): void {
+  const { proposal } = text;
+  const [key, now] = [courseKey(ref), instantOf(time)];
+  // A guardian's order has no admission.
+  const admittedAt = rows.admission.cell(proposal, 'admittedAt');
+  const phases: Phase[] = [
+    ...endPhases(rows, ref, time),
+    ...(admittedAt === undefined ? [] : [{ kind: 'proposed', proposal, start: admittedAt, end: now } as const]),
+    { kind: 'in-force', proposal, start: now, end: null },
+  ];
+  const row = { ...ref, ...text, state: 'in-force', phases, lastText: null };
+  if (rows.course.current(key)) rows.course.change(key, row);
+  else rows.course.open(key, row);
+}
+
+export function endInForce(
+  rows: Rows,
+  ref: CourseRef,
+  state: Extract<EnactedState, 'repealed' | 'expired'>,
+  time: number,
+  lastText: object | null = null,
+): void {
+  rows.course.change(courseKey(ref), { state, phases: endPhases(rows, ref, time), lastText });
+}
+
+/** A barrier that an emergency session lifted applies again, because no ordinary vote ratified that. */
+export function restoreBarrier(rows: Rows, barrier: string, time: number): void {
+  const ref = { kind: 'barrier', rule: barrier } as const;
+  const restored: Phase = { kind: 'in-force', proposal: barrier, start: instantOf(time), end: null };
+  rows.course.change(courseKey(ref), { state: 'in-force', phases: [...endPhases(rows, ref, time), restored] });
+}
