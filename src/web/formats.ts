@@ -14,6 +14,9 @@ const STYLES = {
   day: { day: 'numeric', month: 'long' },
   short: { day: 'numeric', month: 'short' },
   month: { month: 'short' },
+  monthInitial: { month: 'narrow' },
+  monthAndYear: { month: 'long', year: 'numeric' },
+  dayAndYear: { day: 'numeric', month: 'long', year: 'numeric' },
   dayOfMonth: { day: 'numeric' },
   year: { year: 'numeric' },
   time: { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
@@ -124,6 +127,11 @@ export class Formats {
     });
   };
   month = (at: Instant | number): string => this.format(at, 'month');
+  monthInitial = (at: Instant | number): string => this.format(at, 'monthInitial');
+  /** `September 2147`. */
+  monthAndYear = (at: Instant | number): string => this.format(at, 'monthAndYear');
+  /** `29 September 2147`, also in the current year. */
+  dayAndYear = (at: Instant | number): string => this.format(at, 'dayAndYear');
   /** `29`, for places where the month is shown separately. */
   dayOfMonth = (at: Instant | number): string => this.format(at, 'dayOfMonth');
   year = (at: Instant | number): string => this.format(at, 'year');

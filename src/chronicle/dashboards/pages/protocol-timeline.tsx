@@ -1,0 +1,226 @@
+// Each protocol's state, and its course over the period: discussion and vote, the time in force, and what it refused.
+import type { Phase, ProtocolState } from '#governance';
+import { addDays } from '#kernel';
+import { Badge } from '#web/kit/list.tsx';
+import type { Dashboard, ProtocolShown } from '../index.ts';
+import { AsTable, Dots, Legend, Linked, linkEntries, type ChartProps } from './chart-parts.tsx';
+import { entryLinks } from './links.ts';
+import { dayIn, formatPeriod, percent, placeOf, TimeAxis } from './time-axis.tsx';
+
+interface Props extends ChartProps {
+  /** Lines that replace what a protocol covers, by its key. */
+  readonly notes?: ReadonlyMap<string, string>;
+}
+
+const TONES: Partial<Record<ProtocolState, 'good' | 'due' | 'alarm'>> = {
+  'in-force': 'good',
+  voting: 'due',
+  suspended: 'alarm',
+};
+const UNFOLDED = 5;
+const NAMED_MATERIALS = 2;
+/** Even a phase of a few hours must be visible. */
+const NARROWEST = 0.005;
+
+const hasEnded = ({ state }: ProtocolShown): boolean => state === 'repealed' || state === 'expired';
+const listInForce = ({ phases }: ProtocolShown): Phase[] => phases.filter(({ kind }) => kind === 'in-force');
+
+function pathOf(protocol: ProtocolShown): string {
+  if (listInForce(protocol).length === 0) return `/proposals/${protocol.proposal}`;
+  return `/${protocol.kind}s/${protocol.key}`;
+}
+
+function describeCover({ visit, dashboard }: ChartProps, { materials }: ProtocolShown): string | undefined {
+  const { protocols } = visit.words.dashboards;
+  if (materials === 'all') return protocols.coversAll;
+  if (materials.length === 0) return undefined;
+  const nameOf = (code: string): string =>
+    dashboard.custody?.materials.find(({ material }) => material === code)?.name ?? visit.materialName(code) ?? code;
+  const named = materials.length > NAMED_MATERIALS ? 1 : NAMED_MATERIALS;
+  const rest = materials.length > named ? [protocols.andMore({ count: materials.length - named })] : [];
+  return protocols.covers({ materials: visit.say.list([...materials.slice(0, named).map(nameOf), ...rest]) });
+}
+
+/** The part of the axis that a phase takes. Undefined if it lies outside the period. */
+function spanOf(dashboard: Dashboard, { start, end }: Phase) {
+  const [first, last] = [dayIn(dashboard, start), end === null ? dashboard.today : dayIn(dashboard, end)];
+  if (last < dashboard.from || first > dashboard.to) return undefined;
+  const from = Math.min(placeOf(dashboard, first), 1 - NARROWEST);
+  return { from, to: Math.max(placeOf(dashboard, end === null ? addDays(last, 1) : last), from + NARROWEST) };
+}
+
+function Track({ protocol, most, ...props }: ChartProps & { readonly protocol: ProtocolShown; readonly most: number }) {
+  const { dashboard } = props;
+  const { length } = dashboard.steps;
+  const spansOf = (kind: Phase['kind']) =>
+    protocol.phases.flatMap((phase) => (phase.kind === kind && spanOf(dashboard, phase)) || []);
+  const bar = (kind: string, { from, to }: { from: number; to: number }) => (
+    <rect class={kind} x={percent(from)} y="68%" width={percent(to - from)} height="28%" />
+  );
+  const grid = Array.from({ length: length + 1 }, (_, index) => `M${index} 0v1`).join('');
+  return (
+    <svg class="track" aria-hidden="true">
+      <svg viewBox={`0 0 ${length} 1`} preserveAspectRatio="none">
+        <path d={grid} />
+      </svg>
+      {spansOf('proposed').map((span) => [
+        bar('proposed', span),
+        <Dots {...span} y="76%" />,
+        <Dots {...span} y="89%" />,
+      ])}
+      {spansOf('in-force').map((span, index) => [
+        bar(hasEnded(protocol) ? 'ended' : 'in-force', span),
+        index > 0 && <rect class="gap" x={percent(span.from)} y="66%" width="3" height="32%" />,
+      ])}
+      {protocol.refusalsOverTime?.map(({ from, to, count }) => {
+        const [left, right] = [placeOf(dashboard, from), placeOf(dashboard, addDays(to, 1))];
+        const width = Math.max((right - left) * 0.72, NARROWEST);
+        const height = 0.07 + (0.56 * count) / most;
+        const href = linkEntries(props, entryLinks.siphonAttempts({ from, to }, { protocol: protocol.key }));
+        const column = (
+          <rect
+            class="refusals"
+            x={percent((left + right - width) / 2)}
+            y={percent(0.63 - height)}
+            width={percent(width)}
+            height={percent(height)}
+          />
+        );
+        return href === undefined ? (
+          column
+        ) : (
+          <a href={href} tabindex={-1}>
+            {column}
+          </a>
+        );
+      })}
+    </svg>
+  );
+}
+
+function Row({ protocol, most, notes, ...props }: Props & { readonly protocol: ProtocolShown; readonly most: number }) {
+  const { visit, dashboard, links = true } = props;
+  const { protocols } = visit.words.dashboards;
+  const { key, title, state, refusals, blockedOffers } = protocol;
+  const note = notes?.get(key) ?? describeCover(props, protocol);
+  const hasApplied = listInForce(protocol).length > 0;
+  return (
+    <li>
+      <div class="what">
+        <b>
+          <Linked to={links ? visit.to(pathOf(protocol)) : undefined}>{title}</Linked>
+        </b>
+        {note && <small>{note}</small>}
+      </div>
+      <Badge tone={TONES[state]}>{protocols.states[state]}</Badge>
+      <Track {...props} protocol={protocol} most={most} />
+      {refusals !== null && hasApplied && (
+        <div class="refused" data-none={refusals === 0 && !blockedOffers ? '' : undefined}>
+          <Linked to={linkEntries(props, entryLinks.siphonAttempts(dashboard, { protocol: key }))}>
+            {visit.say.number(refusals)}
+            <span> {protocols.refusedAfterNumber}</span>
+          </Linked>
+          {blockedOffers !== null && blockedOffers > 0 && (
+            <small>
+              <Linked to={linkEntries(props, entryLinks.blockedOffers(dashboard, { protocol: key }))}>
+                {protocols.blocked({ count: blockedOffers, formatted: visit.say.number(blockedOffers) })}
+              </Linked>
+            </small>
+          )}
+        </div>
+      )}
+    </li>
+  );
+}
+
+function CourseTable(props: ChartProps) {
+  const { visit, dashboard } = props;
+  const { protocols, charts } = visit.words.dashboards;
+  const formatPhase = ({ start, end }: Phase): string =>
+    end === null
+      ? protocols.since({ day: visit.say.dayAndYear(start) })
+      : formatPeriod(visit, { from: dayIn(dashboard, start), to: dayIn(dashboard, end) });
+  return (
+    <AsTable visit={visit} id="protocols-table">
+      {dashboard.protocols.map(({ key, title, phases, refusalsOverTime }) => (
+        <tbody>
+          <tr>
+            <th scope="rowgroup">
+              <b>{title}</b>
+            </th>
+            <th class="soft">{charts.when}</th>
+          </tr>
+          {phases
+            .filter((phase) => spanOf(dashboard, phase))
+            .map((phase) => (
+              <tr>
+                <td>{phase.kind === 'proposed' ? protocols.discussed : protocols.inForce}</td>
+                <td>{formatPhase(phase)}</td>
+              </tr>
+            ))}
+          {refusalsOverTime?.map(({ count, ...period }) => (
+            <tr>
+              <td>
+                <Linked to={linkEntries(props, entryLinks.siphonAttempts(period, { protocol: key }))}>
+                  {visit.say.number(count)} {protocols.refusedAfterNumber}
+                </Linked>
+              </td>
+              <td>{formatPeriod(visit, period)}</td>
+            </tr>
+          ))}
+        </tbody>
+      ))}
+    </AsTable>
+  );
+}
+
+/** Those that refused something or are being voted on are the last to be folded away. */
+function chooseUnfolded(all: readonly ProtocolShown[]): Set<ProtocolShown> {
+  const weigh = ({ state, refusals }: ProtocolShown): number => (refusals ? 2 : state === 'voting' ? 1 : 0);
+  return new Set(all.length <= UNFOLDED + 1 ? all : all.toSorted((a, b) => weigh(b) - weigh(a)).slice(0, UNFOLDED));
+}
+
+/** Draws nothing if the period had no protocols. */
+export function ProtocolTimeline(props: Props) {
+  const { visit, dashboard } = props;
+  const all = dashboard.protocols;
+  if (all.length === 0) return null;
+  const { protocols } = visit.words.dashboards;
+  const most = Math.max(0, ...all.flatMap(({ refusalsOverTime }) => refusalsOverTime ?? []).map(({ count }) => count));
+  const unfolded = chooseUnfolded(all);
+  const rows = (isUnfolded: boolean) => (
+    <ul>{all.map((one) => unfolded.has(one) === isUnfolded && <Row {...props} protocol={one} most={most} />)}</ul>
+  );
+  const isAmended = all.some((one) => listInForce(one).filter((phase) => spanOf(dashboard, phase)).length > 1);
+  return (
+    <div class="chart protocol-timeline">
+      <div class="heads" aria-hidden="true">
+        <span>{protocols.protocol}</span>
+        <span>{protocols.now}</span>
+        <TimeAxis visit={visit} dashboard={dashboard} />
+        <span>{all.some(({ refusals }) => refusals !== null) && protocols.refused}</span>
+      </div>
+      {rows(true)}
+      {unfolded.size < all.length && (
+        <details class="rest-fold" id="more-protocols">
+          <summary>{protocols.more({ count: all.length - unfolded.size })}</summary>
+          {rows(false)}
+        </details>
+      )}
+      <div class="under">
+        <Legend
+          of={[
+            all.some(({ phases }) => phases.some(({ kind }) => kind === 'proposed')) && [
+              'proposed',
+              protocols.discussed,
+            ],
+            ['in-force', isAmended ? protocols.amended : protocols.inForce],
+            all.some(hasEnded) && ['ended', protocols.ended],
+            most > 0 && ['refusals', protocols.refusals],
+          ]}
+        />
+        <CourseTable {...props} />
+      </div>
+    </div>
+  );
+}
