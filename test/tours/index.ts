@@ -1,5 +1,6 @@
 // Every tour, in the order in which they are walked.
 import { adoption } from '../chronicle/adoption/tour.ts';
+import { dashboards } from '../chronicle/dashboards/tour.ts';
 import { documentaries } from '../chronicle/documentaries/tour.ts';
 import { live } from '../chronicle/live/tour.ts';
 import { media } from '../chronicle/media/tour.ts';
@@ -114,6 +115,7 @@ export const YARD_TOURS: Readonly<Record<string, YardTour>> = {
   media,
   stories,
   live,
+  dashboards,
   documentaries,
   adoption,
   neighbours,
