@@ -1,6 +1,12 @@
 // Writes .xlsx files in a worker thread.
 import { runWorkbookThread } from './thread.ts';
 
+export interface RowStyle {
+  readonly isBold?: boolean;
+  /** Excel's format for those of the row's numbers whose column has none. */
+  readonly format?: string;
+}
+
 export interface Worksheet {
   /** The sheet's name, at most 31 characters long. */
   readonly title: string;
@@ -14,7 +20,9 @@ export interface Worksheet {
   }[];
   /** A string is always text, never a formula. */
   readonly rows: readonly (readonly (string | number | Date | null)[])[];
+  /** By the row's index. */
+  readonly rowStyles?: ReadonlyMap<number, RowStyle>;
 }
 
-export const writeWorkbook = async (sheet: Worksheet): Promise<Buffer> =>
-  Buffer.from(await runWorkbookThread<Uint8Array>('write', { workerData: sheet }));
+export const writeWorkbook = async (...sheets: readonly Worksheet[]): Promise<Buffer> =>
+  Buffer.from(await runWorkbookThread<Uint8Array>('write', { workerData: sheets }));

@@ -9,23 +9,27 @@ import type { Worksheet } from './write-workbook.ts';
  */
 const escapeInheritedName = (text: string): string => (text in Object.prototype ? `${text}\0` : text);
 
-const { title, columns, rows } = workerData as Worksheet;
+function toSheet({ title, columns, rows, rowStyles }: Worksheet) {
+  const headings = columns.map(({ heading, align }): Cell => ({ value: heading, fontWeight: 'bold', align }));
+  const cells = rows.map((row, line) =>
+    row.map((value, index): Cell => {
+      if (value === null) return null;
+      const style = rowStyles?.get(line);
+      const format = columns[index]?.format ?? (typeof value === 'number' ? style?.format : undefined);
+      return {
+        value: typeof value === 'string' ? escapeInheritedName(value) : value,
+        ...(format !== undefined && { format }),
+        ...(style?.isBold && { fontWeight: 'bold' }),
+      };
+    }),
+  );
+  return {
+    data: [headings, ...cells],
+    sheet: title,
+    columns: columns.map(({ width }) => ({ width })),
+    stickyRowsCount: 1,
+    orientation: 'landscape' as const,
+  };
+}
 
-const headings = columns.map(({ heading, align }): Cell => ({ value: heading, fontWeight: 'bold', align }));
-const cells = rows.map((row) =>
-  row.map((value, index): Cell => {
-    if (value === null) return null;
-    const format = columns[index]?.format;
-    return {
-      value: typeof value === 'string' ? escapeInheritedName(value) : value,
-      ...(format !== undefined && { format }),
-    };
-  }),
-);
-const file = write([headings, ...cells], {
-  sheet: title,
-  columns: columns.map(({ width }) => ({ width })),
-  stickyRowsCount: 1,
-  orientation: 'landscape',
-});
-parentPort?.postMessage(await file.toBuffer(), []);
+parentPort?.postMessage(await write((workerData as readonly Worksheet[]).map(toSheet)).toBuffer(), []);
