@@ -150,6 +150,11 @@ class MemoryTable implements TableReader<Columns> {
       if (wanted.every(([name, value]) => sameValue((row as Cells)[name], value))) yield row;
   }
 
+  seeker(where: Partial<Row<Columns>>, order: 'oldest' | 'newest'): (from: number) => number | undefined {
+    const positions = [...this.scan(where)].map(({ since }) => since);
+    return (from) => (order === 'oldest' ? positions.find((at) => at >= from) : positions.findLast((at) => at <= from));
+  }
+
   first(column: string, upTo?: string, limit = 50): readonly Read<Columns>[] {
     const ordered = this.table.kind === 'temporal' ? this.table.ordered : [];
     if (!ordered.includes(column)) throw new Error(`the table is not declared as ordered by ${column}`);

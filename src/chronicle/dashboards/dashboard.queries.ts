@@ -5,6 +5,7 @@ import {
   countSabotageReports,
   countSiphonAttempts,
   defenceLogView,
+  listSabotageReportsIn,
   type DefenceTables,
   type RefusalCount,
 } from '#defence/defence-log';
@@ -73,8 +74,13 @@ function showSabotage(
   period: Period,
   steps: readonly Period[],
 ): SabotageShown {
-  void [people, period, LATEST_SABOTAGE];
-  return { ...counted(countSabotageReports(defence, steps)), latest: [] };
+  const latest = listSabotageReportsIn(defence, period, LATEST_SABOTAGE).map((report) => ({
+    sabotage: report.key,
+    facility: report.facility && (people.party.get(report.facility)?.name ?? null),
+    at: report.occurredAt ?? report.reportedAt,
+    isOpen: report.outcome === null,
+  }));
+  return { ...counted(countSabotageReports(defence, steps)), latest };
 }
 
 /** Leaves out those that ended before the period or began after it, and the proposals that the reader may not see. */

@@ -22,7 +22,9 @@ export const seriesSchema = objectOf<{ rows: unknown }>({
   rows: listOf(
     objectOf<SeriesRow>({
       start: day('The first day of the step. The first step starts with the period.'),
-      group: textOrNull('The code or id of the material, protocol or party. Null without `by`.'),
+      group: textOrNull(
+        'The code or id of the material, protocol or party. Null without `by`. Blocked offers to members and facilities are in the group `community`.',
+      ),
       name: textOrNull('The group’s name.'),
       amount: text('An exact decimal.'),
       unit: { enum: [...UNITS, null], description: 'Kilograms, litres or pieces. Null for counts and turnout.' },

@@ -67,7 +67,7 @@ const materialMeasure = (measure: MaterialMeasure): Definition => ({
 });
 
 const toPart = ({ party, material, rules, count }: RefusalCount): Part => ({
-  party: [party],
+  party: [party || 'community'],
   material: [material],
   protocol: rules,
   amount: String(count),

@@ -8,12 +8,14 @@ const SOURCE = 'biolithic:doc-source';
 export const Doc = (description: string): PropertyDecorator => Reflect.metadata(DOC, description);
 
 /**
- * Makes a class use the property descriptions of `source`. Needed with `PickType` and `OmitType`, which copy validators
- * but not descriptions.
+ * Makes a class use the property descriptions of `sources`. Needed with `PickType`, `OmitType` and `IntersectionType`,
+ * which copy validators but not descriptions.
  */
-export const DocsFrom = (source: Function): ClassDecorator => Reflect.metadata(SOURCE, source);
+export const DocsFrom = (...sources: Function[]): ClassDecorator => Reflect.metadata(SOURCE, sources);
 
 export function docOf(owner: Function, property: string): string | undefined {
-  const source: Function | undefined = Reflect.getMetadata(SOURCE, owner);
-  return Reflect.getMetadata(DOC, owner.prototype, property) ?? (source && docOf(source, property));
+  const sources: Function[] = Reflect.getMetadata(SOURCE, owner) ?? [];
+  return (
+    Reflect.getMetadata(DOC, owner.prototype, property) ?? sources.map((one) => docOf(one, property)).find(Boolean)
+  );
 }

@@ -142,7 +142,9 @@ describe('a visitor', () => {
   test('gets only the protocols once the charter withholds the rest, even of the past', async () => {
     const rules = { privateDecisions: true, publicity: { totals: false, names: false, pictures: false } };
     const asOf = await town.head();
-    const proposal = await town.proposal('oil-stays', [{ kind: 'untouchable', id: 'keep', materials: [oil], parties: 'all-external' }]);
+    const proposal = await town.proposal('oil-stays', [
+      { kind: 'untouchable', id: 'keep', materials: [oil], parties: 'all-external' },
+    ]);
     await town.decides({ kind: 'change-rules', rules });
     for (const measure of ['takenIn', 'siphonAttempts', 'turnout'])
       await town.refuses('FigureNotPublic', ANYBODY, `GET /series?measure=${measure}&asOf=${asOf}`);

@@ -24,7 +24,10 @@ test('the steps of a period cover each of its days once, and only the first and 
     fc.property(days, days, fc.constantFrom(...STEPS), (start, length, step) => {
       const period = { from: addDays('2096-01-01', start), to: addDays('2096-01-01', start + (length % 800)) };
       const steps = divideIntoSteps(period, step);
-      expect(steps.map(({ from }) => from)).toEqual([period.from, ...steps.slice(0, -1).map(({ to }) => addDays(to, 1))]);
+      expect(steps.map(({ from }) => from)).toEqual([
+        period.from,
+        ...steps.slice(0, -1).map(({ to }) => addDays(to, 1)),
+      ]);
       expect(steps.at(-1)?.to).toBe(period.to);
       expect(Math.min(...steps.map(countDays))).toBeGreaterThan(0);
       expect(steps.slice(1, -1)).toEqual(steps.slice(1, -1).map(({ to }) => stepAround(to, step)));

@@ -15,7 +15,7 @@ export const entryLinks = {
   ) => listOf('/movements', period, { measure, material: of.material, unit: of.unit ?? 'KGM' }),
   /** `protocol` is a protocol's code or a barrier's id. */
   siphonAttempts: (period: Period, of: { readonly protocol?: string; readonly party?: string } = {}) =>
-    listOf('/refused-requests', period, of),
+    listOf('/refused-requests', period, { ...of, outsiders: 'true' }),
   blockedOffers: (period: Period, of: { readonly protocol?: string } = {}) => listOf('/denied-offers', period, of),
   reportedAttempts: (period: Period) => listOf('/reported-attempts', period),
   votes: (period: Period) => listOf('/proposals', period),
