@@ -21,7 +21,8 @@ type Optional =
   | 'jwks'
   | 'audience'
   | 'operator'
-  | 'trustProxy';
+  | 'trustProxy'
+  | 'allowOrigins';
 type ValueOf<K extends keyof Table> = ReturnType<Table[K]['parse']>;
 type Values = { readonly [K in Exclude<keyof Table, Optional>]: ValueOf<K> } & {
   readonly [K in Optional]?: ValueOf<K>;

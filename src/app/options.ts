@@ -127,6 +127,15 @@ const parseIpAddresses = (text: string): readonly string[] => {
   return listed;
 };
 
+/** @returns the origins as browsers send them: in lower case, without a default port or a trailing slash */
+const parseOrigins = (text: string): readonly string[] =>
+  text.split(',').map((one) => {
+    const url = URL.parse(one.trim());
+    if (!url || !/^https?:$/.test(url.protocol) || url.href !== `${url.origin}/` || one.includes('*'))
+      throw new Error('must be origins like https://town.example, without a path or a wildcard, separated by commas');
+    return url.origin;
+  });
+
 export const OPTIONS = {
   host: defineOption({
     env: 'BIOLITHIC_HOST',
@@ -355,6 +364,14 @@ export const OPTIONS = {
     default: undefined,
     help: 'Comma-separated addresses or networks whose X-Forwarded-For and X-Forwarded-Proto headers are trusted.',
     parse: parseNetworks,
+  }),
+  allowOrigins: defineOption({
+    env: 'BIOLITHIC_ALLOW_ORIGINS',
+    flag: 'allow-origins',
+    takes: 'ORIGINS',
+    default: undefined,
+    help: 'Comma-separated origins, such as `https://town.example`, whose pages may read the API (CORS). Off by default.',
+    parse: parseOrigins,
   }),
   maxLag: defineOption({
     env: 'BIOLITHIC_MAX_LAG',

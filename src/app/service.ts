@@ -211,6 +211,7 @@ async function assembleService(
     bodyLimit: config.bodyLimit,
     evidenceLimit: config.evidenceLimit,
     trustProxy: config.trustProxy,
+    allowOrigins: config.allowOrigins,
     certificate: certificateFilesOf(config),
     logger,
     timeline: {

@@ -13,6 +13,8 @@ import { installBodyParsers } from './requests/body.ts';
 import { CALLER } from './auth/caller.ts';
 import { watchCertificate, readCertificate, type CertificateFiles } from './operations/certificate.ts';
 import { compressPages } from './responses/compression.ts';
+import { allowCrossOriginReads } from './responses/cross-origin.ts';
+import { installEmbeds } from './responses/embeds.ts';
 import { serveDocsPage } from './openapi/docs-page.ts';
 import { moveExtensionToAcceptHeader } from './requests/extension.ts';
 import { installFormParsers } from './requests/form-body.ts';
@@ -34,6 +36,8 @@ export interface EdgeSettings {
   readonly evidenceLimit: number;
   /** The addresses and networks of trusted proxies. Without any, X-Forwarded-For is ignored. */
   readonly trustProxy: readonly string[] | undefined;
+  /** The origins whose pages may read the API. Without any, CORS is off. */
+  readonly allowOrigins?: readonly string[] | undefined;
   /** Without a certificate, the server speaks plain HTTP. */
   readonly certificate?: CertificateFiles | undefined;
   readonly logger: Logger;
@@ -56,7 +60,7 @@ const LONGEST_PARAMETER = 256;
 
 /** Creates the application without listening yet. @throws CertificateUnusable */
 export async function openEdge(root: DynamicModule | Type, settings: EdgeSettings): Promise<Edge> {
-  const { bodyLimit, evidenceLimit, trustProxy, certificate, logger, timeline, onProblem } = settings;
+  const { bodyLimit, evidenceLimit, trustProxy, allowOrigins, certificate, logger, timeline, onProblem } = settings;
   const run = randomBytes(4).toString('hex');
   let requests = 0;
   const adapter = new FastifyAdapter({
@@ -85,6 +89,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   } as ConstructorParameters<typeof FastifyAdapter>[0]);
   const server = adapter.getInstance() as unknown as FastifyInstance;
   await installSecurityHeaders(server);
+  if (allowOrigins) allowCrossOriginReads(server, allowOrigins);
   server.decorateRequest(CALLER, undefined);
   installBodyParsers(server);
   installFormParsers(server);
@@ -100,6 +105,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   serveAssets(server);
   compressPages(server);
   installResponseCache(server);
+  installEmbeds(server);
   const routes = collectRoutes(server);
   const app = await NestFactory.create<NestFastifyApplication>(root, adapter, {
     bodyParser: false,

@@ -308,7 +308,8 @@ describe('the HTTP endpoints', () => {
   });
 
   test('send security headers for browsers', async () => {
-    const { headers } = await request(toy.url).get('/health/live');
+    const { headers } = await request(toy.url).get('/health/live').set('origin', 'https://town.example');
+    expect(headers['access-control-allow-origin']).toBeUndefined();
     expect(headers).toMatchObject({
       'content-security-policy': "default-src 'none';frame-ancestors 'none'",
       'x-content-type-options': 'nosniff',

@@ -6,6 +6,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { isCrowdRequest } from '../auth/crowd.ts';
 import { asksForPage } from '../requests/representation.ts';
 import { acceptsBrotli } from './compression.ts';
+import { ALLOWED_ORIGIN } from './cross-origin.ts';
 import { matchesIfNoneMatch } from './responses.ts';
 import { requestedSheetFormat } from './sheets.ts';
 
@@ -60,7 +61,8 @@ class ResponseCache {
     if (untracked !== undefined && asksForPage(request)) return void reply.redirect(untracked);
     if (!isCrowdRequest(request)) return goOn();
     const kind = [asksForPage(request), requestedSheetFormat(request), acceptsBrotli(request), this.variant(request)];
-    const key = `${request.url} ${kind.join()}`;
+    // A copy keeps its headers, which name the origin that may read it.
+    const key = `${request.url} ${kind.join()} ${String(reply.getHeader(ALLOWED_ORIGIN))}`;
     const entry = this.entries.get(key);
     if (entry && performance.now() - entry.begunAt < LIFETIME)
       return void entry.copy.then((copy) => (copy ? sendCached(copy, request, reply) : goOn()));
