@@ -94,7 +94,7 @@ function selectCourses(courses: readonly ProtocolCourse[], { period, clearance }
     .toSorted((a, b) => RANKS[a.state] - RANKS[b.state]);
 }
 
-/** @throws Rejection PeriodTooLong */
+/** @throws Rejection TooManyYears */
 export async function readDashboard(read: ReadView, query: DashboardQuery): Promise<Dashboard> {
   const { period, today, clearance } = query;
   const { everything, totals, decisions } = clearance;

@@ -98,7 +98,7 @@ export class DashboardsController {
   @Public()
   @Describes('Protocol status and material custody in a period', `${PERIOD} What the caller may not see is null.`)
   @Answers(dashboardSchema)
-  @Rejects(...BAD_PERIOD, 'PeriodTooLong')
+  @Rejects(...BAD_PERIOD, 'TooManyYears')
   async dashboard(@Reading() at: Reading, @Listing(PeriodQuery) asked: PeriodQuery, @Viewing() viewer: Viewer) {
     const { position, read, ...query } = await this.open(at, asked, viewer);
     return timeDependentAnswer(position, await readDashboard(read, query));

@@ -29,11 +29,11 @@ const MOST_COLUMNS: readonly (readonly [Step, number])[] = [
 
 /**
  * The shortest step at which a chart is still readable.
- * @throws Rejection PeriodTooLong
+ * @throws Rejection TooManyYears
  */
 export function chooseStep(period: Period): Step {
   const [step] = MOST_COLUMNS.find(([one, most]) => countSteps(period, one) <= most) ?? [];
-  if (!step) throw dashboardRejections.PeriodTooLong({ ...period });
+  if (!step) throw dashboardRejections.TooManyYears({ ...period });
   return step;
 }
 

@@ -94,7 +94,7 @@ describe('a series', () => {
     ['InvalidDay', '/dashboard?to=01/03/2147'],
     ['InvalidDay', '/dashboard?to=9999-12-31T23:59:59-12:00'],
     ['PeriodEndsBeforeStart', '/dashboard?from=2147-03-02&to=2147-03-01'],
-    ['PeriodTooLong', '/dashboard?from=1147-03-01'],
+    ['TooManyYears', '/dashboard?from=1147-03-01'],
   ])('a mistake is refused as %s: %s', async (name, path) => {
     const { status } = await town.refuses(name, town.mara, `GET ${path}`);
     expect(status).toBeLessThan(500);

@@ -5,7 +5,7 @@ import { clearanceOf, closePeriod, readDashboard, type Dashboard } from '../inde
 
 /**
  * The figures that the visit's reader may see. Open ends of the period are closed, as on `/series`.
- * @throws Rejection PeriodTooLong
+ * @throws Rejection TooManyYears
  */
 export async function loadDashboard(visit: Visit, period?: Period): Promise<Dashboard> {
   const today = dayOf(visit.say.now, visit.say.timeZone);
