@@ -2,6 +2,7 @@
 // still held plus the amount that went out.
 import { add, negated, subtract, type Quantity } from '#kernel';
 import { quantityInUnit, type Entry } from './entries.ts';
+import type { FormerOwner } from './lineage.ts';
 
 export const INCOMING = ['intake', 'found', 'received', 'made'] as const;
 export const ACCOUNTED = ['held', 'used', 'disposed', 'given', 'lost', 'taken'] as const;
@@ -9,22 +10,27 @@ export type Term = (typeof INCOMING)[number] | (typeof ACCOUNTED)[number];
 
 export type LedgerAccount = Readonly<Record<Term | 'material' | 'owner' | 'unit', string>>;
 
-export interface Posting {
+/** The amount that an owner has in one lot, in the base unit. */
+export interface AccountBalance {
   readonly owner: string;
   readonly material: string;
-  readonly term: Term;
   readonly quantity: Quantity;
 }
 
-/** The amount that an owner has in one lot, in the base unit. */
-export type AccountBalance = Omit<Posting, 'term'>;
+export interface Posting extends AccountBalance {
+  readonly term: Term;
+  /** Who it was `given` to, or `received` from. */
+  readonly otherOwner?: string;
+  /** For a correction, the log position of the handover that passed on the wrong amount. */
+  readonly passedOnAt?: number;
+}
 
 export const accountKey = ({ owner, material, quantity }: AccountBalance): string =>
   `${owner} ${material} ${quantity.unit}`;
 
-const ownershipTransferPostings = (what: AccountBalance, from: string, to: string): Posting[] => [
-  { ...what, owner: from, term: 'given' },
-  { ...what, owner: to, term: 'received' },
+const ownershipTransferPostings = (what: Omit<Posting, 'term'>, from: string, to: string): Posting[] => [
+  { ...what, owner: from, term: 'given', otherOwner: to },
+  { ...what, owner: to, term: 'received', otherOwner: from },
 ];
 
 /**
@@ -35,12 +41,14 @@ const ownershipTransferPostings = (what: AccountBalance, from: string, to: strin
 function postingsExplainingChange(
   { kind, owner, formerOwner, change }: Entry,
   lot: AccountBalance,
-  givers: readonly string[],
+  givers: readonly FormerOwner[],
 ): Posting[] {
   if (formerOwner !== undefined) return ownershipTransferPostings(lot, formerOwner, owner);
   if (!change) return [];
-  const changed = { ...lot, owner: givers[0] ?? owner, quantity: change };
-  const passed = givers.flatMap((giver, n) => ownershipTransferPostings(changed, giver, givers[n + 1] ?? owner));
+  const changed = { ...lot, owner: givers[0]?.owner ?? owner, quantity: change };
+  const passed = givers.flatMap((giver, n) =>
+    ownershipTransferPostings({ ...changed, passedOnAt: giver.until }, giver.owner, givers[n + 1]?.owner ?? owner),
+  );
   const [gain, loss] = [INCOMING.find((term) => term === kind), ACCOUNTED.find((term) => term === kind)];
   if (gain) return [{ ...changed, term: gain }, ...passed];
   return loss ? [{ ...changed, term: loss, quantity: negated(change) }, ...passed] : [];
@@ -54,7 +62,7 @@ export function postingsOf(
   entry: Entry,
   before: AccountBalance | undefined,
   after: AccountBalance,
-  givers: readonly string[],
+  givers: readonly FormerOwner[],
 ): Posting[] {
   if (!entry.change && before?.owner === after.owner) return [];
   const released: Posting[] = before ? [{ ...before, term: 'held', quantity: negated(before.quantity) }] : [];

@@ -1,17 +1,100 @@
-// Reads the figures of periods from the ledger's sums.
-import type { Period } from '#kernel';
-import type { MaterialFigures, WentOut } from './figures.ts';
+// Reads the figures of periods from the ledger's sums. A read costs by the number of steps and materials, however many
+// entries they have.
+import { add, addDays, FIRST_DAY, subtract, type Day, type Period, type Unit } from '#kernel';
+import { listDaysWithEntries } from './calendar.rows.ts';
+import { quantityInUnit } from './entries.ts';
+import { SPANS } from './figures.rows.ts';
+import { GAINS, LOSSES, NO_CHANGES, STOCK_CHANGES, type MaterialFigures, type WentOut } from './figures.ts';
 import type { LedgerTables } from './ledger.view.ts';
 
+/** The fewest spans that contain exactly the days from index `start` up to, but not including, `end`. */
+function coverWithSpans(days: readonly Day[], start: number, end: number, [spanOf, ...shorter] = SPANS): string[] {
+  if (start >= end || !spanOf) return [];
+  const overhanging = [days[start - 1], days[end]].map((day) => day && spanOf(day));
+  const spans = days.slice(start, end).map(spanOf);
+  const fits = (span: string) => !overhanging.includes(span);
+  const [first, after] = [spans.findIndex(fits), spans.findLastIndex(fits) + 1];
+  if (first === -1) return coverWithSpans(days, start, end, shorter);
+  return [
+    ...coverWithSpans(days, start, start + first, shorter),
+    ...new Set(spans.slice(first, after)),
+    ...coverWithSpans(days, start + after, end, shorter),
+  ];
+}
+
+/** The spans to read for each period. The periods must be in order. */
+function findSpans(ledger: LedgerTables, periods: readonly Period[]): string[][] {
+  const days = listDaysWithEntries(ledger);
+  let next = 0;
+  const skipWhile = (isPassed: (day: Day) => boolean): number => {
+    while (next < days.length && isPassed(days[next] as Day)) next += 1;
+    return next;
+  };
+  return periods.map(({ from, to }) => {
+    const start = skipWhile((day) => day < from);
+    const end = skipWhile((day) => day <= to);
+    return coverWithSpans(days, start, end);
+  });
+}
+
+/** Most figures are zero, and exact arithmetic is slow. */
+function plus(unit: string, a: string, b: string): string {
+  if (a === '0' || b === '0') return a === '0' ? b : a;
+  return add(quantityInUnit(unit, a), quantityInUnit(unit, b)).amount;
+}
+
+const minus = (unit: string, a: string, b: string): string =>
+  b === '0' ? a : subtract(quantityInUnit(unit, a), quantityInUnit(unit, b)).amount;
+
+type RunningFigures = { -readonly [Figure in keyof MaterialFigures]: MaterialFigures[Figure] };
+
+const keyOf = ({ material, unit }: Record<'material' | 'unit', string>): string => `${material} ${unit}`;
+
+const startFigures = (material: string, unit: Unit, stock: string): RunningFigures => ({
+  material,
+  unit,
+  stockAtStart: stock,
+  ...NO_CHANGES,
+  inStock: stock,
+});
+
+const hasAnyFigure = (figures: MaterialFigures): boolean =>
+  figures.inStock !== '0' || STOCK_CHANGES.some((measure) => figures[measure] !== '0');
+
+function sumStep({ sum }: LedgerTables, spans: readonly string[], before: readonly MaterialFigures[]) {
+  const step = new Map(before.map((one) => [keyOf(one), startFigures(one.material, one.unit, one.inStock)]));
+  for (const row of spans.flatMap((span) => [...sum.scan({ span })])) {
+    const figures = step.get(keyOf(row)) ?? startFigures(row.material, row.unit as Unit, '0');
+    for (const measure of STOCK_CHANGES) figures[measure] = plus(row.unit, figures[measure], row[measure]);
+    for (const gain of GAINS) figures.inStock = plus(row.unit, figures.inStock, row[gain]);
+    for (const loss of LOSSES) figures.inStock = minus(row.unit, figures.inStock, row[loss]);
+    step.set(keyOf(row), figures);
+  }
+  return [...step.values()].filter(hasAnyFigure).toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+}
+
 /**
- * The figures of each step. A material is left out of a step in which all its figures are zero.
+ * The figures of each step, by material code. A material is left out of a step in which all its figures are zero.
  * @param steps periods that follow each other without a gap
  */
-export function sumMaterials(_ledger: LedgerTables, steps: readonly Period[]): MaterialFigures[][] {
-  return steps.map(() => []);
+export function sumMaterials(ledger: LedgerTables, steps: readonly Period[]): MaterialFigures[][] {
+  if (!steps[0]) return [];
+  const earlier = { from: FIRST_DAY, to: addDays(steps[0].from, -1) };
+  const figures: MaterialFigures[][] = [];
+  for (const spans of findSpans(ledger, [earlier, ...steps]))
+    figures.push(sumStep(ledger, spans, figures.at(-1) ?? []));
+  return figures.slice(1);
 }
 
 /** Each step's `wentOut`, by outside party. */
-export function sumWentOutByParty(_ledger: LedgerTables, steps: readonly Period[]): WentOut[][] {
-  return steps.map(() => []);
+export function sumWentOutByParty(ledger: LedgerTables, steps: readonly Period[]): WentOut[][] {
+  return findSpans(ledger, steps).map((spans) => {
+    const step = new Map<string, WentOut>();
+    for (const row of spans.flatMap((span) => [...ledger.wentOut.scan({ span })])) {
+      const key = `${row.party} ${keyOf(row)}`;
+      const amount = plus(row.unit, step.get(key)?.amount ?? '0', row.amount);
+      step.set(key, { party: row.party, material: row.material, unit: row.unit as Unit, amount });
+    }
+    return [...step.values()].filter(({ amount }) => amount !== '0');
+  });
 }

@@ -6,8 +6,22 @@ import type { Unit } from '#kernel';
 export const GAINS = ['takenIn', 'made', 'found'] as const;
 export const LOSSES = ['wentOut', 'used', 'disposed', 'lost', 'stolen'] as const;
 
+export const STOCK_CHANGES = [...GAINS, ...LOSSES] as const;
+export type StockChange = (typeof STOCK_CHANGES)[number];
+
+export const NO_CHANGES: Readonly<Record<StockChange, string>> = {
+  takenIn: '0',
+  made: '0',
+  found: '0',
+  wentOut: '0',
+  used: '0',
+  disposed: '0',
+  lost: '0',
+  stolen: '0',
+};
+
 /** `inStock` is the stock at the end of the period. */
-export const MATERIAL_MEASURES = [...GAINS, ...LOSSES, 'inStock'] as const;
+export const MATERIAL_MEASURES = [...STOCK_CHANGES, 'inStock'] as const;
 export type MaterialMeasure = (typeof MATERIAL_MEASURES)[number];
 
 /** Exact decimals. */

@@ -42,6 +42,12 @@ function listByBestIndex(
 const redactFormerOwner = (viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow =>
   row.bookedTo === row.owner || maySeeBooksOf(viewer, row.bookedTo) ? row : { ...row, bookedTo: null };
 
+/** A correction has the day of the entry that it corrects, so it is hidden together with that entry. */
+function redactDay({ entry }: LedgerTables, viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow {
+  const corrected = viewer.member || row.corrects === null ? undefined : entry.get(`${row.corrects}.0`);
+  return corrected && !maySeeLedgerEntry(viewer, corrected) ? { ...row, day: null } : row;
+}
+
 const entryMatcher =
   ({ party, material }: EntryFilter) =>
   (row: LedgerEntryRow): boolean =>
@@ -60,7 +66,9 @@ export function listLedgerEntries(
     const recent = page.rows.filter(({ since }) => since > afterPosition);
     return {
       ...(recent.length === page.rows.length && page),
-      rows: recent.filter(fits).map((row) => redactFormerOwner(viewer, withSourceCorrected(tables, row))),
+      rows: recent
+        .filter(fits)
+        .map((row) => redactDay(tables, viewer, redactFormerOwner(viewer, withSourceCorrected(tables, row)))),
     };
   });
 }

@@ -41,6 +41,9 @@ export const ENTRY = rowOf(
     reweighed: 'The transfer whose amount on arrival this entry corrects, if any.',
     by: 'Who recorded it.',
     recordedAt: 'When it was recorded.',
+    day:
+      'The day on which it counts, in the community’s time zone. A correction counts on the day of the entry that it corrects. ' +
+      'Null if you may not see that entry.',
   },
   { names: namesSchema(ENTRY_PARTIES) },
 );

@@ -1,11 +1,14 @@
-// The ledger view: every lot's entries, and each owner's account for each material.
+// The ledger view: every lot's entries, each owner's account for each material, and the community's figures.
+import type { CharterEvent, PartyEvent } from '#community';
 import { inBaseUnit, instantOf, negated, type Recorded } from '#kernel';
 import { facts, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '#runtime';
 import type { LotMerged, QuantityBooked } from '../movements/movement.events.ts';
 import type { SourceCorrected } from '../names/source.ts';
 import type { Figures, RunFields, RunEvent } from '../runs/recording/run.ts';
+import { calendarTables, openCalendar, recordDayOfEntry } from './calendar.rows.ts';
 import { quantityInUnit, toLedgerEntries, type Entry, type LedgerEvent } from './entries.ts';
-import { accountKey, applyPosting, postingsOf } from './equation.ts';
+import { accountKey, applyPosting, postingsOf, type Posting } from './equation.ts';
+import { addToFigures, figureTables } from './figures.rows.ts';
 import { ownersSinceCorrectedEntry, lineageAfter, type Lineage } from './lineage.ts';
 import { isLate } from './timing.ts';
 
@@ -38,8 +41,9 @@ const tables = {
       reweighed: 'text?',
       by: 'text',
       recordedAt: 'instant',
+      day: 'text?',
     },
-    [['lot'], ['material'], ['run']],
+    [['lot'], ['material'], ['run'], ['day']],
   ),
   /** An index from each party to the keys of the entries that name it. */
   mention: facts({ party: 'text', entry: 'text' }, [['party']]),
@@ -91,6 +95,8 @@ const tables = {
   mass: temporal({ kilograms: 'text' }),
   /** Maps a command id to the run that it recorded, because the events for a run's outputs do not name the run. */
   run: temporal({ run: 'text' }),
+  ...calendarTables,
+  ...figureTables,
 } as const;
 
 type Rows = RowsOf<typeof tables>;
@@ -145,14 +151,14 @@ function toEntryDetailColumns({ type, data, commandId }: Recorded<LedgerEvent>, 
   return { ...none, reason, operation, corrects, reweighed, run: idIfPartOf('run'), count: idIfPartOf('count') };
 }
 
-/** Posts an entry to the accounts. Returns the owner whose account was charged or credited with the entry's cause. */
+/** Posts an entry to the accounts. `bookedTo` is the owner whose account was charged or credited with its cause. */
 function postToAccounts(
   rows: Rows,
   event: LedgerEvent,
   entry: Entry,
   before: LotState | undefined,
   after: LotState,
-): string {
+): { readonly bookedTo: string; readonly postings: readonly Posting[] } {
   const { material } = event.data;
   const givers = ownersSinceCorrectedEntry(event, (lot) => readLineage(rows.lot.current(lot)));
   const toAccountBalance = ({ owner, unit, balance }: LotState) => ({
@@ -160,12 +166,13 @@ function postToAccounts(
     material,
     quantity: quantityInUnit(unit, balance),
   });
-  for (const posting of postingsOf(entry, before && toAccountBalance(before), toAccountBalance(after), givers)) {
+  const postings = postingsOf(entry, before && toAccountBalance(before), toAccountBalance(after), givers);
+  for (const posting of postings) {
     const key = accountKey(posting);
     const account = rows.account.current(key);
     rows.account[account ? 'change' : 'open'](key, applyPosting(account, posting));
   }
-  return givers[0] ?? entry.owner;
+  return { bookedTo: givers[0]?.owner ?? entry.owner, postings };
 }
 
 function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
@@ -173,13 +180,17 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
   const recordedAt = instantOf(time);
   const at = ('occurredAt' in data ? data.occurredAt : undefined) ?? recordedAt;
   const correction = event.type === 'QuantityBooked' && event.data.corrects !== undefined ? event.data : undefined;
+  const day = recordDayOfEntry(rows, event);
   for (const [index, entry] of toLedgerEntries(event).entries()) {
     const { lot, kind, owner, custodian, change, formerOwner = null, formerCustodian = null, otherLot = null } = entry;
     const before = rows.lot.current(lot);
     const after = lotStateAfter(event, entry, before);
     const { balance, unit, location, place } = after;
     rows.lot[before ? 'change' : 'open'](lot, after);
-    const bookedTo = postToAccounts(rows, event, entry, before, after);
+    const key = `${position}.${index}`;
+    const { bookedTo, postings } = postToAccounts(rows, event, entry, before, after);
+    for (const posting of postings)
+      addToFigures(rows, { key, day, datedBy: correction?.corrects ?? position }, posting);
     rows.entry.add({
       at,
       lot,
@@ -200,13 +211,14 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
       bookedTo,
       by: actor,
       recordedAt,
+      day,
     });
     for (const party of new Set([owner, custodian, formerOwner, formerCustodian])) {
-      if (party !== null) rows.mention.add({ party, entry: `${position}.${index}` });
+      if (party !== null) rows.mention.add({ party, entry: key });
     }
     if (!correction && !isLate(at, recordedAt)) continue;
     for (const changed of new Set([lot, correction?.load ?? lot])) {
-      rows.belated.add({ lot: changed, entry: `${position}.${index}` });
+      rows.belated.add({ lot: changed, entry: key });
     }
   }
 }
@@ -254,11 +266,15 @@ function projectRunMasses({ run, inputs, outputs }: RunFields & Figures, rows: R
   }
 }
 
-export const ledgerView = view<LedgerEvent | RunEvent | SourceCorrected>()({
+export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEvent | SourceCorrected>()({
   name: 'ledger',
-  version: 7,
+  version: 8,
   tables,
   project: {
+    CommunityFounded: ({ data }, rows) => openCalendar(rows, data.timeZone),
+    PartyRegistered({ data: { party, kind } }, rows) {
+      if (kind !== 'facility') rows.outsider.open(party, {});
+    },
     RunRecorded({ data, commandId }, rows) {
       rows.run.open(commandId, { run: data.run });
       projectRunMasses(data, rows);

@@ -2,11 +2,17 @@
 // passed on the wrong amount.
 import type { Entry, LedgerEvent } from './entries.ts';
 
+export interface FormerOwner {
+  readonly owner: string;
+  /** The log position at which the owner gave up the lot. */
+  readonly until: number;
+}
+
 export interface Lineage {
   readonly mergedInto: string | null;
   readonly mergedAt: number | null;
-  /** Oldest first. `until` is the log position at which the owner gave up the lot. */
-  readonly formerOwners: readonly { readonly owner: string; readonly until: number }[];
+  /** Oldest first. */
+  readonly formerOwners: readonly FormerOwner[];
 }
 
 const NEW_LOT: Lineage = { mergedInto: null, mergedAt: null, formerOwners: [] };
@@ -27,13 +33,13 @@ export function lineageAfter(
 export function ownersSinceCorrectedEntry(
   { type, data }: LedgerEvent,
   lineageOf: (lot: string) => Lineage | undefined,
-): string[] {
+): FormerOwner[] {
   if (type !== 'QuantityBooked' || data.corrects === undefined) return [];
-  const givers: string[] = [];
+  const givers: FormerOwner[] = [];
   let since = data.corrects;
   for (let lot: string | null = data.load ?? data.lot; lot !== null;) {
     const { formerOwners, mergedInto, mergedAt }: Lineage = lineageOf(lot) ?? NEW_LOT;
-    for (const { owner, until } of formerOwners) if (until >= since) givers.push(owner);
+    for (const giver of formerOwners) if (giver.until >= since) givers.push(giver);
     [lot, since] = [lot === data.lot ? null : mergedInto, mergedAt ?? since];
   }
   return givers;
