@@ -15,7 +15,7 @@ beforeAll(async () => {
   const { kim, rana, meridian, does, tries } = town;
   [glass, oil] = [await town.material('Glass'), await town.material('Oil')];
   const heap = await town.lot(glass, 1000);
-  await town.lot(oil, 0, { quantity: { amount: '0.2', unit: 'MTQ' } });
+  await town.lot(oil, 0, { quantity: { amount: '0.2', unit: 'MTQ' }, method: 'estimated' });
   const sale = { to: meridian, passes: 'ownership-and-custody', quantity: kg(300) };
   await does(kim, `POST /lots/${heap}/handovers`, sale);
   await town.passes({ days: 31 });
