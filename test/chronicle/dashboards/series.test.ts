@@ -12,16 +12,17 @@ let glass: string, oil: string, beforeCorrection: number;
 
 beforeAll(async () => {
   town = await openTownWithYard();
-  const { kim, rana, meridian, does, tries } = town;
+  const { kim, rana, meridian, community, place, does, makes, tries } = town;
   [glass, oil] = [await town.material('Glass'), await town.material('Oil')];
   const heap = await town.lot(glass, 1000);
   await town.lot(oil, 0, { quantity: { amount: '0.2', unit: 'MTQ' }, method: 'estimated' });
-  const sale = { to: meridian, passes: 'ownership-and-custody', quantity: kg(300) };
+  const sale = { to: await town.party('external', 'Glassworks'), passes: 'ownership-and-custody', quantity: kg(300) };
   await does(kim, `POST /lots/${heap}/handovers`, sale);
   await town.passes({ days: 31 });
   // Lisbon is an hour ahead of UTC by now, so the second load came on 1 April.
-  const late = await town.lot(glass, 210, { occurredAt: '2147-03-31T22:30:00Z' });
-  await town.lot(glass, '0.5', { occurredAt: '2147-03-31T23:30:00Z' });
+  const load = { material: glass, owner: community, custodian: community, place, provenance: 'Door to door' };
+  const late = await makes(kim, 'POST /intakes', { ...load, quantity: kg(210), occurredAt: '2147-03-31T22:30:00Z' });
+  await does(kim, 'POST /intakes', { ...load, quantity: kg('0.5'), occurredAt: '2147-03-31T23:30:00Z' });
   const keep = { kind: 'untouchable', id: 'keep', materials: [glass], parties: 'all-external' };
   await town.enacts('glass-stays', [keep]);
   beforeCorrection = await town.head();
@@ -29,7 +30,7 @@ beforeAll(async () => {
   const headers = { 'biolithic-on-behalf-of': meridian };
   for (const purpose of ['Bottles', 'Jars'])
     await tries(rana, 'POST /requests', { party: meridian, lot: heap, purpose }, { headers });
-  await tries(kim, `POST /lots/${heap}/offers`, sale);
+  await tries(kim, `POST /lots/${heap}/offers`, { ...sale, to: meridian });
 });
 afterAll(() => town.close());
 
@@ -71,7 +72,7 @@ describe('a series', () => {
   test('names the buyer and the protocol, and keeps our own blocked offers apart from siphon attempts', async () => {
     const told = async (query: string) =>
       (await rowsOf(`${query}&step=year&${SPRING}`)).map(({ name, amount }) => `${name}: ${amount}`);
-    expect(await told('measure=wentOut&by=party')).toEqual(['Meridian: 300']);
+    expect(await told('measure=wentOut&by=party')).toEqual(['Glassworks: 300']);
     expect(await told('measure=siphonAttempts&by=protocol')).toEqual(['glass-stays: 2']);
     expect(await told(`measure=blockedOffers&by=material&party=${town.meridian}`)).toEqual(['Glass: 1']);
     expect(await told(`measure=siphonAttempts&by=party&material=${oil}`)).toEqual([]);
