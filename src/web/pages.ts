@@ -20,7 +20,7 @@ export class Pages {
   show(visit: Visit, shown: Shown): Html {
     const status = shown.status ?? visit.refused?.rejection.status ?? 200;
     const around = {
-      strata: visit.isPast || shown.wall ? this.core.strata() : undefined,
+      strata: visit.isPast ? this.core.strata() : undefined,
       asset: assetPath,
       top: this.example && ExampleSignInBar({ visit, cast: this.example.cast }),
     };

@@ -91,6 +91,7 @@ export {
 } from './ports.ts';
 export { BrowserPages, Html, SeeOther } from './responses/pages.ts';
 export { Shared } from './responses/response-cache.ts';
+export { Embedded } from './responses/embeds.ts';
 export type { SheetFile, SheetFormat, WholeList } from './responses/sheets.ts';
 export { CONSTRAINT, limitConstraint } from './requests/constraints.ts';
 export { createValidationPipe, type PropertyProblem } from './requests/validation.ts';

@@ -15,7 +15,7 @@ export interface OpenIncidents {
 }
 
 /** A sentence each for the tasks that nobody has taken and the witnesses who are missing. */
-async function describeIncidentNeeds(visit: Visit, row: IncidentRow): Promise<string[]> {
+export async function describeIncidentNeeds(visit: Visit, row: IncidentRow): Promise<string[]> {
   const [tables, response] = [await visit.read(incidentsView), await visit.read(responseView)];
   const { sabotage: reports } = await visit.read(defenceLogView);
   const all = [row, ...listIncidentParts(tables, row)];
