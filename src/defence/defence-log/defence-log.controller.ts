@@ -7,9 +7,10 @@ import {
   ForLinkedPersons,
   Listing,
   notFound,
-  Paging,
+  parsePeriod,
   PathId,
   Reading,
+  Rejects,
   Secrets,
   Viewing,
   Views,
@@ -17,10 +18,12 @@ import {
 } from '#http';
 import { Names } from '#community/directory/names.service.ts';
 import type { Viewer } from '#kernel';
+import { timeZoneOf } from '../day-counts/index.ts';
 import {
   listDeniedOffers,
   findRefusedRequest,
   countRefusedRequests,
+  countRefusedRequestsForLot,
   listRefusedRequests,
   listSabotageReports,
 } from './defence-log.queries.ts';
@@ -30,6 +33,7 @@ import {
   deniedRow,
   NAMED_COLUMNS,
   namedRefusal,
+  OfferListing,
   pageSchema,
   refusedRow,
 } from './defence-log.schemas.ts';
@@ -49,18 +53,28 @@ export class RefusedRequestController {
     'A party’s own requests and acceptances that a protocol denied. Members see all; a party sees its own.',
   )
   @Answers(namedRefusal, 'counted page')
+  @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async list(
     @Reading() at: Reading,
-    @Listing(AttemptListing) { cursor, ...filter }: AttemptListing,
+    @Listing(AttemptListing) { cursor, outsiders, ...query }: AttemptListing,
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(defenceLogView, at);
+    const filter = {
+      ...query,
+      outsiders: outsiders && (true as const),
+      period: parsePeriod(query, timeZoneOf(tables)),
+    };
     const page = listRefusedRequests(tables, viewer, { ...filter, after: cursor });
     return this.names.answerPage(
       position,
       viewer,
       NAMED_COLUMNS,
-      withTotal(page, cursor, () => countRefusedRequests(tables, viewer, filter)),
+      withTotal(page, cursor, () =>
+        query.lot === undefined
+          ? countRefusedRequests(tables, viewer, filter)
+          : countRefusedRequestsForLot(tables, viewer, query.lot, filter),
+      ),
     );
   }
 
@@ -90,9 +104,15 @@ export class DeniedOfferController {
     'For members. A denied offer is not held against its intended recipient.',
   )
   @Answers(deniedRow, 'page')
-  async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
+  @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
+  async list(
+    @Reading() at: Reading,
+    @Listing(OfferListing) { cursor, ...query }: OfferListing,
+    @Viewing() viewer: Viewer,
+  ) {
     const { position, tables } = await this.views.read(defenceLogView, at);
-    return answer(position, listDeniedOffers(tables, viewer, { after: cursor, limit }));
+    const period = parsePeriod(query, timeZoneOf(tables));
+    return answer(position, listDeniedOffers(tables, viewer, { ...query, period, after: cursor }));
   }
 }
 

@@ -2,8 +2,9 @@
 // see.
 import type { DecidingBarrier, DecidingClause } from '#custody';
 import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
-import { maySee, type Audience, type Viewer } from '#kernel';
+import { maySee, type Audience, type Period, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
+import { countEntries, listEntries, type Selection } from '../day-counts/index.ts';
 import { sabotageVisibility } from '../sabotage/sabotage.ts';
 import { corroborationKey, defenceLogView, listDecidingRules } from './defence-log.view.ts';
 
@@ -21,7 +22,7 @@ export const ATTEMPT_LABEL = 'refused request';
 export type RefusedRequest = AttemptRow & { readonly called: typeof ATTEMPT_LABEL };
 
 const COMMUNITY: readonly Audience[] = ['community'];
-const attemptAudience = ({ party }: AttemptRow): readonly Audience[] => ['community', { party }];
+const attemptAudience = ({ party }: Pick<AttemptRow, 'party'>): readonly Audience[] => ['community', { party }];
 
 /**
  * Builds a list's `where` option from the filter's defined values. The table needs an index for each field and for
@@ -34,37 +35,70 @@ function toWhere<F extends Readonly<Record<string, string | undefined>>>(
   return named.length === 0 ? {} : { where: Object.fromEntries(named) as { [K in keyof F]?: string } };
 }
 
-/**
- * Lists refused requests, newest first, optionally by `party` and `lot`. Members see all of them; a party sees its own.
- */
+/** Filters for refused requests and denied offers. */
+export interface RefusalFilter {
+  readonly period?: Period | undefined;
+  /** A protocol's code or a barrier's id. */
+  readonly protocol?: string | undefined;
+  /** The party that asked, or that the offer was meant for. */
+  readonly party?: string | undefined;
+  readonly material?: string | undefined;
+  /** Leaves out our own facilities. */
+  readonly outsiders?: true | undefined;
+}
+
+type RequestFilter = RefusalFilter & { readonly lot?: string | undefined };
+
+/** Whether only the counts by day can answer the filter. The table of attempts has its own index for `party`. */
+const needsDayCounts = ({ period, protocol, material, outsiders }: RefusalFilter): boolean =>
+  (period ?? protocol ?? material ?? outsiders) !== undefined;
+
+const fits = <T>(wanted: T | undefined, value: T): boolean => wanted === undefined || wanted === value;
+
+const selectRefusals = (kind: 'attempt' | 'offer', viewer: Viewer, filter: RefusalFilter): Selection => ({
+  kind,
+  period: filter.period,
+  includes: ({ party = '', isOutside, material, rules = [] }) =>
+    maySee(viewer, kind === 'attempt' ? attemptAudience({ party }) : COMMUNITY) &&
+    fits(filter.party, party) &&
+    fits(filter.material, material) &&
+    fits(filter.outsiders, isOutside) &&
+    (filter.protocol === undefined || rules.includes(filter.protocol)),
+});
+
+/** Lists refused requests, newest first. Members see all of them; a party sees its own. */
 export function listRefusedRequests(
-  { attempt }: DefenceTables,
+  tables: DefenceTables,
   viewer: Viewer,
-  {
-    party,
-    lot,
-    ...page
-  }: RequestedPage & { readonly party?: string | undefined; readonly lot?: string | undefined } = {},
+  asked: RequestedPage & RequestFilter = {},
 ): Page<RefusedRequest> {
-  const visible = readVisiblePage(viewer, attemptAudience, (later) =>
-    attempt.list({ ...toWhere({ party, lot }), order: 'newest', ...toPageOptions(page, later) }),
-  );
+  const { party, lot } = asked;
+  const visible = needsDayCounts(asked)
+    ? listEntries(tables, selectRefusals('attempt', viewer, asked), asked, (id) => {
+        const row = tables.attempt.get(id);
+        return fits(lot, row?.lot) ? row : undefined;
+      })
+    : readVisiblePage<AttemptRow>(viewer, attemptAudience, (later) =>
+        tables.attempt.list({ ...toWhere({ party, lot }), order: 'newest', ...toPageOptions(asked, later) }),
+      );
   return mapPage(visible, (row) => ({ ...row, called: ATTEMPT_LABEL }));
 }
 
-/** Counts the refused requests that the viewer may see, using the running total kept for each party. */
-export function countRefusedRequests(
+/** Counts the refused requests that the viewer may see. */
+export const countRefusedRequests = (tables: DefenceTables, viewer: Viewer, filter: RefusalFilter): number =>
+  countEntries(tables, selectRefusals('attempt', viewer, filter));
+
+/** The same for one lot. Undefined with any other filter than `party`, because no count is kept for that. */
+export function countRefusedRequestsForLot(
   { attempt, attempts }: DefenceTables,
   viewer: Viewer,
-  { party, lot }: { readonly party?: string | undefined; readonly lot?: string | undefined },
-): number {
-  const seen = [...attempts.scan()].filter(
-    ({ key }) => (party ?? key) === key && maySee(viewer, ['community', { party: key }]),
-  );
-  return seen.reduce(
-    (count, { key, all }) => count + (lot === undefined ? all : attempt.count({ party: key, lot })),
-    0,
-  );
+  lot: string,
+  filter: RefusalFilter,
+): number | undefined {
+  if (needsDayCounts(filter)) return undefined;
+  return [...attempts.scan()]
+    .filter(({ key: party }) => fits(filter.party, party) && maySee(viewer, attemptAudience({ party })))
+    .reduce((count, { key: party }) => count + attempt.count({ party, lot }), 0);
 }
 
 export function findRefusedRequest({ attempt }: DefenceTables, viewer: Viewer, id: string): RefusedRequest | undefined {
@@ -77,15 +111,20 @@ export function findRefusedRequest({ attempt }: DefenceTables, viewer: Viewer, i
  * the offer.
  */
 export const listDeniedOffers = (
-  { deniedOffer }: DefenceTables,
+  tables: DefenceTables,
   viewer: Viewer,
-  page: RequestedPage = {},
+  asked: RequestedPage & RefusalFilter = {},
 ): Page<DeniedOfferRow> =>
-  readVisiblePage(
-    viewer,
-    () => COMMUNITY,
-    (later) => deniedOffer.list({ order: 'newest', ...toPageOptions(page, later) }),
-  );
+  needsDayCounts(asked) || asked.party !== undefined
+    ? listEntries(tables, selectRefusals('offer', viewer, asked), asked, (id) => tables.deniedOffer.get(id))
+    : readVisiblePage(
+        viewer,
+        () => COMMUNITY,
+        (later) => tables.deniedOffer.list({ order: 'newest', ...toPageOptions(asked, later) }),
+      );
+
+export const countDeniedOffers = (tables: DefenceTables, viewer: Viewer, filter: RefusalFilter): number =>
+  countEntries(tables, selectRefusals('offer', viewer, filter));
 
 export function findDeniedOffer(tables: DefenceTables, viewer: Viewer, id: string): DeniedOfferRow | undefined {
   const row = tables.deniedOffer.get(id);
@@ -101,22 +140,38 @@ export type WithDecryptedStatement<R extends { readonly statement: string | null
 const decryptStatement = (secrets: Pick<Secrets, 'open'>, encrypted: string): string | null =>
   secrets.open(encrypted) ?? null;
 
-/** Lists sabotage reports, newest first, optionally by `state` and `facility`. */
+interface SabotageFilter {
+  readonly period?: Period | undefined;
+  readonly facility?: string | undefined;
+}
+
+const selectSabotage = (viewer: Viewer, { period, facility }: SabotageFilter): Selection => ({
+  kind: 'sabotage',
+  period,
+  includes: ({ party }) => fits(facility, party) && maySee(viewer, sabotageVisibility({ facility: party ?? null })),
+});
+
+/** Lists sabotage reports, newest first. With a period, they are in the order of the days on which it happened. */
 export function listSabotageReports(
-  { sabotage }: DefenceTables,
+  tables: DefenceTables,
   viewer: Viewer,
   secrets: Pick<Secrets, 'open'>,
-  {
-    facility,
-    state,
-    ...page
-  }: RequestedPage & { readonly facility?: string | undefined; readonly state?: string | undefined } = {},
+  asked: RequestedPage & SabotageFilter & { readonly state?: string | undefined } = {},
 ): Page<WithDecryptedStatement<SabotageRow>> {
-  const visible = readVisiblePage(viewer, sabotageVisibility, (later) =>
-    sabotage.list({ ...toWhere({ facility, state }), order: 'newest', ...toPageOptions(page, later) }),
-  );
+  const { period, facility, state } = asked;
+  const visible = period
+    ? listEntries(tables, selectSabotage(viewer, asked), asked, (id) => {
+        const row = tables.sabotage.get(id);
+        return fits(state, row?.state) ? row : undefined;
+      })
+    : readVisiblePage<SabotageRow>(viewer, sabotageVisibility, (later) =>
+        tables.sabotage.list({ ...toWhere({ facility, state }), order: 'newest', ...toPageOptions(asked, later) }),
+      );
   return mapPage(visible, (row) => ({ ...row, statement: decryptStatement(secrets, row.statement) }));
 }
+
+export const countVisibleSabotageReports = (tables: DefenceTables, viewer: Viewer, filter: SabotageFilter): number =>
+  countEntries(tables, selectSabotage(viewer, filter));
 
 export type SabotageReport = WithDecryptedStatement<SabotageRow> & {
   readonly corroborators: Page<WithDecryptedStatement<CorroborationRow>>;

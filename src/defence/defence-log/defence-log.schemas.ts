@@ -1,9 +1,10 @@
 // The filters and response schemas for refused requests and denied offers.
-import { IsUUID } from 'class-validator';
-import { listOf, Paging, rowOf, text, withProperties } from '#http';
+import { IsIn, IsUUID, Matches } from 'class-validator';
+import { listOf, rowOf, text, withProperties } from '#http';
 import { namesSchema } from '#community/directory/names.service.ts';
 import { UNITS } from '#kernel';
 import type { DecidingBarrier, DecidingClause } from '#custody';
+import { DatedListing } from '../day-counts/day-counts.schemas.ts';
 import { ATTEMPT_LABEL } from './defence-log.queries.ts';
 import { defenceLogView } from './defence-log.view.ts';
 import { Doc, Optional } from '#validation';
@@ -70,7 +71,34 @@ export const deniedRow = rowOf(shapes.deniedOffer, {
   actor: 'Id of the person who made the offer.',
   at: 'When it was refused.',
 });
-export class AttemptListing extends Paging {
+
+const CODE = /^[a-z0-9-]{1,64}$/;
+
+class RefusalListing extends DatedListing {
+  @Doc('Only what the protocol with this code, or the barrier with this id, refused.')
+  @Optional()
+  @Matches(CODE, { message: 'protocol must be a protocol’s code or a barrier’s id' })
+  readonly protocol?: string;
+
+  @Doc('Only refusals of the material with this code.')
+  @Optional()
+  @Matches(CODE, { message: 'material must be lower-case letters, digits and hyphens, at most 64' })
+  readonly material?: string;
+}
+
+export class OfferListing extends RefusalListing {
+  @Doc('Only offers that were meant for the party with this id.')
+  @Optional()
+  @IsUUID()
+  readonly party?: string;
+}
+
+export class AttemptListing extends RefusalListing {
+  @Doc('Only requests from outside parties, which are the siphon attempts that `/series` counts.')
+  @Optional()
+  @IsIn(['true'])
+  readonly outsiders?: 'true';
+
   @Doc('Only requests from the party with this id.')
   @Optional()
   @IsUUID()

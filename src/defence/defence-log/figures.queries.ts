@@ -22,7 +22,7 @@ function toRefusalCount({ party = '', isOutside, material = '', rules = [], coun
 
 /**
  * Each step's siphon attempts: outside parties' own requests and acceptances that a protocol or a barrier refused. A
- * clause can also name a member or a facility. Their refusals are recorded in the same way, but are left out here.
+ * clause can also name one of our facilities. Its refusals are recorded in the same way, but are left out here.
  * @param steps periods that follow each other without a gap
  */
 export const countSiphonAttempts = (defence: DefenceTables, steps: readonly Period[]): RefusalCount[][] =>

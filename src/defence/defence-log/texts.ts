@@ -2,6 +2,16 @@
 import { message, sentence } from '#messages';
 import { defenceEvents } from './event.texts.ts';
 
+/** How many entries a list has, and what it is filtered by. */
+type Listed = {
+  count: number;
+  times: string;
+  when?: string | undefined;
+  rule?: string | undefined;
+  party?: string | undefined;
+  material?: string | undefined;
+};
+
 export const defence = {
   telling: {
     title: 'Report sabotage',
@@ -15,6 +25,19 @@ export const defence = {
     next: 'This also raises the alarm. Other members who saw it can then confirm your report.',
   },
   sabotage: 'Sabotage',
+  sabotageList: {
+    about: 'Each report is dated by the day on which it happened. False alarms are listed too.',
+    counted: sentence<Listed>(
+      'There {count, plural, =0 {are no reports} =1 {is <b>one report</b>} other {are <b>{times} reports</b>}} of sabotage{hasWhen, select, true { {when}} other {}}.',
+    ),
+  },
+  days: {
+    between: message<{ from: string; to: string }>('between {from} and {to}'),
+    on: message<{ day: string }>('on {day}'),
+    since: message<{ from: string }>('on or after {from}'),
+    until: message<{ to: string }>('on or before {to}'),
+  },
+  wholeList: 'Show the whole list',
   lately: 'Lately',
   older: 'Show older',
   report: { title: 'Report something', attempt: 'Report a siphon attempt' },
@@ -30,8 +53,11 @@ export const defence = {
     own: sentence<{ count: number; times: string }>(
       '{count, plural, =0 {None of your requests has} =1 {<b>One of your requests</b> has} other {<b>{times} of your requests</b> have}} been refused.',
     ),
-    ofParty: sentence<{ party: string; count: number; times: string }>(
-      '{party} has been refused <b>{count, plural, =1 {once} other {{times} times}}</b>.',
+    some: sentence<Listed>(
+      '{count, plural, =0 {No siphon attempt} =1 {<b>One siphon attempt</b>} other {<b>{times} siphon attempts</b>}}{hasParty, select, true { by {party}} other {}}{hasMaterial, select, true { to get {material}} other {}} {count, plural, =0 {was} =1 {was} other {were}} refused{hasRule, select, true { under {rule}} other {}}{hasWhen, select, true { {when}} other {}}.',
+    ),
+    someOwn: sentence<Listed>(
+      '{count, plural, =0 {None of your requests} =1 {<b>One of your requests</b>} other {<b>{times} of your requests</b>}}{hasMaterial, select, true { for {material}} other {}} {count, plural, =0 {was} =1 {was} other {were}} refused{hasRule, select, true { under {rule}} other {}}{hasWhen, select, true { {when}} other {}}.',
     ),
     asked: message<{ party: string; goods: string; isTaken: boolean }>(
       '{party} {isTaken, select, true {tried to take} other {asked for}} {goods}',
@@ -45,7 +71,9 @@ export const defence = {
   blocked: {
     title: 'Blocked offers',
     about: 'A blocked offer is a sale or an offer of our own that a protocol or a barrier stopped.',
-    none: 'No offer has been blocked so far.',
+    counted: sentence<Listed>(
+      '{count, plural, =0 {No offer} =1 {<b>One offer</b>} other {<b>{times} offers</b>}}{hasMaterial, select, true { of {material}} other {}}{hasParty, select, true { to {party}} other {}} {count, plural, =0 {was} =1 {was} other {were}} blocked{hasRule, select, true { by {rule}} other {}}{hasWhen, select, true { {when}} other {}}.',
+    ),
     one: 'This offer was blocked.',
     lately: message<{ count: number }>(
       '{count, plural, =1 {One of our own offers was} other {{count} of our own offers were}} blocked.',

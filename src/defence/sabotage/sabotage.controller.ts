@@ -11,6 +11,7 @@ import {
   Listing,
   notFound,
   Paging,
+  parsePeriod,
   PathId,
   Reading,
   Rejects,
@@ -19,6 +20,7 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
+import { timeZoneOf } from '../day-counts/index.ts';
 import { findSabotageReport, listSabotageReports } from '../defence-log/defence-log.queries.ts';
 import { defenceLogView } from '../defence-log/defence-log.view.ts';
 import { reportPage, reportRow, SabotageListing } from './sabotage.schemas.ts';
@@ -91,15 +93,20 @@ export class SabotageController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Reports of sabotage, newest first', 'For members and the facility’s representatives.')
+  @Describes(
+    'Reports of sabotage, newest first',
+    'For members and the facility’s representatives. A period selects and orders reports by the day on which it happened.',
+  )
   @Answers(reportRow, 'page')
+  @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async list(
     @Reading() at: Reading,
     @Listing(SabotageListing) { cursor, ...filter }: SabotageListing,
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(defenceLogView, at);
-    return answer(position, listSabotageReports(tables, viewer, this.secrets, { ...filter, after: cursor }));
+    const period = parsePeriod(filter, timeZoneOf(tables));
+    return answer(position, listSabotageReports(tables, viewer, this.secrets, { ...filter, period, after: cursor }));
   }
 
   @Get(':sabotage')

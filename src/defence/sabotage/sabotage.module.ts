@@ -4,6 +4,7 @@ import { provideTasks } from '#web/tasks.ts';
 import { sabotageRegistry } from './index.ts';
 import { SabotageController } from './sabotage.controller.ts';
 import * as handlers from './sabotage.handlers.ts';
+import { SabotageListPages } from './pages/list.controller.ts';
 import { ReportSabotagePages } from './pages/report-sabotage.controller.ts';
 import { sabotageTasks } from './pages/tasks.ts';
 import { SabotageReportPages } from './pages/report.controller.ts';
@@ -13,7 +14,7 @@ import { SabotageReportPages } from './pages/report.controller.ts';
     registry: sabotageRegistry,
     handlers: [handlers],
     controllers: [SabotageController],
-    pages: [ReportSabotagePages, SabotageReportPages],
+    pages: [SabotageListPages, ReportSabotagePages, SabotageReportPages],
     providers: [provideTasks(sabotageTasks)],
   }),
 )

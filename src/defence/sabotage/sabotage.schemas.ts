@@ -1,6 +1,7 @@
 // The filters and response schemas for sabotage reports.
 import { IsIn, IsUUID } from 'class-validator';
-import { listOf, Paging, rowOf, text } from '#http';
+import { listOf, rowOf, text } from '#http';
+import { DatedListing } from '../day-counts/day-counts.schemas.ts';
 import { defenceLogView } from '../defence-log/defence-log.view.ts';
 import { OUTCOMES } from '../incidents/index.ts';
 import { SABOTAGE_STATES, type SabotageState } from './sabotage.ts';
@@ -49,7 +50,7 @@ export const reportPage = rowOf(shapes.sabotage, REPORT_FIELDS, {
   },
 });
 
-export class SabotageListing extends Paging {
+export class SabotageListing extends DatedListing {
   @Doc('Only reports about the facility with this id.')
   @Optional()
   @IsUUID()

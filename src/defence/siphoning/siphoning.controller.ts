@@ -12,6 +12,7 @@ import {
   Listing,
   LogReader,
   notFound,
+  parsePeriod,
   PathId,
   Reading,
   Rejects,
@@ -23,6 +24,7 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
+import { timeZoneOf } from '../day-counts/index.ts';
 import { withPatternEntries } from './patterns.queries.ts';
 import { ReportAttempt, WithdrawAttemptReport } from './report.commands.ts';
 import { ReportedAttemptListing, reportRow, summary, summaryWithEntries } from './siphoning.schemas.ts';
@@ -105,14 +107,19 @@ export class ReportedAttemptsController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Attempts that members reported, newest first', 'For members. The party that is named cannot see them.')
+  @Describes(
+    'Attempts that members reported, newest first',
+    'For members. The party that is named cannot see them. A period selects and orders reports by the day on which it happened.',
+  )
   @Answers(reportRow, 'page')
+  @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async list(
     @Reading() at: Reading,
     @Listing(ReportedAttemptListing) { cursor, ...filter }: ReportedAttemptListing,
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(siphoningView, at);
-    return answer(position, listReportedAttempts(tables, viewer, this.secrets, { ...filter, after: cursor }));
+    const period = parsePeriod(filter, timeZoneOf(tables));
+    return answer(position, listReportedAttempts(tables, viewer, this.secrets, { ...filter, period, after: cursor }));
   }
 }

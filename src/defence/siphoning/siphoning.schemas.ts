@@ -1,8 +1,9 @@
 // Response schemas for summaries, patterns and members' reports.
 import { IsUUID } from 'class-validator';
-import { count, listOf, objectOf, Paging, rowOf, uuid } from '#http';
+import { count, listOf, objectOf, rowOf, uuid } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { Doc, Optional } from '#validation';
+import { DatedListing } from '../day-counts/day-counts.schemas.ts';
 import {
   LATEST_ENTRIES,
   PATTERN_KINDS,
@@ -95,7 +96,7 @@ export const reportRow = rowOf(siphoningTables.report, {
   reportedAt: 'When it was reported.',
 });
 
-export class ReportedAttemptListing extends Paging {
+export class ReportedAttemptListing extends DatedListing {
   @Doc('Only reports about the party with this id.')
   @Optional()
   @IsUUID()

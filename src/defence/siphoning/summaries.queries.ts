@@ -2,8 +2,9 @@
 // A party's representative sees only that party's requests and handovers: no affiliates, no patterns and no members'
 // reports.
 import { affiliatesOf, mapPage, toPageOptions, type CommunityTables, type RequestedPage } from '#community';
-import { maySee, negated, type Instant, type Quantity, type Viewer } from '#kernel';
+import { maySee, negated, type Instant, type Period, type Quantity, type Viewer } from '#kernel';
 import type { Page, Read, Secrets } from '#runtime';
+import { countEntries, listEntries, type Selection } from '../day-counts/index.ts';
 import {
   toHandoverEntry,
   findPatterns,
@@ -153,18 +154,38 @@ export const listLatestHandovers = ({ handover }: SiphoningTables, group: Group,
 type ReportRow = Read<typeof siphoningTables.report.columns>;
 export type ReportedAttempt = Omit<ReportRow, 'statement'> & { readonly statement: string | null };
 
-/** Lists members' reports of attempts, newest first. Empty for readers outside the community. */
+interface ReportFilter {
+  readonly period?: Period | undefined;
+  readonly party?: string | undefined;
+}
+
+const selectReports = ({ period, party }: ReportFilter): Selection => ({
+  kind: 'report',
+  period,
+  includes: (group) => party === undefined || group.party === party,
+});
+
+export const countVisibleReports = (tables: SiphoningTables, viewer: Viewer, filter: ReportFilter): number =>
+  maySeeAllParties(viewer) ? countEntries(tables, selectReports(filter)) : 0;
+
+/**
+ * Lists members' reports of attempts, newest first. With a period, they are in the order of the days on which they
+ * happened. Empty for readers outside the community.
+ */
 export function listReportedAttempts(
-  { report }: SiphoningTables,
+  tables: SiphoningTables,
   viewer: Viewer,
   secrets: Pick<Secrets, 'open'>,
-  { party, ...page }: RequestedPage & { readonly party?: string | undefined },
+  asked: RequestedPage & ReportFilter,
 ): Page<ReportedAttempt> {
   if (!maySeeAllParties(viewer)) return { rows: [] };
-  const rows = report.list({
-    ...(party === undefined ? {} : { where: { party } }),
-    order: 'newest',
-    ...toPageOptions(page),
-  });
+  const { period, party } = asked;
+  const rows = period
+    ? listEntries(tables, selectReports(asked), asked, (id) => tables.report.get(id))
+    : tables.report.list({
+        ...(party === undefined ? {} : { where: { party } }),
+        order: 'newest',
+        ...toPageOptions(asked),
+      });
   return mapPage(rows, (row) => ({ ...row, statement: secrets.open(row.statement) ?? null }));
 }

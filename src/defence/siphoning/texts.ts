@@ -1,5 +1,5 @@
 // Texts for siphoning patterns: which parties seek which materials. They state what the record shows, never a motive.
-import { message } from '#messages';
+import { message, sentence } from '#messages';
 import { siphoningEvents } from './event.texts.ts';
 
 export const siphoning = {
@@ -67,7 +67,9 @@ export const siphoning = {
   reports: {
     title: 'At the gate and by phone',
     about: 'Attempts that members have reported. They do not count as refusals, and shut nobody out.',
-    none: 'Nobody has reported an attempt yet.',
+    counted: sentence<{ count: number; times: string; when?: string | undefined }>(
+      'Members have reported {count, plural, =0 {no attempts} =1 {<b>one attempt</b>} other {<b>{times} attempts</b>}}{hasWhen, select, true { made {when}} other {}}.',
+    ),
     all: 'All reports',
     unknown: 'Unknown or unlisted party',
     by: message<{ name: string }>('Reported by {name}'),

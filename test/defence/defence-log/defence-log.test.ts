@@ -10,6 +10,7 @@ import {
   listDeniedOffers,
   findEvidence,
   countRefusedRequests,
+  countRefusedRequestsForLot,
   listRefusedRequests,
   findSabotageReport,
   listSabotageReports,
@@ -147,10 +148,11 @@ describe('refused requests', () => {
     const party = idOf('meridian');
     const outsider = { ...member, member: false, roles: [], parties: [party] };
     for (const viewer of [member, outsider]) {
-      for (const filter of [{}, { party }, { lot: lots[2] }, { party, lot: lots[2] }]) {
-        expect(countRefusedRequests(tables, viewer, filter)).toBe(
-          listRefusedRequests(tables, viewer, { ...filter, limit: 500 }).rows.length,
-        );
+      for (const filter of [{}, { party }]) {
+        const listed = (lot?: string) =>
+          listRefusedRequests(tables, viewer, { ...filter, lot, limit: 500 }).rows.length;
+        expect(countRefusedRequests(tables, viewer, filter)).toBe(listed());
+        expect(countRefusedRequestsForLot(tables, viewer, lots[2] as string, filter)).toBe(listed(lots[2]));
       }
     }
   });

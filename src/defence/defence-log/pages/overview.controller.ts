@@ -45,10 +45,7 @@ export class DefenceOverviewPages {
       .filter((group) => countRefusals(group) > 0)
       .toSorted((a, b) => countRefusals(b) - countRefusals(a));
     const monthsOf = await this.trends.monthlyRefusals(position, say.now);
-    const reports = listSabotageReports(defence, viewer, this.secrets, {
-      limit: MOST_REPORTS,
-      after: query['reports'] || undefined,
-    });
+    const reports = listSabotageReports(defence, viewer, this.secrets, { limit: MOST_REPORTS });
     const main = DefenceOverviewPage({
       visit,
       incidents: await loadOpenIncidents(visit),

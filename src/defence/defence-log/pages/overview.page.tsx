@@ -2,15 +2,12 @@
 import type { Page } from '#runtime';
 import type { VNode } from 'preact';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Headline } from '#web/kit/headline.tsx';
-import { Badge, List, ListItem } from '#web/kit/list.tsx';
-import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { IncidentBanners, type OpenIncidents } from '../../incidents/pages/open-incidents.tsx';
-import { findReportEnding, sabotageSiteName } from '../../sabotage/pages/report.ts';
+import { SabotageList } from '../../sabotage/pages/list.page.tsx';
 import { maySeeAllParties } from '../../siphoning/index.ts';
 import { PartySummariesSection, type SummariesData } from '../../siphoning/pages/summaries.page.tsx';
 import type { SabotageRow, WithDecryptedStatement } from '../index.ts';
@@ -65,25 +62,13 @@ function MembersHeadline(props: Props) {
 }
 
 function SabotageSection({ visit, reports }: Props) {
-  const { defence, people } = visit.words;
+  const { defence, siphoning } = visit.words;
   return (
     <Section id="sabotage" title={defence.sabotage}>
-      <List>
-        {reports.rows.map((report) => {
-          const state = findReportEnding(report) ?? 'open';
-          const said = report.statement && people.said({ text: shortenToExcerpt(report.statement, 60) });
-          return (
-            <ListItem
-              title={sabotageSiteName(visit, report)}
-              href={visit.to(`/sabotage/${report.key}`)}
-              detail={[visit.say.day(report.reportedAt), said].filter(Boolean).join(': ')}
-            >
-              <Badge tone={state === 'open' ? 'alarm' : undefined}>{defence.states[state]}</Badge>
-            </ListItem>
-          );
-        })}
-      </List>
-      <Pager visit={visit} next={reports.next} param="reports" anchor="sabotage" label={defence.older} class="foot" />
+      <SabotageList visit={visit} page={reports} />
+      <p class="foot">
+        <a href={visit.to('/sabotage')}>{siphoning.reports.all}</a>
+      </p>
     </Section>
   );
 }

@@ -11,10 +11,12 @@ import { quantityOf } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { requestedPeriod } from '../../day-counts/pages/period.tsx';
 import { listReportedAttempts, siphoningView } from '../../siphoning/index.ts';
 import { LatestReportedAttempts } from '../../siphoning/pages/reports.page.tsx';
 import { loadSummaryNames } from '../../siphoning/pages/summary-names.ts';
 import {
+  countDeniedOffers,
   countRefusedRequests,
   defenceLogView,
   findDeniedOffer,
@@ -22,6 +24,7 @@ import {
   findRefusedRequest,
   listDeniedOffers,
   listRefusedRequests,
+  type RefusalFilter,
 } from '../index.ts';
 import { describeRefusedRequest, findOnlyOwnParty, nameDecidingRules } from './lately.ts';
 import { BlockedOfferPage, RefusalPage } from './refusal.page.tsx';
@@ -33,6 +36,13 @@ const MOST_REPORTS = 2;
 const MOST_MATERIALS = 100;
 
 const requestedPage = ({ query }: Visit) => ({ limit: ROWS, after: query['cursor'] || undefined });
+
+const requestedFilter = (visit: Visit): RefusalFilter => ({
+  period: requestedPeriod(visit),
+  protocol: visit.query['protocol'] || undefined,
+  party: visit.query['party'] || undefined,
+  material: visit.query['material'] || undefined,
+});
 
 async function listMaterialsOpenTo(visit: Visit, party: string) {
   const catalogue = (await visit.read(materialCustodyView)).material.list({ limit: MOST_MATERIALS }).rows;
@@ -55,20 +65,24 @@ export class RefusalPages {
     const { viewer } = visit;
     if (viewer.parties.length === 0) assertMembersOnly(viewer);
     const [defence, names] = [await visit.read(defenceLogView), await loadSummaryNames(visit)];
-    const party = visit.query['party'] || undefined;
-    const filter = { party: party ?? findOnlyOwnParty(viewer) };
+    const asked = { ...requestedFilter(visit), outsiders: visit.query['outsiders'] === 'true' || undefined };
+    const { period, party, protocol, material } = asked;
+    const filter = { ...asked, party: party ?? findOnlyOwnParty(viewer) };
     const page = listRefusedRequests(defence, viewer, { ...filter, ...requestedPage(visit) });
     const reports = listReportedAttempts(await visit.read(siphoningView), viewer, visit, {
+      period,
       party,
       limit: MOST_REPORTS,
     });
     const main = SiphonAttemptsPage({
       visit,
-      party,
+      names,
+      filter: asked,
       page: mapPage(page, (row) => describeRefusedRequest(visit, names, row)),
       count: countRefusedRequests(defence, viewer, filter),
       hasThefts: listThefts(await visit.read(heapsView), viewer, { limit: 1 }).rows.length > 0,
-      reported: LatestReportedAttempts({ visit, names, page: reports }),
+      // Reports cannot be filtered by rule or material.
+      reported: (protocol ?? material) === undefined && LatestReportedAttempts({ visit, names, page: reports }),
     });
     return this.pages.show(visit, { title: visit.words.defence.attempts.title, main });
   }
@@ -100,21 +114,21 @@ export class RefusalPages {
   async offers(@Visiting() visit: Visit): Promise<Html> {
     assertMembersOnly(visit.viewer);
     const { blocked } = visit.words.defence;
-    const names = await loadSummaryNames(visit);
-    const page = mapPage(
-      listDeniedOffers(await visit.read(defenceLogView), visit.viewer, requestedPage(visit)),
-      (row) => ({
-        title: blocked.offered({
-          name: visit.capitalisedName(row.actor),
-          goods: names.what(quantityOf(row), row.material),
-          receiver: visit.name(row.intendedReceiver),
-        }),
-        href: `/denied-offers/${row.key}`,
-        detail: blocked.by({ when: visit.formatDayAndTime(row.at), rules: nameDecidingRules(visit, names, row) }),
-        at: row.at,
+    const [defence, names] = [await visit.read(defenceLogView), await loadSummaryNames(visit)];
+    const filter = requestedFilter(visit);
+    const page = mapPage(listDeniedOffers(defence, visit.viewer, { ...filter, ...requestedPage(visit) }), (row) => ({
+      title: blocked.offered({
+        name: visit.capitalisedName(row.actor),
+        goods: names.what(quantityOf(row), row.material),
+        receiver: visit.name(row.intendedReceiver),
       }),
-    );
-    return this.pages.show(visit, { title: blocked.title, tab: 'handovers', main: BlockedOffersPage({ visit, page }) });
+      href: `/denied-offers/${row.key}`,
+      detail: blocked.by({ when: visit.formatDayAndTime(row.at), rules: nameDecidingRules(visit, names, row) }),
+      at: row.at,
+    }));
+    const count = countDeniedOffers(defence, visit.viewer, filter);
+    const main = BlockedOffersPage({ visit, names, filter, page, count });
+    return this.pages.show(visit, { title: blocked.title, tab: 'handovers', main });
   }
 
   @Page('denied-offers/:attempt')

@@ -10,9 +10,11 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
+import { AboutList, describePeriod, givenFilters, PERIOD_FILTERS } from '../../day-counts/pages/period.tsx';
 import { maySeeAllParties } from '../../siphoning/index.ts';
 import { ReportAttemptButton } from '../../siphoning/pages/reports.page.tsx';
-import { partySummaryPath } from '../../siphoning/pages/summary-names.ts';
+import { partySummaryPath, type SummaryNames } from '../../siphoning/pages/summary-names.ts';
+import type { RefusalFilter } from '../index.ts';
 import type { Line } from './lately.ts';
 
 export const LineList = ({ visit, lines }: { readonly visit: Visit; readonly lines: readonly Line[] }) => (
@@ -23,83 +25,110 @@ export const LineList = ({ visit, lines }: { readonly visit: Visit; readonly lin
   </List>
 );
 
+const OFFER_FILTERS = [...PERIOD_FILTERS, 'protocol', 'party', 'material'];
+const ATTEMPT_FILTERS = [...OFFER_FILTERS, 'outsiders'];
+
 interface Props {
   readonly visit: Visit;
+  readonly names: SummaryNames;
+  readonly filter: RefusalFilter;
   readonly page: Page<Line>;
+  readonly count: number;
 }
 
 interface AttemptsProps extends Props {
-  /** The id of the party that the list is filtered by. */
-  readonly party: string | undefined;
-  readonly count: number;
   readonly hasThefts: boolean;
   /** Members' reports of attempts. */
   readonly reported: ComponentChildren;
 }
 
-function AttemptsHeadline({ visit, party, count, hasThefts }: AttemptsProps) {
+/** The parts of a headline that says what is listed. */
+const describeList = ({ visit, names, count, filter: { period, protocol, party, material } }: Props) => ({
+  count,
+  times: visit.say.number(count),
+  when: describePeriod(visit, period),
+  rule: protocol && names.quotedRule(protocol),
+  party: party && visit.name(party),
+  material: material && names.stuff(material),
+});
+
+function AttemptsHeadline(props: AttemptsProps) {
+  const { visit, filter, count, hasThefts } = props;
+  const { party } = filter;
   const { defence, siphoning } = visit.words;
-  const total = { count, times: visit.say.number(count) };
   const isInside = maySeeAllParties(visit.viewer);
+  const isWhole = Object.keys(givenFilters(visit, ATTEMPT_FILTERS)).length === 0;
   const actions = (
     <>
       <ReportAttemptButton visit={visit} party={party} />
       <More visit={visit}>
+        {party !== undefined && count > 0 && <a href={visit.to(partySummaryPath(party))}>{siphoning.fromParty}</a>}
         {isInside && <a href={visit.to('/denied-offers')}>{defence.blocked.title}</a>}
         {hasThefts && <a href={visit.to('/thefts')}>{defence.attempts.thefts}</a>}
-        {count > 0 && <SpreadsheetLink visit={visit} list="/refused-requests" filters={['party']} />}
-        {count > 0 && mayWrite(visit) && <QuoteThisButton visit={visit} kind="total" subject="refusals" />}
+        {count > 0 && <SpreadsheetLink visit={visit} list="/refused-requests" filters={ATTEMPT_FILTERS} />}
+        {count > 0 && isWhole && mayWrite(visit) && <QuoteThisButton visit={visit} kind="total" subject="refusals" />}
       </More>
     </>
   );
-  if (party !== undefined && count > 0)
-    return (
-      <Headline detail={<a href={visit.to(partySummaryPath(party))}>{siphoning.fromParty}</a>} actions={actions}>
-        <Phrase of={defence.attempts.ofParty({ ...total, party: visit.name(party) })} />
-      </Headline>
-    );
+  const detail = (isInside || !isWhole) && (
+    <AboutList visit={visit} filters={ATTEMPT_FILTERS}>
+      {isInside && defence.attempts.about}
+    </AboutList>
+  );
+  const { all, own, some, someOwn } = defence.attempts;
+  const [ofAll, ofSome] = isInside ? [all, some] : [own, someOwn];
   return (
-    <Headline detail={isInside && defence.attempts.about} actions={actions}>
-      <Phrase of={(isInside ? defence.attempts.all : defence.attempts.own)(total)} />
+    <Headline detail={detail} actions={actions}>
+      <Phrase of={(isWhole ? ofAll : ofSome)(describeList(props))} />
     </Headline>
   );
 }
 
-export function SiphonAttemptsPage(props: AttemptsProps) {
-  const { visit, page, party, reported } = props;
+function RefusalList({ visit, page, filters }: Props & { readonly filters: readonly string[] }) {
+  if (page.rows.length === 0 && page.next === undefined) return null;
   return (
-    <>
-      <AttemptsHeadline {...props} />
-      <div class="two">
-        {(page.rows.length > 0 || page.next !== undefined) && (
-          <section>
-            <LineList visit={visit} lines={page.rows} />
-            <Pager visit={visit} next={page.next} query={{ party }} label={visit.words.defence.older} class="foot" />
-          </section>
-        )}
-        {reported}
-      </div>
-    </>
+    <section>
+      <LineList visit={visit} lines={page.rows} />
+      <Pager
+        visit={visit}
+        next={page.next}
+        query={givenFilters(visit, filters)}
+        label={visit.words.defence.older}
+        class="foot"
+      />
+    </section>
   );
 }
 
-export function BlockedOffersPage({ visit, page }: Props) {
-  const { blocked, older } = visit.words.defence;
-  if (page.rows.length === 0) return <Headline detail={blocked.about}>{blocked.none}</Headline>;
-  const more = (
+export const SiphonAttemptsPage = (props: AttemptsProps) => (
+  <>
+    <AttemptsHeadline {...props} />
+    <div class="two">
+      <RefusalList {...props} filters={ATTEMPT_FILTERS} />
+      {props.reported}
+    </div>
+  </>
+);
+
+export function BlockedOffersPage(props: Props) {
+  const { visit, count } = props;
+  const { blocked } = visit.words.defence;
+  const detail = (
+    <AboutList visit={visit} filters={OFFER_FILTERS}>
+      {blocked.about}
+    </AboutList>
+  );
+  const more = count > 0 && (
     <More visit={visit}>
-      <SpreadsheetLink visit={visit} list="/denied-offers" />
+      <SpreadsheetLink visit={visit} list="/denied-offers" filters={OFFER_FILTERS} />
     </More>
   );
   return (
     <>
-      <Headline detail={blocked.about} actions={more}>
-        <b>{blocked.title}</b>
+      <Headline detail={detail} actions={more}>
+        <Phrase of={blocked.counted(describeList(props))} />
       </Headline>
-      <section>
-        <LineList visit={visit} lines={page.rows} />
-        <Pager visit={visit} next={page.next} label={older} class="foot" />
-      </section>
+      <RefusalList {...props} filters={OFFER_FILTERS} />
     </>
   );
 }

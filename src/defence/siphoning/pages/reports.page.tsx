@@ -1,10 +1,15 @@
 // Lists members' reports of outsiders who tried to get material. Each is shown as that member's claim, not as fact.
+import type { Period } from '#kernel';
 import type { Page } from '#runtime';
+import { AboutList, describePeriod, givenFilters, PERIOD_FILTERS } from '../../day-counts/pages/period.tsx';
 import type { Channel, ReportedAttempt } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
+import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { partySummaryPath, type SummaryNames } from './summary-names.ts';
@@ -73,21 +78,40 @@ export function LatestReportedAttempts(props: Props) {
   );
 }
 
-export function ReportedAttemptsPage(props: Props) {
-  const { visit, page } = props;
+export function ReportedAttemptsPage(props: Props & { readonly period: Period | undefined; readonly count: number }) {
+  const { visit, page, period, count } = props;
   const {
     siphoning: { reports },
     defence,
   } = visit.words;
+  const actions = (
+    <>
+      <ReportAttemptButton visit={visit} />
+      <More visit={visit}>
+        {count > 0 && <SpreadsheetLink visit={visit} list="/reported-attempts" filters={PERIOD_FILTERS} />}
+      </More>
+    </>
+  );
+  const detail = (
+    <AboutList visit={visit} filters={PERIOD_FILTERS}>
+      {reports.about}
+    </AboutList>
+  );
   return (
     <>
-      <Headline detail={reports.about} actions={<ReportAttemptButton visit={visit} />}>
-        {page.rows.length === 0 ? reports.none : <b>{reports.title}</b>}
+      <Headline detail={detail} actions={actions}>
+        <Phrase of={reports.counted({ count, times: visit.say.number(count), when: describePeriod(visit, period) })} />
       </Headline>
-      {page.rows.length > 0 && (
+      {count > 0 && (
         <section>
           <ReportList {...props} />
-          <Pager visit={visit} next={page.next} label={defence.older} class="foot" />
+          <Pager
+            visit={visit}
+            next={page.next}
+            query={givenFilters(visit, PERIOD_FILTERS)}
+            label={defence.older}
+            class="foot"
+          />
         </section>
       )}
     </>

@@ -2,7 +2,9 @@
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#governance';
 import { notFound, SeeOther, type Html } from '#http';
+import { requestedPeriod } from '../../day-counts/pages/period.tsx';
 import {
+  countVisibleReports,
   findGroup,
   listLatestHandovers,
   listReportedAttempts,
@@ -64,11 +66,16 @@ export class SiphoningPages {
   async reports(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query } = visit;
     assertMembersOnly(viewer);
-    const asked = { after: query['cursor'] || undefined, limit: ROWS };
-    const page = listReportedAttempts(await visit.read(siphoningView), viewer, visit, asked);
+    const [tables, period] = [await visit.read(siphoningView), requestedPeriod(visit)];
+    const page = listReportedAttempts(tables, viewer, visit, {
+      period,
+      after: query['cursor'] || undefined,
+      limit: ROWS,
+    });
+    const count = countVisibleReports(tables, viewer, { period });
     return this.pages.show(visit, {
       title: visit.words.siphoning.reports.title,
-      main: ReportedAttemptsPage({ visit, page, names: await loadSummaryNames(visit) }),
+      main: ReportedAttemptsPage({ visit, page, period, count, names: await loadSummaryNames(visit) }),
     });
   }
 }

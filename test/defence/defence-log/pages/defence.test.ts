@@ -1,9 +1,11 @@
 // Pages of defence, and the first page: who finds what there.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { entryLinks } from '#chronicle/dashboards/pages/links.ts';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { LASTING_EMERGENCY } from '../../../support/town-with-cast.ts';
+import { differingViews } from '../../../support/rebuilt.ts';
 import { browserOf, Browser } from '../../../support/plain-browser.ts';
 
 let town: TestTown;
@@ -167,8 +169,10 @@ describe('a report of sabotage', () => {
       await town.zara.posts('/sabotage', { facility: press, statement, evidence: [] });
     const { html } = await as('oren').open(`/defence?waitFor=${await town.head()}`);
     expect(html).not.toContain(`href="${report}"`);
-    const [older = ''] = /\/defence\?reports=[^#"]+/.exec(html) ?? [];
-    expect((await as('oren').open(older)).html).toContain(`href="${report}"`);
+    expect(html).toContain('href="/sabotage"');
+    const all = await as('oren').open('/sabotage');
+    expect(all.html).toContain(`href="${report}"`);
+    expect(all.text).toMatch(/There are 4 reports of sabotage\..*“Somebody cut the lock.” False alarm/);
   });
 
   test('is not for outsiders', async () => {
@@ -262,4 +266,69 @@ test('a call for help that was voted in an emergency awaits ratification, and do
   const { text } = await as('oren').open(`/barriers?waitFor=${await town.passes({ minutes: 2 })}`);
   expect(text).toMatch(/Nothing is locked now.*Awaiting ratification To the quay/);
   expect(text).not.toContain('Locked now');
+});
+
+describe('the lists behind a dashboard’s figures', () => {
+  let today: { from: string; to: string };
+  const figuresOf = (period: typeof today) =>
+    town.reads<Record<string, { count: number }>>(town.zara, `/dashboard?from=${period.from}&to=${period.to}`);
+  const open = async (path: string, who = 'zara') => as(who).open(`${path}&waitFor=${await town.head()}`);
+
+  beforeAll(async () => {
+    const { zara, oren } = town;
+    const mill = await town.party('facility', 'The mill');
+    const miller = await town.representative(mill, 'Milo');
+    await town.enacts('not-the-mill', [{ kind: 'untouchable', id: 'silk', materials: ['silk'], parties: [mill] }]);
+    await town.passes({ days: 2 });
+    const { today: day } = await town.reads<{ today: string }>(zara, '/dashboard');
+    today = { from: day, to: day };
+    for (let n = 0; n < 12; n += 1) await rana.posts('/requests', { party: meridian, lot, purpose: 'Again.' });
+    expect(
+      (await miller.posts('/requests', { party: mill, lot, purpose: 'To spin.' })).body.details.attempt,
+    ).toBeDefined();
+    await oren.posts(`/lots/${lot}/offers`, { to: meridian, passes: 'custody' });
+    for (const occurredAt of [undefined, town.in({ days: -2 })]) {
+      await zara.posts('/reported-attempts', { channel: 'gate', statement: 'A van.', occurredAt });
+      await zara.posts('/sabotage', { newPlace: 'Quay', statement: 'A cut rope.', evidence: [], occurredAt });
+    }
+  });
+
+  test.each([
+    ['siphonAttempts', 12, '12 siphon attempts were refused on'],
+    ['blockedOffers', 1, 'One offer was blocked on'],
+    ['reportedAttempts', 1, 'Members have reported one attempt made on'],
+    ['sabotageReports', 1, 'There is one report of sabotage on'],
+  ] as const)('have exactly the %s that were counted, and say so', async (figure, count, headline) => {
+    const link = entryLinks[figure](today);
+    expect((await figuresOf(today))[figure]?.count).toBe(count);
+    expect((await town.reads<{ rows: unknown[] }>(town.zara, link)).rows).toHaveLength(count);
+    const { text, html } = await open(link);
+    expect(text).toContain(headline);
+    expect(html).toContain(`<a href="${link.split('?')[0]}">Show the whole list</a>`);
+    const refused = await town.zara.reads(`${link.split('?')[0]}?from=yesterday`);
+    expect([refused.status, refused.body.name]).toEqual([400, 'InvalidDay']);
+  });
+
+  test('keep their filters on the next page and in the download', async () => {
+    const link = `${entryLinks.siphonAttempts(today, { protocol: 'sovereignty', party: meridian })}&material=silk`;
+    const first = await open(link);
+    expect(first.text).toContain('12 siphon attempts by Meridian to get silk were refused under “sovereignty” on');
+    const follow = (pattern: RegExp) => (pattern.exec(first.html)?.[0] ?? '').replaceAll('&amp;', '&');
+    const next = await open(follow(/\/refused-requests\?[^"]*cursor=[^"]+/));
+    expect(next.text.match(/Meridian asked for/g)).toHaveLength(2);
+    const download = follow(/\/refused-requests\.xlsx[^"]+/).replace('.xlsx', '');
+    expect(await town.reads(town.zara, `${download}&limit=5`)).toMatchObject({ total: 12 });
+    expect((await open(link, 'rana')).text).toContain('12 of your requests for silk were refused under');
+    expect((await open(link, 'other')).text).not.toContain('Meridian');
+  });
+
+  test('leave out a facility’s refused request, which the whole list still has', async () => {
+    const totalOf = async (query: string) =>
+      (await town.reads<{ total: number }>(town.zara, `/refused-requests?protocol=not-the-mill${query}`)).total;
+    expect([await totalOf(''), await totalOf('&outsiders=true')]).toEqual([1, 0]);
+  });
+
+  test('come from views that equal a rebuild', async () => {
+    expect(await differingViews(town.service.data, ['defence-log', 'siphoning'])).toEqual([]);
+  });
 });
