@@ -73,6 +73,9 @@ export function recordDayOfEntry(rows: Rows, { type, data, time, position }: Rec
   return day;
 }
 
+export const readTimeZone = ({ calendar }: ReaderOf<typeof calendarTables>): string =>
+  calendar.get(CALENDAR)?.timeZone ?? 'UTC';
+
 /** Earliest first. Reads one row for each year. */
 export const listDaysWithEntries = ({ year }: ReaderOf<typeof calendarTables>): Day[] =>
   [...year.scan()].toSorted((a, b) => Number(a.key) - Number(b.key)).flatMap(({ days }) => days as readonly Day[]);

@@ -24,6 +24,8 @@ export const NO_CHANGES: Readonly<Record<StockChange, string>> = {
 export const MATERIAL_MEASURES = [...STOCK_CHANGES, 'inStock'] as const;
 export type MaterialMeasure = (typeof MATERIAL_MEASURES)[number];
 
+export const FIGURE_UNITS = ['KGM', 'LTR', 'H87'] as const;
+
 /** Exact decimals. */
 export type Amounts = Readonly<Record<MaterialMeasure | 'stockAtStart', string>>;
 

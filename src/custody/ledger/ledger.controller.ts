@@ -1,9 +1,8 @@
 // API routes for tracing lots, reading the ledger and exporting histories.
 import { Controller, Get } from '@nestjs/common';
-import { PickType } from '@nestjs/mapped-types';
+import { IntersectionType, PickType } from '@nestjs/mapped-types';
 import { Type } from 'class-transformer';
-import { IsInt, IsUUID, Matches, Min } from 'class-validator';
-import { readCommunity, communityView } from '#community';
+import { IsIn, IsInt, IsUUID, Matches, Min } from 'class-validator';
 import type { Viewer } from '#kernel';
 import {
   Answers,
@@ -15,7 +14,9 @@ import {
   momentOf,
   notFound,
   Paging,
+  parsePeriod,
   PathId,
+  PeriodQuery,
   PublicUrl,
   Reading,
   Rejects,
@@ -27,10 +28,13 @@ import {
 import { Names } from '#community/directory/names.service.ts';
 import { Doc, DocsFrom, Optional } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
+import { readTimeZone } from './calendar.rows.ts';
 import { epcisDocument } from './epcis.ts';
+import { FIGURE_UNITS, MATERIAL_MEASURES, type MaterialMeasure } from './figures.ts';
 import { listLedgerEntries, listLedgerAccounts, type EntryFilter } from './ledger.queries.ts';
 import { ACCOUNT, ENTRY, ENTRY_PARTIES, EPCIS, TRACE } from './ledger.schemas.ts';
 import { ledgerView } from './ledger.view.ts';
+import { listMovements } from './movements.queries.ts';
 import { traceLot } from './trace.ts';
 
 class LedgerListing extends Paging {
@@ -45,7 +49,21 @@ class LedgerListing extends Paging {
   readonly owner?: string;
 }
 
-class MovementListing extends Paging {
+@DocsFrom(Paging, PeriodQuery)
+class MovementListing extends IntersectionType(Paging, PeriodQuery) {
+  @Doc(
+    'Only what counts towards this figure of `/series`. The rows’ `counted` amounts add up to it. ' +
+      '`inStock` lists everything that changed the stock up to `to`, whatever `from` is.',
+  )
+  @Optional()
+  @IsIn(MATERIAL_MEASURES)
+  readonly measure?: MaterialMeasure;
+
+  @Doc('Only kilograms, litres or pieces.')
+  @Optional()
+  @IsIn(FIGURE_UNITS)
+  readonly unit?: string;
+
   @Doc('Only the material with this code.')
   @Optional()
   @Matches(MATERIAL_CODE)
@@ -56,7 +74,9 @@ class MovementListing extends Paging {
   @IsUUID()
   readonly lot?: string;
 
-  @Doc('Only entries that name the party with this id as an owner or holder.')
+  @Doc(
+    'Only entries that name the party with this id as an owner or holder. For the measure `wentOut`, the outside party.',
+  )
   @Optional()
   @IsUUID()
   readonly party?: string;
@@ -126,9 +146,11 @@ export class LedgerController {
   @ForLinkedPersons()
   @Describes(
     'Every change to a lot’s quantity, owner, holder or place',
-    'Newest first. A split or merge has an entry for each of its two lots. Members see every entry, and others those that name them.',
+    'Newest first or, with `from`, `to` or `measure`, latest `day` first. A split or merge has an entry for each of its two lots. ' +
+      'With `measure`, a correction has a row for each amount that it counts. Members see every entry, and others those that name them.',
   )
   @Answers(ENTRY, 'page')
+  @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async movements(
     @Reading() at: Reading,
     @Listing(MovementListing) listing: MovementListing,
@@ -136,7 +158,8 @@ export class LedgerController {
   ) {
     const { cursor, after, ...filter } = listing;
     const { position, tables } = await this.views.read(ledgerView, at);
-    const page = listLedgerEntries(tables, viewer, { ...filter, after: cursor, afterPosition: after });
+    const period = parsePeriod(listing, readTimeZone(tables));
+    const page = listMovements(tables, viewer, { ...filter, period, after: cursor, afterPosition: after });
     return this.names.answerPage(position, viewer, ENTRY_PARTIES, page);
   }
 
@@ -172,8 +195,7 @@ export class LedgerController {
     const { position, tables } = await this.views.read(ledgerView, at);
     const { rows, next } = listLedgerEntries(tables, viewer, filter);
     if (rows.length === 0 && next === undefined) notFound('history', filter.lot ?? filter.party ?? '');
-    const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    const timeZone = readCommunity(people)?.timeZone ?? 'UTC';
+    const timeZone = readTimeZone(tables);
     const publisher = { url: this.publicUrl.url, timeZone, now: momentOf(at, this.log, this.clock) };
     return timeDependentAnswer(
       position,

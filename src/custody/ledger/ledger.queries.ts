@@ -1,6 +1,6 @@
 // Queries for ledger entries and accounts. Members see them all. Others see those that name a party they act for.
 import { mapPage, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
-import { defined, maySee, type Audience, type Instant, type Viewer } from '#kernel';
+import { defined, isInPeriod, maySee, type Audience, type Instant, type Period, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import { toPartyAudiences } from '../lots/material-custody.queries.ts';
 import { unaccountedQuantityOf, type LedgerAccount } from './equation.ts';
@@ -22,6 +22,9 @@ export interface EntryFilter {
   readonly lot?: string | undefined;
   readonly party?: string | undefined;
   readonly material?: string | undefined;
+  readonly unit?: string | undefined;
+  /** Only entries that count on these days. */
+  readonly period?: Period | undefined;
   /** Only entries after this log position. */
   readonly afterPosition?: number | undefined;
 }
@@ -48,10 +51,19 @@ function redactDay({ entry }: LedgerTables, viewer: Viewer, row: LedgerEntryRow)
   return corrected && !maySeeLedgerEntry(viewer, corrected) ? { ...row, day: null } : row;
 }
 
-const entryMatcher =
-  ({ party, material }: EntryFilter) =>
+/** An entry as the viewer may read it. */
+export const redactEntry = (tables: LedgerTables, viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow =>
+  redactDay(tables, viewer, redactFormerOwner(viewer, withSourceCorrected(tables, row)));
+
+export const entryMatcher =
+  ({ lot, party, material, unit, period, afterPosition = 0 }: EntryFilter) =>
   (row: LedgerEntryRow): boolean =>
-    (material ?? row.material) === row.material && (party === undefined || partiesNamedInEntry(row).includes(party));
+    (lot ?? row.lot) === row.lot &&
+    (material ?? row.material) === row.material &&
+    (unit ?? row.unit) === row.unit &&
+    row.since > afterPosition &&
+    (party === undefined || partiesNamedInEntry(row).includes(party)) &&
+    (period === undefined || (row.day !== null && isInPeriod(row.day, period)));
 
 /** Lists the matching entries that the viewer may see, newest first. */
 export function listLedgerEntries(
@@ -66,9 +78,7 @@ export function listLedgerEntries(
     const recent = page.rows.filter(({ since }) => since > afterPosition);
     return {
       ...(recent.length === page.rows.length && page),
-      rows: recent
-        .filter(fits)
-        .map((row) => redactDay(tables, viewer, redactFormerOwner(viewer, withSourceCorrected(tables, row)))),
+      rows: recent.map((row) => redactEntry(tables, viewer, row)).filter(fits),
     };
   });
 }
@@ -95,14 +105,15 @@ export function* findRetroactiveEntries(
   { belated, entry }: LedgerTables,
   viewer: Viewer,
   then: { readonly position: number; readonly now: Instant },
-  filter: EntryFilter,
+  { lot, party, material }: EntryFilter,
   most: number,
 ): Generator<void, LedgerEntryRow[]> {
   const found: LedgerEntryRow[] = [];
-  const fits = entryMatcher(filter);
+  // A load's correction may be booked on its heap, so only the index decides which lot an entry concerns.
+  const fits = entryMatcher({ party, material });
   const affectsPastMoment = ({ since, corrects, at }: LedgerEntryRow): boolean =>
     since > then.position && (corrects === null ? at <= then.now : corrects <= then.position);
-  for (const { entry: key } of belated.scan(defined({ lot: filter.lot }), `${then.position}.0`)) {
+  for (const { entry: key } of belated.scan(defined({ lot }), `${then.position}.0`)) {
     const row = entry.get(key);
     if (
       row &&

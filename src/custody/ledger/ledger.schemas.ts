@@ -1,13 +1,22 @@
 import { objectOf, quantity, rowOf, text, uuid } from '#http';
 import { namesSchema } from '#community/directory/names.service.ts';
 import { ENTRY_KINDS } from './entries.ts';
+import { FIGURE_UNITS, STOCK_CHANGES } from './figures.ts';
 import { ledgerView } from './ledger.view.ts';
 import { END_KINDS, STEP_KINDS, type Trace, type TraceEnd, type TraceSide, type TraceStep } from './trace.ts';
 
-export const ENTRY_PARTIES = ['bookedTo', 'owner', 'custodian', 'formerOwner', 'formerCustodian', 'by'] as const;
+export const ENTRY_PARTIES = [
+  'bookedTo',
+  'owner',
+  'custodian',
+  'formerOwner',
+  'formerCustodian',
+  'by',
+  'outsideParty',
+] as const;
 
 const unit = {
-  enum: ['KGM', 'LTR', 'H87'],
+  enum: FIGURE_UNITS,
   description: 'The unit of all amounts in this row: kilograms, litres or pieces.',
 };
 
@@ -43,9 +52,26 @@ export const ENTRY = rowOf(
     recordedAt: 'When it was recorded.',
     day:
       'The day on which it counts, in the community’s time zone. A correction counts on the day of the entry that it corrects. ' +
-      'Null if you may not see that entry.',
+      'With `measure`, what a later handover passed on of it has a row of its own, on that handover’s day. ' +
+      'Null if you may not see the corrected entry.',
   },
-  { names: namesSchema(ENTRY_PARTIES) },
+  {
+    measure: {
+      enum: [...STOCK_CHANGES, null],
+      description: 'The figure that this row counts towards. Null unless you ask for a `measure`.',
+    },
+    counted: {
+      type: ['string', 'null'],
+      description:
+        'What this row adds to the `measure` that you asked for, as a signed exact decimal. Null without one.',
+    },
+    outsideParty: {
+      type: ['string', 'null'],
+      format: 'uuid',
+      description: 'If the row’s `measure` is `wentOut`, the party that the material went to or came back from.',
+    },
+    names: namesSchema(ENTRY_PARTIES),
+  },
 );
 
 export const ACCOUNT = rowOf(

@@ -50,10 +50,7 @@ export class FlowController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes(
-    'Where the stock came from, and who holds it',
-    'For members. For the change over a period, compare two answers with `asOf`.',
-  )
+  @Describes('Where the stock came from, and who holds it', 'For members. For the figures of a period, use `/series`.')
   @Answers(FLOWS)
   @Rejects('MembersOnly')
   async all(@Reading() at: Reading, @Viewing() viewer: Viewer) {

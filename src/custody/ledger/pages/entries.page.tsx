@@ -2,20 +2,19 @@
 import { isMixed, findTheftFromLot, type HeapTables } from '../../heaps/index.ts';
 import { findLotUnchecked, chainOfCustody, lotById, type LinkRow } from '#custody';
 import { quantityInUnit, type EntryKind, type LedgerEntryRow, type LedgerTables } from '../index.ts';
-import { timingOfEntry, type EntryFilter } from '../ledger.queries.ts';
+import { timingOfEntry } from '../ledger.queries.ts';
+import type { MovementFilter, MovementRow } from '../movements.queries.ts';
+import { formatPeriod } from '#chronicle/dashboards/pages/time-axis.tsx';
+import type { Day } from '#kernel';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
-import { Headline } from '#web/kit/headline.tsx';
-import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import { describeCustodyLink, type Method } from '../../lots/pages/lot.ts';
-import { formatLotName, formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
-import { buildHref, materialName, LedgerPager, type LedgerProps } from './links.tsx';
-import { MaterialFilter, PartyFilter } from '../../lots/pages/stock-filters.tsx';
+import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
+import { buildHref, materialName, type LedgerProps } from './links.tsx';
 
 interface EntryProps {
   readonly visit: Visit;
@@ -126,21 +125,58 @@ export function formatSignedAmount({ visit, row: { amount, unit } }: EntryProps)
     : `${amount.startsWith('-') ? '−' : '+'}${formatExactQuantity(visit, quantityInUnit(unit, amount.replace('-', '')))}`;
 }
 
-interface Listing extends LedgerProps, WithHeaps {
+export const formatDay = (visit: Visit, day: Day): string => formatPeriod(visit, { from: day, to: day });
+
+/** In the list of a measure, an entry shows what it counts. Elsewhere it shows how it changed its lot. */
+function EntryAmount({ visit, row }: { readonly visit: Visit; readonly row: MovementRow }) {
+  const { amount, balance, unit, counted } = row;
+  return (
+    <div class="n">
+      <b>{formatSignedAmount({ visit, row: { ...row, amount: counted ?? amount } })}</b>
+      {counted === null && balance !== amount && (
+        <small>
+          {visit.words.custody.ledger.movements.balance({
+            amount: formatExactQuantity(visit, quantityInUnit(unit, balance)),
+          })}
+        </small>
+      )}
+    </div>
+  );
+}
+
+/** Says which handover a row of `wentOut` belongs to, if it is the part of a correction that was passed on. */
+function describePassedOn(visit: Visit, row: MovementRow, measure: MovementFilter['measure']): string | undefined {
+  const { corrects, outsideParty, day, amount, counted } = row;
+  if (corrects === null || outsideParty === null || day === null) return undefined;
+  const { passedOn, passedBack } = visit.words.custody.ledger.movements;
+  // More material that went out raises `wentOut` and lowers the stock. More that came back does the opposite.
+  const wentOut = (counted === amount) === (measure === 'wentOut');
+  return (wentOut ? passedOn : passedBack)({ name: visit.name(outsideParty), day: formatDay(visit, day) });
+}
+
+export interface Listing extends LedgerProps, WithHeaps {
   readonly ledger: LedgerTables;
-  readonly page: Page<LedgerEntryRow>;
+  readonly page: Page<MovementRow>;
 }
 
 /** For a single lot, entries say who signed for it. For several lots, each entry names its lot. */
-function LedgerEntryList({ visit, custody, ledger, lot, page: { rows }, heaps }: Listing & Pick<EntryFilter, 'lot'>) {
-  const { movements } = visit.words.custody.ledger;
+export function LedgerEntryList({
+  visit,
+  custody,
+  ledger,
+  lot,
+  measure,
+  page: { rows },
+  heaps,
+}: Listing & Pick<MovementFilter, 'lot' | 'measure'>) {
   const chain = lot ? chainOfCustody(custody, visit.viewer, lot) : [];
   return (
     <ol class="statement">
       {rows.map((row) => {
         const link =
           row.otherLot === null && row.run === null ? chain.find(({ since }) => since === row.since) : undefined;
-        const timing = timingOfEntry(ledger, visit.viewer, row);
+        const passedOn = describePassedOn(visit, row, measure);
+        const timing = passedOn === undefined ? timingOfEntry(ledger, visit.viewer, row) : undefined;
         return (
           <li>
             {!lot && (
@@ -158,15 +194,9 @@ function LedgerEntryList({ visit, custody, ledger, lot, page: { rows }, heaps }:
                 {describeEntryDetails({ visit, custody, heaps, row }, link !== undefined, timing !== undefined)}
               </small>
               <HappenedAndRecordedDates visit={visit} timing={timing} />
+              {passedOn && <small class="both-dates">{passedOn}</small>}
             </div>
-            <div class="n">
-              <b>{formatSignedAmount({ visit, row })}</b>
-              {row.balance !== row.amount && (
-                <small>
-                  {movements.balance({ amount: formatExactQuantity(visit, quantityInUnit(row.unit, row.balance)) })}
-                </small>
-              )}
-            </div>
+            <EntryAmount visit={visit} row={row} />
           </li>
         );
       })}
@@ -187,60 +217,5 @@ export function EntriesOfLot(listing: Listing & { readonly lot: string }) {
         </a>
       </p>
     </Section>
-  );
-}
-
-function MovementFilters({ visit, custody, filter }: LedgerProps & { readonly filter: EntryFilter }) {
-  return (
-    <form class="filters" action="/movements" role="search">
-      {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
-      <MaterialFilter visit={visit} tables={custody} chosen={filter.material} />
-      <PartyFilter
-        visit={visit}
-        name="party"
-        label={visit.words.custody.ledger.movements.party}
-        chosen={filter.party}
-      />
-      <button class="btn line">{visit.words.materials.stock.apply}</button>
-    </form>
-  );
-}
-
-export function MovementsPage(listing: Listing & { readonly filter: EntryFilter }) {
-  const { visit, custody, filter, page } = listing;
-  const { movements } = visit.words.custody.ledger;
-  const { lot, party, material } = filter;
-  const subject = lot ? `/lots/${lot}` : party && `/parties/${party}`;
-  const hasEntries = page.rows.length > 0;
-  const downloads = hasEntries && (
-    <More visit={visit}>
-      <SpreadsheetLink visit={visit} list="/movements" filters={['lot', 'party', 'material']} />
-      {subject && (
-        <a href={visit.to(`${subject}/epcis.json`)} download>
-          {movements.epcis}
-        </a>
-      )}
-    </More>
-  );
-  return (
-    <>
-      {lot && (
-        <p class="when">
-          <a href={visit.to(`/lots/${lot}`)}>{formatLotName(visit, lot)}</a>
-        </p>
-      )}
-      <Headline detail={hasEntries ? movements.order : movements.none} actions={downloads}>
-        <b>{lot ? movements.ofLot : movements.title}</b>
-      </Headline>
-      {!lot && (hasEntries || (party ?? material) !== undefined) && (
-        <MovementFilters visit={visit} custody={custody} filter={filter} />
-      )}
-      {hasEntries && (
-        <section>
-          <LedgerEntryList {...listing} lot={lot} />
-        </section>
-      )}
-      <LedgerPager visit={visit} page={page} />
-    </>
   );
 }

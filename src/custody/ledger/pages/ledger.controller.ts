@@ -3,20 +3,21 @@ import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { heapsView } from '../../heaps/index.ts';
 import { searchLots, materialCustodyView } from '#custody';
-import { collectAllPages, listLedgerAccounts, listLedgerEntries } from '../ledger.queries.ts';
-import { ledgerView } from '../index.ts';
+import { collectAllPages, listLedgerAccounts } from '../ledger.queries.ts';
+import { FIGURE_UNITS, ledgerView, MATERIAL_MEASURES } from '../index.ts';
+import { listMovements, sumMovements } from '../movements.queries.ts';
 import { traceLot } from '../trace.ts';
-import { runInSteps, PublicUrl, SeeOther, Views, type Html } from '#http';
+import { edgeRejections, parsePeriod, runInSteps, PublicUrl, SeeOther, Views, type Html } from '#http';
 import { isUuid } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { parseLotFilters } from '../../lots/pages/stock.ts';
 import { BooksPage } from './books.page.tsx';
-import { MovementsPage } from './entries.page.tsx';
 import { LABELS_ON_A_SHEET, LabelsPage } from './labels.page.tsx';
 import { withLaterEntries } from './later.page.tsx';
 import type { LedgerProps } from './links.tsx';
+import { MovementsPage } from './movements.page.tsx';
 import { TracePage } from './trace.page.tsx';
 
 const ENTRIES_PER_PAGE = 12;
@@ -24,6 +25,14 @@ const ENTRIES_PER_PAGE = 12;
 const uuidParamOf = ({ query }: Visit, name: string): string | undefined =>
   isUuid(query[name]) ? query[name] : undefined;
 const cursorOf = ({ query }: Visit): string | undefined => query['cursor'] || undefined;
+
+/** @throws Rejection MalformedRequest */
+function parseChoice<T extends string>({ query }: Visit, property: string, choices: readonly T[]): T | undefined {
+  const chosen = choices.find((choice) => choice === query[property]);
+  if (chosen !== undefined || !query[property]) return chosen;
+  const problem = `${property} must be one of the following values: ${choices.join(', ')}`;
+  throw edgeRejections.MalformedRequest({ problems: [{ property, problem }] });
+}
 
 @Controller()
 export class LedgerPages {
@@ -64,14 +73,19 @@ export class LedgerPages {
         lot: uuidParamOf(visit, 'lot'),
         party: uuidParamOf(visit, 'party'),
         material: parseLotFilters(visit).material,
+        period: parsePeriod(visit.query, visit.say.timeZone),
+        measure: parseChoice(visit, 'measure', MATERIAL_MEASURES),
+        unit: parseChoice(visit, 'unit', FIGURE_UNITS),
       };
       const [ledger, heaps] = [await visit.read(ledgerView), await visit.read(heapsView)];
-      const page = listLedgerEntries(ledger, visit.viewer, {
+      const page = listMovements(ledger, visit.viewer, {
         ...filter,
         limit: ENTRIES_PER_PAGE,
         after: cursorOf(visit),
       });
-      return withLaterEntries(visit, this.views, filter, MovementsPage({ ...reader, ledger, filter, page, heaps }));
+      const sums = sumMovements(ledger, visit.viewer, filter);
+      const main = MovementsPage({ ...reader, ledger, filter, page, heaps, sums });
+      return withLaterEntries(visit, this.views, filter, main);
     });
   }
 

@@ -13,10 +13,16 @@ const isMaterialRow = (row: Row): row is Row & { readonly material: string; read
 const formatLotNumberCell = (lot: unknown): string | null =>
   typeof lot === 'string' ? formatLotNumber(lotNumberOf(lot)) : null;
 
+/** A movement's day, and what it counts, have columns of their own, which come after all the others. */
+function withoutCountingColumns<R extends Row>(row: R): R {
+  if (!('counted' in row)) return row;
+  return { ...row, day: undefined, measure: undefined, counted: undefined, outsideParty: undefined };
+}
+
 /** Returns the rows unchanged if they are not about material. */
 export function withMaterialsNamed(visit: Visit, { custody, heaps }: Lookups, rows: readonly Row[]): readonly Row[] {
   if (!rows.every(isMaterialRow)) return rows;
-  return rows.map(({ key, since, number, lot, otherLot, place, ...row }) => ({
+  return rows.map(withoutCountingColumns).map(({ key, since, number, lot, otherLot, place, ...row }) => ({
     lot: formatLotNumberCell(lot ?? number),
     ...row,
     material: custody.material.get(row.material)?.name ?? row.material,

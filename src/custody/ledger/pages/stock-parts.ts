@@ -1,6 +1,6 @@
 // What the ledger adds to a lot's page.
 import { heapsView } from '../../heaps/index.ts';
-import { listLedgerEntries } from '../ledger.queries.ts';
+import { listMovements } from '../movements.queries.ts';
 import { ledgerView } from '../index.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { EntriesOfLot } from './entries.page.tsx';
@@ -10,7 +10,7 @@ const ENTRIES_ON_A_LOT = 8;
 export const ledgerParts: StockParts = {
   async onLot(visit, { key: lot }, custody) {
     const ledger = await visit.read(ledgerView);
-    const page = listLedgerEntries(ledger, visit.viewer, { lot, limit: ENTRIES_ON_A_LOT });
+    const page = listMovements(ledger, visit.viewer, { lot, limit: ENTRIES_ON_A_LOT });
     return page.rows.length === 0
       ? {}
       : { section: EntriesOfLot({ visit, custody, ledger, lot, page, heaps: await visit.read(heapsView) }) };

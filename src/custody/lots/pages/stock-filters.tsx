@@ -38,12 +38,18 @@ export function MaterialFilter({ visit, tables, chosen }: SelectProps & { readon
   return <FilterSelect name="material" label={material} all={any} chosen={chosen} options={options} />;
 }
 
+interface PartyFilterProps extends SelectProps, Pick<FilterProps, 'name' | 'label'> {
+  readonly only?: (party: string) => boolean;
+}
+
 /** Offers the community, the reader, the registered parties and the current choice. */
-export function PartyFilter({ visit, ...select }: SelectProps & Pick<FilterProps, 'name' | 'label'>) {
+export function PartyFilter({ visit, only = () => true, ...select }: PartyFilterProps) {
   const { people, community, viewer, words } = visit;
   const parties = sortByName(people.party.scan()).map(({ key }) => key);
   const ids = [community?.community, viewer.person, ...parties, select.chosen].filter((id) => id !== undefined);
-  const options = [...new Set(ids)].map((id) => [id, partyAsObject(visit, id)] as const);
+  const options = [...new Set(ids)]
+    .filter((id) => only(id) || id === select.chosen)
+    .map((id) => [id, partyAsObject(visit, id)] as const);
   return <FilterSelect {...select} all={words.materials.stock.anybody} options={options} />;
 }
 

@@ -43,6 +43,12 @@ export class StockPages {
     return this.pages.show(visit, { title: visit.words.materials.title, main });
   }
 
+  /** The dashboard shows people what `/flows` tells programs. */
+  @Page('flows')
+  flows(@Visiting() visit: Visit): SeeOther {
+    return new SeeOther(visit.to('/dashboard'));
+  }
+
   @Page('materials')
   async materials(@Visiting() visit: Visit): Promise<Html> {
     const tables = await visit.read(materialCustodyView);

@@ -122,7 +122,7 @@ function listPagesWithoutTab(visit: Visit): Link[] {
 
 function StockActions(seen: StockPageProps) {
   const { visit, tables, asked } = seen;
-  const { materials, custody, stories } = visit.words;
+  const { materials, custody } = visit.words;
   const { member, person } = visit.viewer;
   if (person === undefined) return <ButtonLink href={visit.to('/materials')}>{materials.stock.catalogue}</ButtonLink>;
   const isStocked = hasStock(seen);
@@ -139,7 +139,6 @@ function StockActions(seen: StockPageProps) {
           <a href={visit.to('/materials')}>{materials.stock.catalogue}</a>
         )}
         {isStocked && <a href={visit.to('/containers')}>{custody.containers.title}</a>}
-        {isStocked && member && <a href={visit.to('/totals')}>{stories.totals.title}</a>}
         {isStocked && <a href={buildHref(visit, '/labels', { ...asked })}>{custody.ledger.labels.title}</a>}
         {isStocked && (
           <SpreadsheetLink visit={visit} list="/lots" filters={['search', 'material', 'custodian', 'owner']} />

@@ -1,0 +1,191 @@
+// Lists ledger entries by the day on which they count. The rows of a measure add up to exactly its figure.
+import type { RequestedPage } from '#community';
+import {
+  add,
+  FIRST_DAY,
+  isInPeriod,
+  LAST_DAY,
+  negated,
+  quantityOf,
+  type Day,
+  type Period,
+  type Quantity,
+  type Viewer,
+} from '#kernel';
+import { cursorRejections, type Page, type Seek } from '#runtime';
+import { listDaysWithEntries } from './calendar.rows.ts';
+import { sumMaterials, sumWentOutByParty } from './figures.queries.ts';
+import { LOSSES, type MaterialMeasure, type StockChange } from './figures.ts';
+import { entryMatcher, listLedgerEntries, maySeeLedgerEntry, redactEntry, type EntryFilter } from './ledger.queries.ts';
+import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
+
+export interface MovementFilter extends EntryFilter {
+  readonly measure?: MaterialMeasure | undefined;
+}
+
+/** An entry and, in the list of a measure, what it adds to that measure on `day`. */
+export type MovementRow = LedgerEntryRow & {
+  readonly measure: StockChange | null;
+  readonly counted: string | null;
+  readonly outsideParty: string | null;
+};
+
+const NOT_COUNTED = { measure: null, counted: null, outsideParty: null };
+const ALL_TIME: Period = { from: FIRST_DAY, to: LAST_DAY };
+const PAGE = 50;
+/** A page ends early once it has skipped this many rows, so that a rare filter cannot make it slow. */
+const MOST_SKIPPED = 2_000;
+const CURSOR = /^(\d{4}-\d\d-\d\d) ([1-9]\d{0,14})\.(\d{1,5})$/;
+
+/** A row's place in a list: its day, its log position and its index among the rows of that position. */
+type Place = readonly [day: Day, position: number, index: number];
+
+const toCursor = ([day, position, index]: Place): string =>
+  Buffer.from(`${day} ${position}.${index}`).toString('base64url');
+
+function parseCursor(cursor: string): Place {
+  const [, day, position, index] = CURSOR.exec(Buffer.from(cursor, 'base64url').toString('latin1')) ?? [];
+  if (day === undefined) throw cursorRejections.InvalidCursor();
+  return [day, Number(position), Number(index)];
+}
+
+/** A table of facts that is indexed by day. */
+interface DatedFacts<Fact> {
+  readonly get: (key: string) => Fact | undefined;
+  readonly seekOn: (day: Day) => Seek;
+  /** Returns undefined for a fact that the list leaves out. */
+  readonly toRow: (fact: Fact) => MovementRow | undefined;
+}
+
+/** The facts after a place: the latest day first, and within a day the last recorded first. */
+function* walkDays<Fact extends Pick<LedgerEntryRow, 'day'>>(
+  { get, seekOn }: DatedFacts<Fact>,
+  days: readonly Day[],
+  [lastDay, lastPosition, lastIndex]: Place,
+): Generator<[Place, Fact]> {
+  for (const day of days.filter((one) => one <= lastDay).toReversed()) {
+    const seek = seekOn(day);
+    for (let at = seek(day === lastDay ? lastPosition : Infinity); at !== undefined; at = seek(at - 1)) {
+      const facts: [Place, Fact][] = [];
+      for (let fact; (fact = get(`${at}.${facts.length}`));) facts.push([[day, at, facts.length], fact]);
+      const rest = day === lastDay && at === lastPosition ? facts.slice(0, lastIndex) : facts;
+      yield* rest.filter(([, fact]) => fact.day === day).toReversed();
+    }
+  }
+}
+
+function listByDay<Fact extends Pick<LedgerEntryRow, 'day'>>(
+  facts: DatedFacts<Fact>,
+  days: readonly Day[],
+  { after, limit = PAGE }: RequestedPage,
+): Page<MovementRow> {
+  const rows: MovementRow[] = [];
+  let last: Place = after === undefined ? [LAST_DAY, Infinity, 0] : parseCursor(after);
+  let skipped = 0;
+  for (const [place, fact] of walkDays(facts, days, last)) {
+    const row = facts.toRow(fact);
+    if (row ? rows.length === limit : skipped === MOST_SKIPPED) return { rows, next: toCursor(last) };
+    if (row) rows.push(row);
+    else skipped += 1;
+    last = place;
+  }
+  return { rows };
+}
+
+function entriesByDay(tables: LedgerTables, viewer: Viewer, filter: EntryFilter): DatedFacts<LedgerEntryRow> {
+  const fits = entryMatcher(filter);
+  return {
+    get: (key) => tables.entry.get(key),
+    seekOn: (day) => tables.entry.seeker({ day }, 'newest'),
+    toRow(entry) {
+      const row = maySeeLedgerEntry(viewer, entry) ? redactEntry(tables, viewer, entry) : undefined;
+      return row && fits(row) ? { ...row, ...NOT_COUNTED } : undefined;
+    },
+  };
+}
+
+type Contribution = NonNullable<ReturnType<LedgerTables['contribution']['get']>>;
+
+function contributionsByDay(
+  tables: LedgerTables,
+  viewer: Viewer,
+  filter: MovementFilter,
+  measure: MaterialMeasure,
+): DatedFacts<Contribution> {
+  const { material, party } = filter;
+  const [namedParty, outsideParty] = measure === 'wentOut' ? [undefined, party] : [party, undefined];
+  const fits = entryMatcher({ ...filter, party: namedParty, period: undefined });
+  const index = material === undefined ? measure !== 'inStock' && { measure } : { material };
+  const maySeeEntryAt = (position: number): boolean => {
+    const entry = tables.entry.get(`${position}.0`);
+    return entry !== undefined && maySeeLedgerEntry(viewer, entry);
+  };
+  return {
+    get: (key) => tables.contribution.get(key),
+    seekOn: (day) => tables.contribution.seeker({ day, ...index }, 'newest'),
+    toRow(part) {
+      if ((measure !== 'inStock' && part.measure !== measure) || (outsideParty ?? part.party) !== part.party)
+        return undefined;
+      const entry = tables.entry.get(part.entry);
+      if (!entry || !fits(entry) || !maySeeLedgerEntry(viewer, entry)) return undefined;
+      // The day and the outside party come from the entry that dates this part, so they are hidden together with it.
+      if (!viewer.member && !maySeeEntryAt(part.datedBy)) return undefined;
+      const lowersStock = measure === 'inStock' && LOSSES.some((loss) => loss === part.measure);
+      return {
+        ...redactEntry(tables, viewer, entry),
+        day: part.day,
+        measure: part.measure as StockChange,
+        counted: lowersStock ? negated(quantityOf(part)).amount : part.amount,
+        outsideParty: part.party,
+      };
+    },
+  };
+}
+
+/** The stock is made up of everything that has changed it, so its list has no first day. */
+export const listedPeriod = ({ period = ALL_TIME, measure }: MovementFilter): Period =>
+  measure === 'inStock' ? { from: FIRST_DAY, to: period.to } : period;
+
+/**
+ * Lists the matching entries that the viewer may see. For a period or a measure, the latest day comes first.
+ * @throws Rejection InvalidCursor
+ */
+export function listMovements(
+  tables: LedgerTables,
+  viewer: Viewer,
+  filter: MovementFilter & RequestedPage,
+): Page<MovementRow> {
+  const { measure, period, lot } = filter;
+  if (measure === undefined && (period === undefined || lot !== undefined)) {
+    const page = listLedgerEntries(tables, viewer, filter);
+    return { ...page, rows: page.rows.map((row) => ({ ...row, ...NOT_COUNTED })) };
+  }
+  const listed = listedPeriod(filter);
+  const days = listDaysWithEntries(tables).filter((day) => isInPeriod(day, listed));
+  return measure === undefined
+    ? listByDay(entriesByDay(tables, viewer, filter), days, filter)
+    : listByDay(contributionsByDay(tables, viewer, filter, measure), days, filter);
+}
+
+/**
+ * What a measure's list adds up to, with one sum for each unit that has any. Undefined if the list is only a part of a
+ * figure, because of the filter or of what the viewer may see.
+ */
+export function sumMovements(tables: LedgerTables, viewer: Viewer, filter: MovementFilter): Quantity[] | undefined {
+  const { measure, material, unit, party, lot } = filter;
+  if (measure === undefined || !viewer.member || lot !== undefined) return undefined;
+  if (party !== undefined && measure !== 'wentOut') return undefined;
+  const steps = [listedPeriod(filter)];
+  const parts =
+    party === undefined
+      ? sumMaterials(tables, steps)
+          .flat()
+          .map((one) => ({ material: one.material, unit: one.unit, amount: one[measure] }))
+      : sumWentOutByParty(tables, steps)
+          .flat()
+          .filter((one) => one.party === party);
+  const wanted = parts.filter((one) => (material ?? one.material) === one.material && (unit ?? one.unit) === one.unit);
+  return [...Map.groupBy(wanted, (one) => one.unit).values()]
+    .map((some) => some.map(quantityOf).reduce(add))
+    .filter(({ amount }) => amount !== '0');
+}

@@ -1,0 +1,120 @@
+// The list of movements: all of them, those of a lot or a period, or those that add up to one of the community's figures.
+import { formatPeriod } from '#chronicle/dashboards/pages/time-axis.tsx';
+import { FIRST_DAY, LAST_DAY, type Period, type Quantity } from '#kernel';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import type { Visit } from '#web/visit.ts';
+import { isOutsider } from '../../lots/pages/community-stock.ts';
+import { formatLotName } from '../../lots/pages/naming.ts';
+import { MaterialFilter, PartyFilter } from '../../lots/pages/stock-filters.tsx';
+import { quantityInUnit } from '../index.ts';
+import { listedPeriod, type MovementFilter } from '../movements.queries.ts';
+import { formatDay, LedgerEntryList, type Listing } from './entries.page.tsx';
+import { LedgerPager, materialName } from './links.tsx';
+
+interface Props extends Listing {
+  readonly filter: MovementFilter;
+  /** What the whole list adds up to, if it is one of the community's figures. */
+  readonly sums: readonly Quantity[] | undefined;
+}
+
+/** The filters that come from a link, and have no field. */
+const KEPT_FILTERS = ['from', 'to', 'measure', 'unit'];
+
+function MovementFilters({ visit, custody, filter: { material, party, measure } }: Props) {
+  const { movements } = visit.words.custody.ledger;
+  const partyFilter = { visit, name: 'party', chosen: party };
+  return (
+    <form class="filters" action="/movements" role="search">
+      {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+      {KEPT_FILTERS.map((name) => visit.query[name] && <input type="hidden" name={name} value={visit.query[name]} />)}
+      <MaterialFilter visit={visit} tables={custody} chosen={material} />
+      {measure === 'wentOut' ? (
+        <PartyFilter {...partyFilter} label={movements.outsideParty} only={(id) => isOutsider(visit, id)} />
+      ) : (
+        (measure === undefined || party !== undefined) && <PartyFilter {...partyFilter} label={movements.party} />
+      )}
+      <button class="btn line">{visit.words.materials.stock.apply}</button>
+    </form>
+  );
+}
+
+function describePeriod(visit: Visit, { from, to }: Period): string | undefined {
+  const { since, upTo } = visit.words.custody.ledger.movements;
+  if (from === FIRST_DAY) return to === LAST_DAY ? undefined : upTo({ day: formatDay(visit, to) });
+  return to === LAST_DAY ? since({ day: formatDay(visit, from) }) : formatPeriod(visit, { from, to });
+}
+
+function describeList({ visit, custody, filter, sums }: Props) {
+  const { words, say } = visit;
+  const { movements } = words.custody.ledger;
+  const { lot, measure, material, party, unit = 'KGM' } = filter;
+  const period = listedPeriod(filter);
+  if (measure === undefined)
+    return movements.list({ what: lot ? movements.ofLot : movements.title, when: describePeriod(visit, period) });
+  const amounts = sums && (sums.length === 0 ? [quantityInUnit(unit)] : sums);
+  const isStockOnDay = measure === 'inStock' && period.to !== LAST_DAY;
+  return movements.figure({
+    what: isStockOnDay ? movements.stockOn({ day: formatDay(visit, period.to) }) : words.dashboards.measures[measure],
+    material: material && materialName(custody, material),
+    party: measure === 'wentOut' ? party && visit.name(party) : undefined,
+    when: isStockOnDay ? undefined : describePeriod(visit, period),
+    sum: amounts && say.list(amounts.map((amount) => visit.formatQuantity(amount))),
+  });
+}
+
+function explainList({ visit, filter: { measure, period, lot }, page, sums = [] }: Props): string {
+  const { movements, books } = visit.words.custody.ledger;
+  if (page.rows.length === 0) return movements.none;
+  if (measure === undefined) return period && !lot ? movements.byDay : movements.order;
+  const exact = sums.map((sum) => formatExactQuantity(visit, sum));
+  const isRounded = sums.some((sum, index) => visit.formatQuantity(sum) !== exact[index]);
+  return [
+    !visit.viewer.member && books.own,
+    measure === 'inStock' && movements.stockChanges,
+    isRounded && movements.exactly({ sum: visit.say.list(exact) }),
+    movements.byDay,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+export function MovementsPage(props: Props) {
+  const { visit, filter, page } = props;
+  const { lot, party, material, measure, period } = filter;
+  // An EPCIS document has the whole history, so it is not offered for a part of it.
+  const subject = !measure && !period && (lot ? `/lots/${lot}` : party && `/parties/${party}`);
+  const hasEntries = page.rows.length > 0;
+  const downloads = hasEntries && (
+    <More visit={visit}>
+      <SpreadsheetLink visit={visit} list="/movements" filters={['lot', 'party', 'material', ...KEPT_FILTERS]} />
+      {subject && (
+        <a href={visit.to(`${subject}/epcis.json`)} download>
+          {visit.words.custody.ledger.movements.epcis}
+        </a>
+      )}
+    </More>
+  );
+  return (
+    <>
+      {lot && (
+        <p class="when">
+          <a href={visit.to(`/lots/${lot}`)}>{formatLotName(visit, lot)}</a>
+        </p>
+      )}
+      <Headline detail={explainList(props)} actions={downloads}>
+        <Phrase of={describeList(props)} />
+      </Headline>
+      {!lot && (hasEntries || (party ?? material) !== undefined) && <MovementFilters {...props} />}
+      {hasEntries && (
+        <section>
+          <LedgerEntryList {...props} lot={lot} measure={measure} />
+        </section>
+      )}
+      <LedgerPager visit={visit} page={page} />
+    </>
+  );
+}
