@@ -6,6 +6,7 @@ import { mediaRegistry } from '#chronicle/media';
 import { neighboursRegistry } from '#chronicle/neighbours';
 import { storiesRegistry } from '#chronicle/stories';
 import {
+  accessKeysRegistry,
   charterRegistry,
   directoryRegistry,
   evidenceRegistry,
@@ -122,6 +123,7 @@ export const features: readonly Registered[] = [
   erasureRegistry,
   noticesRegistry,
   myPageRegistry,
+  accessKeysRegistry,
 ];
 
 export const catalogue = new EventCatalogue(features.flatMap((feature) => feature.events ?? []));

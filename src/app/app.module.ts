@@ -9,6 +9,7 @@ import { LiveModule } from '#chronicle/live/live.module.ts';
 import { MediaModule } from '#chronicle/media/media.module.ts';
 import { NeighboursModule } from '#chronicle/neighbours/neighbours.module.ts';
 import { StoriesModule } from '#chronicle/stories/stories.module.ts';
+import { AccessKeysModule } from '#community/access-keys/access-keys.module.ts';
 import { CharterModule } from '#community/charter/charter.module.ts';
 import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { EvidenceModule } from '#community/evidence/evidence.module.ts';
@@ -126,6 +127,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   ErasureModule,
   NoticesModule,
   MyPageModule,
+  AccessKeysModule,
 ];
 
 @Module({})

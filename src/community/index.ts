@@ -1,4 +1,5 @@
 // The community: people, members, roles, parties, and the charter with the protocols in force.
+export * from './access-keys/index.ts';
 export * from './charter/index.ts';
 export * from './directory/index.ts';
 export * from './evidence/index.ts';

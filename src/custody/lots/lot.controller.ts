@@ -11,6 +11,8 @@ import {
   Command,
   Commands,
   Describes,
+  edgeRejections,
+  ForAccessKeys,
   ForLinkedPersons,
   runInSteps,
   Listing,
@@ -304,15 +306,24 @@ export class LotController {
   }
 }
 
+/** A read key gets a member's totals. The other filters would tell it who has the material, and where. */
+function assertOnlyByMaterial(filter: StockFilter): void {
+  const problems = Object.entries(filter)
+    .filter(([property, value]) => property !== 'material' && value !== undefined)
+    .map(([property]) => ({ property, problem: 'a read key can filter only by material' }));
+  if (problems.length > 0) throw edgeRejections.MalformedRequest({ problems });
+}
+
 @Controller('balances')
 export class BalanceController {
   constructor(private readonly views: Views) {}
 
   @Get()
   @ForLinkedPersons()
+  @ForAccessKeys('read')
   @Describes(
     'How much of each material there is, in kilograms',
-    'Lots not measured by mass are listed separately, and never converted.',
+    'Lots not measured by mass are listed separately, and never converted. A read key can filter only by `material`.',
   )
   @Answers({
     type: 'object',
@@ -323,7 +334,9 @@ export class BalanceController {
     required: ['balanced', 'unbalanced'],
   })
   async all(@Reading() at: Reading, @Listing(StockFilter) filter: StockFilter, @Viewing() viewer: Viewer) {
+    if (viewer.accessKey) assertOnlyByMaterial(filter);
     const { position, tables } = await this.views.read(materialCustodyView, at);
-    return answer(position, await runInSteps(sumBalances(tables, viewer, filter)));
+    const seenBy = viewer.accessKey ? { ...viewer, member: true } : viewer;
+    return answer(position, await runInSteps(sumBalances(tables, seenBy, filter)));
   }
 }

@@ -6,6 +6,7 @@ import {
   Command,
   Commands,
   Describes,
+  ForAccessKeys,
   ForLinkedPersons,
   Listing,
   Paging,
@@ -51,6 +52,7 @@ export class MaterialController {
 
   @Get()
   @Public()
+  @ForAccessKeys('read')
   @Describes('The catalogue of materials')
   @Answers(materialRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {

@@ -36,6 +36,7 @@
 // - Every route needs exactly one of `@Public()`, `@ForIdentified()`, `@ForLinkedPersons()`, `@ForRoles(…)` and
 // `@ForOperator()`, or it is closed to everybody. These control who may call a route; deciders control what a person
 // may do.
+// - Screen links and read keys are refused everywhere, except on reads that are also marked `@ForAccessKeys(kind)`.
 // Files
 // - Use `@TakesFile()` with a `@FileContent()` parameter to stream a body of any media type. Large uploads
 // wait for room in memory, and a controller's uploads end one at a time, so read the file before doing the work.
@@ -53,6 +54,7 @@ export {
   ForRoles,
   Public,
 } from './auth/access.ts';
+export { AccessKeys, ForAccessKeys, type KnownAccessKey } from './auth/access-keys.ts';
 export { Acknowledgement, Answer, answer, notFound, timeDependentAnswer } from './responses/answer.ts';
 export { runInSteps } from '#runtime';
 export { readAssetBytes, assetPath } from './responses/assets.ts';

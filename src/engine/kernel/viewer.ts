@@ -12,6 +12,13 @@ export const OPERATOR = 'operator';
 export const ROLES = ['member', 'steward', 'keeper', 'guardian', 'chronicler', 'auditor', 'arbiter'] as const;
 export type Role = (typeof ROLES)[number];
 
+/** A screen link opens the wall, and a read key reads the figures. */
+export const ACCESS_KEY_KINDS = ['screen', 'read'] as const;
+export type AccessKeyKind = (typeof ACCESS_KEY_KINDS)[number];
+
+/** How the secret of an access key starts, which tells it from a person's token. */
+export const ACCESS_KEY_PREFIX = 'key_';
+
 export interface Viewer {
   /** Omitted for an anonymous visitor. */
   readonly person?: string;
@@ -27,7 +34,7 @@ export interface Viewer {
   /** When the first of these roles or mandates expires, if any does. The viewer must then be worked out again. */
   readonly until?: Instant;
   /** Set if the reader is not a person, but a screen link or a read key of the community. */
-  readonly accessKey?: 'screen' | 'read';
+  readonly accessKey?: AccessKeyKind;
   /** Whether today's charter lets everybody read decisions. It applies to the past too. */
   readonly decisionsArePublic?: boolean;
   /** Whether today's charter lets everybody read totals. It applies to the past too. */

@@ -8,6 +8,7 @@ import { live } from '#chronicle/live/texts.ts';
 import { media } from '#chronicle/media/texts.ts';
 import { neighbours } from '#chronicle/neighbours/texts.ts';
 import { stories } from '#chronicle/stories/texts.ts';
+import { accessKeys } from '#community/access-keys/texts.ts';
 import { founding } from '#community/charter/founding.texts.ts';
 import { charter } from '#community/charter/texts.ts';
 import { standing } from '#community/membership/standing.texts.ts';
@@ -124,6 +125,7 @@ const textsIn = translatable('', {
   cases,
   disputes,
   record,
+  accessKeys,
 });
 
 export type Words = ReturnType<typeof textsIn> & { readonly refusals: Refusals };

@@ -1,7 +1,7 @@
 // The caller of a request: their identity, from the token, and their roles, from the log.
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { isUuid, type Viewer } from '#kernel';
+import { isUuid, type AccessKeyKind, type Viewer } from '#kernel';
 import { edgeRejections } from '../problems/rejections.ts';
 import type { CallerStanding } from './standing.ts';
 
@@ -25,6 +25,7 @@ export class Caller {
   /** The id of the party that the caller is acting for, once their right to do so has been checked. */
   readonly onBehalfOf: string | undefined;
   private readonly standing: CallerStanding;
+  private readonly accessKey: AccessKeyKind | undefined;
   private seen: Viewer | undefined;
 
   /** @throws Rejection NotRepresentative (403) if the person may not act for that party */
@@ -32,7 +33,9 @@ export class Caller {
     identity: Identity | undefined,
     standing: CallerStanding,
     onBehalfOf: string | readonly string[] | undefined,
+    accessKey?: AccessKeyKind,
   ) {
+    this.accessKey = accessKey;
     this.identity = identity;
     this.standing = standing;
     if (onBehalfOf !== undefined && onBehalfOf !== identity?.person) {
@@ -44,7 +47,8 @@ export class Caller {
 
   /** Computed on first use, because most commands do not need it. */
   get viewer(): Viewer {
-    this.seen ??= this.standing.viewerOf(this.identity?.person);
+    const { accessKey, identity, standing } = this;
+    this.seen ??= accessKey ? { ...standing.viewerOf(undefined), accessKey } : standing.viewerOf(identity?.person);
     return this.seen;
   }
 

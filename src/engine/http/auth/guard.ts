@@ -3,10 +3,18 @@
 import { Inject, Injectable, Optional, type CanActivate, type ExecutionContext } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { ACCESS, type Access } from './access.ts';
+import {
+  AccessKeys,
+  hideScreenLink,
+  presentedScreenLink,
+  suitsKind,
+  type KnownAccessKey,
+  type PresentedKey,
+} from './access-keys.ts';
 import { assertSameOrigin, BrowserSessions } from './browser-sessions.ts';
 import { Caller, setCaller, type Identity } from './caller.ts';
 import { isCrowdRequest } from './crowd.ts';
-import { OPERATOR } from '#kernel';
+import { ACCESS_KEY_PREFIX, OPERATOR } from '#kernel';
 import { DRY_RUN_HEADER } from '../commands/dry-run.ts';
 import { routeMetadata } from '../openapi/metadata.ts';
 import { RateLimit } from './rate-limit.ts';
@@ -19,6 +27,14 @@ const BEARER = /^Bearer +([A-Za-z0-9._~+/=-]+)$/i;
 
 /** The rate-limit key for invalid tokens. They are counted separately from ordinary anonymous requests. */
 const badTokenKeyOf = ({ ip }: FastifyRequest): string => `refused ${ip}`;
+
+/** The access key in a request, if any. A screen link wins over whatever else the browser sends. */
+function presentedKeyOf(request: FastifyRequest): PresentedKey | undefined {
+  const link = presentedScreenLink(request);
+  if (link) return link;
+  const secret = BEARER.exec(request.headers.authorization ?? '')?.[1];
+  return secret?.startsWith(ACCESS_KEY_PREFIX) ? { secret, as: 'read' } : undefined;
+}
 
 /**
  * Refuses a dry run if the route would ignore the dry-run header and carry out the command for real.
@@ -39,10 +55,13 @@ export class AccessGuard implements CanActivate {
     private readonly limit: RateLimit,
     private readonly browsers: BrowserSessions,
     @Optional() @Inject(Renewals) private readonly renewals?: Renewals,
+    @Optional() @Inject(AccessKeys) private readonly keys?: AccessKeys,
   ) {}
 
   canActivate(context: ExecutionContext): boolean | Promise<boolean> {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
+    const key = presentedKeyOf(request);
+    if (key) return this.admitKey(context, key);
     const access = this.accessOf(context);
     if (!access) throw edgeRejections.RefusedToAll();
     if (request.headers[DRY_RUN_HEADER] !== undefined && request.method !== 'GET') assertSupportsDryRun(context);
@@ -69,6 +88,27 @@ export class AccessGuard implements CanActivate {
     const identity = await this.browsers.identify(request);
     if (identity)
       setCaller(request, new Caller(this.standing.requireCurrentIdentity(identity), this.standing, undefined));
+  }
+
+  /** Handles a request with a screen link or a read key. The route's rule for people plays no part. */
+  private async admitKey(context: ExecutionContext, { secret, as }: PresentedKey): Promise<boolean> {
+    const request = context.switchToHttp().getRequest<FastifyRequest>();
+    hideScreenLink(request);
+    const { accessKey, kind } = this.keys?.find(secret) ?? (await this.findKeyAfterCatchUp(request, secret));
+    this.enforceRateLimit(accessKey);
+    const { accessKeys } = routeMetadata(context.getHandler() as never);
+    if (accessKeys !== kind || as !== kind || !suitsKind(request, kind))
+      throw edgeRejections.AccessKeyNotAllowed({ kind });
+    setCaller(request, new Caller(undefined, this.standing, request.headers['biolithic-on-behalf-of'], kind));
+    await this.keys?.noteUse(accessKey);
+    return true;
+  }
+
+  /** Another replica may have just created the key. If not, the secret counts as a bad token. */
+  private async findKeyAfterCatchUp(request: FastifyRequest, secret: string): Promise<KnownAccessKey> {
+    if (!this.limit.hasRequestLeft(badTokenKeyOf(request))) throw edgeRejections.TooManyRequests();
+    await this.standing.catchUp().catch(() => undefined);
+    return this.keys?.find(secret) ?? this.rejectBadToken(request, edgeRejections.InvalidAccessKey());
   }
 
   /** Handles a request without a token, from a signed-in browser or an anonymous visitor. */

@@ -19,6 +19,8 @@ export interface ProblemSources {
 const ALWAYS = [
   'MalformedRequest',
   'InvalidToken',
+  'InvalidAccessKey',
+  'AccessKeyNotAllowed',
   'NotRepresentative',
   'TooManyRequests',
   'TooSlow',

@@ -1,5 +1,6 @@
 // Route metadata that decorators set, and that the guard and the OpenAPI document read.
 import 'reflect-metadata';
+import type { AccessKeyKind } from '#kernel';
 
 export interface RouteMetadata {
   command?: new () => object;
@@ -15,6 +16,8 @@ export interface RouteMetadata {
   alsoAnswers?: { readonly status: number; readonly description: string };
   /** A page or its form, which the OpenAPI document leaves out. */
   forBrowsers?: boolean;
+  /** The kind of access key that opens the route. */
+  accessKeys?: AccessKeyKind;
   rejects?: readonly string[];
   takesFile?: boolean;
   /** Whether an upload route supports dry runs. By default it does not. */

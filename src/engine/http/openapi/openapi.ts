@@ -126,6 +126,8 @@ const ACCESS_WORDS: Record<Access['to'], (access: Access) => string> = {
   roles: (access) => `Requires one of these roles: ${'roles' in access ? access.roles.join(', ') : ''}.`,
 };
 
+const READ_KEY_WORDS = 'A read key opens it too, without anything about people or storage places.';
+
 const DESCRIPTION =
   'Governance and custody for communities that reclaim waste and mean to keep it. ' +
   'Refusals are problem details (RFC 9457) with a name and the rule they rest on.';
@@ -151,7 +153,10 @@ export function describeApi(app: INestApplication, events: readonly EventMeaning
     servers: [],
     paths,
     components: {
-      securitySchemes: { bearer: { type: 'http', scheme: 'bearer', bearerFormat: 'JWT' } },
+      securitySchemes: {
+        bearer: { type: 'http', scheme: 'bearer', bearerFormat: 'JWT' },
+        readKey: { type: 'http', scheme: 'bearer', description: 'A read key from `POST /access-keys`.' },
+      },
       schemas: schemas.collectComponents(),
     },
   };
@@ -174,14 +179,20 @@ const buildEventTypeSchema = (events: readonly EventMeaning[]): Schema => ({
 function describeOperation(route: ApiRoute, schemas: ApiSchemas): Operation {
   const { method, path, metadata, access } = route;
   const pathNames = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name]) => name as string);
-  const words = access ? ACCESS_WORDS[access.to](access) : 'Open to nobody.';
+  const forPeople = access ? ACCESS_WORDS[access.to](access) : 'Open to nobody.';
+  const takesReadKey = metadata.accessKeys === 'read';
+  const words = takesReadKey ? `${forPeople} ${READ_KEY_WORDS}` : forPeople;
   const command = metadata.command && schemas.schemaFromClass(metadata.command);
   return {
     operationId: route.id,
     tags: [path.split('/')[1] || 'service'],
     summary: metadata.summary,
     description: metadata.description === undefined ? words : `${metadata.description} ${words}`,
-    security: access && access.to !== 'public' ? [{ bearer: [] }] : [{}, { bearer: [] }],
+    security: [
+      ...(access && access.to !== 'public' ? [] : [{}]),
+      { bearer: [] },
+      ...(takesReadKey ? [{ readKey: [] }] : []),
+    ],
     parameters: describeParameters(pathNames, metadata, command, schemas),
     requestBody: describeRequestBody(pathNames, metadata, command, schemas),
     responses: mergeResponses(

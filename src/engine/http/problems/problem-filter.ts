@@ -1,6 +1,7 @@
 // The exception filter, which turns every thrown error into a problem response or an error page.
 import { Catch, type ArgumentsHost, type ExceptionFilter } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { hideScreenLink } from '../auth/access-keys.ts';
 import { DryRunFinished } from '../commands/dry-run.ts';
 import { prepareHtmlReply, type BrowserPages } from '../responses/pages.ts';
 import { INTERNAL_ERROR, noteProblem, rejectionOf, sendProblem, type OnProblem } from './problem.ts';
@@ -24,6 +25,8 @@ export class ProblemFilter implements ExceptionFilter {
     const request = http.getRequest<FastifyRequest>();
     const reply = http.getResponse<FastifyReply>();
     if (error instanceof DryRunFinished) return error.send(reply);
+    // The guard has not run if there is no such route.
+    hideScreenLink(request);
     const refusal = this.detectWrongMethod(error, request, reply);
     const pages = asksForPage(request) || isBrowserDownload(request.raw) ? this.pages() : undefined;
     if (!pages) return sendProblem(refusal, request, reply, this.onProblem);

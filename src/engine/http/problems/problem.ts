@@ -117,7 +117,8 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
   const rejection = noteProblem(error, request, onProblem);
   reply.code(rejection.status).header('content-type', PROBLEM_TYPE).header('cache-control', 'no-store');
   if (rejection.status === 401) {
-    reply.header('www-authenticate', rejection.name === 'InvalidToken' ? 'Bearer error="invalid_token"' : 'Bearer');
+    const isInvalid = rejection.name === 'InvalidToken' || rejection.name === 'InvalidAccessKey';
+    reply.header('www-authenticate', isInvalid ? 'Bearer error="invalid_token"' : 'Bearer');
   }
   if (rejection.status === 503 || rejection.status === 429) reply.header('retry-after', formatRetryAfter(rejection));
   if (rejection.recordedAt !== undefined) void reply.header(POSITION_HEADER, String(rejection.recordedAt));

@@ -54,6 +54,16 @@ export const edgeRejections = defineRejections({
     'your token has expired or is not valid here',
     'Sign in again, or get a new token from its issuer. `POST /tokens` renews one that is still valid.',
   ],
+  InvalidAccessKey: [
+    401,
+    'this screen link or read key has been revoked, or was not copied correctly',
+    'Ask a steward for a new one.',
+  ],
+  AccessKeyNotAllowed: [
+    403,
+    'a screen link or read key does not open this',
+    'A screen link opens only the wall. A read key is sent as a bearer token, and reads only the data that /docs marks for it.',
+  ],
   ForeignOrigin: [
     403,
     'this form did not come from one of our pages',

@@ -1,0 +1,27 @@
+import { IsIn, IsISO8601, IsUUID } from 'class-validator';
+import { ACCESS_KEY_KINDS, type AccessKeyKind, type Day } from '#kernel';
+import { Doc, IsText } from '#validation';
+
+export class CreateAccessKey {
+  @Doc('`screen` for a link that opens the wall, or `read` for a bearer key that reads the figures.')
+  @IsIn(ACCESS_KEY_KINDS)
+  readonly kind!: AccessKeyKind;
+
+  @Doc('Where it is used, such as "Library foyer". Members can read this.')
+  @IsText(100)
+  readonly name!: string;
+}
+
+export class RevokeAccessKey {
+  @IsUUID()
+  readonly accessKey!: string;
+}
+
+/** Sent by the service when a key is first used on a day. */
+export class NoteAccessKeyUse {
+  @IsUUID()
+  readonly accessKey!: string;
+
+  @IsISO8601({ strict: true })
+  readonly day!: Day;
+}

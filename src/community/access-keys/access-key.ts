@@ -1,0 +1,109 @@
+// Screen links and read keys. A steward makes one, but it belongs to the community, and works until a steward revokes it.
+import {
+  accept,
+  ACCESS_KEY_PREFIX,
+  computeSignedCode,
+  decider,
+  defineRejections,
+  describeEvents,
+  refuse,
+  type AccessKeyKind,
+  type Act,
+  type Day,
+  type Event,
+} from '#kernel';
+import { communityRejections } from '../directory/rejections.ts';
+import { holdsRole, type Membership } from '../membership/membership.ts';
+import { hashSecretCode } from '../people/invitation.ts';
+import type { CreateAccessKey, NoteAccessKeyUse, RevokeAccessKey } from './access-key.commands.ts';
+
+/** All keys share a stream, so that a secret alone finds its key. */
+export const ACCESS_KEYS_STREAM = 'access-keys';
+
+/** Uses have their own streams, so that looking up a key does not get slower over the years. */
+export const accessKeyUseStream = ({ accessKey, day }: NoteAccessKeyUse): string => `key-use-${accessKey}-${day}`;
+
+interface AccessKey {
+  readonly accessKey: string;
+  readonly kind: AccessKeyKind;
+  readonly name: string;
+  readonly secretHash: string;
+}
+
+export type AccessKeyCreated = Event<'AccessKeyCreated', AccessKey>;
+type AccessKeyRevoked = Event<'AccessKeyRevoked', Omit<AccessKey, 'secretHash'>>;
+type AccessKeyUsed = Event<'AccessKeyUsed', { readonly accessKey: string; readonly day: Day }>;
+export type AccessKeyEvent = AccessKeyCreated | AccessKeyRevoked | AccessKeyUsed;
+
+export const accessKeyEvents = describeEvents<AccessKeyEvent>({
+  AccessKeyCreated: { wire: 'community.access-key-created.v1', visibility: 'community' },
+  AccessKeyRevoked: { wire: 'community.access-key-revoked.v1', visibility: 'community' },
+  AccessKeyUsed: { wire: 'community.access-key-used.v1', visibility: 'community' },
+});
+
+/** They must fit on one page, where members can look them over. */
+const MOST_KEYS = 100;
+
+const rejections = defineRejections({
+  TooManyAccessKeys: [
+    409,
+    'the community has reached the limit of 100 screen links and read keys',
+    'Revoke one that is no longer used.',
+  ],
+  NoSuchAccessKey: [
+    404,
+    'this screen link or read key does not exist, or has already been revoked',
+    'Reload to see where things stand.',
+  ],
+});
+
+/**
+ * Derives a key's secret from its id, so that a resent command gets the same one. Its 128 bits are written in
+ * hexadecimal, which can be typed with a television's remote control.
+ */
+export function deriveAccessKeySecret(signingKey: Uint8Array, accessKey: string): string {
+  const code = Buffer.from(computeSignedCode(signingKey, 'access key', accessKey), 'base64url');
+  return ACCESS_KEY_PREFIX + code.toString('hex', 0, 16);
+}
+
+export const screenLinkPath = (secret: string): string => `/?wall&key=${secret}`;
+
+interface Context {
+  readonly membership: Membership;
+  readonly secretOf: (accessKey: string) => string;
+}
+
+/** Its state is the keys that have not been revoked. */
+export const accessKeysDecider = decider<AccessKeyCreated | AccessKeyRevoked, readonly AccessKey[]>()({
+  name: 'access-keys',
+  initial: [],
+  evolve: (keys, { type, data }) =>
+    type === 'AccessKeyCreated' ? [...keys, data] : keys.filter(({ accessKey }) => accessKey !== data.accessKey),
+  decide: {
+    CreateAccessKey({ kind, name }: CreateAccessKey, keys, { membership, newId, secretOf }: Context & Act) {
+      if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
+      if (keys.length >= MOST_KEYS) return refuse(rejections.TooManyAccessKeys());
+      const accessKey = newId();
+      const secretHash = hashSecretCode(secretOf(accessKey));
+      return accept({ type: 'AccessKeyCreated', data: { accessKey, kind, name, secretHash } });
+    },
+
+    RevokeAccessKey({ accessKey }: RevokeAccessKey, keys, { membership }: Context & Act) {
+      if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
+      const key = keys.find((one) => one.accessKey === accessKey);
+      if (!key) return refuse(rejections.NoSuchAccessKey());
+      return accept({ type: 'AccessKeyRevoked', data: { accessKey, kind: key.kind, name: key.name } });
+    },
+  },
+});
+
+/** Its state is whether the day's use is on record. */
+export const accessKeyUseDecider = decider<AccessKeyUsed, boolean>()({
+  name: 'access-key-use',
+  initial: false,
+  evolve: () => true,
+  decide: {
+    NoteAccessKeyUse: ({ accessKey, day }: NoteAccessKeyUse, isNoted) =>
+      isNoted ? accept() : accept({ type: 'AccessKeyUsed', data: { accessKey, day } }),
+  },
+});

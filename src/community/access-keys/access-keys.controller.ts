@@ -1,0 +1,104 @@
+// Routes for creating, listing and revoking screen links and read keys.
+import { Controller, Delete, Get, Post } from '@nestjs/common';
+import { IsString } from 'class-validator';
+import {
+  Acknowledgement,
+  Acting,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  ForRoles,
+  instant,
+  objectOf,
+  orNull,
+  PublicUrl,
+  Reading,
+  Rejects,
+  text,
+  timeDependentAnswer,
+  uuid,
+  Views,
+} from '#http';
+import { ACCESS_KEY_KINDS } from '#kernel';
+import { Doc, Optional } from '#validation';
+import { CreateAccessKey, RevokeAccessKey } from './access-key.commands.ts';
+import { screenLinkPath, type AccessKeyCreated } from './access-key.ts';
+import { listAccessKeys, type ListedAccessKey } from './access-keys.queries.ts';
+import { CommunityKeys } from './access-keys.service.ts';
+import { accessKeysView } from './access-keys.view.ts';
+
+const ACCESS_KEY = objectOf<ListedAccessKey>({
+  accessKey: uuid(),
+  kind: { enum: ACCESS_KEY_KINDS, description: '`screen` for a screen link, or `read` for a read key.' },
+  name: text('Where it is used.'),
+  createdBy: uuid('Id of the steward who created it.'),
+  createdAt: instant('When it was created.'),
+  lastUsedAt: orNull(
+    instant(),
+    'When it was last used, or null if never. After a restart or on another replica, it may be an earlier use on that day.',
+  ),
+});
+
+/** The response to creating an access key. It is the only response that contains the secret. */
+export class AccessKeyAnswer extends Acknowledgement {
+  @Doc('The secret. Send that of a read key as a bearer token.')
+  @IsString()
+  readonly secret: string;
+
+  @Doc('For a screen link: the address that opens the wall.')
+  @Optional()
+  @IsString()
+  readonly url?: string;
+
+  constructor(done: Acknowledgement, secret: string, url: string | undefined) {
+    super(done);
+    this.secret = secret;
+    if (url !== undefined) this.url = url;
+  }
+}
+
+@Controller('access-keys')
+export class AccessKeysController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly keys: CommunityKeys,
+    private readonly site: PublicUrl,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes(
+    'Create a screen link or a read key',
+    'For stewards. The secret appears only in this answer, and works until a steward revokes it. ' +
+      'A screen link opens the wall. A read key opens the routes that say so here. Every other route refuses them.',
+  )
+  @Answers(AccessKeyAnswer)
+  @Rejects('StewardRequired', 'TooManyAccessKeys')
+  async create(@Command(CreateAccessKey) command: CreateAccessKey, @Acting() acting: Acting): Promise<AccessKeyAnswer> {
+    const ack = await this.commands.run(command, acting);
+    const { accessKey, kind } = ack.dataOf<AccessKeyCreated>('AccessKeyCreated');
+    const secret = this.keys.secretOf(accessKey);
+    return new AccessKeyAnswer(ack, secret, kind === 'screen' ? this.site.url + screenLinkPath(secret) : undefined);
+  }
+
+  @Get()
+  @ForRoles('member')
+  @Describes('Screen links and read keys', 'Those that have not been revoked, oldest first, without their secrets.')
+  @Answers(ACCESS_KEY, 'list')
+  async list(@Reading() at: Reading) {
+    const { position, tables } = await this.views.read(accessKeysView, at);
+    const recentUses = at.asOf === undefined ? this.keys.recentUses : undefined;
+    return timeDependentAnswer(position, listAccessKeys(tables, recentUses));
+  }
+
+  @Delete(':accessKey')
+  @ForLinkedPersons()
+  @Describes('Revoke a screen link or a read key', 'For stewards. It stops working at once, on every replica.')
+  @Rejects('StewardRequired', 'NoSuchAccessKey')
+  revoke(@Command(RevokeAccessKey) command: RevokeAccessKey, @Acting() acting: Acting): Promise<Acknowledgement> {
+    return this.commands.run(command, acting);
+  }
+}

@@ -1,0 +1,28 @@
+// The screen links and read keys that have not been revoked. The view has nothing of their secrets.
+import { instantOf } from '#kernel';
+import { temporal, view } from '#runtime';
+import type { AccessKeyEvent } from './access-key.ts';
+
+export const accessKeysView = view<AccessKeyEvent>()({
+  name: 'access-keys',
+  version: 1,
+  tables: {
+    /** `lastUsedAt` is the first use on the last day on which the key was used. */
+    credential: temporal({
+      kind: 'text',
+      name: 'text',
+      createdBy: 'text',
+      createdAt: 'instant',
+      lastUsedAt: 'instant?',
+    }),
+  },
+  project: {
+    AccessKeyCreated: ({ data: { accessKey, kind, name }, actor, time }, rows) =>
+      rows.credential.open(accessKey, { kind, name, createdBy: actor, createdAt: instantOf(time), lastUsedAt: null }),
+    AccessKeyRevoked: ({ data }, rows) => rows.credential.close(data.accessKey),
+    AccessKeyUsed({ data: { accessKey }, time }, rows) {
+      // A last use can reach the log just after the revocation.
+      if (rows.credential.current(accessKey)) rows.credential.change(accessKey, { lastUsedAt: instantOf(time) });
+    },
+  },
+});

@@ -1,0 +1,5 @@
+import type { Registered } from '#runtime';
+import { accessKeyEvents } from './access-key.ts';
+import { accessKeysView } from './access-keys.view.ts';
+
+export const accessKeysRegistry: Registered = { events: [accessKeyEvents], views: [accessKeysView] };

@@ -1,0 +1,6 @@
+// Texts for Show elsewhere.
+import { accessKeysEvents } from './event.texts.ts';
+
+export const accessKeys = {
+  ...accessKeysEvents,
+};

@@ -1,0 +1,53 @@
+// Access keys: credentials that belong to the community and not to a person. A key opens only the routes that are
+// marked for its kind, and every other route refuses it.
+import type { FastifyRequest } from 'fastify';
+import type { AccessKeyKind } from '#kernel';
+import { describeRoute } from '../openapi/metadata.ts';
+import { asksForPage } from '../requests/representation.ts';
+
+/**
+ * Also opens a read to access keys of this kind, whatever its access rule says about people. The viewer is then a
+ * visitor with `accessKey` set. The response must have no person's id or name, ballot, evidence or storage place.
+ */
+export const ForAccessKeys =
+  (kind: AccessKeyKind): MethodDecorator =>
+  (target, name) =>
+    describeRoute(target, name, { accessKeys: kind });
+
+export interface KnownAccessKey {
+  readonly accessKey: string;
+  readonly kind: AccessKeyKind;
+}
+
+/** The community's access keys. */
+export abstract class AccessKeys {
+  /** The key with this secret, unless it has been revoked. */
+  abstract find(secret: string): KnownAccessKey | undefined;
+  /** Never fails, because a read must work while the log cannot be written. */
+  abstract noteUse(accessKey: string): Promise<void>;
+}
+
+export interface PresentedKey {
+  readonly secret: string;
+  /** What it is presented as: a screen link is in the query, and a read key is a bearer token. */
+  readonly as: AccessKeyKind;
+}
+
+/** Whether a request is one that a key of this kind can make: a screen reads the wall, and a program reads data. */
+export function suitsKind(request: FastifyRequest, kind: AccessKeyKind): boolean {
+  if (request.method !== 'GET' && request.method !== 'HEAD') return false;
+  return kind === 'screen' ? 'wall' in (request.query as object) : !asksForPage(request);
+}
+
+/** The secret in the `key` parameter, if there is one. Of several, the first counts. */
+export function presentedScreenLink({ query }: FastifyRequest): PresentedKey | undefined {
+  const { key } = query as { readonly key?: string | readonly string[] };
+  return key === undefined ? undefined : { secret: String([key].flat()[0]), as: 'screen' };
+}
+
+/** Takes the secret of a screen link out of `request.url`, so that no link, form or logged error can repeat it. */
+export function hideScreenLink({ raw }: FastifyRequest): void {
+  const [path = '', ...rest] = (raw.url ?? '').split('?');
+  const query = new URLSearchParams(rest.join('?'));
+  if (query.has('key')) raw.url = `${path}?${new URLSearchParams([...query].filter(([name]) => name !== 'key'))}`;
+}
