@@ -6,6 +6,7 @@ import { live } from '../chronicle/live/tour.ts';
 import { media } from '../chronicle/media/tour.ts';
 import { neighbours } from '../chronicle/neighbours/tour.ts';
 import { stories } from '../chronicle/stories/tour.ts';
+import { accessKeys } from '../community/access-keys/tour.ts';
 import { charter } from '../community/charter/tour.ts';
 import { evidence } from '../community/evidence/tour.ts';
 import { membership } from '../community/membership/tour.ts';
@@ -66,6 +67,7 @@ export const CAST_TOURS: Readonly<Record<string, CastTour>> = {
   membership,
   register,
   evidence,
+  accessKeys,
   proposals,
   deliberation,
   voting,

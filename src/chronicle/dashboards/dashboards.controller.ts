@@ -18,6 +18,7 @@ import {
   timeDependentAnswer,
   Viewing,
   Views,
+  ForAccessKeys,
 } from '#http';
 import { dayOf, msOf, STEPS, type Step, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
@@ -76,6 +77,7 @@ export class DashboardsController {
 
   @Get('series')
   @Public()
+  @ForAccessKeys('read')
   @Describes(
     'One measure over time',
     `${PERIOD} Empty steps are zero. Visitors get the measures of \`/totals\` if the charter makes totals public, and votes if decisions are public.`,
@@ -96,6 +98,7 @@ export class DashboardsController {
 
   @Get('dashboard')
   @Public()
+  @ForAccessKeys('read')
   @Describes('Protocol status and material custody in a period', `${PERIOD} What the caller may not see is null.`)
   @Answers(dashboardSchema)
   @Rejects(...BAD_PERIOD, 'TooManyYears')

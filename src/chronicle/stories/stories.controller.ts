@@ -19,6 +19,7 @@ import {
   Secrets,
   Viewing,
   Views,
+  ForAccessKeys,
 } from '#http';
 import type { Viewer } from '#kernel';
 import {
@@ -168,7 +169,11 @@ export class StoriesController {
 
   @Get('totals')
   @Public()
-  @Describes('The community’s totals', 'For members, and for everybody if the charter makes totals public.')
+  @ForAccessKeys('read')
+  @Describes(
+    'The community’s totals',
+    'For members and read keys, and for everybody if the charter makes totals public. For a period, use `/series`.',
+  )
   @Answers(totalsSchema)
   @Rejects('TotalsNotPublic')
   async totals(@Reading() at: Reading, @Viewing() viewer: Viewer) {

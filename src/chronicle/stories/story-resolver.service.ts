@@ -49,7 +49,7 @@ export class StoryResolver {
 
   /** @throws Rejection TotalsNotPublic */
   async readTotals(viewer: Viewer, position: number): Promise<Totals> {
-    if (!maySee(viewer, ['community']) && !(await this.readPublicityRules()).totals)
+    if (!maySee(viewer, ['community']) && !viewer.accessKey && !viewer.totalsArePublic)
       throw storyRejections.TotalsNotPublic();
     return computeTotals(this.viewReaderAt(position));
   }

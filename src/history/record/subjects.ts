@@ -6,6 +6,7 @@ import { isUuid } from '#kernel';
  * `/events`.
  */
 const ROUTINE = new Set([
+  'AccessKeyUsed',
   'AttemptNoted',
   'AvailabilityConfirmed',
   'AvailabilityWatched',
@@ -28,6 +29,7 @@ const ROUTINE = new Set([
   'TakingSettled',
   'TicketsStaged',
   'TokenMinted',
+  'TokensEnded',
   'UndertakingSettled',
   'UndertakingsListed',
   'YieldEntered',

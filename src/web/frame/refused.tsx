@@ -58,7 +58,8 @@ export function Refused({
   const typed = submittedFieldsOf(request);
   // What another site has sent is never offered to be sent again.
   const asksToSignIn =
-    rejection.name !== 'ForeignOrigin' && (status === 401 || (status === 403 && viewer.person === undefined));
+    !['ForeignOrigin', 'InvalidAccessKey', 'AccessKeyNotAllowed'].includes(rejection.name) &&
+    (status === 401 || (status === 403 && viewer.person === undefined));
   if (asksToSignIn) {
     return (
       <>

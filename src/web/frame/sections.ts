@@ -51,7 +51,13 @@ type Section = (typeof SECTIONS)[number];
 
 const SPECS = {
   forYou: { section: 'today', path: '/' },
-  dashboard: { section: 'today', path: '/dashboard', covers: ['totals', 'flows'], content: [lots, protocols] },
+  dashboard: {
+    section: 'today',
+    path: '/dashboard',
+    covers: ['access-keys'],
+    content: [lots, protocols],
+    starters: ['steward'],
+  },
 
   yard: { section: 'yard', path: '/yard', isFor: holds('keeper') },
 
