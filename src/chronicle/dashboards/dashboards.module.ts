@@ -1,11 +1,12 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DashboardsController } from './dashboards.controller.ts';
+import { DashboardPages } from './pages/dashboard.controller.ts';
 
 @Module(
   featureModule({
     controllers: [DashboardsController],
-    pages: [],
+    pages: [DashboardPages],
   }),
 )
 export class DashboardsModule {}

@@ -67,9 +67,13 @@ export const stories = {
   },
   totals: {
     title: 'Totals',
-    about: 'Everything since the founding, from the record. Material that was not weighed is left out.',
+    quote: 'Quote a total',
+    which: 'Which total do you want to quote?',
+    about:
+      'These count everything on record, so they can differ from a period on the dashboard. They include what was taken in for outside owners, and leave out what was not weighed.',
     notPublic: 'Only members can see these totals, so they cannot be quoted in a story.',
     all: 'All materials',
+    byMaterial: 'By material',
     names: {
       takenIn: 'Taken in',
       made: 'Made',
@@ -118,7 +122,7 @@ export const stories = {
     edit: 'Edit the text',
     items: 'Quotes and pictures',
     howToQuote:
-      'To quote from the record, open a vote, protocol, total or refusal and choose “Quote this” under “More”.',
+      'To quote from the record, choose a total, or open a vote, protocol or refusal and choose “Quote this” under “More”.',
     votes: 'Votes',
     protocols: 'Protocols',
     refusals: 'Siphon attempts',

@@ -25,7 +25,7 @@ const vocabulary = {
   },
   /** Words that lead to a page, besides its name. */
   pages: {
-    dashboard: 'totals figures statistics',
+    dashboard: 'totals figures statistics stats numbers charts graphs tonnes tonnage trends turnout funder',
     yard: 'weigh scan intake',
     open: 'vote voting ballot proposals propose',
     decided: 'decisions results passed',

@@ -1,9 +1,12 @@
 // What the charts have in common: linked figures, the legend and the folds under it.
 import type { ComponentChildren } from 'preact';
-import { maySee } from '#kernel';
+import type { MaterialMeasure } from '#custody';
+import { maySee, type Period, type Unit } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { Dashboard } from '../index.ts';
+import { entryLinks } from './links.ts';
 import { percent } from './time-axis.tsx';
+import { formatAmount } from './wording.ts';
 
 export interface ChartProps {
   readonly visit: Visit;
@@ -19,8 +22,43 @@ export const linkEntries = ({ visit, links = true }: ChartProps, path: string): 
 export const Linked = ({ to, children }: { readonly to: string | undefined; readonly children: ComponentChildren }) =>
   to === undefined ? <>{children}</> : <a href={to}>{children}</a>;
 
-/** Replaces the hyphen of a negative figure with a minus sign. */
-export const withMinus = (figure: string): string => figure.replace('-', '−');
+interface AmountProps extends ChartProps {
+  readonly period: Period;
+  readonly measure: MaterialMeasure;
+  readonly amount: string;
+  /** Everything that is weighed, by default. */
+  readonly of?: { readonly material?: string; readonly unit: Unit };
+  /** Replaces the rounded amount. */
+  readonly text?: string;
+}
+
+/** An amount that opens its entries. Zero has none. */
+export function Amount({ period, measure, amount, of = { unit: 'KGM' }, text, ...props }: AmountProps) {
+  const to = Number(amount) === 0 ? undefined : linkEntries(props, entryLinks.movements(period, measure, of));
+  return <Linked to={to}>{text ?? formatAmount(props.visit, { amount, unit: of.unit })}</Linked>;
+}
+
+interface SparkProps {
+  readonly values: readonly (number | string | null)[];
+  /** The class that it is drawn with. */
+  readonly paint: string;
+}
+
+/** Small columns that show a figure's shape over the steps. They hang from the baseline if they are negative. */
+export function Spark({ values, paint }: SparkProps) {
+  const numbers = values.map(Number);
+  const [top, bottom] = [Math.max(0, ...numbers), Math.min(0, ...numbers)];
+  if (top === bottom || numbers.length < 2) return null;
+  const scale = (value: number): number => Math.round((value / (top - bottom)) * 30);
+  const column = (value: number, index: number): string =>
+    value === 0 ? '' : `M${index} ${scale(top)}v${-scale(value) || -Math.sign(value)}`;
+  return (
+    <svg class={`spark ${paint}`} viewBox={`-.5 0 ${numbers.length} 31`} preserveAspectRatio="none" aria-hidden="true">
+      <path class="zero" d={`M-.38 ${scale(top) + 0.5}h${numbers.length}`} />
+      <path d={numbers.map(column).join('')} />
+    </svg>
+  );
+}
 
 /** Each entry is the class that a shape is drawn with, and its meaning. */
 export const Legend = ({ of }: { readonly of: readonly (readonly [string, string] | false)[] }) => (

@@ -2,9 +2,10 @@
 import { isInPeriod } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Masses } from '../index.ts';
-import { AsTable, Legend, Linked, linkEntries, withMinus, type ChartProps } from './chart-parts.tsx';
+import { Amount, AsTable, Legend, linkEntries, type ChartProps } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
 import { dayIn, formatPeriod, percent, placeOf, TimeAxis } from './time-axis.tsx';
+import { withMinus } from './wording.ts';
 
 const MEASURES = ['takenIn', 'wentOut'] as const;
 /** Each start needs a line of text above the columns. */
@@ -39,14 +40,14 @@ function Starts(props: ChartProps) {
   if (starts.length === 0) return null;
   return (
     <>
-      <svg class="starts" height={`${starts.length * 1.4}em`}>
+      <svg class="enacted" height={`${starts.length * 1.4}em`}>
         {starts.map(({ title, start, x }, row) => (
           <text x={percent(x)} y={`${row * 1.4 + 1}em`} dx={x > 0.5 ? -7 : 7} class={x > 0.5 ? 'before' : undefined}>
             {words.dashboards.custody.start({ title: shortenToExcerpt(title, LONGEST_TITLE), day: say.day(start) })}
           </text>
         ))}
       </svg>
-      <svg class="starts start-lines">
+      <svg class="enacted start-lines">
         {starts.map(({ x }, row) => (
           <line x1={percent(x)} x2={percent(x)} y1={`${row * 1.4 + 0.2}em`} y2="100%" />
         ))}
@@ -146,9 +147,7 @@ export function CustodyChart(props: ChartProps) {
                 <th scope="row">{formatPeriod(visit, step)}</th>
                 {MEASURES.map((measure) => (
                   <td class="n">
-                    <Linked to={linkEntries(props, entryLinks.movements(step, measure))}>
-                      {withMinus(visit.formatQuantity({ amount: bySteps[index]?.[measure] ?? '0', unit: 'KGM' }))}
-                    </Linked>
+                    <Amount {...props} period={step} measure={measure} amount={bySteps[index]?.[measure] ?? '0'} />
                   </td>
                 ))}
               </tr>

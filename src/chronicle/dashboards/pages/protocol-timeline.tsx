@@ -2,10 +2,12 @@
 import type { Phase, ProtocolState } from '#governance';
 import { addDays } from '#kernel';
 import { Badge } from '#web/kit/list.tsx';
+import type { Visit } from '#web/visit.ts';
 import type { Dashboard, ProtocolShown } from '../index.ts';
 import { AsTable, Dots, Legend, Linked, linkEntries, type ChartProps } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
 import { dayIn, formatPeriod, percent, placeOf, TimeAxis } from './time-axis.tsx';
+import { nameMaterials } from './wording.ts';
 
 interface Props extends ChartProps {
   /** Lines that replace what a protocol covers, by its key. */
@@ -18,7 +20,6 @@ const TONES: Partial<Record<ProtocolState, 'good' | 'due' | 'alarm'>> = {
   suspended: 'alarm',
 };
 const UNFOLDED = 5;
-const NAMED_MATERIALS = 2;
 /** Even a phase of a few hours must be visible. */
 const NARROWEST = 0.005;
 
@@ -30,15 +31,9 @@ function pathOf(protocol: ProtocolShown): string {
   return `/${protocol.kind}s/${protocol.key}`;
 }
 
-function describeCover({ visit, dashboard }: ChartProps, { materials }: ProtocolShown): string | undefined {
-  const { protocols } = visit.words.dashboards;
-  if (materials === 'all') return protocols.coversAll;
+function describeCover(visit: Visit, { materials }: ProtocolShown): string | undefined {
   if (materials.length === 0) return undefined;
-  const nameOf = (code: string): string =>
-    dashboard.custody?.materials.find(({ material }) => material === code)?.name ?? visit.materialName(code) ?? code;
-  const named = materials.length > NAMED_MATERIALS ? 1 : NAMED_MATERIALS;
-  const rest = materials.length > named ? [protocols.andMore({ count: materials.length - named })] : [];
-  return protocols.covers({ materials: visit.say.list([...materials.slice(0, named).map(nameOf), ...rest]) });
+  return visit.words.dashboards.protocols.covers({ materials: nameMaterials(visit, materials) });
 }
 
 /** The part of the axis that a phase takes. Undefined if it lies outside the period. */
@@ -102,7 +97,7 @@ function Row({ protocol, most, notes, ...props }: Props & { readonly protocol: P
   const { visit, dashboard, links = true } = props;
   const { protocols } = visit.words.dashboards;
   const { key, title, state, refusals, blockedOffers } = protocol;
-  const note = notes?.get(key) ?? describeCover(props, protocol);
+  const note = notes?.get(key) ?? describeCover(visit, protocol);
   const hasApplied = listInForce(protocol).length > 0;
   return (
     <li>
@@ -116,9 +111,11 @@ function Row({ protocol, most, notes, ...props }: Props & { readonly protocol: P
       <Track {...props} protocol={protocol} most={most} />
       {refusals !== null && hasApplied && (
         <div class="refused" data-none={refusals === 0 && !blockedOffers ? '' : undefined}>
-          <Linked to={linkEntries(props, entryLinks.siphonAttempts(dashboard, { protocol: key }))}>
+          <Linked
+            to={refusals > 0 ? linkEntries(props, entryLinks.siphonAttempts(dashboard, { protocol: key })) : undefined}
+          >
             {visit.say.number(refusals)}
-            <span> {protocols.refusedAfterNumber}</span>
+            <span> {protocols.refusedAfterNumber({ count: refusals })}</span>
           </Linked>
           {blockedOffers !== null && blockedOffers > 0 && (
             <small>
@@ -162,7 +159,7 @@ function CourseTable(props: ChartProps) {
             <tr>
               <td>
                 <Linked to={linkEntries(props, entryLinks.siphonAttempts(period, { protocol: key }))}>
-                  {visit.say.number(count)} {protocols.refusedAfterNumber}
+                  {visit.say.number(count)} {protocols.refusedAfterNumber({ count })}
                 </Linked>
               </td>
               <td>{formatPeriod(visit, period)}</td>

@@ -52,20 +52,18 @@ interface Props {
   readonly stories: readonly StoryWithSummary[];
   readonly next: string | undefined;
   readonly drafts: readonly StoryDraft[];
-  readonly seesTotals: boolean;
   readonly hasLivePages: boolean;
   readonly live: ComponentChildren;
 }
 
-export function StoryListPage({ visit, stories, next, drafts, seesTotals, hasLivePages, live }: Props) {
+export function StoryListPage({ visit, stories, next, drafts, hasLivePages, live }: Props) {
   const { words } = visit;
-  const { list, editing, totals } = words.stories;
+  const { list, editing } = words.stories;
   const actions = (
     <>
       {mayWrite(visit) && !visit.isPast && <ButtonLink href="/stories/new">{editing.new}</ButtonLink>}
       <More visit={visit}>
         {hasLivePages && <a href={visit.to('/live')}>{words.live.list.all}</a>}
-        {seesTotals && <a href={visit.to('/totals')}>{totals.title}</a>}
         {stories.length > 0 && <a href={FEED_PATH}>{list.feed}</a>}
       </More>
     </>

@@ -1,7 +1,6 @@
-// The public pages for stories, their feed, and the totals that they quote.
+// The public pages for stories, and their feed.
 import { Controller, Get } from '@nestjs/common';
 import { answer, Answers, Describes, notFound, Public, PublicUrl, Reading, type Html } from '#http';
-import { maySee } from '#kernel';
 import { mediumPath } from '../../media/index.ts';
 import {
   listPublishedStories,
@@ -21,7 +20,6 @@ import { ATOM, renderAtomFeed } from './feed.ts';
 import { FEED_PATH, StoryListPage, type StoryWithSummary } from './list.page.tsx';
 import { StoryPage } from './story.page.tsx';
 import { firstParagraphOf, renderStoryBody, summariseStory } from './story.tsx';
-import { TotalsPage } from './totals.page.tsx';
 
 const STORIES_PER_PAGE = 10;
 const STORIES_IN_FEED = 20;
@@ -48,7 +46,6 @@ export class StoryPages {
       stories: await this.addSummaries(visit, rows),
       next,
       drafts: listStoryDrafts(tables, viewer),
-      seesTotals: maySee(viewer, ['community']) || (await this.teller.readPublicityRules()).totals,
       hasLivePages: (await visit.read(liveView)).page.list({ limit: 1 }).rows.length > 0,
       live: await renderRunningLivePages(visit),
     });
@@ -87,13 +84,6 @@ export class StoryPages {
       await renderAtomFeed(visit, this.site.url, await this.addSummaries(visit, rows)),
       ATOM,
     );
-  }
-
-  @Page('totals')
-  async totals(@Visiting() visit: Visit): Promise<Html> {
-    const totals = await this.teller.readTotals(visit.viewer, visit.position);
-    const main = TotalsPage({ visit, totals, isPublic: (await this.teller.readPublicityRules()).totals });
-    return this.pages.show(visit, { title: visit.words.stories.totals.title, main });
   }
 
   /** Adds a summary to each story, resolving only the quotes in its first paragraph. */

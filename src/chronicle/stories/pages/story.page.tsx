@@ -70,7 +70,7 @@ function DraftItemsSection({ visit, draft }: Props) {
       <p class="foot">
         <a href="/proposals">{words.votes}</a>
         <a href="/protocols">{words.protocols}</a>
-        <a href="/totals">{totals.title}</a>
+        <a href="/stories/quote/totals">{totals.title}</a>
         <a href="/refused-requests">{words.refusals}</a>
       </p>
     </Section>

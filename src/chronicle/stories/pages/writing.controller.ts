@@ -30,6 +30,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { EditorPage, NotAWriterPage, NotQuotablePage, QuotingPage, editableFieldsOf } from './editor.page.tsx';
 import { quoteThisPath } from './quote-this.tsx';
+import { QuoteTotalsPage } from './quote-totals.page.tsx';
 import { withPublicNames, QuoteCard } from './quote.tsx';
 import { requireDraft } from './story.forms.ts';
 import { DraftPage } from './story.page.tsx';
@@ -164,6 +165,18 @@ export class StoryWritingPages {
       stories: [...stories],
       latestDraft: drafts[0]?.key,
     });
+    return this.pages.show(visit, { title, main });
+  }
+
+  /** Works in the past too, where it offers the totals of that moment. */
+  @Page('quote/totals')
+  async totals(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { quote: title, notPublic } = visit.words.stories.totals;
+    const away = mayWrite(visit) ? undefined : this.redirectOrRefuseNonWriter(visit, title);
+    if (away) return away;
+    const main = (await this.teller.readPublicityRules()).totals
+      ? QuoteTotalsPage({ visit, totals: await this.teller.readTotals(visit.viewer, visit.position) })
+      : NotQuotablePage({ visit, why: notPublic, isByRule: true });
     return this.pages.show(visit, { title, main });
   }
 

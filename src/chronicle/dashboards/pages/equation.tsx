@@ -1,0 +1,74 @@
+// Every term from the stock at the start to the stock at the end, unrounded, so that anybody can add them up.
+import { GAINS, LOSSES } from '#custody';
+import { addAmounts, addDays, negated, type Unit } from '#kernel';
+import { formatExactNumber, unitName } from '#web/kit/amount.tsx';
+import type { CustodyShown, ShownAmounts } from '../index.ts';
+import { Amount, type ChartProps } from './chart-parts.tsx';
+import { withMinus } from './wording.ts';
+
+type Row = ShownAmounts & { readonly name: string; readonly material?: string; readonly unit: Unit };
+
+const minus = (amount: string): string => negated({ amount, unit: 'KGM' }).amount;
+
+/** The terms that are only for members, as one. It follows from those that are public. */
+const sumOtherChanges = ({ stockAtStart, takenIn, made, wentOut, inStock }: Row): string =>
+  [inStock, wentOut, minus(stockAtStart), minus(takenIn), minus(made)].reduce(addAmounts);
+
+export function Equation({ custody, ...props }: ChartProps & { readonly custody: CustodyShown }) {
+  const { visit, dashboard } = props;
+  const { custody: words, measures } = visit.words.dashboards;
+  const hasSum = custody.materials.filter(({ unit }) => unit === 'KGM').length > 1;
+  const rows: Row[] = [
+    ...(hasSum ? [{ ...custody, name: words.allByWeight, unit: 'KGM' as const }] : []),
+    ...custody.materials,
+  ];
+  const terms = [...GAINS, ...LOSSES].filter((term) => rows.some((row) => Number(row[term]) !== 0));
+  const hasOthers = custody.used === null && rows.some((row) => Number(sumOtherChanges(row)) !== 0);
+  const dayBefore = addDays(dashboard.from, -1);
+  const exact = (amount: string): string => withMinus(formatExactNumber(visit, amount));
+  const cell = (row: Row, term: keyof ShownAmounts) => (
+    <td class="n">
+      <Amount
+        {...props}
+        period={term === 'stockAtStart' ? { from: dayBefore, to: dayBefore } : dashboard}
+        measure={term === 'stockAtStart' ? 'inStock' : term}
+        amount={row[term] ?? '0'}
+        of={row}
+        text={exact(row[term] ?? '0')}
+      />
+    </td>
+  );
+  return (
+    <details class="aside-fold stock-sum" id="equation">
+      <summary>{words.equation}</summary>
+      <div class="wide" role="group" aria-label={words.equation} tabindex={0}>
+        <table>
+          <thead>
+            <tr>
+              <th>{words.material}</th>
+              <th class="n">{measures.stockAtStart}</th>
+              {terms.map((term) => (
+                <th class="n">{`${GAINS.some((gain) => gain === term) ? '+' : '−'}\u00A0${measures[term]}`}</th>
+              ))}
+              {hasOthers && <th class="n">{`+\u00A0${words.otherChanges}`}</th>}
+              <th class="n">{`=\u00A0${words.stockAtEnd}`}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <tr class={row.material === undefined ? 'sum' : undefined}>
+                <th scope="row">
+                  {row.name} <span class="soft">({unitName(visit, row.unit)})</span>
+                </th>
+                {cell(row, 'stockAtStart')}
+                {terms.map((term) => cell(row, term))}
+                {hasOthers && <td class="n">{exact(sumOtherChanges(row))}</td>}
+                {cell(row, 'inStock')}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </details>
+  );
+}

@@ -1,0 +1,107 @@
+// Who tried to siphon material off, and where sabotage was reported.
+import { Badge, List, ListItem } from '#web/kit/list.tsx';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
+import type { AttemptsShown, SabotageShown } from '../index.ts';
+import { Linked, linkEntries, Spark, type ChartProps } from './chart-parts.tsx';
+import { entryLinks } from './links.ts';
+
+const UNFOLDED = 4;
+
+function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNullable<AttemptsShown['parties']> }) {
+  const { visit, dashboard } = props;
+  const { defence, protocols } = visit.words.dashboards;
+  const unfolded = parties.length > UNFOLDED + 1 ? UNFOLDED : parties.length;
+  return (
+    <div class="chart party-table">
+      <table>
+        <thead>
+          <tr>
+            <th>{defence.who}</th>
+            <th class="over-time">{defence.overTime}</th>
+            <th class="n">{protocols.refused}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {parties.map(({ party, name, count, bySteps }, index) => (
+            <tr class={index < unfolded ? undefined : 'folded'}>
+              <th scope="row">
+                <Linked to={linkEntries(props, `/parties/${party}`)}>{name}</Linked>
+              </th>
+              <td class="over-time">
+                <Spark paint="refusals" values={bySteps} />
+              </td>
+              <td class="n">
+                <Linked to={linkEntries(props, entryLinks.siphonAttempts(dashboard, { party }))}>
+                  {visit.say.number(count)}
+                </Linked>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {unfolded < parties.length && (
+        <details class="unfolds" id="more-parties">
+          <summary>{defence.more({ count: parties.length - unfolded })}</summary>
+        </details>
+      )}
+    </div>
+  );
+}
+
+function Sabotage({ reports: { count, latest }, ...props }: ChartProps & { readonly reports: SabotageShown }) {
+  const { visit, dashboard } = props;
+  const { defence } = visit.words.dashboards;
+  return (
+    <Section title={defence.sabotage}>
+      <List>
+        {latest.map(({ sabotage, facility, at, isOpen }) => (
+          <ListItem
+            title={facility ?? defence.elsewhere}
+            href={linkEntries(props, `/sabotage/${sabotage}`)}
+            detail={visit.say.day(at)}
+          >
+            <Badge tone={isOpen ? 'alarm' : undefined}>{isOpen ? defence.open : defence.closed}</Badge>
+          </ListItem>
+        ))}
+      </List>
+      {count > latest.length && (
+        <p class="aside">
+          <Linked to={linkEntries(props, entryLinks.sabotageReports(dashboard))}>
+            {defence.allReports({ count, formatted: visit.say.number(count) })}
+          </Linked>
+        </p>
+      )}
+    </Section>
+  );
+}
+
+/** Visitors get neither parties nor reports. */
+export function Threats(props: ChartProps) {
+  const { visit, dashboard } = props;
+  const { defence } = visit.words.dashboards;
+  const { siphonAttempts, reportedAttempts, blockedOffers, sabotageReports } = dashboard;
+  const parties = siphonAttempts?.parties;
+  if (!parties) return null;
+  const apart = [
+    { phrase: defence.reported, count: reportedAttempts?.count ?? 0, path: entryLinks.reportedAttempts(dashboard) },
+    { phrase: defence.blocked, count: blockedOffers?.count ?? 0, path: entryLinks.blockedOffers(dashboard) },
+  ].filter(({ count }) => count > 0);
+  return (
+    <div class="threats">
+      {parties.length + apart.length > 0 && (
+        <Section title={defence.attempts}>
+          {parties.length > 0 && <Parties {...props} parties={parties} />}
+          {apart.map(({ phrase, count, path }) => (
+            <p class="aside">
+              <Phrase
+                of={phrase({ link: linkTo(linkEntries(props, path)), count, formatted: visit.say.number(count) })}
+              />
+            </p>
+          ))}
+        </Section>
+      )}
+      {sabotageReports && sabotageReports.count > 0 && <Sabotage {...props} reports={sabotageReports} />}
+    </div>
+  );
+}

@@ -1,0 +1,30 @@
+// Formats the dashboard's figures for reading.
+import type { Quantity } from '#kernel';
+import { materialInWords } from '#web/kit/clause.ts';
+import type { Visit } from '#web/visit.ts';
+
+const NAMED_MATERIALS = 2;
+
+/** Replaces the hyphen of a negative figure with a minus sign. */
+export const withMinus = (figure: string): string => figure.replace('-', '−');
+
+/** Like `visit.formatQuantity`, but also for negative amounts. */
+export const formatAmount = (visit: Visit, { amount, unit }: Quantity): string =>
+  amount.startsWith('-')
+    ? `−${visit.formatQuantity({ amount: amount.slice(1), unit })}`
+    : visit.formatQuantity({ amount, unit });
+
+/** A whole percentage. It is never rounded to "all" or to "nothing". */
+export function formatShare({ say }: Visit, share: number): string {
+  const shown = share > 0 && share < 1 ? Math.min(Math.max(share, 0.01), 0.99) : share;
+  return shown.toLocaleString(say.locale, { style: 'percent' });
+}
+
+/** `glass and copper`, or `glass and 3 more`. */
+export function nameMaterials(visit: Visit, materials: readonly string[] | 'all'): string {
+  const { protocols } = visit.words.dashboards;
+  if (materials === 'all') return protocols.allMaterials;
+  const names = materials.slice(0, NAMED_MATERIALS).map((code) => materialInWords(visit, code));
+  if (materials.length <= NAMED_MATERIALS) return visit.say.list(names);
+  return visit.say.list([...names.slice(0, 1), protocols.andMore({ count: materials.length - 1 })]);
+}
