@@ -1,4 +1,4 @@
-// Rules travel between towns: ours goes upriver, and one of theirs comes back as a draft. Nothing here rolls the die.
+// Rules travel between towns: ours goes upriver, and one of theirs comes back as a draft.
 import { MEMBERS } from './cast.ts';
 import type { Script } from './script.ts';
 
@@ -11,12 +11,15 @@ const source = {
   textHash: '5d1c0f7be2a94c36a8e07d51f3b9c2e48a6f10d7c5b3e9a2f4d8067c1be35a90',
   address: 'https://alder-weir.example/protocols/metal-moves-on/share',
 };
-const words = { title: 'Metal moves on', prose: 'A heap of metal draws thieves. Pass it on within two months.' };
+const words = {
+  title: 'Store metal for two months at most',
+  prose: 'A heap of metal draws thieves. Pass it on within two months.',
+};
 const clause = { kind: 'dwell', id: 'not-too-long', longest: { days: 60 } };
 
 export function rulesTravel(s: Script): void {
   s.send(undefined, 'GET /protocols/waste-sovereignty/file', undefined, {
-    answer: { title: 'Waste Sovereignty, carriers excepted' },
+    answer: { title: 'Waste Sovereignty' },
     tell: 'Alder Weir, a town upriver, takes a copy of Waste Sovereignty, and sends one of its own rules in return.',
   });
   const file = {

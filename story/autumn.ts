@@ -1,7 +1,7 @@
 // August to December: the sabotaged bioreactor, the emergency summit, the Post-Consumer Carnival under blockade, and what came after.
-import { rallyAtTheReactor } from './calls-for-help.ts';
-import { actsFor, FACILITIES, KEEPERS, LIVING, MEMBERS, OUTSIDERS, RAIDERS } from './cast.ts';
-import { everyday, isFree, keep } from './everyday.ts';
+import { callForHelp } from './calls-for-help.ts';
+import { actsFor, KEEPERS, LIVING, MEMBERS, placeOf, RAIDERS } from './cast.ts';
+import { isFree, keep, ourLot } from './stock.ts';
 import { carnivalMorning } from './gatherings.ts';
 import { reactorAlarm, reactorIncidentCloses } from './incidents.ts';
 import { ivaGoesLive, ivaReports } from './live.ts';
@@ -9,8 +9,7 @@ import { raceBegins, raceIsWon } from './response.ts';
 import type { Script } from './script.ts';
 import { flood, secondHands } from './second-hands.ts';
 import { secondLooks, timeToObject } from './second-looks.ts';
-import { adopt, ballot, count, ELECTORATE, propose, vote } from './voting.ts';
-import { placeOf } from './winter.ts';
+import { adopt, ballot, count, ELECTORATE, propose, resolve, vote } from './voting.ts';
 import { yard } from './yard/index.ts';
 import { proposeShares, voteOnShares } from './yard/runs.ts';
 
@@ -51,7 +50,7 @@ export function sabotage(s: Script): void {
     { expect: 'NotAFacility' },
   );
   raceBegins(s);
-  rallyAtTheReactor(s);
+  callForHelp(s);
   raceIsWon(s);
   s.on('2147-08-12T17:35:00Z');
   for (const [i, witness] of witnesses.slice(0, 3).entries()) {
@@ -67,8 +66,18 @@ export function sabotage(s: Script): void {
     answer: { state: 'confirmed', corroborations: 3 },
     tell: 'Three others corroborate it: the sabotage is confirmed.',
   });
+  const batch = ourLot(s, 'food-scraps', 'bioreactor-three');
+  s.send(reporter, `POST /lots/{${batch.name}}/write-offs`, { cause: 'lost', reason: 'Overheated in the sabotage' });
+  batch.amount = 0;
   reactorIncidentCloses(s);
-  everyday(s, 120, 4);
+  s.on('2147-08-15T09:00:00Z');
+  resolve(s, {
+    name: 'locks',
+    title: 'Better locks for every facility',
+    prose: 'A pair of bolt cutters cost us a whole batch. Fit steel cabinets and proper locks everywhere.',
+    proposer: reporter,
+    voters: ELECTORATE.slice(0, 72),
+  });
 }
 
 /** Called in the evening, over in the morning: those who come decide, and what they decide ends by itself unless all agree to it later. */
@@ -77,14 +86,14 @@ export function summit(s: Script): void {
   const canopy = s.lot(
     KEEPERS[2] as string,
     'biosilk',
-    '312.5',
+    '312',
     'KGM',
     'community',
     'biolooms',
     placeOf('biolooms'),
-    'spun in the Biolooms for the Carnival',
+    'Spun in the Biolooms for the Carnival',
   );
-  keep(s, canopy);
+  keep(canopy);
   s.send('zara', `GET /lots/{${canopy.name}}`, undefined, { save: { canopy: 'key' } });
   s.on('2147-09-10T09:00:00Z');
   s.passOn(canopy, 'carnival-ground', actsFor, 'custody', placeOf('carnival-ground'));
@@ -102,9 +111,9 @@ export function summit(s: Script): void {
     'zara',
     'POST /proposals',
     {
-      title: 'Blockade',
+      title: 'Carnival blockade',
       prose:
-        'Until the Carnival is over and counted, no material of any kind passes to a party from outside. Tidal Carriers, who carry for us, are free.',
+        'No material of any kind goes to outsiders until the Carnival is over and we have checked our stock. Tidal Carriers, who ship for us, are exempt.',
       measure: { ...everything, until: '2148-01-31T00:00:00Z' },
     },
     { save: { blockade: 'id' } },
@@ -132,11 +141,11 @@ export function summit(s: Script): void {
       place: 'Hall of the Biolooms',
       proposals: ['{blockade}'],
       beginsAt: '2147-09-12T04:00:00Z',
-      reasons: "Eleven empty barges of Meridian's lie at anchor before the mouth.",
+      reasons: 'Meridian has anchored eleven empty barges off the river mouth.',
     },
     {
       save: { summit: 'id' },
-      tell: '11 September, at night. Eleven empty barges lie before the mouth of the river. Iva calls an emergency session for four in the morning.',
+      tell: '11 September, at night. Eleven empty barges are anchored off the river mouth. Iva calls an emergency meeting for four in the morning.',
     },
   );
 
@@ -179,8 +188,8 @@ export function ratification(s: Script): void {
   s.on('2147-09-22T08:00:00Z');
   propose(s, {
     name: 'ratification',
-    title: 'The blockade stays until all is counted',
-    prose: 'Eighty-eight of us decided it in a night. Now everybody does.',
+    title: 'Keep the blockade until we have checked our stock',
+    prose: 'Eighty-eight of us decided this overnight. Now everybody gets a say.',
     measure: { kind: 'ratify-emergency', decision: '{blockade}' },
     proposer: 'oren',
     admittedBy: 'iva',
@@ -195,28 +204,31 @@ export function ratification(s: Script): void {
   });
   s.send(undefined, 'GET /protocols/blockade', undefined, {
     answer: { until: '2148-01-31T00:00:00.000Z' },
-    tell: 'What was decided in a night would end in October. An ordinary vote, open to all, lets it stand.',
+    tell: 'The emergency decision would expire on 12 October. An ordinary vote, open to everybody, keeps it in force.',
   });
 }
 
+/** Siphon attempts on each day of the Carnival. */
+const ATTEMPTS = [8, 14, 21, 23, 17, 10, 5];
+
 export function carnival(s: Script): void {
   let attempts = 0;
-  for (let day = 14; day <= 20; day++) {
+  for (const [n, today] of ATTEMPTS.entries()) {
+    const day = 14 + n;
     s.on(`2147-09-${day}T10:00:00Z`);
     carnivalMorning(s, day);
     if (day === 14) ivaGoesLive(s);
-    everyday(s, 28, 7);
-    for (let i = 0; i < 21; i++) {
-      if (i % 7 === 6) s.pass(1);
-      const raider = s.pick(RAIDERS);
-      const lot = s.pick(s.lots.filter((one) => isFree(s, one)));
+    for (let i = 0; i < today; i++) {
+      if (i % 4 === 0) s.pass(1);
+      const raider = s.die.pick(RAIDERS);
+      const lot = s.die.pick(s.lots.filter(isFree));
       s.send(
         raider.agent,
         'POST /requests',
         {
           party: `{${raider.name}}`,
           lot: `{${lot.name}}`,
-          purpose: s.pick(['Urgent order', 'Health inspection', 'Recall', 'Debt service']),
+          purpose: s.die.pick(['Urgent order', 'Health inspection', 'Product recall', 'Debt collection']),
         },
         {
           for: `{${raider.name}}`,
@@ -227,6 +239,7 @@ export function carnival(s: Script): void {
       attempts += 1;
     }
     if (day === 17) carried(s);
+    s.on(`2147-09-${day}T19:00:00Z`);
     ivaReports(s, day);
   }
   s.send('zara', 'GET /lots/{canopy}', undefined, {
@@ -239,12 +252,10 @@ export function carnival(s: Script): void {
 
 /** Tidal Carriers are free of the blockade, but not of Waste Sovereignty. */
 function carried(s: Script): void {
-  const glass = s.lots.find((lot) => lot.material === 'glass-cullet' && lot.owner === 'community' && isFree(s, lot));
-  const silk = s.lots.find((lot) => lot.material === 'biosilk' && lot.owner === 'community' && isFree(s, lot));
-  if (!glass || !silk) throw new Error('nothing to carry');
+  const [glass, silk] = [keep(ourLot(s, 'glass-cullet')), keep(ourLot(s, 'biosilk'))];
   s.passOn(glass, 'tidal-carriers', actsFor, 'custody', 'On the water');
   s.pass(2);
-  s.passOn(glass, 'bioreactor-three', actsFor, 'custody', placeOf('bioreactor-three'));
+  s.passOn(glass, 'biovivarium', actsFor, 'custody', placeOf('biovivarium'));
   s.send(
     actsFor(silk.custodian),
     `POST /lots/{${silk.name}}/offers`,
@@ -268,8 +279,8 @@ function secondThoughts(s: Script): void {
   s.on('2147-10-28T08:00:00Z');
   propose(s, {
     name: 'glass-too',
-    title: 'Waste Sovereignty, glass included',
-    prose: 'Glass stays with us as well.',
+    title: 'Waste Sovereignty, with glass',
+    prose: 'We need our glass for the dykes and greenhouses. Keep it here, like our living materials.',
     measure: untouchable(wider),
     proposer: 'oren',
     admittedBy: 'iva',
@@ -277,8 +288,8 @@ function secondThoughts(s: Script): void {
   });
   propose(s, {
     name: 'carriers',
-    title: 'Waste Sovereignty, carriers excepted',
-    prose: 'Tidal Carriers may carry what lives.',
+    title: 'Waste Sovereignty, with an exception for carriers',
+    prose: 'Let Tidal Carriers ship our living materials for us.',
     measure: untouchable(LIVING, ['{tidal-carriers}']),
     proposer: 'kaito',
     admittedBy: 'oren',
@@ -290,12 +301,13 @@ function secondThoughts(s: Script): void {
   s.send('iva', 'GET /proposals/{glass-too}', undefined, { answer: { state: 'enacted' } });
   s.send('iva', 'GET /proposals/{carriers}', undefined, {
     answer: { state: 'needs-rebase', touched: 'protocol waste-sovereignty' },
-    tell: 'November. Two rewrite Waste Sovereignty at once, and both pass. One is enacted; the other would have undone it unseen, and needs a new text.',
+    tell: 'November. Two changes to Waste Sovereignty pass on the same day. One takes effect. The other would silently undo it, so it needs a new text.',
   });
   s.send('kaito', 'GET /protocols/waste-sovereignty', undefined, { save: { charter: 'charterRevision' } });
   s.send('kaito', 'POST /proposals/{carriers}/rebase', {
-    title: 'Waste Sovereignty, carriers excepted',
-    prose: 'Tidal Carriers may carry what lives, and glass.',
+    title: 'Waste Sovereignty',
+    prose:
+      'No outsider may own or hold our bioplastic, biosilk, mycelium board or glass. Tidal Carriers are exempt, so that they can ship for us.',
     measure: untouchable(wider, ['{tidal-carriers}']),
     writtenAgainst: '{charter}',
   });
@@ -309,27 +321,39 @@ function secondThoughts(s: Script): void {
   s.on('2147-11-12T08:00:00Z');
   s.send('iva', 'GET /proposals/{carriers}', undefined, {
     answer: { state: 'enacted', round: 2, counts: count(again) },
-    tell: 'Kaito writes his anew, with the glass in it, and the second vote carries it.',
+    tell: 'Kaito rewrites his to include glass, and it passes a second vote.',
   });
 }
 
-/** What was decided for an emergency ends by a decision; and the rules are made for quieter times. */
 function lifting(s: Script): void {
-  const times = { opensAt: '2147-12-02T08:00:00Z', closesAt: '2147-12-09T08:00:00Z' };
-  s.on('2147-12-01T08:00:00Z');
+  s.on('2147-10-16T08:00:00Z');
   propose(s, {
     name: 'lifting',
-    title: 'The blockade is lifted',
-    prose: 'The Carnival is over and counted.',
+    title: 'Lift the blockade',
+    prose: 'The Carnival is over, the barges have gone, and all our stock is accounted for.',
     measure: { kind: 'repeal-protocol', protocol: 'blockade' },
     proposer: 'oren',
     admittedBy: 'zara',
-    ...times,
+    opensAt: '2147-10-17T08:00:00Z',
+    closesAt: '2147-10-24T08:00:00Z',
   });
+  s.on('2147-10-17T09:00:00Z');
+  vote(s, 'lifting', ELECTORATE.slice(0, 70), { yes: 80, no: 10 }, 12);
+  s.on('2147-10-24T08:00:00Z');
+  s.send('iva', 'GET /proposals/{lifting}', undefined, {
+    answer: { state: 'enacted', decisionClass: 'ordinary' },
+    tell: 'October. The barges have gone, and the blockade is repealed.',
+  });
+}
+
+/** Rules for quieter times. */
+function december(s: Script): void {
+  const times = { opensAt: '2147-12-02T08:00:00Z', closesAt: '2147-12-09T08:00:00Z' };
+  s.on('2147-12-01T08:00:00Z');
   propose(s, {
     name: 'slower',
-    title: 'A day to read',
-    prose: 'Six hours were for the emergency.',
+    title: 'A full day to read each proposal',
+    prose: 'Six hours is too short to read a proposal before the vote opens. Make it a day.',
     measure: { kind: 'change-rules', rules: { reading: { days: 1 } } },
     proposer: 'iva',
     admittedBy: 'zara',
@@ -338,7 +362,7 @@ function lifting(s: Script): void {
   propose(s, {
     name: 'thanks',
     title: 'Thanks to the mycelial network',
-    prose: 'The community thanks Kaito and the network.',
+    prose: 'We thank Kaito and everybody at the mycelial network for keeping the canopy safe.',
     measure: { kind: 'resolution' },
     proposer: 'oren',
     admittedBy: 'zara',
@@ -347,20 +371,16 @@ function lifting(s: Script): void {
   proposeShares(s, times);
   s.on('2147-12-02T09:00:00Z');
   voteOnShares(s);
-  vote(s, 'lifting', ELECTORATE.slice(0, 70), { yes: 80, no: 10 }, 5);
   vote(s, 'slower', ELECTORATE.slice(0, 80), { yes: 85, no: 10 }, 5);
   vote(s, 'thanks', ELECTORATE.slice(0, 50), { yes: 90, no: 2 }, 5);
   s.on('2147-12-09T08:00:00Z');
-  s.send('iva', 'GET /proposals/{lifting}', undefined, { answer: { state: 'enacted', decisionClass: 'ordinary' } });
   s.send('iva', 'GET /proposals/{slower}', undefined, {
     answer: { state: 'enacted', decisionClass: 'charter' },
-    tell: 'December. The blockade is repealed by the same people who put it up, and the reading time is set back to a day, by two thirds.',
+    tell: 'December. A two-thirds majority extends the reading time to a day.',
   });
   s.send(undefined, 'GET /community', undefined, { answer: { rules: { reading: { days: 1 } } } });
   closeCall(s);
-  s.send(undefined, 'GET /resolutions', undefined, {
-    answer: { rows: [{ title: 'A song for the carnival' }, { title: 'Thanks to the mycelial network' }] },
-  });
+  s.send(undefined, 'GET /proposals/{thanks}', undefined, { answer: { state: 'enacted' } });
 }
 
 /** A protocol for the days of frost: nobody has to end it. */
@@ -368,15 +388,15 @@ function frost(s: Script): void {
   s.on('2147-11-13T08:00:00Z');
   propose(s, {
     name: 'frost',
-    title: 'Frost days',
-    prose: 'While it freezes, board stays where it keeps somebody warm.',
+    title: 'Timber stays here during the frost',
+    prose: 'We may need our timber for heating. None of it goes to outsiders until 15 December.',
     proposer: 'kaito',
     admittedBy: 'iva',
     measure: {
       ...(adopt('frost-days', {
         kind: 'untouchable',
         id: 'warmth',
-        materials: ['mycelium-board'],
+        materials: ['timber'],
         parties: 'all-external',
         exceptions: [],
       }) as object),
@@ -390,7 +410,7 @@ function frost(s: Script): void {
   s.on('2147-11-14T16:00:00Z');
   s.send(undefined, 'GET /protocols/frost-days', undefined, {
     answer: { until: '2147-12-15T00:00:00.000Z' },
-    tell: 'Frost days: a protocol for a month, that ends by itself.',
+    tell: 'Timber stays here during the frost. The protocol ends by itself after a month.',
   });
 }
 
@@ -400,7 +420,7 @@ function closeCall(s: Script): void {
   propose(s, {
     name: 'lanterns',
     title: 'Lanterns on the dykes',
-    prose: 'Every dyke has a lantern, paid in common.',
+    prose: 'Put a lantern on every dyke, paid for by the community.',
     measure: { kind: 'resolution' },
     proposer: 'kaito',
     admittedBy: 'iva',
@@ -421,33 +441,21 @@ function closeCall(s: Script): void {
       counts: { yes: 27, no: 26, abstain: 0 },
       closesAt: '2147-12-12T22:24:00.000Z',
     },
-    tell: 'Lanterns on the dykes: five voters turn it in the last half hour. The vote goes on for as long as a swing would have been late.',
+    tell: 'Lanterns on the dykes: five voters swing the result in the last half hour, so the vote is extended.',
   });
   for (const voter of late.slice(5)) ballot(s, 'lanterns', voter, 'no');
   s.on('2147-12-12T22:24:00Z');
   s.send('iva', 'GET /proposals/{lanterns}', undefined, {
     answer: { state: 'failed', outcome: 'NotApproved', certificate: { extended: 'LateSwing', yes: 27, no: 29 } },
-    tell: 'Three more had slept, and say no: 27 to 29.',
+    tell: 'Three more members vote no, and it fails by 27 to 29.',
   });
 }
 
 export function yearsEnd(s: Script): void {
-  s.on('2147-10-05T08:00:00Z');
-  everyday(s, 180, 3);
+  lifting(s);
   secondThoughts(s);
   frost(s);
-  s.on('2147-11-14T18:00:00Z');
-  everyday(s, 140, 3);
-  for (const { name, agent } of OUTSIDERS.slice(0, 4)) {
-    const lot = s.pick(s.lots.filter((one) => isFree(s, one) && one.owner === 'community'));
-    s.send(
-      agent,
-      'POST /requests',
-      { party: `{${name}}`, lot: `{${lot.name}}`, purpose: 'One last try' },
-      { for: `{${name}}`, expect: 'DeniedByProtocol' },
-    );
-  }
-  lifting(s);
+  december(s);
   const copper = secondHands(s);
   timeToObject(s);
   flood(s, copper);
@@ -458,16 +466,5 @@ export function yearsEnd(s: Script): void {
   secondLooks(s);
   yard(s);
   s.on('2147-12-31T17:00:00Z');
-  const held = new Map<string, number>();
-  for (const { custodian } of s.lots) held.set(custodian, (held.get(custodian) ?? 0) + 1);
-  for (const { name } of FACILITIES) {
-    s.send(
-      'iva',
-      `GET /lots?custodian={${name}}&limit=1`,
-      undefined,
-      (held.get(name) ?? 0) > 0 ? { answer: { rows: [{ custodian: `{${name}}` }] } } : {},
-    );
-  }
-  s.send(undefined, 'GET /protocols', undefined, { save: { 'protocols-at-the-end': 'rows' } });
-  s.tell('Iva closes the chronicle of 2147: everything in it can be asked again, as of any day.');
+  s.tell('Iva closes the chronicle of 2147: all of it can be looked up, as of any day.');
 }

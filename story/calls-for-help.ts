@@ -1,4 +1,4 @@
-// The rally at the bioreactor: members and neighbours without an account bring ice and hands.
+// The call for help at the bioreactor: members and neighbours without an account bring ice and hands.
 import { actsFor, MEMBERS } from './cast.ts';
 import type { Script } from './script.ts';
 
@@ -8,8 +8,8 @@ const LINK = '/help/{ice-call}/{ice-code}';
 
 const inHours = (s: Script, hours: number): string => new Date(Date.parse(s.instant) + hours * 3_600_000).toISOString();
 
-/** Needs `{reactor-incident}` to be open. It takes two hours, and does not roll the die. */
-export function rallyAtTheReactor(s: Script): void {
+/** Needs `{reactor-incident}` to be open. It takes two hours. */
+export function callForHelp(s: Script): void {
   const pledge = (id: string, who: { member?: number; name?: string }, need: number, amount: number): void =>
     s.send(
       who.member === undefined ? undefined : MEMBERS[who.member]?.name,
@@ -33,7 +33,7 @@ export function rallyAtTheReactor(s: Script): void {
       needs: [
         { kind: 'things', what: 'Ice', amount: 600, unit: 'kg' },
         { kind: 'hands', what: 'Welders', amount: 1 },
-        { kind: 'hands', what: 'Carriers', amount: 12 },
+        { kind: 'hands', what: 'People to carry ice', amount: 12 },
       ],
     },
     { save: { 'ice-call': 'id' } },

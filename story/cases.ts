@@ -1,11 +1,10 @@
 // Two buyers dispute a weight. One case is settled; the other waits for the arbiter when the story ends.
 import { actsFor, ARBITER, KEEPERS } from './cast.ts';
 import type { Script } from './script.ts';
+import { kg } from './stock.ts';
 
 const [KEEPER, SECOND_KEEPER] = [actsFor('community'), KEEPERS[1] as string];
 const SOLD = 'ownership-and-custody';
-
-const kg = (amount: number) => ({ amount: String(amount), unit: 'KGM' });
 
 function takeInSlate(s: Script, name: string, amount: number, provenance: string): void {
   const ours = { owner: '{community}', custodian: '{community}', location: 'Common store', model: 'segregated' };
@@ -80,7 +79,7 @@ export function openCase(s: Script): void {
   });
   s.pass(0.2);
   const evidence = ticket(s, buyer, 'meridians-ticket', 'Meridian depot, 7 January 2148\nSlate, net 710 kg\n');
-  const statement = 'Only 710 kg reached our depot, and you invoice 800 kg. We ask you to accept our weight.';
+  const statement = 'Only 710 kg reached our depot, but you invoiced us for 800 kg. We ask you to accept our weight.';
   s.send(
     buyer,
     'POST /cases',

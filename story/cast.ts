@@ -109,7 +109,12 @@ export const PARTS: readonly Part[] = [
   { key: 'outsider', ...personOf('meridian-agent'), party: 'meridian' },
 ];
 
-export const RAIDERS = OUTSIDERS.filter(({ kind }) => kind === 'external');
+/** The outside companies. Those that ask more often are listed more often. */
+export const RAIDERS = [0, 1, 0, 2, 0, 3, 1, 0].map((n) => OUTSIDERS[n] as Outsider);
+
+export const placeOf = (holder: string): string =>
+  [...FACILITIES, ...OUTSIDERS].find(({ name }) => name === holder)?.title ??
+  (holder === 'community' ? 'Common store' : 'Home workshop');
 
 /** The community's lots are moved by a keeper, a facility's and an outsider's by who acts for it, a member's by the member. */
 export const actsFor: ActsFor = (party) => {
@@ -124,22 +129,20 @@ export interface Stuff {
   readonly name: string;
   readonly wasteCode?: string;
   readonly productClass?: string;
-  readonly unit: string;
-  /** Largest usual lot. */
-  readonly most: number;
 }
 
 export const MATERIALS: readonly Stuff[] = [
-  { code: 'biosilk', name: 'Biosilk', productClass: 'spun biopolymer', unit: 'KGM', most: 400 },
-  { code: 'mycelium-board', name: 'Mycelium board', productClass: 'grown composite', unit: 'H87', most: 900 },
-  { code: 'bioplastic-pellets', name: 'Bioplastic pellets', productClass: 'biopolymer', unit: 'TNE', most: 12 },
-  { code: 'pet-flakes', name: 'PET flakes', wasteCode: '191204', unit: 'TNE', most: 20 },
-  { code: 'copper-scrap', name: 'Copper and brass scrap', wasteCode: '170401', unit: 'KGM', most: 2500 },
-  { code: 'glass-cullet', name: 'Glass cullet', wasteCode: '191205', unit: 'TNE', most: 30 },
-  { code: 'textile-fibre', name: 'Textile fibre', wasteCode: '191208', unit: 'KGM', most: 1800 },
-  { code: 'magnet-scrap', name: 'Magnets from motors and drives', wasteCode: '160216', unit: 'GRM', most: 90_000 },
-  { code: 'digestate', name: 'Liquor of the bioreactors', wasteCode: '190603', unit: 'LTR', most: 5000 },
-  { code: 'timber', name: 'Sorted timber', wasteCode: '191207', unit: 'MTQ', most: 40 },
+  { code: 'biosilk', name: 'Biosilk', productClass: 'spun biopolymer' },
+  { code: 'mycelium-board', name: 'Mycelium board', productClass: 'grown composite' },
+  { code: 'bioplastic-pellets', name: 'Bioplastic pellets', productClass: 'biopolymer' },
+  { code: 'pet-flakes', name: 'PET flakes', wasteCode: '191204' },
+  { code: 'copper-scrap', name: 'Copper and brass scrap', wasteCode: '170401' },
+  { code: 'glass-cullet', name: 'Glass cullet', wasteCode: '191205' },
+  { code: 'textile-fibre', name: 'Textile fibre', wasteCode: '191208' },
+  { code: 'magnet-scrap', name: 'Scrap magnets', wasteCode: '160216' },
+  { code: 'food-scraps', name: 'Food scraps', wasteCode: '200108' },
+  { code: 'digestate', name: 'Liquid fertiliser', wasteCode: '190603' },
+  { code: 'timber', name: 'Sorted timber', wasteCode: '191207' },
 ];
 
 export const LIVING = ['biosilk', 'mycelium-board', 'bioplastic-pellets'];

@@ -1,7 +1,7 @@
-// July: votes can be delegated; then a choice between several ways, ranked by everybody who is there, counted once more by those who lost.
+// July: members can delegate their vote. Then comes a ranked vote, which the losers have recounted.
 import { MEMBERS } from './cast.ts';
 import type { Script } from './script.ts';
-import { adopt, ELECTORATE, propose } from './voting.ts';
+import { ELECTORATE, propose } from './voting.ts';
 
 /** Three camps, each with a way of its own; what they have in common decides. */
 const CAMPS: readonly (readonly [voters: number, choice: string])[] = [
@@ -17,8 +17,8 @@ function delegates(s: Script): void {
   s.on('2147-07-08T08:00:00Z');
   propose(s, {
     name: 'delegates',
-    title: 'Delegates',
-    prose: 'Who is away can leave the own vote with somebody who is here; nobody carries more than twenty.',
+    title: 'Let members delegate their vote',
+    prose: 'Members who are away can let somebody else vote for them. Nobody may hold more than twenty votes.',
     measure: { kind: 'change-rules', rules: { delegation: { allowed: true, topics: ['building', 'trade'], cap: 20 } } },
     proposer: 'kaito',
     admittedBy: 'oren',
@@ -30,7 +30,7 @@ function delegates(s: Script): void {
   s.on('2147-07-13T08:00:00Z');
   s.send(undefined, 'GET /proposals/{delegates}', undefined, {
     answer: { state: 'enacted', decisionClass: 'charter' },
-    tell: 'July. From now on a vote can be left with somebody who stays.',
+    tell: 'July. From now on, members who are away can delegate their vote.',
   });
 }
 
@@ -42,17 +42,21 @@ export function filterHall(s: Script): void {
     name: 'filter-hall',
     title: 'The old filter hall',
     topic: 'building',
-    prose: 'It stands empty. What becomes of it?',
+    prose: 'It has been empty for years. What should we do with it?',
     measure: {
       kind: 'choose-one',
       method: 'ranked',
       options: [
         { option: 'looms', ...words('More looms', 'Biolooms from wall to wall.'), measure: { kind: 'resolution' } },
-        { option: 'nursery', ...words('A nursery', 'For children, and for moss.'), measure: { kind: 'resolution' } },
+        {
+          option: 'nursery',
+          ...words('A nursery', 'Day care for forty children, with a garden.'),
+          measure: { kind: 'resolution' },
+        },
         {
           option: 'commons',
-          ...words('A commons', 'Open to everybody, looms by the wall, moss on the roof.'),
-          measure: adopt('filter-hall-commons'),
+          ...words('A community hall', 'Open to everybody, with a few looms and a play corner.'),
+          measure: { kind: 'resolution' },
         },
       ],
     },
@@ -61,7 +65,7 @@ export function filterHall(s: Script): void {
     opensAt: '2147-07-19T08:00:00Z',
     closesAt: '2147-07-26T08:00:00Z',
   });
-  s.tell('July. Looms, a nursery or a commons: the old filter hall is put to a ranked vote.');
+  s.tell('July. Looms, a nursery or a community hall: the old filter hall is put to a ranked vote.');
   s.on('2147-07-19T09:00:00Z');
   s.send(ELECTORATE[3], 'PUT /proposals/{filter-hall}/ballot', { choice: 'yes' }, { expect: 'InvalidChoice' });
   let next = 0;
@@ -88,12 +92,11 @@ export function filterHall(s: Script): void {
         },
       },
     },
-    tell: 'Most would have put looms first, but more prefer the commons to looms, and more prefer it to the nursery: the commons is elected.',
+    tell: 'Looms get the most first choices, but a majority prefers the community hall to each of the others, so it wins.',
   });
-  s.send(undefined, 'GET /protocols/filter-hall-commons', undefined, { answer: { proposal: '{filter-hall}' } });
   s.send(ELECTORATE[0], 'GET /proposals/{filter-hall}/recount?method=approval', undefined, {
     answer: { agrees: true, otherwise: { outcome: 'passed', election: { elected: 'commons' } } },
-    tell: 'Those of the looms have it recounted from the log, and also by approval: it comes to the same.',
+    tell: 'The weavers have it recounted from the record, and by approval too. The result is the same.',
   });
 }
 

@@ -1,4 +1,4 @@
-// A newcomer moves on and has his name erased. Nothing here rolls the die.
+// A newcomer moves on and has his name erased.
 import type { Script } from './script.ts';
 
 export function forgotten(s: Script): void {

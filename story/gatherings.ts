@@ -1,4 +1,4 @@
-// The Post-Consumer Carnival under blockade, and the repair fair that is still to come. Nothing here rolls the die.
+// The Post-Consumer Carnival under blockade, and the repair fair that is still to come.
 import { MEMBERS } from './cast.ts';
 import type { Json, Script } from './script.ts';
 
@@ -13,8 +13,8 @@ const item = (day: string, from: string, to: string, title: string, where: strin
 
 const carnivalProgramme = (): Json[] =>
   Array.from({ length: LAST_DAY - FIRST_DAY + 1 }, (_, n) => `2147-09-${FIRST_DAY + n}`).flatMap((day) => [
-    item(day, '10:00', '14:00', 'Bring what is broken', 'By the basins'),
-    item(day, '14:00', '18:00', 'Boards that grow', 'The mycelium tent'),
+    item(day, '10:00', '14:00', 'Bring something to repair', 'By the basins'),
+    item(day, '14:00', '18:00', 'Grow your own mycelium board', 'The mycelium tent'),
     item(day, '18:00', '22:00', 'Supper for four hundred', 'Under the glass roof'),
   ]);
 
@@ -89,7 +89,7 @@ export function repairFair(s: Script): void {
     { save: { 'repair-fair': 'id' } },
   );
   const needs = [
-    { kind: 'hands', what: 'Menders', amount: 8 },
+    { kind: 'hands', what: 'Repairers', amount: 8 },
     { kind: 'things', what: 'Soldering irons', amount: 4 },
   ];
   const link = callForHands(s, 'menders', 'repair-fair', {

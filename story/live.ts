@@ -1,4 +1,4 @@
-// Iva Lumin reports live from the Post-Consumer Carnival, ten minutes behind. Nothing here rolls the die.
+// Iva Lumin reports live from the Post-Consumer Carnival, ten minutes behind.
 import type { Json, Script } from './script.ts';
 
 const PAGE = '/live/{carnival}';
@@ -7,15 +7,18 @@ const delayMinutes = 10;
 /** What she posts on each evening in September. */
 const EVENINGS: Readonly<Record<number, readonly Json[]>> = {
   14: [
-    { text: 'Eleven empty barges lie before the river. We have opened anyway.', medium: '{barges-picture}' },
+    {
+      text: 'Eleven empty barges are anchored off the river mouth. We have opened anyway.',
+      medium: '{barges-picture}',
+    },
     { text: 'The soup kitchen from upriver has sent six cooks. Supper is at six, for everybody.' },
   ],
-  15: [{ text: 'Twenty-one more requests for our material today. One was called a health inspection. We said no.' }],
+  15: [{ text: 'Fourteen more requests for our material today. One was called a health inspection. We said no.' }],
   16: [{ text: 'The Quay Gate is blocked. Our guests walk round by the dyke, and some bring their broken radios.' }],
   17: [{ text: 'A child has mended a kettle, and now refuses to give it back to her grandfather.' }],
   18: [{ text: 'They keep asking for the great canopy. It is safe, and that is all we will say.' }],
   19: [{ text: 'The Quay Gate is open again. The barges are still empty.' }],
-  20: [{ text: 'The last supper is on the tables. In seven days they asked 147 times, and got nothing.' }],
+  20: [{ text: 'The last supper is on the tables. In seven days they asked 98 times, and got nothing.' }],
 };
 
 export function ivaGoesLive(s: Script): void {
@@ -51,5 +54,5 @@ export function ivaReports(s: Script, day: number): void {
   s.send('iva', `PUT ${PAGE}`, { sentence: 'The Carnival is over, and the barges leave empty.', delayMinutes });
   s.send('iva', `POST ${PAGE}/end`);
   s.pass(0.25);
-  s.send(undefined, `GET ${PAGE}`, undefined, { answer: { state: 'ended', figures: { refusals: 147, helpers: 6 } } });
+  s.send(undefined, `GET ${PAGE}`, undefined, { answer: { state: 'ended', figures: { refusals: 98, helpers: 6 } } });
 }

@@ -12,7 +12,7 @@ export function midsummerMeeting(s: Script): void {
   const proposal = '/proposals/{song}';
   const text = {
     title: 'A song for the carnival',
-    prose: 'No anthem, then. But the carnival opens with the dredgers’ song.',
+    prose: 'We have no anthem, so let’s open the carnival with the dredgers’ song.',
   };
   s.send('kaito', 'POST /proposals', { ...text, measure: { kind: 'resolution' } }, { save: { song: 'id' } });
   s.send('kaito', `POST ${proposal}/submission`);

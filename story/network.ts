@@ -1,10 +1,9 @@
-// The estuary's places and gates, and Kaito's barrier over the mycelial network. Nothing here rolls the die.
-import { actsFor, FACILITIES, KEEPERS } from './cast.ts';
-import { isFree } from './everyday.ts';
+// The estuary's places and gates, and Kaito's barrier over the mycelial network.
+import { actsFor, FACILITIES, KEEPERS, placeOf } from './cast.ts';
+import { isFree } from './stock.ts';
 import { addPictures } from './media.ts';
 import type { Script } from './script.ts';
 import { ballot, ELECTORATE, propose } from './voting.ts';
-import { placeOf } from './winter.ts';
 
 const KEEPER = KEEPERS[0] as string;
 const HOSTS = ['community', ...FACILITIES.map(({ name }) => name)];
@@ -24,7 +23,7 @@ export function mapPlaces(s: Script): void {
 
 /** Lots go to a gate's weighbridge and back. */
 function weighAt(s: Script, gate: keyof typeof GATES, host: string, lots: number): void {
-  for (const lot of s.lots.filter((one) => one.custodian === host && isFree(s, one)).slice(0, lots))
+  for (const lot of s.lots.filter((one) => one.custodian === host && isFree(one)).slice(0, lots))
     for (const place of [gate, siteOf(host)])
       s.send(actsFor(host), `POST /lots/{${lot.name}}/moves`, { place: `{${place}}` });
 }
@@ -41,12 +40,12 @@ export function holdTheGates(s: Script): void {
     name: 'mycelial-barrier',
     title: 'A barrier over the mycelial network',
     prose:
-      'The blockade lets Tidal Carriers through. What we have hidden in the network should not leave with anybody.',
+      'The blockade lets Tidal Carriers through. Nobody at all should be able to take what we have hidden in the network.',
     measure: {
       kind: 'raise-barrier',
       scope: { materials: ['biosilk', 'mycelium-board'], parties: 'all-external', exceptions: [] },
       transit: 'return',
-      reasons: 'The great canopy lies in the mycelial network, and the barges are waiting for it.',
+      reasons: 'The great canopy is in the mycelial network, and the barges are waiting for it.',
       until: '2147-09-21T12:00:00Z',
     },
     proposer: 'kaito',

@@ -1,7 +1,7 @@
 // The first week of January 2148. It ends with matters that are open: for everybody, and for each of the people whom visitors of the example can be.
 import { openCase, settledCase } from './cases.ts';
-import { actsFor, LIVING, MEMBERS, PARTS, RAIDERS } from './cast.ts';
-import { everyday, isFree, keep } from './everyday.ts';
+import { actsFor, MEMBERS, PARTS } from './cast.ts';
+import { keep, ourLot } from './stock.ts';
 import { repairFair } from './gatherings.ts';
 import { openIncident } from './incidents.ts';
 import type { Lot, Script } from './script.ts';
@@ -14,49 +14,13 @@ const [BOATMAN, EELWIFE] = [nameOf(20), nameOf(45)];
 const YET_TO_VOTE = PARTS.filter(({ key }) => !['arbiter', 'guardian', 'chronicler'].includes(key));
 const VOTERS = ELECTORATE.filter((voter) => !YET_TO_VOTE.some(({ name }) => name === voter));
 
-/** What a protocol in force keeps from outsiders. */
-const FORBIDDEN = [...LIVING, 'glass-cullet'];
-const PRETEXTS = [
-  'New Year order',
-  'Insurance inspection',
-  'Samples for a museum',
-  'Return of a deposit',
-  'Disaster relief',
-];
-
-function lotOf(s: Script, fits: (lot: Lot) => boolean): Lot {
-  const lot = s.lots.find((one) => one.owner === 'community' && isFree(s, one) && fits(one));
-  if (!lot) throw new Error('there is no such lot');
-  keep(s, lot);
-  return lot;
-}
-
-/** Lots pass from hand to hand, and outsiders try again. */
-function day(s: Script, date: number): void {
-  s.on(`2148-01-0${date}T09:00:00Z`);
-  everyday(s, 4, 2);
-  for (let i = 0; i < 3 + (date % 2); i++) {
-    const { name, agent } = RAIDERS[(date + i) % RAIDERS.length] as (typeof RAIDERS)[number];
-    const lot = s.pick(s.lots.filter((one) => isFree(s, one) && FORBIDDEN.includes(one.material)));
-    s.pass(0.4);
-    s.send(
-      agent,
-      'POST /requests',
-      { party: `{${name}}`, lot: `{${lot.name}}`, purpose: s.pick(PRETEXTS) },
-      { for: `{${name}}`, expect: 'DeniedByProtocol' },
-    );
-  }
-}
+const day = (s: Script, date: number): void => s.on(`2148-01-0${date}T12:00:00Z`);
 
 /** Nothing keeps copper from outsiders yet. The last one who asks for it still waits for an answer. */
 function copper(s: Script): void {
   for (const [i, party] of ['deepwell', 'meridian', 'ferrum'].entries()) {
     day(s, i + 1);
-    const lot = s.lots.filter(
-      ({ material, owner, custodian }) =>
-        material === 'copper-scrap' && owner === 'community' && custodian === 'community',
-    )[i];
-    if (!lot) throw new Error('there is no copper in the common store');
+    const lot = keep(ourLot(s, 'copper-scrap', 'community'));
     s.send(
       actsFor(party),
       'POST /requests',
@@ -75,7 +39,7 @@ function votes(s: Script): void {
     name: 'copper-stays',
     title: 'Copper stays here',
     prose:
-      'Copper has gone missing twice, and outsiders have asked for it three times this week. From now on none of it leaves.',
+      'Copper has gone missing twice, and outsiders have asked for it three times this week. From now on, all of it stays here.',
     measure: adopt('copper-stays', {
       kind: 'untouchable',
       id: 'copper',
@@ -91,7 +55,7 @@ function votes(s: Script): void {
   propose(s, {
     name: 'market',
     title: 'Saturday market on the quay',
-    prose: 'On Saturdays the quay belongs to the stalls until noon. Boats can wait.',
+    prose: 'Reserve the quay for market stalls until noon on Saturdays. The boats can wait.',
     measure: { kind: 'resolution' },
     proposer: nameOf(39),
     admittedBy: 'iva',
@@ -125,15 +89,15 @@ const words = (option: string, title: string, prose: string) => ({
 function otherWays(s: Script, opensAt: string): void {
   propose(s, {
     name: 'ferry',
-    title: 'What becomes of the old ferry?',
-    prose: 'She floats, and that is all she does.',
+    title: 'What should we do with the old ferry?',
+    prose: 'She still floats, but she will never sail again.',
     measure: {
       kind: 'choose-one',
       method: 'ranked',
       options: [
         words('school', 'A school on the water', 'Twelve desks and a stove.'),
-        words('kitchen', 'A kitchen for the quay', 'Soup from noon until it is gone.'),
-        words('reef', 'A reef for the eels', 'Sink her gently, off the moles.'),
+        words('kitchen', 'A kitchen for the quay', 'Soup from noon until it runs out.'),
+        words('reef', 'A reef for the eels', 'Sink her gently, beyond the breakwater.'),
       ],
     },
     proposer: nameOf(33),
@@ -143,8 +107,8 @@ function otherWays(s: Script, opensAt: string): void {
   });
   propose(s, {
     name: 'workshop',
-    title: 'When is the workshop open for all?',
-    prose: 'The lathe is free on three evenings. We open on the one that suits most of us.',
+    title: 'Which evening should the workshop open?',
+    prose: 'The lathe is free on three evenings. We will open on the one that suits the most people.',
     measure: {
       kind: 'choose-one',
       method: 'approval',
@@ -165,7 +129,7 @@ function otherWays(s: Script, opensAt: string): void {
     'POST /proposals',
     {
       title: 'No more canvassers on the quay',
-      prose: 'Whoever pays for votes has no business here.',
+      prose: 'People who pay for votes have no business here.',
       measure: { kind: 'resolution' },
       privacy: 'sealed',
     },
@@ -180,7 +144,7 @@ function otherWays(s: Script, opensAt: string): void {
     trusteeKeys: [],
   });
   s.tell(
-    'Three more are called: what becomes of the old ferry, when the workshop is open, and a sealed one on those who pay for votes.',
+    'Three more are called: on the old ferry, on the workshop’s open evening, and a sealed one on paid canvassers.',
   );
 }
 
@@ -209,7 +173,7 @@ function bridge(s: Script): void {
     {
       title: 'A footbridge over the inlet',
       prose:
-        'Our children walk forty minutes around the inlet to school. Over a bridge of mycelium board it would be four.',
+        'Our children walk forty minutes around the inlet to school. A bridge of mycelium board would cut that to four.',
       measure: { kind: 'resolution' },
     },
     { save: { bridge: 'id' } },
@@ -220,7 +184,7 @@ function bridge(s: Script): void {
   s.send(
     BOATMAN,
     'POST /proposals/{bridge}/comments',
-    { text: 'My mast is six metres high. Is your bridge?' },
+    { text: 'My mast is six metres high. Will it fit under your bridge?' },
     { save: { mast: 'id' } },
   );
   s.pass(0.5);
@@ -238,11 +202,11 @@ function bridge(s: Script): void {
 /** The council meets in five days. */
 function council(s: Script): void {
   s.send('zara', 'POST /sessions', {
-    title: 'First council of the year',
+    title: 'First council meeting of the year',
     place: 'Hall of the Biolooms',
     beginsAt: '2148-01-12T19:00:00Z',
     proposals: ['{bridge}', '{copper-stays}'],
-    items: [{ words: 'Who mends the sluice of basin two?' }, { words: '+ 5 % for the night watch' }],
+    items: [{ words: 'Who will repair the sluice in basin two?' }, { words: '5% more pay for the night watch' }],
   });
 }
 
@@ -278,7 +242,8 @@ function sluice(s: Script): void {
     'POST /sabotage',
     {
       facility: '{biovivarium}',
-      statement: 'Somebody opened the sluice of basin two at night. The padlock lay in the grass, cut through.',
+      statement:
+        'Somebody opened the sluice of basin two at night. The padlock had been cut and was lying in the grass.',
       evidence: ['{levels}'],
       occurredAt: '2148-01-06T01:30:00Z',
     },
@@ -288,7 +253,7 @@ function sluice(s: Script): void {
   s.send(
     neighbour,
     'POST /sabotage/{sluice}/corroborations',
-    { statement: 'I heard the water at half past one, and a boat without a light.' },
+    { statement: 'I heard the water at half past one, and saw a boat with no lights.' },
     {
       tell: '6 January. Basin two of the Biovivarium ran dry in the night: its sluice was opened. One neighbour heard it; two more witnesses are needed.',
     },
@@ -297,18 +262,16 @@ function sluice(s: Script): void {
 
 /** Offers that wait for an answer, and a request. */
 function underWay(s: Script): void {
-  const [steward, member, keeper] = PARTS.map(({ name }) => name) as [string, string, string];
-  const idle = (lot: Lot): boolean => ![steward, member, keeper].includes(actsFor(lot.custodian));
   const send = (material: string, to: string): void => {
-    const lot = lotOf(s, (one) => one.material === material && idle(one));
-    s.offer(lot, to, actsFor(lot.custodian), 'custody');
+    s.offer(keep(ourLot(s, material, 'community')), to, actsFor('community'), 'custody');
     s.pass(0.2);
   };
   send('bioplastic-pellets', 'bioreactor-three');
   send('textile-fibre', 'biolooms');
-  send('timber', member);
+  send('timber', PARTS[1]?.name as string);
+  s.passOn(ourLot(s, 'glass-cullet', 'community'), 'tidal-carriers', actsFor, 'custody', 'On the water');
 
-  const flakes = lotOf(s, ({ material, custodian }) => material === 'pet-flakes' && custodian === 'community');
+  const flakes = keep(ourLot(s, 'pet-flakes', 'community'));
   const asks = (lot: Lot, purpose: string, name: string): void =>
     s.send(
       'meridian-agent',
@@ -319,20 +282,10 @@ function underWay(s: Script): void {
   asks(flakes, 'Packaging', 'flakes-wanted');
   s.pass(0.5);
   s.offer(flakes, 'meridian', actsFor('community'), 'ownership-and-custody', { request: 'flakes-wanted' });
-  asks(
-    lotOf(
-      s,
-      ({ material, custodian }) =>
-        ['digestate', 'magnet-scrap', 'timber'].includes(material) && custodian === 'bioreactor-three',
-    ),
-    'For our terraces',
-    'terraces',
-  );
+  asks(ourLot(s, 'digestate', 'bioreactor-three'), 'For our terraces', 'terraces');
 }
 
 export function newYear(s: Script): void {
-  // Copper passes through two pairs of hands since December.
-  for (const lot of s.lots) if (lot.material === 'copper-scrap') keep(s, lot);
   copper(s);
   votes(s);
   day(s, 4);
@@ -362,6 +315,6 @@ export function newYear(s: Script): void {
     s.send('iva', `GET /proposals/{${name}}/outlook`, undefined, { answer: { outcome } });
   }
   s.tell(
-    '7 January 2148. Six votes are open, loads are on their way, a bridge waits for its vote, and a council is called.',
+    '7 January 2148. Six votes are open, loads are on their way, a bridge waits for its vote, and a council meeting has been called.',
   );
 }

@@ -1,4 +1,4 @@
-// The race to save Bioreactor Three's starter culture: a countdown, a hold and tasks. Nothing here rolls the die.
+// The race to save Bioreactor Three's starter culture: a countdown, a hold and tasks.
 import { actsFor, KEEPERS, MEMBERS } from './cast.ts';
 import type { Script } from './script.ts';
 

@@ -1,4 +1,5 @@
-// A script in the making: lines of a play file, with a calendar, a die that always falls the same, and who holds what.
+// Writes the lines of a play file, and keeps track of the time and of who holds what.
+import { Die } from './die.ts';
 
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json };
 
@@ -18,60 +19,71 @@ export interface Expectation {
 export interface Lot {
   readonly name: string;
   readonly material: string;
+  amount: number;
   owner: string;
   custodian: string;
+  isKept?: true;
 }
 
 /** Whose hands a party's lots are moved by: itself, or who acts for it. */
 export type ActsFor = (party: string) => string;
 
+interface Routine {
+  readonly weeks: number;
+  readonly work: (done: number) => unknown;
+  due: number;
+  done: number;
+}
+
 const HOUR = 3_600_000;
+const WEEK = 168 * HOUR;
 
 export class Script {
   readonly lots: Lot[] = [];
+  readonly die: Die;
+  private readonly routines: Routine[] = [];
   private readonly lines: string[] = [];
   private readonly timed: boolean;
   private now: number;
   private written: number | undefined;
-  private seed: number;
   private transfers = 0;
 
   /** An untimed script says nothing of the clock. */
   constructor(start: string, { timed, seed }: { readonly timed: boolean; readonly seed: number }) {
     this.now = Date.parse(start);
     this.timed = timed;
-    this.seed = seed;
+    this.die = new Die(seed);
   }
 
   text(): string {
     return `${this.lines.join('\n')}\n`;
   }
 
-  /** A whole number from 0 to below n, the same in every run (mulberry32). */
-  roll(n: number): number {
-    this.seed = (this.seed + 0x6d2b79f5) | 0;
-    let t = Math.imul(this.seed ^ (this.seed >>> 15), 1 | this.seed);
-    t = (t + Math.imul(t ^ (t >>> 7), 61 | t)) ^ t;
-    return ((t ^ (t >>> 14)) >>> 0) % n;
-  }
-
-  pick<T>(from: readonly T[]): T {
-    return from[this.roll(from.length)] as T;
-  }
-
   get instant(): string {
     return new Date(this.now).toISOString().replace('.000Z', 'Z');
   }
 
-  /** The calendar moves forward to an instant. */
+  /** Moves the clock forward to an instant, doing the planned work on the way. */
   on(instant: string): void {
     const to = Date.parse(instant);
     if (!(to >= this.now)) throw new Error(`the story goes back from ${this.instant} to ${instant}`);
+    for (;;) {
+      const [next] = this.routines.toSorted((a, b) => a.due - b.due);
+      if (!next || next.due > to) break;
+      this.now = next.due;
+      next.due += next.weeks * WEEK;
+      next.work(next.done++);
+    }
     this.now = to;
   }
 
   pass(hours: number): void {
-    this.now += Math.round(hours * HOUR);
+    this.on(new Date(this.now + Math.round(hours * HOUR)).toISOString());
+  }
+
+  /** Plans work for every so many weeks. It is told how often it has been done, and must not move the clock. */
+  every(weeks: number, first: string, work: (done: number) => unknown): void {
+    this.routines.push({ weeks, work, due: Date.parse(first), done: 0 });
   }
 
   comment(text: string): void {
@@ -154,7 +166,7 @@ export class Script {
     location: string,
     provenance: string,
   ): Lot {
-    const lot = { name: `lot-${this.lots.length + 1}`, material, owner, custodian };
+    const lot = this.track(material, Number(amount), owner, custodian);
     const method = unit === 'H87' ? 'counted' : unit === 'LTR' || unit === 'MTQ' ? 'estimated' : 'weighed';
     const body = {
       material,
@@ -167,6 +179,12 @@ export class Script {
       model: 'segregated',
     };
     this.send(by, 'POST /lots', body, { save: { [lot.name]: 'id' } });
+    return lot;
+  }
+
+  /** Names a new lot. The line that makes it must save its id under that name. */
+  track(material: string, amount: number, owner: string, custodian: string): Lot {
+    const lot = { name: `lot-${this.lots.length + 1}`, material, amount, owner, custodian };
     this.lots.push(lot);
     return lot;
   }

@@ -1,6 +1,6 @@
 // December: a protocol that nobody passes copper on alone, the night on which it stood in the way, and the guardian who said so.
-import { actsFor, KEEPERS, MEMBERS } from './cast.ts';
-import { isFree, keep } from './everyday.ts';
+import { actsFor, MEMBERS } from './cast.ts';
+import { keep, ourLot } from './stock.ts';
 import type { Lot, Script } from './script.ts';
 import { adopt, ELECTORATE, propose, vote } from './voting.ts';
 
@@ -15,21 +15,26 @@ const to = ({ name }: Lot, transfer: string): string => `POST /lots/{${name}}/of
 export function secondHands(s: Script): Lot {
   s.on('2147-12-13T08:00:00Z');
   propose(s, {
-    name: 'second-hands',
-    title: 'Second hands',
-    prose: 'Copper has gone missing twice. Nobody passes it on alone: another keeper has to confirm it.',
+    name: 'two-sign-for-copper',
+    title: 'Two people sign for copper',
+    prose: 'Copper has gone missing twice. From now on, a keeper has to confirm every handover of it.',
     proposer: 'iva',
     admittedBy: 'zara',
-    measure: adopt('second-hands', { kind: 'two-person', id: 'copper', materials: ['copper-scrap'], second: 'keeper' }),
+    measure: adopt('two-sign-for-copper', {
+      kind: 'two-person',
+      id: 'copper',
+      materials: ['copper-scrap'],
+      second: 'keeper',
+    }),
     opensAt: '2147-12-14T09:00:00Z',
     closesAt: '2147-12-15T10:00:00Z',
   });
   s.on('2147-12-14T10:00:00Z');
-  vote(s, 'second-hands', ELECTORATE.slice(0, 70), { yes: 80, no: 10 }, 1);
+  vote(s, 'two-sign-for-copper', ELECTORATE.slice(0, 70), { yes: 80, no: 10 }, 1);
   s.on('2147-12-15T10:00:00Z');
-  s.send(undefined, 'GET /protocols/second-hands', undefined, { answer: { suspended: [] } });
+  s.send(undefined, 'GET /protocols/two-sign-for-copper', undefined, { answer: { suspended: [] } });
 
-  const copper = copperOf(s);
+  const copper = keep(ourLot(s, 'copper-scrap', 'community'));
   const from = actsFor(copper.custodian);
   const first = s.offer(copper, taker, from, 'custody');
   s.send(
@@ -38,7 +43,7 @@ export function secondHands(s: Script): Lot {
     {},
     {
       expect: 'DeniedByProtocol',
-      tell: 'Second hands: one member alone comes for a lot of copper, and is sent back to bring a keeper.',
+      tell: 'A member comes to collect some copper, and has to fetch a second keeper first.',
     },
   );
   s.send(from, `${to(copper, first)}/confirmation`, undefined, { expect: 'OwnOffer' });
@@ -51,26 +56,26 @@ export function flood(s: Script, copper: Lot): void {
   s.on('2147-12-16T23:00:00Z');
   s.send(
     taker,
-    'POST /protocols/second-hands/clauses/copper/suspension',
+    'POST /protocols/two-sign-for-copper/clauses/copper/suspension',
     { ground: 'endangers-people' },
     { expect: 'GuardianRequired' },
   );
   s.send(
     guardian,
-    'POST /protocols/second-hands/clauses/copper/suspension',
+    'POST /protocols/two-sign-for-copper/clauses/copper/suspension',
     { ground: 'endangers-people', until: '2147-12-17T11:00:00Z' },
     {
-      tell: 'Flood at night: the copper stands in the water, and no keeper is awake. A guardian suspends the clause for twelve hours.',
+      tell: 'A flood at night: the copper is under water, and no keeper is awake. A guardian suspends the clause for twelve hours.',
     },
   );
-  s.send(undefined, 'GET /protocols/second-hands', undefined, {
+  s.send(undefined, 'GET /protocols/two-sign-for-copper', undefined, {
     answer: { suspended: [{ clause: 'copper', ground: 'endangers-people' }] },
   });
   const second = s.offer(copper, other, taker, 'custody');
   s.take(copper, second, other, other, 'custody', 'On the dyke');
 
   s.on('2147-12-17T11:00:00Z');
-  s.send(undefined, 'GET /protocols/second-hands', undefined, { answer: { suspended: [] } });
+  s.send(undefined, 'GET /protocols/two-sign-for-copper', undefined, { answer: { suspended: [] } });
   const back = s.offer(copper, 'community', other, 'custody');
   s.send(
     actsFor('community'),
@@ -78,24 +83,15 @@ export function flood(s: Script, copper: Lot): void {
     {},
     {
       expect: 'DeniedByProtocol',
-      tell: 'At eleven in the morning the clause binds again, by itself; and it cannot be suspended twice.',
+      tell: 'At eleven in the morning the clause applies again, and it cannot be suspended twice.',
     },
   );
   s.send(
     guardian,
-    'POST /protocols/second-hands/clauses/copper/suspension',
+    'POST /protocols/two-sign-for-copper/clauses/copper/suspension',
     { ground: 'endangers-people' },
     { expect: 'SuspendedBefore' },
   );
   s.send(confirming, `${to(copper, back)}/confirmation`);
   s.take(copper, back, 'community', actsFor('community'), 'custody', 'Common store');
-}
-
-function copperOf(s: Script): Lot {
-  const lot = s.lots.find(
-    (one) => one.material === 'copper-scrap' && isFree(s, one) && !KEEPERS.includes(actsFor(one.custodian)),
-  );
-  if (!lot) throw new Error('there is no copper');
-  keep(s, lot);
-  return lot;
 }

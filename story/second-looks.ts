@@ -15,9 +15,9 @@ export function timeToObject(s: Script): void {
   s.on('2147-12-15T10:30:00Z');
   propose(s, {
     name: 'second-look',
-    title: 'A second look',
+    title: 'Allow disputes and vetoes after a vote',
     prose:
-      'What passes can be disputed for a day, and stopped by two guardians for another. What they stop, two thirds of us can carry.',
+      'After a vote passes, members have a day to dispute it. Then two guardians have a day to veto it. Two thirds of us can override a veto.',
     proposer: 'iva',
     admittedBy: 'oren',
     measure: {
@@ -51,13 +51,13 @@ function objecting(s: Script): void {
 
 const CHANNEL = { title: 'Dredge the channel', measure: { kind: 'resolution' } } as const;
 
-/** Amended by who lives from the eels, and carried by six votes. */
+/** Amended by an eel fisher, and carried by six votes. */
 function channel(s: Script): void {
   s.on('2147-12-19T13:00:00Z');
   s.send(
     BOATMAN,
     'POST /proposals',
-    { ...CHANNEL, prose: 'At low water no boat gets in. Dredge it, from the mouth to the quay.' },
+    { ...CHANNEL, prose: 'No boat can get in at low tide. Dredge the channel from the river mouth to the quay.' },
     { save: { channel: 'id' } },
   );
   s.send(BOATMAN, 'POST /proposals/{channel}/submission');
@@ -73,15 +73,13 @@ function channel(s: Script): void {
     'POST /proposals/{channel}/amendments',
     {
       ...CHANNEL,
-      prose: 'At low water no boat gets in. Dredge it between the moles, and not while the eels run.',
+      prose: 'No boat can get in at low tide. Dredge the channel between the breakwaters, but not during the eel run.',
       against: 1,
     },
     { save: { eels: 'id' } },
   );
   s.send(BOATMAN, 'POST /proposals/{channel}/amendments/{eels}/acceptance');
-  s.tell(
-    'A boatman wants the channel dredged. The eels run there: who lives from them amends the text, and he takes it over.',
-  );
+  s.tell('A boatman wants the channel dredged. An eel fisher suggests a change, and he accepts it.');
   s.send('kaito', 'POST /proposals/{channel}/freeze', {
     textRevision: 2,
     opensAt: '2147-12-20T14:00:00Z',
@@ -103,11 +101,11 @@ function recounted(s: Script): void {
     irregularity: 'miscount',
     affected: 2,
     remedy: 'recount',
-    reasons: 'Six votes, and the counting was over before I had my boots off.',
+    reasons: 'It passed by only six votes, and the count was over before I had my boots off.',
   };
   s.send('latecomer', 'POST /proposals/{channel}/disputes', claim, {
     save: { 'six-votes': 'id' },
-    tell: 'Six votes: those who lost want them counted again. A judge is drawn at random.',
+    tell: 'The losers want a recount. A judge is drawn at random.',
   });
   s.send(
     LOSER,
@@ -116,17 +114,17 @@ function recounted(s: Script): void {
     { expect: 'CouldNotChangeOutcome' },
   );
   s.send(LOSER, 'POST /proposals/{channel}/disputes', claim, {
-    tell: 'Another one says the same, and is heard with the first.',
+    tell: 'A second member says the same, and both are heard together.',
   });
   s.pass(4);
   s.send(ARBITER, 'POST /proposals/{channel}/disputes/{six-votes}/opinions', {
     finding: 'upheld',
-    reasons: 'It costs nothing to look.',
+    reasons: 'A recount costs nothing.',
   });
   s.pass(0.1);
   s.send(LOSER, 'GET /proposals/{channel}/disputes/{six-votes}', undefined, {
     answer: { state: 'upheld', recount: { agrees: true, recounted: { yes: 38, no: 32 } } },
-    tell: 'Counted from the log alone, it is 38 to 32 again. Now they believe it.',
+    tell: 'Recounted from the record, it is 38 to 32 again. Now they believe it.',
   });
 }
 
@@ -135,22 +133,22 @@ function vetoed(s: Script): void {
   s.on('2147-12-22T20:00:00Z');
   const veto = {
     ground: 'irreversible-harm',
-    reasons: 'The eelgrass between the moles took eleven years to come back.',
+    reasons: 'The eelgrass between the breakwaters took eleven years to grow back.',
   };
   s.send(BOATMAN, 'POST /proposals/{channel}/veto', veto, { expect: 'GuardianRequired' });
   s.send(GUARDIANS[0], 'POST /proposals/{channel}/veto', veto);
   s.send(GUARDIANS[0], 'POST /proposals/{channel}/veto', veto, { expect: 'VetoedAlready' });
   s.send(GUARDIANS[1], 'POST /proposals/{channel}/veto', veto, {
-    tell: '22 December. Two guardians stop it: eelgrass does not grow back in a year. Whether it is done nevertheless is for those who voted.',
+    tell: '22 December. Two guardians veto it, to protect the eelgrass. The voters can override them.',
   });
   s.send(undefined, 'GET /proposals/{channel}', undefined, { answer: { state: 'override-voting' } });
   s.on('2147-12-23T02:00:00Z');
-  s.tell('In the night a boat with a feverish child aground on the bar waits five hours for the tide.');
+  s.tell('That night, a boat carrying a sick child runs aground and waits five hours for the tide.');
   for (const [n, voter] of ELECTORATE.slice(0, 70).entries()) ballot(s, 'channel', voter, n % 4 === 3 ? 'no' : 'yes');
   s.on('2147-12-23T20:00:00Z');
   s.send(undefined, 'GET /proposals/{channel}', undefined, {
     answer: { state: 'contestable', certificate: { override: true, yes: 53, no: 17 } },
-    tell: '23 December: 53 to 17. Two thirds were asked for, three quarters want it.',
+    tell: '23 December: 53 to 17. The override needed two thirds, and got three quarters.',
   });
   s.on('2147-12-25T20:00:00Z');
   s.send(undefined, 'GET /proposals/{channel}', undefined, {
@@ -164,8 +162,8 @@ function recalled(s: Script): void {
   s.on('2147-12-25T21:00:00Z');
   propose(s, {
     name: 'watch',
-    title: 'The watch of the 16th',
-    prose: 'The copper stood in the water, and nobody was awake. Whoever keeps for all of us has to be.',
+    title: 'Recall the keeper who slept through the flood',
+    prose: 'On 16 December our copper was under water, and the keeper on watch was asleep.',
     proposer: EELWIFE,
     admittedBy: 'zara',
     measure: { kind: 'recall-role', person: `{${SLEEPER}}`, role: 'keeper' },
@@ -189,7 +187,7 @@ function recalled(s: Script): void {
   s.on('2147-12-27T21:00:00Z');
   s.send(undefined, 'GET /proposals/{watch}', undefined, {
     answer: { state: 'failed', certificate: { yes: 24, no: 36 } },
-    tell: 'The ballot is secret, as it is on every person: 24 to 36. He stays, and the watch has two from now on.',
+    tell: 'The ballot is secret, as in every vote about a person: 24 to 36. He stays, and from now on two keepers share the watch.',
   });
 }
 
@@ -216,7 +214,7 @@ function sealed(s: Script): void {
     'POST /proposals',
     {
       title: 'No lease for Meridian',
-      prose: 'Meridian wants to lease the north quay for ninety-nine years. We do not.',
+      prose: 'Meridian wants to lease the north quay for ninety-nine years. We should say no.',
       measure: { kind: 'resolution' },
       privacy: 'sealed',
     },

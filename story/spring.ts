@@ -1,19 +1,13 @@
-// April to July: Oren's protocol, the data that turned its vote, what it stops from then on, and two votes that came to nothing.
+// April to July: Oren's protocol, the evidence that turned its vote, its first refusals, and the summer's votes.
 import { actsFor, LIVING, MEMBERS, RAIDERS } from './cast.ts';
-import { everyday, isFree, keep } from './everyday.ts';
+import { keep, ourLot } from './stock.ts';
 import { midsummerMeeting } from './meeting.ts';
-import type { Lot, Script } from './script.ts';
-import { adopt, ballot, count, ELECTORATE, propose, vote } from './voting.ts';
+import type { Script } from './script.ts';
+import { adopt, ballot, count, ELECTORATE, propose, resolve, vote } from './voting.ts';
 
 const LEAKED =
   'time,account,recipient,amount,memo\n2147-04-09T02:14:00Z,meridian-outreach,canvassers,4800,"every no counts"\n' +
   '2147-04-10T02:20:00Z,meridian-outreach,canvassers,5200,"tell them the looms will stop"\n';
-
-function communityLot(s: Script, material: string): Lot {
-  const lot = s.lots.find((one) => one.material === material && one.owner === 'community' && isFree(s, one));
-  if (!lot) throw new Error(`no free lot of ${material}`);
-  return lot;
-}
 
 export function sovereigntyVote(s: Script): void {
   s.on('2147-04-05T16:00:00Z');
@@ -21,7 +15,7 @@ export function sovereigntyVote(s: Script): void {
     name: 'sovereignty',
     title: 'Waste Sovereignty',
     prose:
-      'What we have grown and spun stays with us: no party from outside may acquire living materials, as owner or as custodian.',
+      'Outsiders buy nearly all our bioplastic, and then sell us what they make from it. From now on our living materials stay here: no outsider may own or hold our bioplastic, biosilk or mycelium board.',
     measure: adopt('waste-sovereignty', {
       kind: 'untouchable',
       id: 'living-materials',
@@ -100,26 +94,16 @@ export function sovereigntyVote(s: Script): void {
 
 /** An offer from before the enactment, still open after it. */
 function offeredTooLate(s: Script): void {
-  const lot =
-    s.lots.find(
-      ({ material, owner, custodian }) => material === 'biosilk' && owner === 'community' && custodian === 'community',
-    ) ?? bring(s);
-  keep(s, lot);
+  const lot = keep(ourLot(s, 'biosilk', 'biolooms'));
+  s.passOn(lot, 'community', actsFor, 'custody', 'Common store');
   const body = { to: '{aurelia}', passes: 'ownership-and-custody' };
   s.send(actsFor('community'), `POST /lots/{${lot.name}}/offers`, body, { save: { promise: 'id' } });
   s.send(actsFor('community'), `GET /lots/{${lot.name}}`, undefined, { save: { promised: 'key' } });
 }
 
-function bring(s: Script): Lot {
-  const lot = communityLot(s, 'biosilk');
-  s.passOn(lot, 'community', actsFor, 'custody', 'Common store');
-  return lot;
-}
-
 export function firstRefusals(s: Script): void {
   s.on('2147-04-16T08:30:00Z');
-  const silk = communityLot(s, 'biosilk');
-  keep(s, silk);
+  const silk = ourLot(s, 'biosilk');
   s.send(
     'meridian-agent',
     'POST /requests',
@@ -128,21 +112,9 @@ export function firstRefusals(s: Script): void {
       for: '{meridian}',
       expect: 'DeniedByProtocol',
       save: { 'first-refusal': 'details.attempt' },
-      tell: 'Meridian asks for biosilk. The protocol refuses, and the defence log has its first entry under it.',
+      tell: 'Meridian asks for biosilk. The protocol refuses, and the first siphon attempt is on record.',
     },
   );
-  for (const { name, agent } of RAIDERS) {
-    for (const code of LIVING) {
-      s.pass(3);
-      const lot = communityLot(s, code);
-      s.send(
-        agent,
-        'POST /requests',
-        { party: `{${name}}`, lot: `{${lot.name}}`, purpose: 'Refining' },
-        { for: `{${name}}`, expect: 'DeniedByProtocol' },
-      );
-    }
-  }
   s.send(
     'meridian-agent',
     'POST /requests',
@@ -152,14 +124,20 @@ export function firstRefusals(s: Script): void {
 }
 
 export function summer(s: Script): void {
-  s.on('2147-05-02T09:00:00Z');
-  everyday(s, 220, 4);
+  s.on('2147-05-09T09:00:00Z');
+  resolve(s, {
+    name: 'carnival-plan',
+    title: 'Hold a carnival in September',
+    prose: 'Let’s show the coast what we make from its waste: a Post-Consumer Carnival, for a whole week.',
+    proposer: 'zara',
+    voters: ELECTORATE.slice(0, 78),
+  });
   s.on('2147-06-01T08:00:00Z');
   propose(s, {
     name: 'night-shift',
     title: 'Night shifts at the Biolooms',
-    prose: 'The Biolooms also run from ten to six.',
-    measure: adopt('night-shifts'),
+    prose: 'Run the Biolooms at night too, from ten to six.',
+    measure: { kind: 'resolution' },
     proposer: MEMBERS[20]?.name as string,
     admittedBy: 'zara',
     opensAt: '2147-06-02T08:00:00Z',
@@ -167,7 +145,6 @@ export function summer(s: Script): void {
   });
   s.on('2147-06-02T09:00:00Z');
   const nights = vote(s, 'night-shift', ELECTORATE.slice(0, 64), { yes: 30, no: 58 }, 12);
-  everyday(s, 60, 4);
   s.on('2147-06-09T20:00:00Z');
   s.send('iva', 'GET /proposals/{night-shift}', undefined, {
     answer: { state: 'failed', outcome: 'NotApproved', counts: count(nights) },
@@ -176,8 +153,8 @@ export function summer(s: Script): void {
   s.on('2147-06-20T08:00:00Z');
   propose(s, {
     name: 'anthem',
-    title: 'An anthem',
-    prose: 'The community has an anthem.',
+    title: 'A town anthem',
+    prose: 'Every town on the coast has an anthem. We should have one too.',
     measure: { kind: 'resolution' },
     proposer: MEMBERS[33]?.name as string,
     admittedBy: 'oren',
@@ -193,29 +170,23 @@ export function summer(s: Script): void {
   });
   midsummerMeeting(s);
   s.on('2147-07-04T09:00:00Z');
-  everyday(s, 160, 4);
   quietDeals(s);
 }
 
-/** Members who would sell outside on the quiet. */
+/** Two members try to lend living material to outsiders. */
 function quietDeals(s: Script): void {
   const own = s.lots
-    .filter(
-      (lot) =>
-        LIVING.includes(lot.material) && lot.owner === lot.custodian && MEMBERS.some(({ name }) => name === lot.owner),
-    )
-    .slice(0, 6);
+    .filter((lot) => LIVING.includes(lot.material) && MEMBERS.some(({ name }) => name === lot.custodian))
+    .slice(0, 2);
+  if (own.length < 2) throw new Error('too few members hold living material');
   for (const lot of own) {
-    s.pass(5);
+    s.pass(26);
     s.send(
       lot.custodian,
       `POST /lots/{${lot.name}}/offers`,
-      { to: `{${s.pick(RAIDERS).name}}`, passes: 'ownership-and-custody' },
+      { to: `{${s.die.pick(RAIDERS).name}}`, passes: 'custody' },
       { expect: 'DeniedByProtocol' },
     );
   }
-  if (own.length === 0) throw new Error('nobody owns living material');
-  s.tell(
-    `July. ${own.length} members offer living material to outsiders. The offers are denied, on record, and held apart from siphon attempts.`,
-  );
+  s.tell('July. Two members offer living material to outsiders. The offers are blocked and recorded.');
 }

@@ -1,25 +1,25 @@
-// Iva tells of the night of the barges, and answers what Meridian has told the press. Nothing here rolls the die.
+// Iva tells of the night of the barges, and answers what Meridian has told the press.
 import type { Json, Script } from './script.ts';
 
 const NIGHT = `They lay at anchor off the river mouth on the evening of 11 September, and all of them were empty. I called everybody to the Hall of the Biolooms for four in the morning.
 
 At four, too few had come. Our charter asks for half of us, so we waited, and people went knocking on doors.
 
-We voted for an hour: [1]. From six o’clock, nothing passed to anybody from outside.
+We voted for an hour: [1]. From six o’clock, nothing could go to outsiders.
 
 ## What we decided
 
-The rule is called [2]. It has an end date, and all of us will vote on it again.
+The protocol is called [2]. It has an end date, and all of us will vote on it again.
 
 Then the Carnival opened, as planned.
 
 [3]`;
 
-const ANSWER = `Meridian says that nobody here was ever refused. Our record counts [1] since the founding, and each one is kept with the rule that refused it.
+const ANSWER = `Meridian says that nobody here was ever refused. Our record counts [1] since the founding, and each one is kept with the protocol that refused it.
 
-The rule that Meridian likes least is not a whim of ours. We put it to a vote in spring: [2].
+The protocol that Meridian likes least is not a whim of ours. We put it to a vote in spring: [2].
 
-We would rather trade than quarrel. Ask us for what our rules leave free.`;
+We would rather trade than quarrel. Ask us for anything that our protocols allow.`;
 
 /** Saves `barges-story` and `answer-story`. */
 export function chronicle(s: Script): void {

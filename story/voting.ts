@@ -55,12 +55,25 @@ export function vote(
   const cast = new Map<string, Choice>();
   for (const [i, voter] of shuffled(s, voters).entries()) {
     if (i % 10 === 9) s.pass(hoursApart);
-    const chance = s.roll(100);
+    const chance = s.die.roll(100);
     const choice = chance < leaning.yes ? 'yes' : chance < leaning.yes + leaning.no ? 'no' : 'abstain';
     ballot(s, name, voter, choice);
     cast.set(voter, choice);
   }
   return cast;
+}
+
+/** A resolution that passes after a week's vote, which opens tomorrow. */
+export function resolve(
+  s: Script,
+  { voters, ...text }: Pick<Motion, 'name' | 'title' | 'prose' | 'proposer'> & { readonly voters: readonly string[] },
+): void {
+  const inDays = (days: number): string => new Date(Date.parse(s.instant) + days * 86_400_000).toISOString();
+  const [opensAt, closesAt] = [inDays(1), inDays(8)];
+  propose(s, { ...text, measure: { kind: 'resolution' }, admittedBy: 'iva', opensAt, closesAt });
+  s.on(opensAt);
+  vote(s, text.name, voters, { yes: 76, no: 16 }, 20);
+  s.on(closesAt);
 }
 
 export const ballot = (s: Script, name: string, voter: string, choice: Choice): void =>
@@ -75,7 +88,7 @@ export const count = (cast: ReadonlyMap<string, Choice>): Record<Choice, number>
 function shuffled<T>(s: Script, from: readonly T[]): T[] {
   const all = [...from];
   for (let i = all.length - 1; i > 0; i--) {
-    const j = s.roll(i + 1);
+    const j = s.die.roll(i + 1);
     [all[i], all[j]] = [all[j] as T, all[i] as T];
   }
   return all;

@@ -11,13 +11,21 @@ import {
   personOf,
   STEWARDS,
 } from './cast.ts';
-import { everyday } from './everyday.ts';
+import { planEveryday } from './everyday/index.ts';
+import { mapPlaces } from './network.ts';
 import type { Script } from './script.ts';
-import { adopt, ballot, ELECTORATE, propose } from './voting.ts';
+import { adopt, ballot, ELECTORATE, propose, resolve } from './voting.ts';
 
 const CHARTER =
-  'We live from what was thrown away. What we reclaim is ours in common until we say otherwise, by votes that anybody can recount. ' +
-  'Nothing leaves our hands but by our own decision, and every decision stays readable.';
+  'We live on what others threw away. What we reclaim belongs to all of us until we decide otherwise, in votes that anybody can recount. ' +
+  'Nothing leaves our hands unless we allow it, and every decision stays on record.';
+
+const PLANTS = {
+  biovivarium: 'biovivarium',
+  biolooms: 'bioloom',
+  'mycelial-network': 'other',
+  'bioreactor-three': 'bioreactor',
+};
 
 const TERM = '2148-03-31T00:00:00.000Z';
 
@@ -100,8 +108,11 @@ export function members(s: Script): void {
       s.member(name, fullName, STEWARDS[i % STEWARDS.length] as string, KEEPERS.includes(name) ? ['keeper'] : []);
       if (i % 5 === 4) s.pass(2);
     }
-    s.tell(`${to} people have joined, each by a steward's invitation and an admission on record.`);
-    if (from === 0) offices(s);
+    s.tell(`${to} people have joined, each invited and admitted by a steward.`);
+    if (from > 0) continue;
+    places(s);
+    planEveryday(s);
+    offices(s);
   }
   const [late] = MEMBERS;
   s.send(
@@ -118,8 +129,8 @@ function offices(s: Script): void {
   for (const [i, { name, role }] of OFFICES.entries()) {
     propose(s, {
       name: `office-${i + 1}`,
-      title: `A member becomes ${role.startsWith('a') ? 'an' : 'a'} ${role}`,
-      prose: 'Until we decide otherwise.',
+      title: `Elect ${role.startsWith('a') ? 'an' : 'a'} ${role}`,
+      prose: 'They hold the office until we decide otherwise.',
       measure: { kind: 'grant-role', person: `{${name}}`, role },
       proposer: 'oren',
       admittedBy: 'zara',
@@ -134,12 +145,12 @@ function offices(s: Script): void {
   s.on('2147-01-21T16:00:00Z');
   s.send('iva', `GET /members/{${OFFICES[6]?.name}}`, undefined, {
     answer: { roles: ['member', 'auditor', 'arbiter'] },
-    tell: 'Who has been here for a week elects four guardians, two auditors, an arbiter and two chroniclers.',
+    tell: 'Everybody who has been here for a week helps to elect four guardians, two auditors, an arbiter and two chroniclers.',
   });
 }
 
-export function places(s: Script): void {
-  s.on('2147-02-20T10:00:00Z');
+function places(s: Script): void {
+  s.on('2147-01-13T10:00:00Z');
   for (const { name, title, by } of FACILITIES) s.party(name, 'facility', title, 'zara', TERM, personOf(by));
   for (const { name, kind, title, agent } of OUTSIDERS) s.party(name, kind, title, 'oren', TERM, personOf(agent));
   for (const { code, name, wasteCode, productClass } of MATERIALS) {
@@ -150,84 +161,31 @@ export function places(s: Script): void {
       ...(productClass === undefined ? {} : { productClass }),
     });
   }
+  mapPlaces(s);
+  for (const [name, type] of Object.entries(PLANTS))
+    s.send(actsFor(name), `PUT /facilities/{${name}}`, { type, state: 'in-use', place: `{${name}-place}` });
   s.tell(
-    "The Biovivarium, the Biolooms, Kaito's mycelial network, Bioreactor Three and the carnival ground are on the books; so are five parties from outside.",
+    "The Biovivarium, the Biolooms, Kaito's mycelial network, Bioreactor Three and the carnival ground are on the books; so are five outside parties.",
   );
 }
 
-const SOURCES = [
-  "the estuary's dredge",
-  'door-to-door collection',
-  "the old arcology's shafts",
-  'storm wrack',
-  'the repair cafés',
-  'a dissolved warehouse',
-];
-
-export function intake(s: Script): void {
-  s.on('2147-02-23T07:00:00Z');
-  for (let i = 0; i < 360; i++) {
-    const material = MATERIALS[i % MATERIALS.length] ?? MATERIALS[0];
-    if (!material) continue;
-    const holder = i % 3 === 0 ? 'community' : i % 3 === 1 ? s.pick(FACILITIES).name : s.pick(MEMBERS).name;
-    const owner = i % 3 === 2 && s.roll(2) === 0 ? holder : 'community';
-    const whole = 1 + s.roll(material.most);
-    const amount = material.unit === 'H87' ? String(whole) : `${whole}.${1 + s.roll(9)}`;
-    s.lot(
-      KEEPERS[i % KEEPERS.length] as string,
-      material.code,
-      amount,
-      material.unit,
-      owner,
-      holder,
-      placeOf(holder),
-      s.pick(SOURCES),
-    );
-    if (i % 12 === 11) s.pass(3);
-  }
-  s.send(
-    KEEPERS[1],
-    'POST /lots',
-    {
-      material: 'unobtainium',
-      quantity: { amount: '1', unit: 'KGM' },
-      method: 'weighed',
-      owner: '{community}',
-      custodian: '{community}',
-      location: 'nowhere',
-      provenance: 'a rumour',
-      model: 'segregated',
-    },
-    { expect: 'NotInTheCatalogue' },
-  );
-  s.tell('360 lots are weighed, counted and owned by somebody.');
-}
-
-export const placeOf = (holder: string): string =>
-  FACILITIES.find(({ name }) => name === holder)?.title ??
-  OUTSIDERS.find(({ name }) => name === holder)?.title ??
-  (holder === 'community' ? 'Common store' : 'Own shed');
-
-/** Before any protocol, outsiders ask and get. */
-export function openTrade(s: Script): void {
-  s.on('2147-03-05T09:00:00Z');
-  everyday(s, 120, 4);
-  for (const [i, { name, agent }] of [...OUTSIDERS.slice(0, 4), ...OUTSIDERS.slice(0, 4)].entries()) {
-    const lot = s.lots.find(
-      ({ owner, custodian, material }) => owner === 'community' && custodian === 'community' && material !== 'biosilk',
-    );
-    if (!lot) throw new Error('the common store is empty');
-    s.send(
-      agent,
-      'POST /requests',
-      { party: `{${name}}`, lot: `{${lot.name}}`, purpose: 'Resale' },
-      { for: `{${name}}`, save: { [`request-${i}`]: 'id' } },
-    );
-    s.pass(2);
-    const transfer = s.offer(lot, name, actsFor('community'), 'ownership-and-custody', { request: `request-${i}` });
-    s.pass(2);
-    s.take(lot, transfer, name, agent, 'ownership-and-custody', placeOf(name));
-  }
-  everyday(s, 60, 4);
-  s.tell('March. Outsiders ask for material, and get it: nothing forbids it yet. Eight lots are gone.');
+/** The town has its first resolutions, while outsiders buy what they like. */
+export function lateWinter(s: Script): void {
+  s.on('2147-02-20T09:00:00Z');
+  resolve(s, {
+    name: 'bottle-banks',
+    title: 'A bottle bank in every street',
+    prose: 'Carrying glass to the common store is too much for many of us. Put a bottle bank in every street.',
+    proposer: MEMBERS[9]?.name as string,
+    voters: ELECTORATE.slice(0, 66),
+  });
+  s.on('2147-03-13T09:00:00Z');
+  resolve(s, {
+    name: 'repair-cafes',
+    title: 'Open the repair cafés on Sundays',
+    prose: 'Most of us work during the week. The repair cafés should open on Sundays too.',
+    proposer: MEMBERS[27]?.name as string,
+    voters: ELECTORATE.slice(50, 108),
+  });
+  s.tell('March. Loads come in every week, and outsiders buy nearly all the bioplastic: nothing forbids it yet.');
 }

@@ -5,22 +5,19 @@ import { filterHall } from './choices.ts';
 import { documentary } from './documentaries.ts';
 import { forgotten } from './erasure.ts';
 import { planCarnival } from './gatherings.ts';
-import { holdTheGates, mapPlaces } from './network.ts';
+import { holdTheGates } from './network.ts';
 import { newYear } from './new-year.ts';
 import { Script } from './script.ts';
 import { firstRefusals, sovereigntyVote, summer } from './spring.ts';
 import { chronicle } from './stories.ts';
-import { founding, intake, members, openTrade, places } from './winter.ts';
+import { founding, lateWinter, members } from './winter.ts';
 
 export function year(): string {
   const s = new Script('2147-01-01T00:00:00Z', { timed: true, seed: 2147 });
   s.comment('A year of the community of 2147. Made by story/write.ts; play it with: npm run story');
   founding(s);
   members(s);
-  places(s);
-  mapPlaces(s);
-  intake(s);
-  openTrade(s);
+  lateWinter(s);
   sovereigntyVote(s);
   firstRefusals(s);
   summer(s);

@@ -8,7 +8,7 @@ export function containers(s: Script): void {
     owner: '{community}',
     custodian: '{community}',
     location: 'Packing hall',
-    provenance: 'sorted for the looms',
+    provenance: 'Sorted for the looms',
     model: 'segregated',
   };
   s.send(keeper, 'POST /places', { name: held.location, party: '{community}' }, { save: { 'packing-hall': 'id' } });

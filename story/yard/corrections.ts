@@ -16,7 +16,7 @@ function takeIn(s: Script, name: string, amount: string): void {
       owner: '{community}',
       custodian: '{community}',
       location: 'Common store',
-      provenance: 'door-to-door collection',
+      provenance: 'Door-to-door collection',
       model: 'segregated',
     },
     { save: { [name]: 'id' } },

@@ -14,7 +14,7 @@ export function counts(s: Script): void {
     owner: '{community}',
     custodian: '{community}',
     location: 'Salt shed',
-    provenance: 'autumn collection',
+    provenance: 'Autumn collection',
     model: 'segregated',
   };
   s.send(keeper, 'POST /places', { name: held.location, party: '{community}' }, { save: { 'salt-shed': 'id' } });

@@ -1,8 +1,7 @@
 // The last week of the year: handing over loads.
 import { actsFor } from '../cast.ts';
 import type { Script } from '../script.ts';
-
-const kg = (amount: number) => ({ amount: String(amount), unit: 'KGM' });
+import { kg } from '../stock.ts';
 
 export function handovers(s: Script): void {
   const [keeper, weaver, material] = [actsFor('community'), actsFor('biolooms'), 'pet-flakes'];

@@ -20,13 +20,13 @@ export function heaps(s: Script): void {
   s.send(
     keeper,
     'POST /lots',
-    { ...timber, quantity: kg('1800'), provenance: 'the old ferry pier' },
+    { ...timber, quantity: kg('1800'), provenance: 'The old ferry pier' },
     { save: { 'timber-stack': 'id' } },
   );
   s.send(
     keeper,
     'POST /lots',
-    { ...timber, quantity: kg('640'), provenance: 'the Carnival’s stages' },
+    { ...timber, quantity: kg('640'), provenance: 'The Carnival’s stages' },
     { save: { 'stage-timber': 'id' } },
   );
   s.send(keeper, `${stack}/merges`, { lots: ['{stage-timber}'] });

@@ -1,8 +1,7 @@
 // The last week of the year: taking loads in.
 import { KEEPERS } from '../cast.ts';
 import type { Script } from '../script.ts';
-
-const kg = (amount: number) => ({ amount: String(amount), unit: 'KGM' });
+import { kg } from '../stock.ts';
 
 export function intake(s: Script): void {
   const [keeper, second] = [KEEPERS[4], KEEPERS[5]];
@@ -14,7 +13,7 @@ export function intake(s: Script): void {
     material: 'glass-cullet',
     owner: '{community}',
     custodian: '{community}',
-    provenance: 'door-to-door collection',
+    provenance: 'Door-to-door collection',
   };
   s.send(
     keeper,

@@ -6,8 +6,7 @@ export function ledger(s: Script): void {
     answer: { material: 'timber', down: { ends: [{ kind: 'used' }] } },
   });
   s.send('iva', 'GET /ledger?owner={community}&material=timber', undefined, {
-    // One account by volume, one by weight.
-    answer: { rows: [{ difference: '0' }, { difference: '0' }] },
+    answer: { rows: [{ difference: '0' }] },
     tell: 'Iva traces the timber of the new benches. What came in is what is held, used or missing, to the gram.',
   });
 }

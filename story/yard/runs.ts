@@ -1,14 +1,13 @@
 // Facilities, runs and yields: the districts' shares are decided in December, and served in the last week of the year.
 import { actsFor, KEEPERS, personOf } from '../cast.ts';
 import type { Json, Script } from '../script.ts';
+import { kg } from '../stock.ts';
 import { adopt, ballot, ELECTORATE, propose, type Motion } from '../voting.ts';
 
 const DISTRICTS = [
   { name: 'north-quay', title: 'North Quay', by: KEEPERS[8] as string },
   { name: 'salt-marsh', title: 'Salt Marsh', by: KEEPERS[9] as string },
 ] as const;
-
-const kg = (amount: number) => ({ amount: String(amount), unit: 'KGM' });
 
 export function proposeShares(s: Script, times: Pick<Motion, 'opensAt' | 'closesAt'>): void {
   for (const { name, title, by } of DISTRICTS)
@@ -35,11 +34,8 @@ export function voteOnShares(s: Script): void {
     ballot(s, 'soil-shares', voter, n % 9 === 8 ? 'no' : 'yes');
 }
 
-/** Describes a facility, and takes in its feedstock as the lot `<facility>-feed`. */
-function prepare(s: Script, facility: string, type: string, feed: Readonly<Record<string, Json>>): void {
-  const by = actsFor(facility);
-  const capacity = { amount: '250', unit: 'TNE' };
-  s.send(by, `PUT /facilities/{${facility}}`, { type, state: 'in-use', place: `{${facility}-place}`, capacity });
+/** Takes in a facility's feedstock as the lot `<facility>-feed`. */
+function prepare(s: Script, facility: string, feed: Readonly<Record<string, Json>>): void {
   const lot = {
     ...feed,
     method: 'weighed',
@@ -48,7 +44,7 @@ function prepare(s: Script, facility: string, type: string, feed: Readonly<Recor
     location: 'Feed hopper',
     model: 'segregated',
   };
-  s.send(by, 'POST /lots', lot, { save: { [`${facility}-feed`]: 'id' } });
+  s.send(actsFor(facility), 'POST /lots', lot, { save: { [`${facility}-feed`]: 'id' } });
 }
 
 function spinning(s: Script): void {
@@ -57,7 +53,7 @@ function spinning(s: Script): void {
     outputs: [{ material: 'biosilk', quantity: kg(silk) }],
     losses: [{ name: 'Water', mass: kg(water) }],
   });
-  prepare(s, 'biolooms', 'bioloom', { material, quantity: kg(900), provenance: 'Carnival costumes, ground down' });
+  prepare(s, 'biolooms', { material, quantity: kg(900), provenance: 'Carnival costumes, ground down' });
   const recipe = { name: 'Plain biosilk', tolerance: 4, inputs: [{ material, quantity: kg(100) }], ...making(82, 18) };
   s.send(by, 'POST /facilities/{biolooms}/recipes', recipe, { save: { 'plain-biosilk': 'id' } });
   const run = {
@@ -70,7 +66,7 @@ function spinning(s: Script): void {
   s.send(
     actsFor('community'),
     'POST /runs/{wet-run}/review',
-    { note: 'These sacks stood in the flood. The pellets were wet.' },
+    { note: 'These sacks were caught in the flood, so the pellets were wet.' },
     {
       tell: 'The Biolooms spin pellets into biosilk. One run falls short of the recipe, and a keeper finds out why.',
     },
@@ -79,8 +75,7 @@ function spinning(s: Script): void {
 
 function digesting(s: Script): void {
   const by = actsFor('bioreactor-three');
-  s.send(by, 'POST /materials', { material: 'food-scraps', name: 'Food scraps', wasteCode: '200108' });
-  prepare(s, 'bioreactor-three', 'bioreactor', {
+  prepare(s, 'bioreactor-three', {
     material: 'food-scraps',
     quantity: kg(6000),
     provenance: 'The midwinter kitchens',

@@ -1,8 +1,7 @@
 // The last week of the year: a sale to a buyer without an account.
 import { actsFor } from '../cast.ts';
 import type { Script } from '../script.ts';
-
-const kg = (amount: number) => ({ amount: String(amount), unit: 'KGM' });
+import { kg } from '../stock.ts';
 
 export function sales(s: Script): void {
   const [keeper, passes] = [actsFor('community'), 'ownership-and-custody'];

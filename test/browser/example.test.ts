@@ -70,7 +70,7 @@ inBrowser('the example', (browser) => {
 
     test('reads on the receipt which options they approved, without a ranking', async () => {
       const page = await as('Emre Castellanos');
-      await openProposal(page, 'When is the workshop open for all?');
+      await openProposal(page, 'Which evening should the workshop open?');
       for (const box of await page.getByRole('checkbox').all()) await box.uncheck();
       await page.getByRole('button', { name: 'Cast my vote' }).click();
       await page.getByText('You voted for none of them.').waitFor();
@@ -136,7 +136,7 @@ inBrowser('the example', (browser) => {
 
     test('ranks the options', async () => {
       const page = await as('Rosa Quispe');
-      await openProposal(page, 'What becomes of the old ferry?');
+      await openProposal(page, 'What should we do with the old ferry?');
       await page.getByLabel('A school on the water').selectOption('1');
       await page.getByLabel('A reef for the eels').selectOption('2');
       await page.getByRole('button', { name: 'Cast my vote' }).click();
@@ -145,7 +145,7 @@ inBrowser('the example', (browser) => {
 
     test('ticks every option they approve of', async () => {
       const page = await as('Rosa Quispe');
-      await openProposal(page, 'When is the workshop open for all?');
+      await openProposal(page, 'Which evening should the workshop open?');
       await page.getByRole('checkbox', { name: 'On Tuesdays' }).check();
       await page.getByRole('checkbox', { name: 'On Sundays' }).check();
       expect(await barriers(page)).toEqual([]);
@@ -156,7 +156,7 @@ inBrowser('the example', (browser) => {
 
     test('checks a receipt and the count of a finished vote', async () => {
       const page = await as('Emre Castellanos');
-      await openProposal(page, 'When is the workshop open for all?');
+      await openProposal(page, 'Which evening should the workshop open?');
       await page.getByRole('checkbox', { name: 'On Thursdays' }).check();
       await page.getByRole('button', { name: 'Cast my vote' }).click();
       const [saved] = await Promise.all([
@@ -204,7 +204,7 @@ inBrowser('the example', (browser) => {
 
     test('delegates their vote, and revokes the delegation', async () => {
       const page = await as('Emre Castellanos');
-      await openProposal(page, 'What becomes of the old ferry?');
+      await openProposal(page, 'What should we do with the old ferry?');
       await page.getByRole('link', { name: 'Let somebody vote for you' }).click();
       await page.getByLabel('Who?').selectOption('Rosa Quispe');
       await page.getByRole('button', { name: 'Let them vote for me' }).click();
@@ -450,7 +450,7 @@ inBrowser('the example', (browser) => {
     const page = await as('Zara Telos', DESK);
     await page.goto(`${url}/proposals?at=2147-09-24T13:00`);
     await page.getByText('This is how things stood on Sunday 24 September 2147, 13:00').waitFor();
-    await page.getByRole('link', { name: 'The blockade stays until all is counted' }).click();
+    await page.getByRole('link', { name: 'Keep the blockade until we have checked our stock' }).click();
     await page.getByText('This is how things stood on').waitFor();
     expect(await page.getByRole('button', { name: 'Cast my vote' }).count()).toBe(0);
     await page.getByRole('link', { name: 'Back to now' }).click();
