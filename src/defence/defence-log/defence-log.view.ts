@@ -135,9 +135,9 @@ export const defenceLogView = view<DefenceEvent>()({
         counts: _counts,
         ...rest
       } = data;
+      addEntry(rows, { kind: 'attempt', id: attempt, time, group: groupOfRefusal(rows, data.party, data) });
       rows.attempt.open(attempt, { ...rest, ...quantity, lot, passes, transfer, barriers, at: instantOf(time) });
       countAttempt(rows, data);
-      addEntry(rows, { kind: 'attempt', id: attempt, time, group: groupOfRefusal(rows, data.party, data) });
     },
     OfferDenied({ data, time }, rows) {
       const { attempt, quantity, request = null, barriers = [], ...rest } = data;

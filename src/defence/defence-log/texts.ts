@@ -2,16 +2,6 @@
 import { message, sentence } from '#messages';
 import { defenceEvents } from './event.texts.ts';
 
-/** How many entries a list has, and what it is filtered by. */
-type Listed = {
-  count: number;
-  times: string;
-  when?: string | undefined;
-  rule?: string | undefined;
-  party?: string | undefined;
-  material?: string | undefined;
-};
-
 export const defence = {
   telling: {
     title: 'Report sabotage',
@@ -27,7 +17,7 @@ export const defence = {
   sabotage: 'Sabotage',
   sabotageList: {
     about: 'Each report is dated by the day on which it happened. False alarms are listed too.',
-    counted: sentence<Listed>(
+    counted: sentence<{ count: number; times: string; when?: string | undefined }>(
       'There {count, plural, =0 {are no reports} =1 {is <b>one report</b>} other {are <b>{times} reports</b>}} of sabotage{hasWhen, select, true { {when}} other {}}.',
     ),
   },
@@ -53,10 +43,23 @@ export const defence = {
     own: sentence<{ count: number; times: string }>(
       '{count, plural, =0 {None of your requests has} =1 {<b>One of your requests</b> has} other {<b>{times} of your requests</b> have}} been refused.',
     ),
-    some: sentence<Listed>(
+    some: sentence<{
+      count: number;
+      times: string;
+      when?: string | undefined;
+      rule?: string | undefined;
+      party?: string | undefined;
+      material?: string | undefined;
+    }>(
       '{count, plural, =0 {No siphon attempt} =1 {<b>One siphon attempt</b>} other {<b>{times} siphon attempts</b>}}{hasParty, select, true { by {party}} other {}}{hasMaterial, select, true { to get {material}} other {}} {count, plural, =0 {was} =1 {was} other {were}} refused{hasRule, select, true { under {rule}} other {}}{hasWhen, select, true { {when}} other {}}.',
     ),
-    someOwn: sentence<Listed>(
+    someOwn: sentence<{
+      count: number;
+      times: string;
+      when?: string | undefined;
+      rule?: string | undefined;
+      material?: string | undefined;
+    }>(
       '{count, plural, =0 {None of your requests} =1 {<b>One of your requests</b>} other {<b>{times} of your requests</b>}}{hasMaterial, select, true { for {material}} other {}} {count, plural, =0 {was} =1 {was} other {were}} refused{hasRule, select, true { under {rule}} other {}}{hasWhen, select, true { {when}} other {}}.',
     ),
     asked: message<{ party: string; goods: string; isTaken: boolean }>(
@@ -71,7 +74,14 @@ export const defence = {
   blocked: {
     title: 'Blocked offers',
     about: 'A blocked offer is a sale or an offer of our own that a protocol or a barrier stopped.',
-    counted: sentence<Listed>(
+    counted: sentence<{
+      count: number;
+      times: string;
+      when?: string | undefined;
+      rule?: string | undefined;
+      party?: string | undefined;
+      material?: string | undefined;
+    }>(
       '{count, plural, =0 {No offer} =1 {<b>One offer</b>} other {<b>{times} offers</b>}}{hasMaterial, select, true { of {material}} other {}}{hasParty, select, true { to {party}} other {}} {count, plural, =0 {was} =1 {was} other {were}} blocked{hasRule, select, true { by {rule}} other {}}{hasWhen, select, true { {when}} other {}}.',
     ),
     one: 'This offer was blocked.',
