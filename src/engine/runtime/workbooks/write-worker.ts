@@ -15,7 +15,8 @@ function toSheet({ title, columns, rows, rowStyles }: Worksheet) {
     row.map((value, index): Cell => {
       if (value === null) return null;
       const style = rowStyles?.get(line);
-      const format = columns[index]?.format ?? (typeof value === 'number' ? style?.format : undefined);
+      // Text may stand in a column of dates, such as a note below the table.
+      const format = typeof value === 'string' ? '@' : (columns[index]?.format ?? style?.format);
       return {
         value: typeof value === 'string' ? escapeInheritedName(value) : value,
         ...(format !== undefined && { format }),
