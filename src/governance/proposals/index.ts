@@ -14,6 +14,7 @@ export * from './courses.queries.ts';
 export * from './courses.rows.ts';
 export * from './deadline.words.ts';
 export * from './deadlines.ts';
+export * from './decided.queries.ts';
 export * from './deliberation.ts';
 export * from './freezing.ts';
 export * from './inactivity.ts';

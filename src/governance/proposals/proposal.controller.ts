@@ -1,6 +1,6 @@
 // Routes for taking a proposal from draft to freeze, and for reading proposals.
 import { Controller, Get, Post } from '@nestjs/common';
-import { admissionsOf, communityView, toListOptions } from '#community';
+import { admissionsOf, communityView, readCommunity, toListOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -14,6 +14,7 @@ import {
   LogReader,
   momentOf,
   notFound,
+  parsePeriod,
   PathId,
   Public,
   Reading,
@@ -34,13 +35,14 @@ import {
   SubmitProposal,
   WithdrawProposal,
 } from './proposal.commands.ts';
-import { PROPOSAL_NAME_FIELDS, ProposalFilter, proposalPage } from './proposal.schemas.ts';
+import { findVisibleVotes, pageOfVotes } from './decided.queries.ts';
+import { listedProposal, PROPOSAL_NAME_FIELDS, ProposalFilter, proposalPage } from './proposal.schemas.ts';
 import { TEXT_REJECTIONS } from './text-checks.ts';
 import { withNamesInTitles } from '../deliberation/named-proposals.ts';
 import { protocolStatusView } from './protocol-status.view.ts';
 import { PROPOSAL_MAY, PROPOSAL_RIVALS } from './possible.schemas.ts';
 import { proposalActionsFor } from './possible.ts';
-import { countProposals, findVisibleProposal, listProposals, toProposalShown } from './queries.ts';
+import { countProposals, findVisibleProposal, listProposals, toProposalShown, type ProposalShown } from './queries.ts';
 import { findRivals } from './rivals.queries.ts';
 
 @Controller('proposals')
@@ -152,14 +154,22 @@ export class ProposalController {
   @Public()
   @Describes(
     'Proposals, open and decided',
-    'Newest first. All filters must match. Non-members see only proposals that have been admitted.',
+    'Newest first. All filters must match. Non-members see only proposals that have been admitted. ' +
+      'With `from` or `to`, there is a row for each vote decided on those days, so a proposal can appear twice.',
   )
-  @Answers(proposalPage, 'counted page')
+  @Answers(listedProposal, 'counted page')
+  @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async list(@Reading() at: Reading, @Listing(ProposalFilter) filter: ProposalFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.readWithNames(viewer, at);
-    const asked = toListOptions(filter);
-    const page = withTotal(listProposals(tables, viewer, asked), filter.cursor, () =>
-      countProposals(tables, viewer, asked),
+    const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
+    const timeZone = readCommunity(people)?.timeZone ?? 'UTC';
+    const { from, to, ...asked } = toListOptions(filter);
+    const period = parsePeriod({ from, to }, timeZone);
+    const votes = period && findVisibleVotes(tables, viewer, period, timeZone, asked);
+    const page = withTotal<ProposalShown>(
+      votes ? pageOfVotes(tables, viewer, votes, asked) : listProposals(tables, viewer, asked),
+      filter.cursor,
+      () => votes?.length ?? countProposals(tables, viewer, asked),
     );
     return this.names.answerPage(position, viewer, PROPOSAL_NAME_FIELDS, page);
   }

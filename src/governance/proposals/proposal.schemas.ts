@@ -1,7 +1,8 @@
 // The filter and the response schema of the proposal routes.
+import { IntersectionType } from '@nestjs/mapped-types';
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { PRIVACIES, VETO_GROUNDS, VOTE_CLASSES, type VoteClass } from '#community';
-import { count, objectOf, Paging, rowOf } from '#http';
+import { count, objectOf, Paging, PeriodQuery, rowOf } from '#http';
 import { namesSchema } from '#community/directory/names.service.ts';
 import {
   certificate,
@@ -17,17 +18,19 @@ import {
 import type { RollCorrections } from '../voting/on-roll.ts';
 import { sealing } from '../privacy/privacy.controller.ts';
 import { CODE } from './clause.commands.ts';
+import type { DecidedVote } from './decided.queries.ts';
 import { ChooseOne } from './proposal.commands.ts';
 import { SINGLE_MEASURES } from './measure.commands.ts';
 import { MEASURE_KINDS, type Measure } from './measure.ts';
 import { protocolStatusView } from './protocol-status.view.ts';
 import type { VetoShown } from './protocol-status.tables.ts';
 import { StatedFraction } from '#community/charter/rules.commands.ts';
-import { Doc, IsText, Optional } from '#validation';
+import { Doc, DocsFrom, IsText, Optional } from '#validation';
 import type { EarlyClose, FrozenDelegation, FrozenEmergency, EnactmentDelays } from '../voting/certificate.ts';
 import { PROPOSAL_STATES, type ProposalState } from './machine.ts';
 
-export class ProposalFilter extends Paging {
+@DocsFrom(Paging, PeriodQuery)
+export class ProposalFilter extends IntersectionType(Paging, PeriodQuery) {
   @Doc('Only proposals in this phase.')
   @Optional()
   @IsIn(PROPOSAL_STATES)
@@ -237,3 +240,19 @@ export const proposalPage = rowOf(
     },
   },
 );
+
+const decidedVote = {
+  ...objectOf<DecidedVote>({
+    round: { type: 'integer', minimum: 1, description: 'The proposal’s `round` at the time.' },
+    override: { type: 'boolean', description: 'Whether it was a vote on overriding a veto.' },
+    decidedAt: { type: 'string', format: 'date-time', description: 'When its result was certified.' },
+    outcome: { ...outcome, description: 'Its certified outcome, even if it was annulled later.' },
+    eligible: count('The number of people on its roll.'),
+    voted: count('The votes cast, with abstentions and delegated votes, but without spoiled ballots.'),
+  }),
+  description: 'The vote that this row stands for. Only given with `from` or `to`.',
+};
+export const listedProposal = {
+  ...proposalPage,
+  properties: { ...(proposalPage['properties'] as object), decidedVote },
+};

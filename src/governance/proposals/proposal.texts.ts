@@ -200,6 +200,7 @@ export const proposal = {
     refused: message<{ count: number; isMore: boolean; days: number }>(
       'It refused {isMore, select, true {at least } other {}}<spelled>{count}</spelled> {count, plural, =1 {handover} other {handovers}} in the last {days} days.',
     ),
+    inAll: sentence<{ link: Link; formatted: string }>('Siphon attempts refused in all: <link>{formatted}</link>.'),
     latest: sentence<{ link: Link; what: string }>('The latest: <link>{what}</link>.'),
     load: message<{ amount: string; material: string; party: string }>('{amount} of {material} for {party}'),
     vote: 'The vote that adopted it',

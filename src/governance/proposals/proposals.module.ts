@@ -1,13 +1,15 @@
 import { Global, Module } from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
-import { featureModule } from '#http';
+import { clearanceOf } from '#chronicle/dashboards';
+import { countRefusalsByRule, defenceLogView } from '#defence/defence-log';
+import { featureModule, Views } from '#http';
 import { provideTasks } from '#web/tasks.ts';
 import { provideFinder } from '#web/search/finder.ts';
 import { proposalsRegistry } from './index.ts';
 import { PrivateDecisionsGuard } from './private-decisions.guard.ts';
 import { ProposalController } from './proposal.controller.ts';
 import * as proposalHandlers from './proposal.handlers.ts';
-import { ProtocolController, ResolutionController } from './protocol.controller.ts';
+import { ProtocolController, RefusalCounts, ResolutionController } from './protocol.controller.ts';
 import * as renewalHandlers from './renewal.handlers.ts';
 import { finder } from './pages/finder.ts';
 import { proposalForms } from './pages/proposal.forms.ts';
@@ -19,6 +21,13 @@ import { WritingPages } from './pages/proposing/writing.controller.ts';
 import { ProtocolPages } from './pages/protocols.controller.ts';
 import { decisionsTasks } from './pages/tasks.ts';
 
+const createRefusalCounts = (views: Views): RefusalCounts => ({
+  async read(viewer, position) {
+    if (!clearanceOf(viewer).totals) return undefined;
+    return countRefusalsByRule((await views.read(defenceLogView, { asOf: position, waitFor: position })).tables);
+  },
+});
+
 @Global()
 @Module(
   featureModule({
@@ -29,6 +38,7 @@ import { decisionsTasks } from './pages/tasks.ts';
     providers: [
       provideFinder(finder),
       { provide: APP_GUARD, useClass: PrivateDecisionsGuard },
+      { provide: RefusalCounts, inject: [Views], useFactory: createRefusalCounts },
       Sheets,
       provideTasks(decisionsTasks),
     ],

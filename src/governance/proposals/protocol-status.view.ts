@@ -119,7 +119,7 @@ export const protocolStatusView = view<
   CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 28,
+  version: 29,
   tables,
   project: {
     ...charterProjection,

@@ -1,12 +1,14 @@
-// Routes for the results of votes: protocols in force, and resolutions.
+// Routes for the results of votes: protocols and resolutions.
 import { Controller, Get, Post } from '@nestjs/common';
-import { toListOptions, SUSPENSION_GROUNDS } from '#community';
+import { IsIn } from 'class-validator';
+import { mapPage, toListOptions, SUSPENSION_GROUNDS } from '#community';
 import {
   Acting,
   Answers,
   Command,
   Commands,
   Describes,
+  ForAccessKeys,
   ForLinkedPersons,
   Listing,
   Paging,
@@ -14,45 +16,101 @@ import {
   Public,
   Reading,
   Rejects,
+  Viewing,
   Views,
   answer,
   notFound,
   objectOf,
   rowOf,
 } from '#http';
+import type { Viewer } from '#kernel';
+import { Doc, Optional } from '#validation';
 import { CLAUSES } from './clause.commands.ts';
+import { ENACTED_STATES } from './courses.rows.ts';
 import { TEXT_REJECTIONS } from './text-checks.ts';
 import { RenewProtocol } from './proposal.commands.ts';
 import { protocolStatusView } from './protocol-status.view.ts';
 import type { SuspendedClause } from './protocol-status.tables.ts';
+import {
+  findEnforcedProtocol,
+  listProtocolsByState,
+  STATE_FILTERS,
+  type ProtocolWithState,
+  type StateFilter,
+} from './protocols.queries.ts';
+
+/** Refusals are recorded by a later area, which this one may not import. The module connects the two. */
+export abstract class RefusalCounts {
+  /** The siphon attempts up to a log position, by protocol code. Undefined if the viewer may not see them. */
+  abstract read(viewer: Viewer, position: number): Promise<ReadonlyMap<string, number> | undefined>;
+}
+
+/** An access key is never given a person's id, not even a public one. */
+const withoutGuardians = (clauses: unknown) =>
+  (clauses as readonly SuspendedClause[]).map((one) => ({ ...one, by: null }));
+
+const toProtocolShown = (viewer: Viewer, row: ProtocolWithState, counts: ReadonlyMap<string, number> | undefined) => ({
+  ...row,
+  suspended: viewer.accessKey === undefined ? row.suspended : withoutGuardians(row.suspended),
+  refusals: counts ? (counts.get(row.key) ?? 0) : null,
+});
+
+class ProtocolFilter extends Paging {
+  @Doc(
+    'Only protocols in this state, or `all` that have ever been in force. The default is `in-force` and `suspended`.',
+  )
+  @Optional()
+  @IsIn(STATE_FILTERS)
+  readonly state?: StateFilter;
+}
 
 const { tables: shapes } = protocolStatusView;
 const clauses = { type: 'array', items: { oneOf: Object.values(CLAUSES) } };
 const suspended = objectOf<SuspendedClause>({
   clause: { type: 'string' },
   ground: { type: 'string', enum: SUSPENSION_GROUNDS, description: 'The ground for suspending the clause.' },
-  by: { type: 'string', format: 'uuid', description: 'Id of the guardian who suspended it.' },
+  by: {
+    type: ['string', 'null'],
+    format: 'uuid',
+    description: 'Id of the guardian who suspended it. Null only for a read key.',
+  },
   until: {
     type: 'string',
     format: 'date-time',
     description: 'When the clause applies again, unless its text has been replaced.',
   },
 });
-const protocolRow = rowOf(shapes.protocol, {
-  key: 'Code of the protocol.',
-  charterRevision: {
-    minimum: 1,
-    description:
-      'The charter revision that brought this text into force. Proposals to change it quote this in `writtenAgainst`.',
+const protocolRow = rowOf(
+  shapes.protocol,
+  {
+    key: 'Code of the protocol.',
+    charterRevision: {
+      minimum: 1,
+      description:
+        'The charter revision that brought this text into force. Proposals to change it quote this in `writtenAgainst`.',
+    },
+    clauses: { ...clauses, description: 'The clauses that the service enforces.' },
+    suspended: { type: 'array', items: suspended, description: 'The clauses that are currently suspended.' },
+    title: 'The protocol’s title.',
+    proposal: 'Id of the proposal that enacted this text.',
+    enactedAt: 'When this text came into force.',
+    until: 'The protocol’s expiry date, if it has one.',
+    announcedAt: 'When its upcoming expiry was announced; null until then.',
   },
-  clauses: { ...clauses, description: 'The clauses that the service enforces.' },
-  suspended: { type: 'array', items: suspended, description: 'The clauses that are currently suspended.' },
-  title: 'The protocol’s title.',
-  proposal: 'Id of the proposal that enacted this text.',
-  enactedAt: 'When this text came into force.',
-  until: 'The protocol’s expiry date, if it has one.',
-  announcedAt: 'When its upcoming expiry was announced; null until then.',
-});
+  {
+    state: {
+      type: 'string',
+      enum: ENACTED_STATES,
+      description: 'A protocol is `suspended` while any of its clauses is. Its other clauses still apply.',
+    },
+    refusals: {
+      type: ['integer', 'null'],
+      minimum: 0,
+      description:
+        'All the siphon attempts that it has refused, under any of its texts. Null for non-members, unless the charter makes totals public.',
+    },
+  },
+);
 const resolutionRow = rowOf(shapes.resolution, {
   key: { format: 'uuid', description: 'The proposal’s id.' },
   title: 'The resolution’s title.',
@@ -64,6 +122,7 @@ export class ProtocolController {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
+    private readonly refusals: RefusalCounts,
   ) {}
 
   @Post(':protocol/renewal')
@@ -79,20 +138,28 @@ export class ProtocolController {
 
   @Get()
   @Public()
-  @Describes('Protocols in force')
+  @ForAccessKeys('read')
+  @Describes('Protocols in force', 'With `state`, also those that were repealed or have expired, with their last text.')
   @Answers(protocolRow, 'page')
-  async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
+  async list(@Reading() at: Reading, @Listing(ProtocolFilter) filter: ProtocolFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
-    return answer(position, tables.protocol.list(toListOptions(paging)));
+    const page = listProtocolsByState(tables, toListOptions(filter));
+    const counts = await this.refusals.read(viewer, position);
+    return answer(
+      position,
+      mapPage(page, (row) => toProtocolShown(viewer, row, counts)),
+    );
   }
 
   @Get(':protocol')
   @Public()
+  @ForAccessKeys('read')
   @Describes('One protocol in force, by its code')
   @Answers(protocolRow)
-  async one(@PathId('protocol') protocol: string, @Reading() at: Reading) {
+  async one(@PathId('protocol') protocol: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
-    return answer(position, tables.protocol.get(protocol) ?? notFound('protocol', protocol));
+    const row = findEnforcedProtocol(tables, protocol) ?? notFound('protocol', protocol);
+    return answer(position, toProtocolShown(viewer, row, await this.refusals.read(viewer, position)));
   }
 }
 

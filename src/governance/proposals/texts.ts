@@ -58,6 +58,15 @@ export const decisions = {
       '{count, plural, =0 {has been held yet.} =1 {has been held so far.} other {have been held so far.}}',
     ),
   },
+  turnout: {
+    headline: pair<{ days: string; count: number; formatted: string; turnout: string }>(
+      '{count, plural, =1 {One vote} other {{formatted} votes}}',
+      '{count, plural, =1 {was} other {were}} decided {days}, with a turnout of {turnout}.',
+    ),
+    none: pair<{ days: string }>('No vote', 'was decided {days}.'),
+    cast: message<{ voted: string; eligible: string }>('Votes cast: {voted} of a possible {eligible}.'),
+    voted: message<{ voted: string; eligible: string }>('{voted} of {eligible} voted.'),
+  },
   propose: 'Make a proposal',
   amendments: {
     title: 'Suggested changes',

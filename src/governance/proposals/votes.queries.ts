@@ -37,7 +37,7 @@ export function findVotesDecidedIn(governance: GovernanceTables, { from, to }: P
   return votes;
 }
 
-export const addUpVotes = (votes: readonly VoteRow[]): VoteCount => ({
+export const addUpVotes = (votes: readonly Omit<VoteCount, 'votes'>[]): VoteCount => ({
   votes: votes.length,
   eligible: votes.reduce((sum, { eligible }) => sum + eligible, 0),
   voted: votes.reduce((sum, { voted }) => sum + voted, 0),

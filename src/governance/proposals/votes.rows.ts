@@ -8,6 +8,8 @@ export const voteTables = {
   vote: facts({
     proposal: 'text',
     round: 'integer',
+    /** Whether it was a vote on overriding a veto. */
+    override: 'boolean',
     decidedAt: 'instant',
     outcome: 'text',
     eligible: 'integer',
@@ -26,6 +28,7 @@ export function recordVote(
   { proposal, round, time }: { readonly proposal: string; readonly round: number; readonly time: number },
   certificate: Certificate,
 ): void {
-  const { outcome, roll: eligible } = certificate;
-  rows.vote.add({ proposal, round, decidedAt: instantOf(time), outcome, eligible, voted: countVotesCast(certificate) });
+  const { outcome, override = false, roll: eligible } = certificate;
+  const voted = countVotesCast(certificate);
+  rows.vote.add({ proposal, round, override, decidedAt: instantOf(time), outcome, eligible, voted });
 }

@@ -135,7 +135,9 @@ async function rivals(town: WatchedTown): Promise<void> {
   await town.passes({ days: 2 });
   await town.expectState(passing[0], 'enacted');
   expect(await town.reads(anybody, `/proposals/${ignored}`)).toMatchObject({ outcome: 'NoQuorum' });
-  await readsAll(anybody, '/proposals', '/proposals?state=enacted');
+  await readsAll(anybody, '/proposals', '/proposals?state=enacted', '/proposals?from=2000-01-01&limit=1');
+  await readsAll(oren, '/protocols?state=all');
+  await refuses('InvalidDay', anybody, 'GET /proposals?from=yesterday');
 
   await refuses('NeedsRebase', zara, `POST /proposals/${unfrozen}/freeze`, {});
   await refusesEach(mira, `POST /proposals/${unfrozen}/rebase`, {

@@ -1,4 +1,5 @@
 // A tour of a guardian suspending a clause, and of the vote that ratifies it.
+import { expect } from '@jest/globals';
 import { EVERYBODY } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
@@ -27,6 +28,12 @@ export const suspensions: CastTour = {
     await does(goro, suspend(), { ground, until: town.in({ hours: 72 }) });
     await refuses('SuspendedBefore', goro, suspend(), { ground });
     await readsAll(zara, '/protocols/hemp-stays');
+    const { id, secret } = (await does(zara, 'POST /access-keys', { kind: 'read', name: 'Charts' })).body;
+    const key = { id: id as string, token: secret as string };
+    const unnamed = { key: 'hemp-stays', state: 'suspended', suspended: [{ by: null }], refusals: 0 };
+    expect((await does(key, 'GET /protocols/hemp-stays')).body).toMatchObject(unnamed);
+    expect((await does(key, 'GET /protocols?state=suspended')).body).toMatchObject({ rows: [unnamed] });
+    await does(zara, `DELETE /access-keys/${key.id}`);
     await approves({ kind: 'ratify-suspension', protocol: 'hemp-stays', clause: 'hemp', until: town.in({ days: 4 }) });
     await town.passes({ days: 3 });
   },

@@ -100,6 +100,13 @@ function DecidedItem({ visit, tables, row, decidedAt }: BoardContext & DecidedEn
   );
 }
 
+/** For a reader who sees only the decisions that involve them. */
+export const PrivateHeadline = ({ visit: { viewer, words, signInPath } }: { readonly visit: Visit }) => (
+  <Headline actions={viewer.person === undefined && <ButtonLink href={signInPath}>{words.frame.signIn}</ButtonLink>}>
+    {words.decisions.arePrivate}
+  </Headline>
+);
+
 interface BoardHeadlineProps extends BoardContext {
   readonly detail?: string | false;
   readonly children: ComponentChildren;
@@ -107,15 +114,8 @@ interface BoardHeadlineProps extends BoardContext {
 
 function BoardHeadline({ visit, tables, detail, children }: BoardHeadlineProps) {
   const { viewer, community, isPast } = visit;
-  const { decisions, frame } = visit.words;
-  if (!seesAllDecisions(viewer))
-    return (
-      <Headline
-        actions={viewer.person === undefined && <ButtonLink href={visit.signInPath}>{frame.signIn}</ButtonLink>}
-      >
-        {decisions.arePrivate}
-      </Headline>
-    );
+  const { decisions } = visit.words;
+  if (!seesAllDecisions(viewer)) return <PrivateHeadline visit={visit} />;
   const canPropose = viewer.member && !isPast;
   const hasAny = tables.proposal.count(viewer.member ? {} : { shown: 'public' }) > 0;
   const actions = (

@@ -1,12 +1,15 @@
 // Builds the lists of proposals: the open ones, grouped by what people can do with them now, and the decided ones. Pure.
 import { admissionsOf } from '#community';
-import { seesAllDecisions, type Instant } from '#kernel';
+import { seesAllDecisions, type Instant, type Period } from '#kernel';
 import type { Page } from '#runtime';
 import {
+  addUpVotes,
   awaitsBallot,
   findVisibleProposal,
+  findVisibleVotes,
   listProposals,
   newestVisibleProposals,
+  pageOfVotes,
   type GovernanceTables,
   type ProposalRow,
   type ProposalState,
@@ -93,6 +96,12 @@ export function listDecided({ viewer, query: { after } }: Visit, tables: Governa
     return row && findDecidingVote(tables, row)?.since === since ? [{ row, decidedAt: at }] : [];
   });
   return { ...votes, rows };
+}
+
+/** A page of the votes that were decided in a period, and the sums of all its pages. */
+export function listVotesIn({ viewer, say, query: { after } }: Visit, tables: GovernanceTables, period: Period) {
+  const all = findVisibleVotes(tables, viewer, period, say.timeZone);
+  return { total: addUpVotes(all), votes: pageOfVotes(tables, viewer, all, { ...(after && { after }) }) };
 }
 
 /** A page of the proposals in any state, including those that never came to a vote. */

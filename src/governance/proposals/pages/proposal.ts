@@ -139,9 +139,10 @@ export function describeVoteStanding(
   const certificate = row.certificate as Certificate | null;
   const voided = row.state === 'annulled' ? [disputes.voided] : undefined;
   if (certificate && 'yes' in certificate) {
-    const { yes, no, abstain } = certificate;
+    // Unlike the row's, the certificate's roll includes people whose claim to vote was upheld.
+    const { yes, no, abstain, roll, rule } = certificate;
     return {
-      count: { yes, no, abstain, roll: row.rollSize ?? 0, quorum: quorumOfProposal(row) },
+      count: { yes, no, abstain, roll, quorum: ballotsNeededForQuorum(rule, roll) },
       sentences: voided ?? [decisions.outcome[row.outcome as Outcome]],
     };
   }

@@ -23,7 +23,17 @@ import {
 } from '#governance';
 import { AdmitProposal, SubmitProposal } from '../proposal.commands.ts';
 import { MakeComment } from '../../deliberation/comment.commands.ts';
-import { Acting, Command, ForLinkedPersons, LogReader, notFound, Secrets, SeeOther, type Html } from '#http';
+import {
+  Acting,
+  Command,
+  ForLinkedPersons,
+  LogReader,
+  notFound,
+  parsePeriod,
+  Secrets,
+  SeeOther,
+  type Html,
+} from '#http';
 import { buildReceiptStatement } from '#personal/my-page';
 import { renderProposalDisputes } from '../../disputes/pages/on-proposal.page.tsx';
 import type { Mark } from '#web/frame/core.tsx';
@@ -41,7 +51,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import { Lookups } from '#web/today/lookups.ts';
 import type { Visit } from '#web/visit.ts';
 import { toCastBallot, FilledBallot } from '../../voting/pages/ballot.form.ts';
-import { buildProposalBoard, listAll, listDecided } from './board.ts';
+import { buildProposalBoard, listAll, listDecided, listVotesIn } from './board.ts';
 import { AllPage, DecidedPage, OpenPage } from './board.page.tsx';
 import { CommentReader } from '../../deliberation/pages/comments.controller.ts';
 import { describeProposalEffect, proposalHeadlineOf } from './effect.ts';
@@ -51,6 +61,7 @@ import { ProposalPage } from './proposal.page.tsx';
 import { ReceiptPage } from '../../voting/pages/receipt.page.tsx';
 import { explainProposalStatus, proposalStageOf, proposalTabOf, describeProposalState } from './state.ts';
 import { listUpcomingSteps, listPastSteps } from './timeline.ts';
+import { TurnoutPage } from './turnout.page.tsx';
 
 const proposalIdOf = ({ params }: Visit): string => params['proposal'] ?? '';
 
@@ -73,15 +84,18 @@ export class ProposalPages {
     const tables = await visit.read(protocolStatusView);
     const { show, after } = visit.query;
     const all = visit.query['all'] ?? (show === undefined && after);
+    const period = parsePeriod(visit.query, visit.say.timeZone);
+    const renderList = () => {
+      if (period) return TurnoutPage({ visit, period, ...listVotesIn(visit, tables, period) });
+      if (all) return AllPage({ visit, tables, all: listAll(visit, tables) });
+      if (show === 'decided') return DecidedPage({ visit, tables, decided: listDecided(visit, tables) });
+      return OpenPage({ visit, tables, board: buildProposalBoard(visit, tables) });
+    };
     return this.pages.show(visit, {
       title: visit.words.decisions.title,
-      tab: all || show === 'decided' ? 'decided' : 'open',
+      tab: period || all || show === 'decided' ? 'decided' : 'open',
       marks: this.protocolTimelineMarks(tables),
-      main: all
-        ? AllPage({ visit, tables, all: listAll(visit, tables) })
-        : show === 'decided'
-          ? DecidedPage({ visit, tables, decided: listDecided(visit, tables) })
-          : OpenPage({ visit, tables, board: buildProposalBoard(visit, tables) }),
+      main: renderList(),
     });
   }
 

@@ -10,6 +10,7 @@ import { clauseInWords } from '#web/kit/clause.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
@@ -37,6 +38,8 @@ interface ProtocolPageData {
   readonly vote: ProposalRow | undefined;
   readonly standing: VoteStanding | undefined;
   readonly refusals: RecentRefusals | undefined;
+  /** The siphon attempts that it refused under any of its texts. Zero if the reader may not see the defence log. */
+  readonly attempts: number;
 }
 
 interface Props {
@@ -50,10 +53,11 @@ export const describeProtocolEnd = ({ words, say }: Visit, { ending, endedAt }: 
     ? ''
     : words.decisions.protocols[ending === 'repealed' ? 'repealed' : 'ended']({ day: say.day(endedAt) });
 
-function ProtocolClauses({ visit, seen: { row, text, refusals } }: Props) {
+function ProtocolClauses({ visit, seen: { row, text, refusals, attempts } }: Props) {
   const { protocols, effect, nothingElse } = visit.words.decisions;
   const clauses = text.clauses as readonly Clause[];
   const suspended = (row?.suspended ?? []) as readonly SuspendedClause[];
+  const list = `/refused-requests?protocol=${text.protocol}&outsiders=true`;
   return (
     <Section title={row ? protocols.says : effect.over}>
       {clauses.length === 0 && <p class="big">{nothingElse}</p>}
@@ -66,6 +70,11 @@ function ProtocolClauses({ visit, seen: { row, text, refusals } }: Props) {
           </p>
         );
       })}
+      {attempts > 0 && (
+        <p class="soft">
+          <Phrase of={protocols.inAll({ link: linkTo(visit.to(list)), formatted: visit.say.number(attempts) })} />
+        </p>
+      )}
       {row && <NoRefusalsNote visit={visit} row={row} refusals={refusals} />}
     </Section>
   );
@@ -127,7 +136,11 @@ export function ProtocolPage(props: Props) {
   return (
     <>
       <Headline
-        detail={row ? describeProtocolStatus(visit, row) : describeProtocolEnd(visit, text)}
+        detail={
+          row
+            ? describeProtocolStatus(visit, row)
+            : `${protocols.adopted({ day: visit.say.day(text.enactedAt) })}. ${describeProtocolEnd(visit, text)}.`
+        }
         actions={<ProtocolButtons {...props} />}
       >
         <b>{text.title}</b>

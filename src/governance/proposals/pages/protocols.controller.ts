@@ -3,9 +3,10 @@ import { Controller } from '@nestjs/common';
 import { latestProtocolText, findProtocolOrigin } from '#chronicle/adoption';
 import { findVisibleProposal, listProtocolVersions, protocolStatusView, textsView } from '#governance';
 import type { Clause } from '#community';
+import { countRefusalsByRule, defenceLogView } from '#defence/defence-log';
 import { Commands, notFound, PublicUrl, type Html } from '#http';
 import { protocolSubjectKey } from '#history/record';
-import { seesAllDecisions } from '#kernel';
+import { maySee, seesAllDecisions } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
@@ -62,6 +63,9 @@ export class ProtocolPages {
       vote,
       standing: vote && describeVoteStanding(visit, tables, vote),
       refusals: await loadRecentRefusals(visit),
+      attempts: maySee(visit.viewer, ['community'])
+        ? (countRefusalsByRule(await visit.read(defenceLogView)).get(code) ?? 0)
+        : 0,
     };
     return this.pages.show(visit, {
       title: text.title,

@@ -72,7 +72,7 @@ export function ProtocolsPage({ visit, rows, refusals, former, resolutions }: Pr
       )}
       {former.length > 0 && (
         <section class="fold">
-          <details>
+          <details open={rows.length === 0 || visit.query['state'] !== undefined}>
             <summary>{protocols.former}</summary>
             <List>
               {former.map((text) => (

@@ -348,4 +348,49 @@ describe('a protocol', () => {
     expect((await visitor.open('/protocols')).text).toMatch(/No protocol is in force\..* Copper is ours Repealed on/);
     expect((await visitor.open(PROTOCOL)).html).toContain(`href="${repeal}"`);
   });
+
+  test('that has ended is listed only by its state, with its last text and what it refused', async () => {
+    expect((await mara.reads('/protocols')).body.rows).toEqual([]);
+    expect((await mara.reads(PROTOCOL)).status).toBe(404);
+    expect((await mara.reads('/protocols?state=proposed')).status).toBe(400);
+    const [row] = (await mara.reads('/protocols?state=repealed')).body.rows;
+    expect(row).toMatchObject({ key: 'copper-stays', title, clauses, state: 'repealed', refusals: 1 });
+    expect(Object.keys(row).slice(-2)).toEqual(['state', 'refusals']);
+    expect((await mara.reads(`/protocols?state=repealed&asOf=${row.since - 1}`)).body.rows).toEqual([]);
+    expect((await mara.reads(`${PROTOCOL}?asOf=${row.since - 1}`)).body).toMatchObject({
+      state: 'in-force',
+      refusals: 1,
+    });
+    expect((await browsers.mara.open(PROTOCOL)).text).toContain('Siphon attempts refused in all: 1');
+  });
+
+  test('does not tell visitors how much it refused, unless totals are public', async () => {
+    expect((await town.anybody.reads('/protocols?state=all')).body.rows).toMatchObject([{ refusals: null }]);
+    expect((await visitor.open(PROTOCOL)).text).not.toContain('refused in all');
+  });
+});
+
+describe('the votes of a period', () => {
+  test('are listed with the turnout of each, and add up to the dashboard’s figure', async () => {
+    await decided(await voting({ title: 'Counted' }), 'no');
+    const days = `from=${town.in({ days: -20 }).slice(0, 10)}&to=${town.in({ days: 1 }).slice(0, 10)}`;
+    const { votes, voted, eligible, turnout } = (await mara.reads(`/dashboard?${days}`)).body.votes;
+    const { total, rows } = (await mara.reads(`/proposals?${days}&limit=1`)).body;
+    expect(votes).toBeGreaterThan(1);
+    expect(total).toBe(votes);
+    expect(rows).toMatchObject([{ title: 'Counted', decidedVote: { voted: 3, outcome: 'NotApproved' } }]);
+    const { text } = await visitor.open(`/proposals?${days}`);
+    expect(text).toMatch(
+      new RegExp(`${votes} votes were decided between .*, with a turnout of ${Math.round(turnout * 100)}%\\.`),
+    );
+    expect(text).toContain(`Votes cast: ${voted} of a possible ${eligible}.`);
+    expect(text).toMatch(/Counted [^.]+\. 3 of \d+ voted\. It failed\. \d+%/);
+  });
+
+  test('may be none, and a date that cannot be read is refused', async () => {
+    expect((await visitor.open('/proposals?to=2000-01-31')).text).toContain(
+      'No vote was decided on or before 31 January 2000.',
+    );
+    expect((await visitor.open('/proposals?from=March')).status).toBe(400);
+  });
 });
