@@ -1,8 +1,6 @@
-// The dashboard's list of what happens next.
+// Today's list of what happens next.
 import { expect, test } from '@jest/globals';
-import { h } from 'preact';
-import { renderToString } from 'preact-render-to-string';
-import { Clocks } from '#web/today/dashboard.page.tsx';
+import { describeDeadline } from '#web/today/coming-up.ts';
 import { reader } from './reader.ts';
 
 test.each([
@@ -10,6 +8,6 @@ test.each([
   ['vote-closes', 'Monday 2 March, 24:00'],
 ] as const)('at midnight, %s is shown as %s', (what, shown) => {
   const visit = reader({ now: '2026-03-01T12:00:00.000Z' });
-  const clocks = [{ what, at: '2026-03-03T00:00:00.000Z', about: 'ferry', title: 'Ferry' }];
-  expect(renderToString(h(Clocks, { visit, clocks, isWall: false }))).toContain(shown);
+  const deadline = { what, at: '2026-03-03T00:00:00.000Z', about: 'ferry', title: 'Ferry' };
+  expect(describeDeadline(visit, deadline).when).toBe(shown);
 });

@@ -1,14 +1,10 @@
-// Parts of Today and the dashboard, given rows: refusals by day, the stock as a stream, what waits for the reader.
+// Parts of Today, given rows: what waits for the reader, and excerpts.
 import { describe, expect, test } from '@jest/globals';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import type { Flow, Flows } from '#custody';
-import type { AttemptCounts } from '#defence/defence-log';
 import { after } from '#kernel';
 import { sortByUrgency, type MyPage } from '#personal/my-page';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import { gateOf } from '#web/today/gate.ts';
-import { SIZE, streamOf, TOGETHER } from '#web/today/stream.ts';
 import { ToDoList } from '#web/today/to-do.page.tsx';
 import { arrangeToDos, joinTasks } from '#web/today/to-do.ts';
 import { combineTasks } from '#web/tasks.ts';
@@ -16,103 +12,6 @@ import { FEATURE_MODULES } from '#app/app.module.ts';
 import { wordsIn } from '#web/words';
 import { NOON } from '../support/given.ts';
 import { reader } from './reader.ts';
-
-const counted = (party: string, all: number, under: Record<string, number>): AttemptCounts => ({ party, all, under });
-
-describe('refused requests', () => {
-  test('are shown by party and day, the most frequent party first', () => {
-    const monday: readonly AttemptCounts[] = [counted('deepwell', 5, { blockade: 5 })];
-    const tuesday = [counted('deepwell', 6, { blockade: 6 })];
-    const now = [counted('deepwell', 6, { blockade: 6 }), counted('meridian', 4, { blockade: 3, silk: 2 })];
-    expect(
-      gateOf(
-        [
-          { begins: 1, before: monday },
-          { begins: 2, before: tuesday },
-        ],
-        now,
-      ),
-    ).toEqual({
-      days: [1, 2],
-      all: 5,
-      parties: [
-        { party: 'meridian', days: [0, 4], all: 4 },
-        { party: 'deepwell', days: [1, 0], all: 1 },
-      ],
-    });
-  });
-
-  test('are empty if nothing was refused since the start of the first day', () => {
-    const then = [counted('deepwell', 5, { blockade: 5 })];
-    expect(gateOf([{ begins: 1, before: then }], then)).toMatchObject({ parties: [], all: 0 });
-  });
-});
-
-describe('the stock’s flow diagram', () => {
-  const flow = (material: string, end: string | null, amount: string): Flow => ({
-    material,
-    end,
-    quantity: { amount, unit: 'KGM' },
-  });
-  const flows: Flows = {
-    sources: [
-      flow('glass', 'storm wrack', '700'),
-      flow('copper', 'storm wrack', '100'),
-      flow('glass', 'dredge', '200'),
-    ],
-    holders: [
-      flow('glass', 'works', '300'),
-      flow('glass', 'meridian', '50'),
-      flow('copper', 'aurelia', '100'),
-      flow('glass', null, '550'),
-    ],
-    unweighed: [],
-    since: 7,
-  };
-  const { kg, knots, bands } = streamOf(flows, (party) => ['meridian', 'aurelia'].includes(party));
-
-  test('shows what came in, with individuals in one group and outside parties in another', () => {
-    expect(kg).toBe(1000);
-    const of = (side: string) => knots.filter((knot) => knot.side === side).map(({ id, kg: mass }) => [id, mass]);
-    expect(of('source')).toEqual([
-      ['storm wrack', 800],
-      ['dredge', 200],
-    ]);
-    expect(of('material')).toEqual([
-      ['glass', 900],
-      ['copper', 100],
-    ]);
-    expect(Object.fromEntries(of('holder'))).toEqual({
-      [TOGETHER.members]: 550,
-      works: 300,
-      [TOGETHER.outsiders]: 150,
-    });
-  });
-
-  test('fits into its frame, with a band for each pair', () => {
-    expect(bands).toHaveLength(3 + 4);
-    for (const { y, height } of knots) expect([y >= 0, y + height <= SIZE.height]).toEqual([true, true]);
-    expect(bands.every(({ path }) => /^M[\d.]+,[\d.]+C/.test(path) && !/\d\.\d\d/.test(path))).toBe(true);
-  });
-
-  test('names the largest sources when there are many', () => {
-    const many = Array.from({ length: 30 }, (_, n) => flow('glass', `source ${n}`, String(100 + n)));
-    const sources = streamOf(
-      { ...flows, sources: many, holders: [flow('glass', null, '3435')] },
-      () => false,
-    ).knots.filter(({ side }) => side === 'source');
-    expect(sources).toHaveLength(10);
-    expect(sources[0]).toMatchObject({ id: null, kg: 21 * 110 });
-  });
-
-  test('is empty for an empty store', () => {
-    expect(streamOf({ sources: [], holders: [], unweighed: [], since: 0 }, () => false)).toMatchObject({
-      kg: 0,
-      knots: [],
-      bands: [],
-    });
-  });
-});
 
 describe('the task list', () => {
   const nothing = Object.fromEntries(

@@ -1,5 +1,7 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { EmbedPages } from './pages/embeds.controller.ts';
 
-@Module(featureModule({ pages: [] }))
+// The wall shares its path with Today, whose controller shows it.
+@Module(featureModule({ pages: [EmbedPages] }))
 export class DisplaysModule {}

@@ -1,2 +1,42 @@
 // English texts of the wall and of embedded charts.
-export const displays = {};
+import { message, sentence } from '#messages';
+
+const wall = {
+  title: 'Wall',
+  year: sentence<{ amount: string; isYoung: boolean; kept: string | undefined }>(
+    'We {isYoung, select, true {have reclaimed <b>{amount}</b> so far} other {reclaimed <b>{amount}</b> in a year}}{hasKept, select, true { and kept <b>{kept}</b> here} other {}}.',
+  ),
+  updated: message<{ time: string }>('Updated {time}'),
+  /** The browser fills in `ago`, such as `5 minutes ago`. */
+  stale: message<{ ago: string }>('No connection. These figures were last updated {ago}.'),
+  revoked: 'This screen’s link has been revoked, so it needs a new one from a steward.',
+  moreSabotage: message<{ count: number }>(
+    '<capital><spelled>{count}</spelled></capital> more {count, plural, =1 {incident is} other {incidents are}} open.',
+  ),
+  emergency: message<{ title: string }>('Emergency decision: “{title}”.'),
+  emergencyEnds: message<{ when: string }>('It ends {when}, unless a vote ratifies it.'),
+  votes: 'Open votes',
+  closes: message<{ when: string }>('Closes {when}.'),
+  voted: message<{ voted: string; roll: string }>('{voted} of {roll} voted'),
+  moreOpen: message<{ count: number }>('{count} more {count, plural, =1 {is} other {are}} open'),
+  inForce: 'In force',
+  refused: message<{ count: number; days: number }>(
+    '{count, plural, =1 {siphon attempt} other {siphon attempts}} refused in {days} days',
+  ),
+  moreInForce: message<{ count: number }>('{count} more {count, plural, =1 {is} other {are}} in force'),
+  material: 'Material',
+  stocks: 'Largest stocks',
+  takePart: 'Take part',
+  scan: 'Scan the code to see what we decide.',
+};
+
+const embeds = {
+  totalsWithheld: message<{ name: string }>('The charter of {name} keeps these figures for its members.'),
+  partlyWithheld: message<{ withheld: 'decisions' | 'totals' | 'both' }>(
+    'Under the charter, only members see {withheld, select, decisions {proposals and votes} totals {what the protocols refused} other {proposals, votes and what the protocols refused}}.',
+  ),
+  noProtocols: 'No protocol was in force in this period.',
+  nothingMoved: 'No weighed material came in or went out in this period.',
+};
+
+export const displays = { wall, embeds };

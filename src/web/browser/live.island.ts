@@ -1,5 +1,4 @@
-// Offers a reload button when new events arrive, so that nothing moves while the user taps. The wall display reloads
-// itself.
+// Offers a reload button when new events arrive, so that nothing moves while the user taps.
 import { deliverAlarm, loadUnsentAlarms } from './alarm/unsent.ts';
 import { forgetCopiesExcept } from './copy.ts';
 import { followLogPosition } from './feed.ts';
@@ -7,14 +6,11 @@ import { workerAddress } from './worker-address.ts';
 
 const { body, documentElement: root } = document;
 const shown = Number(body.dataset['position']);
-const isWall = root.classList.contains('wall');
-/** True on pages where nobody types and the reader is waiting for others, such as the wall display. */
-const reloadsItself = isWall || document.querySelector('[data-live="page"]') !== null;
+/** True on pages where nobody types and the reader is waiting for others. */
+const reloadsItself = document.querySelector('[data-live="page"]') !== null;
 const isPast = root.classList.contains('then');
 /** Events arrive in bursts, so wait this long for the next one before updating the page. */
 const DEBOUNCE_MS = 400;
-/** The wall display reloads at least this often. */
-const WALL_RELOAD_MS = 300_000;
 
 let head = shown;
 let button: HTMLButtonElement | undefined;
@@ -78,15 +74,3 @@ if ('reader' in body.dataset) void forgetCopiesExcept(body.dataset['reader']);
 for (const alarm of loadUnsentAlarms(body.dataset['reader'])) void deliverAlarm(alarm);
 
 if (!isPast && shown > 0) subscribeToFeed();
-
-// Reload the wall display regularly to keep its clocks current. Check first that the service responds, or the browser's
-// error page would stay on screen for good.
-if (isWall)
-  setInterval(
-    () =>
-      void fetch(location.href, { method: 'HEAD' }).then(
-        ({ ok }) => ok && location.reload(),
-        () => undefined,
-      ),
-    WALL_RELOAD_MS,
-  );

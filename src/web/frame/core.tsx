@@ -149,19 +149,18 @@ interface CoreProps {
   readonly visit: Visit;
   readonly strata: Strata;
   readonly marks: readonly Mark[];
-  readonly wall: boolean;
 }
 
-export function CoreAside({ visit, strata, marks, wall }: CoreProps) {
+export function CoreAside({ visit, strata, marks }: CoreProps) {
   const { frame } = visit.words;
   return (
     <aside class="core" id="core" aria-label={frame.earlier}>
       <div>
-        <p class="place">{wall ? visit.community?.name : frame.earlier}</p>
+        <p class="place">{frame.earlier}</p>
         <a class="close" href="#">
           {frame.close}
         </a>
-        {!wall && <MomentPicker visit={visit} />}
+        <MomentPicker visit={visit} />
         <ul class="layers" aria-label={frame.layers}>
           {KINDS.map((kind) => (
             <li>

@@ -18,8 +18,6 @@ export interface Shown {
   readonly marks?: readonly Mark[];
   /** The history of what the page is about, from `Histories.replay`. */
   readonly replay?: Replay;
-  /** One screen for all to see: no names of readers, no controls. */
-  readonly wall?: boolean;
   /** While something is being decided, nothing else is offered on a phone. */
   readonly alone?: boolean;
   readonly status?: number;
@@ -42,15 +40,12 @@ interface LinkPreview {
 }
 
 export interface Around {
-  /** The core is folded away, except on pages of the past and on the wall. */
+  /** The core is folded away, except on pages of the past. */
   readonly strata: Strata | undefined;
   readonly asset: (name: string) => string;
   /** Above everything: who one can be in the example. */
   readonly top?: VNode | undefined;
 }
-
-/** A wall shows the page anew after so many seconds. */
-const WALL_AGE = 60;
 
 function OpenGraph({ visit, title, preview }: { visit: Visit; title: string; preview: LinkPreview }) {
   const { url, description, picture } = preview;
@@ -93,7 +88,6 @@ function Head({
       <meta name="color-scheme" content="light" />
       <meta name="theme-color" content="#17302b" />
       <title>{titles.map(isolate).join(' – ')}</title>
-      {shown.wall && <meta http-equiv="refresh" content={String(WALL_AGE)} />}
       {shown.preview && <OpenGraph visit={visit} title={shown.title} preview={shown.preview} />}
       {shown.feed && <link rel="alternate" type="application/atom+xml" href={shown.feed} />}
       <link rel="icon" href={asset('icon.svg')} />
@@ -122,29 +116,26 @@ export function Document({
     isPast,
     community,
   } = visit;
-  const { marks = [], wall = false, alone = false, replay, main } = shown;
+  const { marks = [], alone = false, replay, main } = shown;
   const { strata, asset, top } = around;
   const current = shown.tab ?? tabOfPath(visit.path);
   const tabs = { current, offered: TAB_NAMES.filter((tab) => tab === shown.tab || visit.tabs.includes(tab)) };
   const reader = visit.viewer.person ?? ((shown.status ?? 200) < 400 ? 'nobody' : undefined);
   return (
-    <html
-      lang={say.language}
-      class={[isPast && 'then', wall && 'wall', alone && 'alone'].filter(Boolean).join(' ') || undefined}
-    >
+    <html lang={say.language} class={[isPast && 'then', alone && 'alone'].filter(Boolean).join(' ') || undefined}>
       <Head visit={visit} shown={shown} asset={asset} />
       <body data-position={visit.position} data-reader={reader} data-news={frame.showNews}>
         <a class="skip" href="#main">
           {frame.skip}
         </a>
         <Patterns />
-        {!wall && top}
-        {!wall && <Header visit={visit} {...tabs} />}
-        {!wall && community && <Tabs visit={visit} {...tabs} replay={replay} />}
+        {top}
+        <Header visit={visit} {...tabs} />
+        {community && <Tabs visit={visit} {...tabs} replay={replay} />}
         <div class="frame">
-          {strata && <CoreAside visit={visit} strata={strata} marks={marks} wall={wall} />}
+          {strata && <CoreAside visit={visit} strata={strata} marks={marks} />}
           <div class="page">
-            {isPast && !wall && <PastBar visit={visit} marks={marks} replay={replay} />}
+            {isPast && <PastBar visit={visit} marks={marks} replay={replay} />}
             <main id="main" tabindex={-1}>
               {main}
             </main>

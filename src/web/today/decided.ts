@@ -17,6 +17,7 @@ export function decidedSince(
   tables: GovernanceTables,
   since: Instant | undefined,
   most: number,
+  viewer = visit.viewer,
 ): readonly Decided[] {
   const seen = new Set<string>();
   const decided: Decided[] = [];
@@ -29,7 +30,7 @@ export function decidedSince(
     // A protocol that comes into force is shown as its vote.
     const proposal =
       what === 'vote-decided' ? about : what === 'protocol-enacted' ? tables.protocol.get(about)?.proposal : undefined;
-    const vote = proposal && !seen.has(proposal) ? findVisibleProposal(tables, visit.viewer, proposal) : undefined;
+    const vote = proposal && !seen.has(proposal) ? findVisibleProposal(tables, viewer, proposal) : undefined;
     if (!vote) continue;
     seen.add(vote.key);
     const href = `/proposals/${vote.key}`;

@@ -10,9 +10,9 @@ import { LastBackup, type BackupShown } from './backup.page.tsx';
 import { Columns } from './columns.page.tsx';
 import { renderEntries } from './entries.page.tsx';
 import type { ForYouShown } from './for-you.ts';
+import { describeFounding } from './founding.ts';
 import type { NextStep } from './guide.ts';
 import { renderChecklist, renderNoEmailHint, renderWelcome } from './hints.page.tsx';
-import { describeFounding, foundingProgressOf } from './situation.ts';
 import { Greeting, ToDoList } from './to-do.page.tsx';
 
 interface Props {
@@ -31,11 +31,10 @@ interface Props {
 export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup }: Props) {
   const { today, decisions } = visit.words;
   const { toDos, notes, news, lately, comingUp } = shown;
-  const founding = foundingProgressOf(visit.people);
   const checklist = renderChecklist(visit, steps, toDos.length === 0);
-  const sentence = founding
-    ? describeFounding(visit, founding)
-    : checklist && toDos.length === 0 && today.guide.headline({ community: visit.community?.name ?? '' });
+  const sentence =
+    describeFounding(visit) ??
+    (checklist && toDos.length === 0 && today.guide.headline({ community: visit.community?.name ?? '' }));
   const isIdle = !sentence && visit.viewer.member && toDos.length === 0;
   return (
     <>

@@ -1,43 +1,5 @@
-// Texts for Today and the dashboard.
+// Texts for Today.
 import { message, sentence, type Link } from '#messages';
-
-type Prospect = 'passed' | 'NotApproved' | 'Tied' | 'NoQuorum' | 'unknown';
-
-/** The summary of the current situation at the top of the dashboard. */
-const situation = {
-  forming: sentence<{ link: Link; accepted: number; founders: number }>(
-    'The community is forming: <link><b>{accepted, plural, =0 {none} other {<spelled>{accepted}</spelled>}} of <spelled>{founders}</spelled> founders</b></link> {accepted, plural, =0 {has} =1 {has} other {have}} accepted the charter.',
-  ),
-  oneVote: sentence<{ link: Link; title: string | undefined; prospect: Prospect; closes: string }>(
-    '{hasTitle, select, true {The vote on <link>“{title}”</link> is open{prospect, select, unknown { until {closes}.} passed {, and it would pass.} NotApproved {, and it would fail.} Tied {, and it is tied.} NoQuorum {, but too few have voted so far.} other {, until {closes}.}}} other {<link>One vote is open</link>{prospect, select, unknown { until {closes}.} passed {, and it would pass.} NotApproved {, and it would fail.} Tied {, and it is tied.} NoQuorum {, but too few have voted so far.} other {, until {closes}.}}}}',
-  ),
-  votesAlike: sentence<{ link: Link; count: number; prospect: Prospect }>(
-    '<link><b><capital><spelled>{count}</spelled></capital> votes</b></link> are open{prospect, select, passed {, and all would pass} NotApproved {, and all would fail} Tied {, and all are tied} NoQuorum {, but too few have voted so far} other {}}.',
-  ),
-  votesMixed: sentence<{ link: Link; count: number }>(
-    '<link><b><capital><spelled>{count}</spelled></capital> votes</b></link> are open.',
-  ),
-  prospects: message<{ prospects: string }>('As they stand, {prospects}.'),
-  prospect: message<{ count: number; prospect: Prospect }>(
-    '<spelled>{count}</spelled> {prospect, select, passed {would pass} NotApproved {would fail} Tied {{count, plural, =1 {is tied} other {are tied}}} NoQuorum {{count, plural, =1 {has too few voters} other {have too few voters}}} other {{count, plural, =1 {has no count until it closes} other {have no count until they close}}}}',
-  ),
-  endsIfItFails: sentence<{ link: Link; title: string; count: number; unit: 'days' | 'hours' | 'minutes' }>(
-    'If it fails, <link><b>“{title}” ends in {unit, select, days {{count} days} hours {{count, plural, =1 {1 hour} other {{count} hours}}} other {{count, plural, =1 {1 minute} other {{count} minutes}}}}</b></link>.',
-  ),
-  endsUnlessRatified: sentence<{ link: Link; title: string; count: number; unit: 'days' | 'hours' | 'minutes' }>(
-    '<link><b>“{title}” ends in {unit, select, days {{count} days} hours {{count, plural, =1 {1 hour} other {{count} hours}}} other {{count, plural, =1 {1 minute} other {{count} minutes}}}}</b></link> unless a vote ratifies it.',
-  ),
-  witnesses: sentence<{ link: Link; missing: number; facility: string }>(
-    '<b><capital><spelled>{missing}</spelled></capital> more {missing, plural, =1 {witness} other {witnesses}}</b> {missing, plural, =1 {is} other {are}} needed to confirm <link>sabotage</link> at {facility}.',
-  ),
-  reports: sentence<{ link: Link; count: number }>(
-    '<link><b><capital><spelled>{count}</spelled></capital> reports of sabotage</b></link> need witnesses.',
-  ),
-  refused: sentence<{ link: Link; count: number; times: string; since: 'emergency' | 'week' }>(
-    '{since, select, emergency {Since it began, outsiders have made } other {In the last seven days, outsiders made }}<link><b>{count, plural, =1 {one siphon attempt} other {{times} siphon attempts}}</b></link>.',
-  ),
-  nothing: 'Nothing is up for a vote.',
-};
 
 /** The title and button label of each kind of task. */
 const waits = {
@@ -134,7 +96,9 @@ const runsOut = {
 export const today = {
   title: 'Today',
   sabotage: 'Sabotage',
-  situation,
+  forming: sentence<{ link: Link; accepted: number; founders: number }>(
+    'The community is forming: <link><b>{accepted, plural, =0 {none} other {<spelled>{accepted}</spelled>}} of <spelled>{founders}</spelled> founders</b></link> {accepted, plural, =0 {has} =1 {has} other {have}} accepted the charter.',
+  ),
   waits,
   greeting: sentence<{ name: string; count: number }>(
     '{name}, {count, plural, =0 {<b>nothing</b> is} =1 {<b>one thing</b> is} other {<b><spelled>{count}</spelled> things</b> are}} waiting for you.',
@@ -190,7 +154,6 @@ export const today = {
     },
   },
   allProtocols: 'All protocols',
-  clocks: 'Next deadlines',
   backup: {
     recent: message<{ when: string }>('Last full backup: {when}.'),
     old: message<{ days: number }>('The last full backup is {days} days old'),
@@ -198,16 +161,9 @@ export const today = {
     ask: 'If the server fails, anything that is not backed up is lost. Ask the person who runs it to schedule this command every night:',
     command: 'biolithic backup --all DIRECTORY',
   },
-  noClocks: 'No deadlines are coming up.',
-  noNews: 'Nothing has been decided yet.',
-  publicHeadline: sentence<{ name: string; isEmpty: boolean }>(
-    '{isEmpty, select, true {<b>{name}</b> has no public decisions yet.} other {This is what <b>{name}</b> has decided.}}',
-  ),
-  membersSeeMore: 'Members also see the stock, siphon attempts and running counts here.',
   whatItIs: sentence<{ name: string }>('<b>{name}</b> reclaims waste, and decides by vote what happens to it.'),
   inForce: 'Protocols in force',
   since: message<{ day: string }>('Since {day}'),
-  upForVote: 'Up for a vote',
   join: 'Join',
   howToJoin: 'Members invite new people, with a link or a code to scan. Ask somebody you know here.',
   applied: 'You have applied to join.',
@@ -230,24 +186,4 @@ export const today = {
   notYetThen: 'There was no community here yet.',
   found: 'Start a community',
   lately: 'How the last votes went',
-  gate: 'Siphon attempts in the last seven days',
-  gateTold: message<{ count: number; requests: string }>(
-    'Outsiders asked for material that must stay here. One block is {count, plural, =1 {one attempt} other {{requests} attempts}}.',
-  ),
-  noneRefused: 'There were none.',
-  who: 'Who asked',
-  inAll: 'Total',
-  stock: message<{ mass: string }>('Where {mass} of material came from, and who holds it'),
-  outside: message<{ mass: string }>('Outsiders hold {mass}.'),
-  allHere: 'Outsiders hold none of it.',
-  noStockYet: 'Once keepers take in material, this page shows where it came from and who holds it.',
-  asTable: 'Show as a table',
-  unweighed: message<{ amounts: string }>('Not weighed: {amounts}.'),
-  drawn: 'The flow from sources through materials to holders. The table below has the same figures.',
-  members: 'Members',
-  outsiders: 'Outsiders',
-  others: 'Others',
-  otherSources: 'Other sources',
-  source: 'Where it came from',
-  holder: 'Who holds it',
 };

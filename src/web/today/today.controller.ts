@@ -1,14 +1,24 @@
-// Today's two tabs: what waits for the reader, and the dashboard.
+// The first page: what waits for the reader, or with `?wall` the display for the hall.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
 import { maySee } from '#kernel';
-import { defenceLogView } from '#defence/defence-log';
 import { DeclineToCorroborate } from '#defence/sabotage/sabotage.commands.ts';
 import { protocolStatusView } from '#governance';
-import { Acting, Backups, Command, ExampleCast, ForLinkedPersons, Post, SeeOther, type Html } from '#http';
+import {
+  Acting,
+  Backups,
+  Command,
+  ExampleCast,
+  ForAccessKeys,
+  ForLinkedPersons,
+  Post,
+  SeeOther,
+  type Html,
+} from '#http';
 import { listAwaitingAttention } from '#personal/my-page';
 import { readOwnContact, noticesView, shouldWarnOfNoMail } from '#personal/notices';
+import { showWall } from '#chronicle/displays/pages/wall.page.tsx';
 import { renderRunningLivePages } from '#chronicle/live/pages/section.tsx';
 import { renderLatestStoriesSection } from '#chronicle/stories/pages/list.page.tsx';
 import { FeatureTasks } from '../feature-tasks.ts';
@@ -18,8 +28,6 @@ import { Pages } from '../pages.ts';
 import { Form, Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
 import { listComingUp } from './coming-up.ts';
-import { Dashboard } from './dashboard.page.tsx';
-import { loadDashboard } from './dashboard.ts';
 import { ForYou } from './for-you.page.tsx';
 import { loadForYou, readOwnTables } from './for-you.ts';
 import { nextSteps } from './guide.ts';
@@ -28,13 +36,16 @@ import { Lookups } from './lookups.ts';
 import { marksOf } from './marks.ts';
 import { Outside } from './outside.page.tsx';
 import { outsidePage } from './outside.ts';
-import { PublicDashboard } from './public-dashboard.page.tsx';
-import { listInForce, loadPublicDashboard } from './public-dashboard.ts';
 import { joinTasks } from './to-do.ts';
 import { NoCommunity, Visitors } from './visitors.page.tsx';
 
 const isInside = ({ viewer }: Visit): boolean => maySee(viewer, ['community']);
-const isWall = ({ query }: Visit): boolean => query['wall'] !== undefined;
+
+/** Keeps a moment that was given as a time, which can lie well after the last event before it. */
+const dashboardAt = (visit: Visit): string =>
+  visit.query['at'] === undefined || visit.query['asOf'] !== undefined
+    ? visit.to('/dashboard')
+    : `/dashboard?at=${encodeURIComponent(visit.query['at'])}`;
 
 @Controller()
 export class TodayPages {
@@ -49,23 +60,16 @@ export class TodayPages {
   ) {}
 
   @Page('')
-  async today(@Visiting() visit: Visit): Promise<Html> {
+  @ForAccessKeys('screen')
+  async today(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
+    if (visit.query['wall'] !== undefined) return showWall(visit, this.lookups);
     // Nothing waits for a member in the past, so they see how things stood then.
-    if (!visit.community || isWall(visit) || (visit.isPast && isInside(visit))) return this.dashboard(visit);
+    if (visit.isPast && isInside(visit)) return new SeeOther(dashboardAt(visit));
     const { title } = visit.words.today;
     if (isInside(visit)) return this.show(visit, title, await this.forMember(visit));
     if (visit.viewer.parties.length > 0) return this.show(visit, title, await this.forOutsider(visit));
     return this.show(visit, '', await this.forVisitor(visit));
-  }
-
-  async dashboard(@Visiting() visit: Visit): Promise<Html> {
-    if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
-    const { today, frame } = visit.words;
-    const of = { visit, isWall: isWall(visit) };
-    const main = isInside(visit)
-      ? Dashboard({ ...of, shown: await loadDashboard(visit, this.lookups, of.isWall) })
-      : PublicDashboard({ ...of, shown: await loadPublicDashboard(visit) });
-    return this.show(visit, visit.path === '/' ? today.title : frame.tabs.dashboard, main);
   }
 
   @Form('today/sabotage/:sabotage/saw-nothing', 'today')
@@ -84,11 +88,9 @@ export class TodayPages {
   }
 
   private async show(visit: Visit, title: string, main: VNode): Promise<Html> {
-    // The core, which has the marks, is shown only in the past and on the wall.
-    if (!visit.isPast && !isWall(visit)) return this.pages.show(visit, { title, main });
-    const defence = isInside(visit) ? await visit.read(defenceLogView) : undefined;
-    const marks = marksOf(visit, await visit.read(protocolStatusView), defence);
-    return this.pages.show(visit, { title, marks, wall: isWall(visit), main });
+    // The core, which has the marks, is shown only in the past.
+    const marks = visit.isPast ? marksOf(visit, await visit.read(protocolStatusView)) : [];
+    return this.pages.show(visit, { title, marks, main });
   }
 
   private async forMember(visit: Visit): Promise<VNode> {
@@ -131,7 +133,7 @@ export class TodayPages {
   private async forVisitor(visit: Visit): Promise<VNode> {
     return Visitors({
       visit,
-      inForce: listInForce(await visit.read(protocolStatusView)),
+      governance: await visit.read(protocolStatusView),
       comingUp: await listComingUp(visit, [], []),
       live: await renderRunningLivePages(visit),
       stories: await renderLatestStoriesSection(visit),

@@ -1,5 +1,6 @@
 // Today for a visitor: the charter, the protocols in force, and what was published.
 import type { ComponentChildren } from 'preact';
+import type { GovernanceTables } from '#governance';
 import { ButtonLink } from '../kit/button-link.tsx';
 import { shortenToExcerpt } from '../kit/excerpt.ts';
 import { Headline } from '../kit/headline.tsx';
@@ -10,27 +11,28 @@ import type { Visit } from '../visit.ts';
 import { Columns } from './columns.page.tsx';
 import { renderEntries } from './entries.page.tsx';
 import type { Entry } from './entries.ts';
-import type { PublicShown } from './public-dashboard.ts';
+
+const MOST_IN_FORCE = 6;
 
 interface Props {
   readonly visit: Visit;
-  readonly inForce: PublicShown['inForce'];
+  readonly governance: GovernanceTables;
   readonly comingUp: readonly Entry[];
   /** The live pages that are running. */
   readonly live: ComponentChildren;
   readonly stories: ComponentChildren;
 }
 
-function renderProtocolsInForce(visit: Visit, inForce: PublicShown['inForce']) {
+function renderProtocolsInForce(visit: Visit, { protocol }: GovernanceTables) {
   const { today, people } = visit.words;
-  const entries = inForce.map(({ protocol, title, prose }): Entry => {
-    const href = `/protocols/${protocol}`;
+  const entries = protocol.list({ order: 'newest', limit: MOST_IN_FORCE }).rows.map(({ key, title, prose }): Entry => {
+    const href = `/protocols/${key}`;
     return { subject: href, href, title, detail: people.said({ text: shortenToExcerpt(prose, 120) }) };
   });
   return renderEntries(visit, today.inForce, entries, <a href={visit.to('/protocols')}>{today.allProtocols}</a>);
 }
 
-export function Visitors({ visit, inForce, comingUp, live, stories }: Props) {
+export function Visitors({ visit, governance, comingUp, live, stories }: Props) {
   const { viewer, people, community, words } = visit;
   const { today } = words;
   const hasApplied = !visit.isPast && people.member.get(viewer.person ?? '')?.status === 'applied';
@@ -54,7 +56,7 @@ export function Visitors({ visit, inForce, comingUp, live, stories }: Props) {
               <ButtonLink href={visit.to('/charter')}>{today.readCharter}</ButtonLink>
             </p>
           </Section>,
-          renderProtocolsInForce(visit, inForce),
+          renderProtocolsInForce(visit, governance),
         ]}
         side={[
           stories,

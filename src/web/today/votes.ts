@@ -1,20 +1,22 @@
-// Open votes on the dashboard, and how they stand.
+// Open votes on the dashboard and the wall, and how they stand.
 import { ballotsNeededForQuorum } from '#community';
 import {
   isElectionVote,
   isVotingOpen,
   outlookFor,
   currentVoteKey,
-  decisionToRatifyIn,
   type GovernanceTables,
   type ProposalRow,
   type InterimTally,
   type VoteOutlook,
 } from '#governance';
+import type { Instant } from '#kernel';
 import type { RollTally } from '../kit/roll.tsx';
-import type { OpenVote } from './situation.ts';
 
-export interface VoteShown extends OpenVote {
+export interface VoteShown {
+  readonly proposal: string;
+  readonly title: string;
+  readonly closesAt: Instant;
   /** Counts of yes and no, to members; absent where nobody is told before the close, or it is between options. */
   readonly bar?: RollTally;
   readonly outlook?: VoteOutlook;
@@ -29,19 +31,18 @@ function standing(
   tables: GovernanceTables,
   row: ProposalRow,
   counted: Counted,
-): Pick<VoteShown, 'bar' | 'outlook' | 'turnout' | 'prospect'> {
+): Pick<VoteShown, 'bar' | 'outlook' | 'turnout'> {
   const roll = row.rollSize ?? 0;
   if (row.privacy !== 'open' || isElectionVote(row)) {
     const { marked = 0, abstain = 0 } = tables.tally.get(currentVoteKey(row)) ?? {};
-    return { prospect: 'unknown', turnout: { roll, cast: marked + abstain } };
+    return { turnout: { roll, cast: marked + abstain } };
   }
   const counts = counted(row);
   const outlook = counts && (outlookFor(tables, row, {}, counts) as VoteOutlook | undefined);
   // So many delegate that what it comes to is only counted at the close.
   const { yes = 0, no = 0, abstain = 0 } = tables.tally.get(currentVoteKey(row)) ?? {};
-  if (!counts || !outlook) return { prospect: 'unknown', turnout: { roll, cast: yes + no + abstain } };
+  if (!counts || !outlook) return { turnout: { roll, cast: yes + no + abstain } };
   return {
-    prospect: outlook.outcome as OpenVote['prospect'],
     outlook,
     bar: { ...counts, roll, quorum: ballotsNeededForQuorum(outlook.rule, roll) },
   };
@@ -57,7 +58,6 @@ export function openVotes(
     proposal: row.key,
     title: row.title,
     closesAt: row.closesAt ?? '',
-    ratifies: decisionToRatifyIn(row),
     ...standing(tables, row, counted),
   }));
   return votes.toSorted((a, b) => (a.closesAt < b.closesAt ? -1 : 1));

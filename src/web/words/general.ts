@@ -1,5 +1,5 @@
 // Texts for the page frame, and texts that all pages share.
-import { message, pair } from '#messages';
+import { message } from '#messages';
 
 export const frame = {
   skip: 'Skip to the page',
@@ -69,11 +69,6 @@ export const time = {
   today: message<{ clock: string }>('today, {clock}'),
   tomorrow: message<{ clock: string }>('tomorrow, {clock}'),
   yesterday: message<{ clock: string }>('yesterday, {clock}'),
-  /** Splits a countdown into its leading number and the text after it, such as `6` and `days, 3 h`. */
-  clock: pair<{ days: number; hours: number; minutes: number }>(
-    '{days, plural, =0 {{hours, plural, =0 {{minutes}} other {{hours}}}} other {{days}}}',
-    '{days, plural, =0 {{hours, plural, =0 {{minutes, plural, =1 {minute} other {minutes}}} =1 {hour{minutes, plural, =0 {} other {, {minutes} min}}} other {hours{minutes, plural, =0 {} other {, {minutes} min}}}}} =1 {day{hours, plural, =0 {} other {, {hours} h}}} other {days{hours, plural, =0 {} other {, {hours} h}}}}',
-  ),
   left: message<{ count: number; unit: 'days' | 'hours' | 'minutes' }>(
     '{unit, select, days {{count} days} hours {{count, plural, =1 {1 hour} other {{count} hours}}} other {{count, plural, =1 {1 minute} other {{count} minutes}}}} left',
   ),

@@ -1,0 +1,44 @@
+// An embedded chart, under its community's name and its period.
+import type { ComponentChildren } from 'preact';
+import type { Html } from '#http';
+import type { Visit } from '#web/visit.ts';
+import { clearanceOf, type Dashboard } from '../../dashboards/index.ts';
+import { CustodyChart, ProtocolTimeline } from '../../dashboards/pages/charts.tsx';
+import { formatPeriod } from '../../dashboards/pages/time-axis.tsx';
+import { showDisplay } from './display.tsx';
+import { hasWeightMoved } from './wall.ts';
+
+function showEmbed(visit: Visit, dashboard: Dashboard, title: string, content: ComponentChildren): Html {
+  const body = (
+    <main>
+      <div>
+        <h1>{title}</h1>
+        <p class="soft">
+          <bdi>{visit.community?.name}</bdi>, {formatPeriod(visit, dashboard)}
+        </p>
+      </div>
+      {content}
+    </main>
+  );
+  return showDisplay(visit, { kind: 'embed', title, body });
+}
+
+export function showProtocolsEmbed(visit: Visit, dashboard: Dashboard): Html {
+  const { displays, dashboards } = visit.words;
+  const { totals, decisions } = clearanceOf(visit.viewer);
+  const withheld = totals ? 'decisions' : decisions ? 'totals' : 'both';
+  return showEmbed(visit, dashboard, dashboards.protocols.title, [
+    dashboard.protocols.length === 0 && <p class="instead">{displays.embeds.noProtocols}</p>,
+    <ProtocolTimeline visit={visit} dashboard={dashboard} links={false} />,
+    !(totals && decisions) && <p class="soft small">{displays.embeds.partlyWithheld({ withheld })}</p>,
+  ]);
+}
+
+export function showCustodyEmbed(visit: Visit, dashboard: Dashboard): Html {
+  const { displays, dashboards } = visit.words;
+  const instead = dashboard.custody
+    ? !hasWeightMoved(dashboard) && displays.embeds.nothingMoved
+    : displays.embeds.totalsWithheld({ name: visit.community?.name ?? '' });
+  const chart = <CustodyChart visit={visit} dashboard={dashboard} links={false} />;
+  return showEmbed(visit, dashboard, dashboards.custody.title, instead ? <p class="instead">{instead}</p> : chart);
+}

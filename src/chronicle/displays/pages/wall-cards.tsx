@@ -1,0 +1,135 @@
+// The wall's cards. Each is left out when it has nothing to show.
+import type { ComponentChildren } from 'preact';
+import type { Certificate } from '#governance';
+import type { Instant } from '#kernel';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
+import { Phrase } from '#web/kit/phrase.tsx';
+import { QrCode } from '#web/kit/qr.tsx';
+import { RollBar } from '#web/kit/roll.tsx';
+import { describeDeadline } from '#web/today/coming-up.ts';
+import type { VoteShown } from '#web/today/votes.ts';
+import type { Visit } from '#web/visit.ts';
+import { CustodyChart } from '../../dashboards/pages/charts.tsx';
+import { hasWeightMoved, MOST_ROWS, RECENT_DAYS, type WallShown } from './wall.ts';
+
+const MOST_CARDS = 3;
+const LONGEST_CHARTER = 320;
+
+interface Row {
+  readonly title: ComponentChildren;
+  readonly detail?: string | undefined;
+  readonly figure?: string | undefined;
+  readonly bar?: ComponentChildren;
+}
+
+/**
+ * The styles show as many whole rows as fit. Only the browser knows which is the last, so each row carries the line
+ * that would follow it.
+ */
+const renderRows = (rows: readonly Row[], more?: (rest: { count: number }) => string) => (
+  <ul class={more ? 'wall-rows with-rest' : 'wall-rows'}>
+    {rows.slice(0, MOST_ROWS).map(({ title, detail, figure, bar }, index) => (
+      <li data-more={index + 1 < rows.length ? more?.({ count: rows.length - index - 1 }) : undefined}>
+        <p>
+          <bdi>{title}</bdi>
+          {detail && <small>{detail}</small>}
+        </p>
+        {figure && <b>{figure}</b>}
+        {bar}
+      </li>
+    ))}
+  </ul>
+);
+
+const renderCard = (title: string, ...content: ComponentChildren[]) => (
+  <section>
+    <h2>{title}</h2>
+    {content}
+  </section>
+);
+
+/** The time of day matters only at the end. */
+const describeClose = (visit: Visit, at: Instant): string =>
+  visit.say.end.daysFromNow(at) > 1 ? visit.say.end.day(at) : visit.formatDeadline(at);
+
+function voteRow(visit: Visit, { title, closesAt, bar, turnout }: VoteShown): Row {
+  const { words, say } = visit;
+  const closes = words.displays.wall.closes({ when: describeClose(visit, closesAt) });
+  if (bar) {
+    const counts = words.decisions.counted({ yes: say.number(bar.yes), no: say.number(bar.no) });
+    return { title, detail: `${closes} ${counts}`, bar: <RollBar visit={visit} vote={{ ...bar, quorum: 0 }} /> };
+  }
+  const voted =
+    turnout && words.displays.wall.voted({ voted: say.number(turnout.cast), roll: say.number(turnout.roll) });
+  return { title, detail: voted ? `${closes} ${voted}` : closes };
+}
+
+/** The open votes, or else the latest results. */
+function renderVotes(visit: Visit, { votes, decided }: WallShown) {
+  const { displays, today } = visit.words;
+  const open = votes.map((vote) => voteRow(visit, vote));
+  if (open.length > 0) return renderCard(displays.wall.votes, renderRows(open, displays.wall.moreOpen));
+  const results = decided.map(({ title, detail, vote }): Row => {
+    const certificate = vote?.certificate as Certificate | null | undefined;
+    if (!certificate || !('yes' in certificate)) return { title, detail };
+    const { roll, yes, no, abstain } = certificate;
+    return { title, detail, bar: <RollBar visit={visit} vote={{ roll, yes, no, abstain }} /> };
+  });
+  return results.length > 0 && renderCard(today.lately, renderRows(results));
+}
+
+function renderInForce({ words, say }: Visit, { inForce }: WallShown) {
+  const { wall } = words.displays;
+  const rows = inForce.map(({ title, state, refusals, since }): Row => {
+    if (state === 'suspended') return { title, detail: words.dashboards.protocols.states.suspended };
+    if (!refusals) return { title, detail: words.dashboards.protocols.since({ day: say.day(since) }) };
+    return { title, detail: wall.refused({ count: refusals, days: RECENT_DAYS }), figure: say.number(refusals) };
+  });
+  return rows.length > 0 && renderCard(wall.inForce, renderRows(rows, wall.moreInForce));
+}
+
+function renderMaterial(visit: Visit, { year, stocks }: WallShown) {
+  const { wall } = visit.words.displays;
+  const rows = stocks.map(({ name, inStock, unit }) => ({
+    title: name,
+    figure: visit.formatQuantity({ amount: inStock, unit }),
+  }));
+  const chart = hasWeightMoved(year) && <CustodyChart visit={visit} dashboard={year} links={false} />;
+  const largest = rows.length > 0 && [<h3>{wall.stocks}</h3>, renderRows(rows)];
+  return (chart || largest) && renderCard(wall.material, chart, largest);
+}
+
+function renderComingUp(visit: Visit, { deadlines }: WallShown) {
+  const rows = deadlines.map((deadline): Row => {
+    const { what, when } = describeDeadline(visit, deadline);
+    return { title: <Phrase of={what} links={false} />, detail: when };
+  });
+  return rows.length > 0 && renderCard(visit.words.today.comingUp, renderRows(rows));
+}
+
+function renderCharter({ words, community }: Visit) {
+  const text = shortenToExcerpt(community?.charterText ?? '', LONGEST_CHARTER);
+  return renderCard(words.charter.title, <p class="charter-words">{words.people.said({ text })}</p>);
+}
+
+function renderInvitation({ words, origin }: Visit) {
+  const { takePart, scan } = words.displays.wall;
+  return renderCard(
+    takePart,
+    <p>{scan}</p>,
+    <p class="soft small">{words.today.howToJoin}</p>,
+    <QrCode text={origin} label={origin} isLasting />,
+  );
+}
+
+/** The last three stand in for what a young community does not have yet. */
+const CARDS = [renderVotes, renderInForce, renderMaterial, renderComingUp, renderCharter, renderInvitation];
+
+export function renderCards(visit: Visit, shown: WallShown): ComponentChildren[] {
+  const cards: ComponentChildren[] = [];
+  for (const render of CARDS) {
+    const card = cards.length < MOST_CARDS && render(visit, shown);
+    if (card) cards.push(card);
+  }
+  return cards;
+}

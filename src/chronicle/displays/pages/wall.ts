@@ -1,0 +1,124 @@
+// What the wall shows. It hangs in a hall, so it names no person and no storage place, whoever has opened it.
+import { PUBLIC } from '#community';
+import { incidentsView, listWholeIncidents } from '#defence/incidents';
+import { describeIncidentNeeds } from '#defence/incidents/pages/open-incidents.tsx';
+import {
+  delegationsView,
+  mandatesView,
+  proposalsUnderWay,
+  protocolStatusView,
+  upcomingExpiries,
+  type Clock,
+} from '#governance';
+import { addDays, type Instant, type Viewer } from '#kernel';
+import { listUpcomingDeadlines, type UpcomingDeadline } from '#personal/my-page';
+import { decidedSince, type Decided } from '#web/today/decided.ts';
+import type { Lookups } from '#web/today/lookups.ts';
+import { openVotes, type VoteShown } from '#web/today/votes.ts';
+import type { Visit } from '#web/visit.ts';
+import { clearanceOf, type Dashboard, type MaterialShown, type ProtocolShown } from '../../dashboards/index.ts';
+import { loadDashboard } from '../../dashboards/pages/load.ts';
+
+export const RECENT_DAYS = 30;
+/** No card has room for more rows. */
+export const MOST_ROWS = 10;
+const LAST_DECIDED = 3;
+const MOST_INCIDENTS = 500;
+
+export interface OpenSabotage {
+  /** Undefined if it happened anywhere else. */
+  readonly facility: string | undefined;
+  /** Sentences about the tasks and the witnesses that it still needs. */
+  readonly needs: readonly string[];
+  /** How many others are open. */
+  readonly others: number;
+}
+
+export interface InForce extends ProtocolShown {
+  readonly since: Instant;
+}
+
+export interface WallShown {
+  readonly year: Dashboard;
+  /** The newest. */
+  readonly sabotage: OpenSabotage | undefined;
+  /** What ends unless a vote ratifies it, the soonest first. */
+  readonly emergencies: readonly Clock[];
+  readonly votes: readonly VoteShown[];
+  readonly decided: readonly Decided[];
+  readonly deadlines: readonly UpcomingDeadline[];
+  /** With the refusals of the last `RECENT_DAYS` days, the most first. */
+  readonly inForce: readonly InForce[];
+  /** The largest first. */
+  readonly stocks: readonly MaterialShown[];
+}
+
+/** Sees what every member sees, and nothing that is somebody's own. */
+const ANY_MEMBER: Viewer = { ...PUBLIC, member: true };
+
+export const hasWeightMoved = ({ custody }: Dashboard): boolean =>
+  custody?.bySteps.some(({ takenIn, wentOut }) => Number(takenIn) !== 0 || Number(wentOut) !== 0) ?? false;
+
+async function findOpenSabotage(visit: Visit, viewer: Viewer): Promise<OpenSabotage | undefined> {
+  const { rows } = listWholeIncidents(
+    await visit.read(incidentsView),
+    viewer,
+    { state: 'open' },
+    { limit: MOST_INCIDENTS },
+  );
+  const [newest, ...others] = rows.filter(({ kinds }) => kinds.includes('sabotage'));
+  if (!newest) return undefined;
+  const party = visit.people.party.get(newest.facility ?? '');
+  return {
+    facility: party?.kind === 'facility' ? party.name : undefined,
+    needs: await describeIncidentNeeds(visit, newest),
+    others: others.length,
+  };
+}
+
+function listInForce({ protocols }: Dashboard): InForce[] {
+  return protocols
+    .filter(({ state }) => state === 'in-force' || state === 'suspended')
+    .map((protocol) => {
+      const phases = protocol.phases.filter(({ kind }) => kind === 'in-force');
+      // An amendment starts a phase as the one before it ends, and does not interrupt the protocol.
+      const unbroken = phases.findLast(({ start }, index) => phases[index - 1]?.end !== start);
+      return { ...protocol, since: unbroken?.start ?? '' };
+    })
+    .toSorted((a, b) => (b.refusals ?? 0) - (a.refusals ?? 0) || b.since.localeCompare(a.since));
+}
+
+/** Weights come first, because litres and pieces cannot be compared with them. */
+const listStocks = ({ custody }: Dashboard): MaterialShown[] =>
+  (custody?.materials ?? [])
+    .filter(({ inStock }) => Number(inStock) > 0)
+    .toSorted((a, b) => Number(b.unit === 'KGM') - Number(a.unit === 'KGM') || Number(b.inStock) - Number(a.inStock));
+
+export async function loadWall(visit: Visit, lookups: Lookups): Promise<WallShown> {
+  // A visitor's titles have no names in them.
+  const nameless = visit.asVisitor();
+  const { everything } = clearanceOf(visit.viewer);
+  const viewer = everything ? ANY_MEMBER : nameless.viewer;
+  const [year, governance, mandates, delegations] = await Promise.all([
+    loadDashboard(visit),
+    nameless.read(protocolStatusView),
+    visit.read(mandatesView),
+    visit.read(delegationsView),
+  ]);
+  const underWay = proposalsUnderWay(governance, viewer);
+  const endings = upcomingExpiries(governance, mandates, viewer, visit.now);
+  const counted = everything ? await lookups.countsOf(underWay, governance, delegations, visit.people) : undefined;
+  const votes = openVotes(governance, underWay, counted ?? (() => undefined));
+  const waiting = underWay.filter(({ key }) => !votes.some(({ proposal }) => proposal === key));
+  return {
+    year,
+    sabotage: await findOpenSabotage(visit, viewer),
+    emergencies: endings.filter(({ unratified }) => unratified).toSorted((a, b) => a.at.localeCompare(b.at)),
+    // Only members may know how a vote stands, or how many have voted.
+    votes: everything ? votes : votes.map(({ proposal, title, closesAt }) => ({ proposal, title, closesAt })),
+    decided: decidedSince(nameless, governance, undefined, LAST_DECIDED, viewer).filter(({ vote }) => vote),
+    deadlines: listUpcomingDeadlines({ underWay: waiting, endings, materials: (code) => code }, visit.now, MOST_ROWS),
+    inForce: listInForce(await loadDashboard(visit, { from: addDays(year.today, 1 - RECENT_DAYS), to: year.today })),
+    stocks: listStocks(year),
+  };
+}

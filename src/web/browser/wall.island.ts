@@ -1,0 +1,80 @@
+// Keeps the wall up to date by asking for its own address, which is all that a screen link opens. It swaps the content
+// instead of reloading, because nobody is there to get a screen out of an error page.
+const SECOND = 1_000;
+const POLL_INTERVAL = 5 * SECOND;
+/** A revoked link is still tried now and then, in case the service was being restored. */
+const REVOKED_INTERVAL = 60 * SECOND;
+/** How long a connection may hang. */
+const PATIENCE = 15 * SECOND;
+/** One lost request is not worth a warning. */
+const STALE_AFTER = 15 * SECOND;
+
+const UNITS = [
+  ['day', 86_400 * SECOND],
+  ['hour', 3_600 * SECOND],
+  ['minute', 60 * SECOND],
+] as const;
+
+const warning = Object.assign(document.createElement('p'), { className: 'stale', role: 'status' });
+let wall = document.querySelector('main') as HTMLElement;
+let confirmedAt = Date.now();
+
+/**
+ * Resolves with the status 0 if there is no answer. XMLHttpRequest parses the page itself, whereas DOMParser would need
+ * a Trusted Types policy that lets any markup through.
+ */
+function askForWall(): Promise<XMLHttpRequest> {
+  const address = new URL(location.href);
+  address.searchParams.set('edition', wall.dataset['edition'] ?? '');
+  const request = new XMLHttpRequest();
+  request.open('GET', address);
+  request.responseType = 'document';
+  request.setRequestHeader('accept', 'text/html');
+  request.send();
+  const timer = setTimeout(() => request.abort(), PATIENCE);
+  return new Promise((resolve) => {
+    request.addEventListener('loadend', () => {
+      clearTimeout(timer);
+      resolve(request);
+    });
+  });
+}
+
+const scriptOf = (page: Document) => page.querySelector('script')?.getAttribute('src');
+
+function show(page: Document, content: HTMLElement): void {
+  // After an upgrade, the new markup needs the new styles and script. The service has just answered, so a reload is safe.
+  if (scriptOf(page) !== scriptOf(document)) return location.reload();
+  wall = content;
+  document.body.replaceChildren(wall);
+}
+
+function warnOfAge(): void {
+  const age = Date.now() - confirmedAt;
+  if (age < STALE_AFTER || !('edition' in wall.dataset)) return;
+  const [unit, length] = UNITS.find(([, ms]) => age >= ms) ?? ['second', SECOND];
+  const ago = new Intl.RelativeTimeFormat(document.documentElement.lang).format(-Math.floor(age / length), unit);
+  warning.textContent = wall.dataset['stale']?.replace('#', ago) ?? '';
+  if (!warning.isConnected) wall.append(warning);
+}
+
+function goBlank(): void {
+  const sentence = Object.assign(document.createElement('h1'), { textContent: wall.dataset['revoked'] });
+  wall.replaceChildren(sentence);
+  delete wall.dataset['edition'];
+}
+
+async function poll(): Promise<void> {
+  const { status, responseXML: page } = await askForWall();
+  // A captive portal or a maintenance page answers 200 too, but not with a wall.
+  const content = status === 200 ? page?.querySelector<HTMLElement>('.wall main') : undefined;
+  if (page && content) show(page, content);
+  if (content || status === 204) {
+    confirmedAt = Date.now();
+    warning.remove();
+  } else if (status === 401) goBlank();
+  else warnOfAge();
+  setTimeout(poll, status === 401 ? REVOKED_INTERVAL : POLL_INTERVAL);
+}
+
+setTimeout(poll, POLL_INTERVAL);
