@@ -25,7 +25,7 @@ function describeWhen(visit: Visit, dashboard: Dashboard): string {
 }
 
 /** A headline has room to spell out `tonnes`. */
-function spellOut(visit: Visit, quantity: Quantity): string {
+export function spellOut(visit: Visit, quantity: Quantity): string {
   const tonnes = Number(quantity.amount) / 1000;
   if (quantity.unit !== 'KGM' || tonnes < 10) return visit.formatQuantity(quantity);
   return visit.words.units.TNE({ amount: visit.say.decimal(tonnes), isPlural: true });
