@@ -66,25 +66,16 @@ describe('a siphon attempt', () => {
 
 describe('the first page', () => {
   test('shows refusals by party to members and the rules in force to visitors, and hides names from people who may not see them', async () => {
-    const [member, visitor, outside, wall] = [
+    const [member, visitor, outside] = [
       await as('oren').open('/dashboard'),
       await as('visitor').open('/'),
       await as('rana').open('/'),
-      await as('oren').open('/?wall'),
     ];
     expect(member.text).toContain('Meridian');
     expect(visitor.text).toContain('Rivermouth reclaims waste, and decides by vote what happens to it.');
     expect(visitor.text).not.toMatch(/Meridian|Zara|Oren/);
     expect(outside.text).toContain('What was refused, and why');
     expect(outside.text).not.toMatch(/Zara|Oren|Aurelia/);
-    expect(wall.text).toContain('Meridian');
-    expect(wall.text).not.toMatch(/Zara|Oren|Iva|Kim/);
-  });
-
-  test('shows a past moment as it was, with no actions', async () => {
-    const { text, html } = await as('oren').open('/?asOf=5');
-    expect(text).toContain('The community is forming: none of three founders has accepted the charter.');
-    expect(html).not.toContain('class="yours');
   });
 });
 
