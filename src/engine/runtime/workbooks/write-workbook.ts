@@ -25,4 +25,4 @@ export interface Worksheet {
 }
 
 export const writeWorkbook = async (...sheets: readonly Worksheet[]): Promise<Buffer> =>
-  Buffer.from(await runWorkbookThread<Uint8Array>('write', { workerData: sheets }));
+  Buffer.from(await runWorkbookThread<Uint8Array>('write', { workerData: { sheets } }));

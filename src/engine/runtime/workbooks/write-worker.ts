@@ -33,4 +33,5 @@ function toSheet({ title, columns, rows, rowStyles }: Worksheet) {
   };
 }
 
-parentPort?.postMessage(await write((workerData as readonly Worksheet[]).map(toSheet)).toBuffer(), []);
+const { sheets } = workerData as { readonly sheets: readonly Worksheet[] };
+parentPort?.postMessage(await write(sheets.map(toSheet)).toBuffer(), []);
