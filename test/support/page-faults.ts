@@ -50,7 +50,10 @@ function findFaultsInLayout() {
     if (
       around.some(
         ({ style }) =>
-          style.clipPath !== 'none' || style.textOverflow === 'ellipsis' || /fixed|sticky/.test(style.position),
+          style.display === 'none' ||
+          style.clipPath !== 'none' ||
+          style.textOverflow === 'ellipsis' ||
+          /fixed|sticky/.test(style.position),
       )
     )
       continue;
