@@ -130,6 +130,8 @@ export class Formats {
   monthInitial = (at: Instant | number): string => this.format(at, 'monthInitial');
   /** `September 2147`. */
   monthAndYear = (at: Instant | number): string => this.format(at, 'monthAndYear');
+  /** `29 September`, also in another year. */
+  dayAndMonth = (at: Instant | number): string => this.format(at, 'day');
   /** `29 September 2147`, also in the current year. */
   dayAndYear = (at: Instant | number): string => this.format(at, 'dayAndYear');
   /** `29`, for places where the month is shown separately. */

@@ -58,7 +58,8 @@ const tiles = {
   wentOut: message<{ amount: string }>('{amount} went to outsiders'),
   noneWentOut: 'nothing went to outsiders',
   cameBack: 'more came back than went out',
-  besides: message<{ amounts: string }>('and {amounts}'),
+  kinds: message<{ count: number }>('of {count} materials'),
+  besides: 'Also',
   compared: message<{ change: 'more' | 'less' | 'same'; share: string; year: string | undefined }>(
     '{change, select, more {{share} more than} less {{share} less than} other {as much as}} {hasYear, select, true {in {year}} other {the period before}}',
   ),

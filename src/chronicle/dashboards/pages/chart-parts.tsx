@@ -80,7 +80,7 @@ interface TableProps {
 
 /** A chart's text alternative. */
 export const AsTable = ({ visit, id, children }: TableProps) => (
-  <details class="aside-fold as-table" id={id}>
+  <details class="as-table" id={id}>
     <summary>{visit.words.dashboards.charts.asTable}</summary>
     <table>{children}</table>
   </details>

@@ -1,5 +1,5 @@
 // Columns of what was taken in and what went out, with the days on which protocols came into force.
-import { isInPeriod } from '#kernel';
+import { countDays, isInPeriod } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Masses } from '../index.ts';
 import { Amount, AsTable, Legend, linkEntries, type ChartProps } from './chart-parts.tsx';
@@ -9,10 +9,12 @@ import { withMinus } from './wording.ts';
 
 const MEASURES = ['takenIn', 'wentOut'] as const;
 /** Each start needs a line of text above the columns. */
-const MOST_STARTS = 3;
-const LONGEST_TITLE = 32;
+const MOST_STARTS = 2;
+const LONGEST_TITLE = 40;
 /** The part of a step that its column fills. */
 const COLUMN = 0.68;
+/** Even the smallest amount must be visible. */
+const LOWEST = 0.012;
 
 /** How far a step's column reaches up and down. A negative figure is stacked on the other side of the baseline. */
 function reachOf({ takenIn, wentOut }: Masses) {
@@ -20,9 +22,10 @@ function reachOf({ takenIn, wentOut }: Masses) {
   return { up: Math.max(into, 0) + Math.max(-out, 0), down: Math.max(out, 0) + Math.max(-into, 0) };
 }
 
-/** The protocols that came into force in the period. If there are many, those that refused most. */
+/** The protocols on material that came into force in the period. If there are many, those that refused most. */
 function listStarts({ dashboard }: ChartProps) {
-  const starts = dashboard.protocols.flatMap(({ title, phases, refusals }) => {
+  const starts = dashboard.protocols.flatMap(({ title, phases, refusals, ...protocol }) => {
+    if (protocol.kind === 'barrier' || protocol.materials.length === 0) return [];
     const start = phases.find(({ kind }) => kind === 'in-force')?.start;
     if (start === undefined || !isInPeriod(dayIn(dashboard, start), dashboard)) return [];
     return { title, start, refusals: refusals ?? 0, x: placeOf(dashboard, dayIn(dashboard, start)) };
@@ -38,12 +41,13 @@ function Starts(props: ChartProps) {
   const { words, say } = props.visit;
   const starts = listStarts(props);
   if (starts.length === 0) return null;
+  const formatDay = countDays(props.dashboard) > 366 ? say.dayAndYear : say.dayAndMonth;
   return (
     <>
       <svg class="enacted" height={`${starts.length * 1.4}em`}>
         {starts.map(({ title, start, x }, row) => (
           <text x={percent(x)} y={`${row * 1.4 + 1}em`} dx={x > 0.5 ? -7 : 7} class={x > 0.5 ? 'before' : undefined}>
-            {words.dashboards.custody.start({ title: shortenToExcerpt(title, LONGEST_TITLE), day: say.day(start) })}
+            {words.dashboards.custody.start({ title: shortenToExcerpt(title, LONGEST_TITLE), day: formatDay(start) })}
           </text>
         ))}
       </svg>
@@ -73,13 +77,15 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
     withMinus(visit.say.decimal(Number((amount / perUnit).toFixed(2)) || amount / perUnit, 2));
   return (
     <svg class="columns-plot" data-room={[6, 14, 31].find((most) => bySteps.length <= most) ?? 'none'}>
+      <line class="baseline" x2="100%" y1={yOf(0)} y2={yOf(0)} />
       {dashboard.steps.flatMap((step, index) =>
         MEASURES.map((measure) => {
           const amount = Number(bySteps[index]?.[measure] ?? 0);
           const { up = 0, down = 0 } = reaches[index] ?? {};
           if (amount === 0) return null;
           const isIn = measure === 'takenIn';
-          const upperEnd = amount > 0 ? (isIn ? amount : 0) : isIn ? -down - amount : up;
+          const size = Math.max(Math.abs(amount), height * LOWEST);
+          const upperEnd = amount > 0 ? (isIn ? size : 0) : isIn ? size - down : up;
           const href = linkEntries(props, entryLinks.movements(step, measure));
           const shapes = (
             <>
@@ -88,7 +94,7 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
                 x={xOf(index + (1 - COLUMN) / 2)}
                 y={yOf(upperEnd)}
                 width={xOf(COLUMN)}
-                height={percent(Math.max(Math.abs(amount) / height, 0.012))}
+                height={percent(size / height)}
               />
               <text x={xOf(index + 0.5)} y={yOf(isIn ? up : -down)} dy={isIn ? '-.45em' : '1.3em'}>
                 {label(amount)}
@@ -105,7 +111,6 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
           );
         }),
       )}
-      <line class="baseline" x2="100%" y1={yOf(0)} y2={yOf(0)} />
     </svg>
   );
 }

@@ -16,7 +16,7 @@ import { DashboardPage } from './dashboard.page.tsx';
 import { loadDashboard } from './load.ts';
 import { loadNotes } from './notes.ts';
 
-const WRONG_DATES = new Set(['InvalidDay', 'PeriodEndsBeforeStart', 'PeriodTooLong']);
+const WRONG_DATES = new Set(['InvalidDay', 'PeriodEndsBeforeStart', 'TooManyYears']);
 
 const foundingDayOf = ({ community, now, say }: Visit): Day => dayOf(msOf(community?.foundedAt ?? now), say.timeZone);
 

@@ -39,7 +39,7 @@ export function Equation({ custody, ...props }: ChartProps & { readonly custody:
     </td>
   );
   return (
-    <details class="aside-fold stock-sum" id="equation">
+    <details class="stock-sum" id="equation">
       <summary>{words.equation}</summary>
       <div class="wide" role="group" aria-label={words.equation} tabindex={0}>
         <table>

@@ -1,14 +1,14 @@
 // Each material's figures, who holds it and what protects it.
-import { findRuleLink } from '#web/kit/rules.ts';
 import type { GovernanceTables } from '#governance';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import { findRuleLink } from '#web/kit/rules.ts';
 import { HOLDERS, type CustodyShown, type MaterialShown } from '../index.ts';
 import { Amount, Dots, Legend, Spark, type ChartProps } from './chart-parts.tsx';
 import { Equation } from './equation.tsx';
+import { foldRow, MoreRows } from './long-list.tsx';
 import { percent } from './time-axis.tsx';
 
 const MEASURES = ['takenIn', 'wentOut', 'inStock'] as const;
-const UNFOLDED = 5;
 
 interface Props extends ChartProps {
   readonly custody: CustodyShown;
@@ -58,7 +58,6 @@ export function Materials(props: Props) {
   const { materials } = props.custody;
   const { custody, measures } = visit.words.dashboards;
   const holders = HOLDERS.filter((holder) => materials.some((one) => Number(one.holders?.[holder]) > 0));
-  const unfolded = materials.length > UNFOLDED + 1 ? UNFOLDED : materials.length;
   return (
     <div class="chart material-table">
       <table>
@@ -75,7 +74,7 @@ export function Materials(props: Props) {
         </thead>
         <tbody>
           {materials.map((one, index) => (
-            <tr class={index < unfolded ? undefined : 'folded'}>
+            <tr class={foldRow(index, materials.length)}>
               <th scope="row">
                 <a href={visit.to(`/materials/${one.material}`)}>{one.name}</a>
               </th>
@@ -101,11 +100,7 @@ export function Materials(props: Props) {
       </table>
       <div class="under">
         {holders.length > 0 && <Legend of={holders.map((holder) => [holder, custody.holders[holder]])} />}
-        {unfolded < materials.length && (
-          <details class="aside-fold unfolds" id="more-materials">
-            <summary>{custody.more({ count: materials.length - unfolded })}</summary>
-          </details>
-        )}
+        <MoreRows id="more-materials" count={materials.length} label={custody.more} />
         <Equation {...props} />
       </div>
     </div>

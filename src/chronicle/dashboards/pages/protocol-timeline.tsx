@@ -1,11 +1,12 @@
 // Each protocol's state, and its course over the period: discussion and vote, the time in force, and what it refused.
 import type { Phase, ProtocolState } from '#governance';
-import { addDays } from '#kernel';
+import { addDays, countDays } from '#kernel';
 import { Badge } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Dashboard, ProtocolShown } from '../index.ts';
 import { AsTable, Dots, Legend, Linked, linkEntries, type ChartProps } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
+import { foldRow, MoreRows } from './long-list.tsx';
 import { dayIn, formatPeriod, percent, placeOf, TimeAxis } from './time-axis.tsx';
 import { nameMaterials } from './wording.ts';
 
@@ -19,7 +20,6 @@ const TONES: Partial<Record<ProtocolState, 'good' | 'due' | 'alarm'>> = {
   voting: 'due',
   suspended: 'alarm',
 };
-const UNFOLDED = 5;
 /** Even a phase of a few hours must be visible. */
 const NARROWEST = 0.005;
 
@@ -52,6 +52,7 @@ function Track({ protocol, most, ...props }: ChartProps & { readonly protocol: P
   const bar = (kind: string, { from, to }: { from: number; to: number }) => (
     <rect class={kind} x={percent(from)} y="68%" width={percent(to - from)} height="28%" />
   );
+  const inForce = spansOf('in-force');
   const grid = Array.from({ length: length + 1 }, (_, index) => `M${index} 0v1`).join('');
   return (
     <svg class="track" aria-hidden="true">
@@ -63,13 +64,18 @@ function Track({ protocol, most, ...props }: ChartProps & { readonly protocol: P
         <Dots {...span} y="76%" />,
         <Dots {...span} y="89%" />,
       ])}
-      {spansOf('in-force').map((span, index) => [
+      {inForce.map((span, index) => [
         bar(hasEnded(protocol) ? 'ended' : 'in-force', span),
         index > 0 && <rect class="gap" x={percent(span.from)} y="66%" width="3" height="32%" />,
       ])}
       {protocol.refusalsOverTime?.map(({ from, to, count }) => {
-        const [left, right] = [placeOf(dashboard, from), placeOf(dashboard, addDays(to, 1))];
-        const width = Math.max((right - left) * 0.72, NARROWEST);
+        // A week may begin before the protocol did, or outlast it.
+        const left = Math.max(placeOf(dashboard, from), inForce[0]?.from ?? 0);
+        const right = Math.min(placeOf(dashboard, addDays(to, 1)), inForce.at(-1)?.to ?? 1);
+        const width = Math.max(
+          Math.min(right - left, countDays({ from, to }) / countDays(dashboard)) * 0.72,
+          NARROWEST,
+        );
         const height = 0.07 + (0.56 * count) / most;
         const href = linkEntries(props, entryLinks.siphonAttempts({ from, to }, { protocol: protocol.key }));
         const column = (
@@ -100,7 +106,7 @@ function Row({ protocol, most, notes, ...props }: Props & { readonly protocol: P
   const note = notes?.get(key) ?? describeCover(visit, protocol);
   const hasApplied = listInForce(protocol).length > 0;
   return (
-    <li>
+    <>
       <div class="what">
         <b>
           <Linked to={links ? visit.to(pathOf(protocol)) : undefined}>{title}</Linked>
@@ -126,7 +132,7 @@ function Row({ protocol, most, notes, ...props }: Props & { readonly protocol: P
           )}
         </div>
       )}
-    </li>
+    </>
   );
 }
 
@@ -171,10 +177,12 @@ function CourseTable(props: ChartProps) {
   );
 }
 
-/** Those that refused something or are being voted on are the last to be folded away. */
-function chooseUnfolded(all: readonly ProtocolShown[]): Set<ProtocolShown> {
-  const weigh = ({ state, refusals }: ProtocolShown): number => (refusals ? 2 : state === 'voting' ? 1 : 0);
-  return new Set(all.length <= UNFOLDED + 1 ? all : all.toSorted((a, b) => weigh(b) - weigh(a)).slice(0, UNFOLDED));
+/** How much a protocol deserves a row while the list is folded. */
+function weigh(protocol: ProtocolShown): number {
+  const { state, refusals, materials, kind } = protocol;
+  if (hasEnded(protocol)) return refusals && kind === 'protocol' ? 3 : 0;
+  if (refusals) return 5;
+  return state === 'voting' ? 4 : materials.length > 0 ? 2 : 1;
 }
 
 /** Draws nothing if the period had no protocols. */
@@ -184,10 +192,7 @@ export function ProtocolTimeline(props: Props) {
   if (all.length === 0) return null;
   const { protocols } = visit.words.dashboards;
   const most = Math.max(0, ...all.flatMap(({ refusalsOverTime }) => refusalsOverTime ?? []).map(({ count }) => count));
-  const unfolded = chooseUnfolded(all);
-  const rows = (isUnfolded: boolean) => (
-    <ul>{all.map((one) => unfolded.has(one) === isUnfolded && <Row {...props} protocol={one} most={most} />)}</ul>
-  );
+  const ranked = all.toSorted((a, b) => weigh(b) - weigh(a));
   const isAmended = all.some((one) => listInForce(one).filter((phase) => spanOf(dashboard, phase)).length > 1);
   return (
     <div class="chart protocol-timeline">
@@ -197,13 +202,13 @@ export function ProtocolTimeline(props: Props) {
         <TimeAxis visit={visit} dashboard={dashboard} />
         <span>{all.some(({ refusals }) => refusals !== null) && protocols.refused}</span>
       </div>
-      {rows(true)}
-      {unfolded.size < all.length && (
-        <details class="rest-fold" id="more-protocols">
-          <summary>{protocols.more({ count: all.length - unfolded.size })}</summary>
-          {rows(false)}
-        </details>
-      )}
+      <ul>
+        {all.map((one) => (
+          <li class={foldRow(ranked.indexOf(one), all.length)}>
+            <Row {...props} protocol={one} most={most} />
+          </li>
+        ))}
+      </ul>
       <div class="under">
         <Legend
           of={[
@@ -216,6 +221,7 @@ export function ProtocolTimeline(props: Props) {
             most > 0 && ['refusals', protocols.refusals],
           ]}
         />
+        <MoreRows id="more-protocols" count={all.length} label={protocols.more} />
         <CourseTable {...props} />
       </div>
     </div>

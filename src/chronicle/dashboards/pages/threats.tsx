@@ -5,13 +5,11 @@ import { Section } from '#web/kit/section.tsx';
 import type { AttemptsShown, SabotageShown } from '../index.ts';
 import { Linked, linkEntries, Spark, type ChartProps } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
-
-const UNFOLDED = 4;
+import { foldRow, MoreRows } from './long-list.tsx';
 
 function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNullable<AttemptsShown['parties']> }) {
   const { visit, dashboard } = props;
   const { defence, protocols } = visit.words.dashboards;
-  const unfolded = parties.length > UNFOLDED + 1 ? UNFOLDED : parties.length;
   return (
     <div class="chart party-table">
       <table>
@@ -24,7 +22,7 @@ function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNull
         </thead>
         <tbody>
           {parties.map(({ party, name, count, bySteps }, index) => (
-            <tr class={index < unfolded ? undefined : 'folded'}>
+            <tr class={foldRow(index, parties.length)}>
               <th scope="row">
                 <Linked to={linkEntries(props, `/parties/${party}`)}>{name}</Linked>
               </th>
@@ -40,11 +38,7 @@ function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNull
           ))}
         </tbody>
       </table>
-      {unfolded < parties.length && (
-        <details class="unfolds" id="more-parties">
-          <summary>{defence.more({ count: parties.length - unfolded })}</summary>
-        </details>
-      )}
+      <MoreRows id="more-parties" count={parties.length} label={defence.more} />
     </div>
   );
 }

@@ -43,19 +43,13 @@ function TakenIn({ custody, ...props }: CustodyProps) {
   const { visit, dashboard } = props;
   const { tiles, measures } = visit.words.dashboards;
   const [{ amount, unit } = { amount: custody.takenIn, unit: 'KGM' as const }, ...others] = sumIntake(custody);
-  const notes = [
-    ...others.map((other) => (
-      <Amount
-        {...props}
-        period={dashboard}
-        measure="takenIn"
-        amount={other.amount}
-        of={{ unit: other.unit }}
-        text={tiles.besides({ amounts: visit.formatQuantity(other) })}
-      />
-    )),
-    unit === 'KGM' && compareIntake(visit, custody),
-  ];
+  const besides = others.map((other, index) => [
+    index === 0 ? `${tiles.besides} ` : ', ',
+    <Amount {...props} period={dashboard} measure="takenIn" amount={other.amount} of={{ unit: other.unit }} />,
+  ]);
+  const kinds = custody.materials.filter((one) => one.unit === unit && Number(one.takenIn) > 0).length;
+  const compared = unit === 'KGM' ? compareIntake(visit, custody) : undefined;
+  const notes = [compared ?? (kinds > 1 && tiles.kinds({ count: kinds })), others.length > 0 && besides];
   return (
     <Tile
       title={measures.takenIn}
@@ -81,7 +75,7 @@ function KeptHere({ custody, ...props }: CustodyProps) {
       <Tile
         title={tiles.keptHere}
         spark={<Spark paint="takenIn" values={bySteps.map((step) => step.keptHere)} />}
-        note={Number(wentOut) === 0 ? tiles.noneWentOut : showWentOut(tiles.wentOut({ amount }))}
+        note={Number(wentOut) === 0 ? tiles.noneWentOut : tiles.wentOut({ amount })}
       >
         {showWentOut(formatShare(visit, keptHere))}
       </Tile>

@@ -67,7 +67,16 @@ const quoteThisOn = async (page: string) => linkOn((await zara.open(page)).html,
 /** Everything that somebody without an account can get about a story. */
 async function allPublicAbout(path: string, asOf = head()): Promise<string> {
   const id = path.split('/')[2] as string;
-  const pages = ['/', '/stories', path, `${path}/draft`, `${path}/edit`, '/totals', '/record', `/record?about=${id}`];
+  const pages = [
+    '/',
+    '/stories',
+    path,
+    `${path}/draft`,
+    `${path}/edit`,
+    '/dashboard',
+    '/record',
+    `/record?about=${id}`,
+  ];
   const data = ['/stories', path, `${path}/draft`, '/story-drafts', '/stories.atom', '/totals', '/events'];
   const then = (one: string) => `${one}${one.includes('?') ? '&' : '?'}asOf=${asOf}`;
   const seen = await Promise.all([
@@ -106,7 +115,8 @@ test('a steward answers a claim with quotes, and readers see what has changed si
   const links = [...html.matchAll(/href="([^"]+)">Open (?:it|the protocol) as it was then/g)].map(
     ([, href]) => href ?? '',
   );
-  const opened = await Promise.all(links.map((href) => visitor.open(href)));
+  const follow = async (href: string) => visitor.open((await visitor.open(href)).location ?? href);
+  const opened = await Promise.all(links.map(follow));
   expect(opened.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
   expect(opened.at(-1)?.text).toContain('Siphon attempts 1');
   expect((await visitor.open('/')).text).toContain('Our answer');
@@ -138,7 +148,9 @@ test('a denied offer is quoted and counted apart from requests, without its lot,
   );
   expect((await visitor.open(path)).text).toMatch(/We count 1 blocked offer.*It was refused under/);
   expect(await town.reads(ANYBODY, '/totals')).toMatchObject({ refusals: before.refusals, deniedOffers: 1 });
-  expect((await visitor.open('/totals')).text).toContain('Blocked offers 1');
+  const totals = await zara.open(linkOn((await zara.open('/dashboard')).html, 'Quote a total'));
+  expect(totals.text).toMatch(/can differ from a period on the dashboard.*Blocked offers 1/);
+  expect((await zara.open(linkOn(totals.html, 'Silk: In stock'))).text).toContain('312.5 kg');
   expect((await visitor.open('/protocols/silk-stays/share')).text).toContain('It has blocked 1 offer.');
   const everything = await allPublicAbout(path);
   for (const secret of ['East yard', /\bIva\b/, lot]) expect(everything).not.toMatch(secret);
@@ -275,7 +287,11 @@ test('data that the charter stops publishing disappears from stories, including 
   const releases = (publicity: object) =>
     town.decides({ kind: 'change-rules', rules: { publicity: { ...EVERYTHING_PUBLIC, ...publicity } } });
   const told = async () => {
-    const paths = [path, `${path}?asOf=${before}`, `/totals?asOf=${before}`, `/stories?asOf=${before}`];
+    const paths = [
+      path,
+      `${path}?asOf=${before}`,
+      ...['/totals', '/dashboard', '/stories'].map((one) => `${one}?asOf=${before}`),
+    ];
     const all = paths.flatMap((one) => [fetched(one), visitor.open(one).then(({ html }) => html)]);
     return (await Promise.all([...all, fetched(`/stories.atom?asOf=${before}`)])).join();
   };
@@ -292,7 +308,7 @@ test('data that the charter stops publishing disappears from stories, including 
   const { text } = await visitor.open(path);
   for (const said of ['We have (figure not public)', 'Since then: It is no longer in force.'])
     expect(text).toContain(said);
-  expect((await mara.open('/totals')).text).toContain('Only members can see these totals');
+  expect((await zara.open('/stories/quote/totals')).text).toContain('Only members can see these totals');
   expect((await zara.open(await quoteThisOn('/refused-requests'))).text).toContain(
     'does not make totals or refusals public',
   );
