@@ -44,7 +44,7 @@ export const accessKeyEvents = describeEvents<AccessKeyEvent>({
 /** They must fit on one page, where members can look them over. */
 const MOST_KEYS = 100;
 
-const rejections = defineRejections({
+export const accessKeyRejections = defineRejections({
   TooManyAccessKeys: [
     409,
     'the community has reached the limit of 100 screen links and read keys',
@@ -82,7 +82,7 @@ export const accessKeysDecider = decider<AccessKeyCreated | AccessKeyRevoked, re
   decide: {
     CreateAccessKey({ kind, name }: CreateAccessKey, keys, { membership, newId, secretOf }: Context & Act) {
       if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
-      if (keys.length >= MOST_KEYS) return refuse(rejections.TooManyAccessKeys());
+      if (keys.length >= MOST_KEYS) return refuse(accessKeyRejections.TooManyAccessKeys());
       const accessKey = newId();
       const secretHash = hashSecretCode(secretOf(accessKey));
       return accept({ type: 'AccessKeyCreated', data: { accessKey, kind, name, secretHash } });
@@ -91,7 +91,7 @@ export const accessKeysDecider = decider<AccessKeyCreated | AccessKeyRevoked, re
     RevokeAccessKey({ accessKey }: RevokeAccessKey, keys, { membership }: Context & Act) {
       if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
       const key = keys.find((one) => one.accessKey === accessKey);
-      if (!key) return refuse(rejections.NoSuchAccessKey());
+      if (!key) return refuse(accessKeyRejections.NoSuchAccessKey());
       return accept({ type: 'AccessKeyRevoked', data: { accessKey, kind: key.kind, name: key.name } });
     },
   },

@@ -4,6 +4,7 @@ import { AccessKeysController } from './access-keys.controller.ts';
 import * as handlers from './access-keys.handlers.ts';
 import { CommunityKeys } from './access-keys.service.ts';
 import { accessKeysRegistry } from './index.ts';
+import { AccessKeyPages } from './pages/access-keys.controller.ts';
 
 @Global()
 @Module(
@@ -11,6 +12,7 @@ import { accessKeysRegistry } from './index.ts';
     registry: accessKeysRegistry,
     handlers: [handlers],
     controllers: [AccessKeysController],
+    pages: [AccessKeyPages],
     providers: [CommunityKeys, { provide: AccessKeys, useExisting: CommunityKeys }],
   }),
 )

@@ -20,6 +20,7 @@ export const joiningEvents = {
     MemberAdmitted: 'Admitted a member',
     NoticesChosen: 'Changed email settings',
     TokenMinted: 'Created a token',
+    TokensEnded: 'Ended all tokens',
   },
   recordSentences: {
     InvitationAccepted: '{person} accepted an invitation.',

@@ -1,9 +1,9 @@
-// Decides linking a person's identity to the community, and minting access tokens for people who are linked.
+// Decides linking a person's identity to the community, and minting and ending their access tokens.
 import { accept, after, decider, OPERATOR, refuse, type Act } from '#kernel';
 import type { Charter } from '../charter/charter.ts';
 import { wantsNotice, type Contact } from './contact.ts';
 import type { Invitation } from './invitation.ts';
-import type { LinkPerson, MintToken } from './person.commands.ts';
+import type { EndTokens, LinkPerson, MintToken } from './person.commands.ts';
 import { isLinked, isLinkedAs, person, type Person, type PersonEvent } from './person.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
 
@@ -82,5 +82,8 @@ export const tokenDecider = decider<PersonEvent, Person>()({
         },
       });
     },
+
+    EndTokens: (_: EndTokens, _state, { actor }: MintingContext & Act) =>
+      accept({ type: 'TokensEnded', data: { person: actor } }),
   },
 });

@@ -27,7 +27,7 @@ import {
   loadCharter,
   loadCommandInvitation,
 } from './people.context.ts';
-import { LinkPerson, MintToken } from './person.commands.ts';
+import { EndTokens, LinkPerson, MintToken } from './person.commands.ts';
 import { person, personStream, type Person } from './person.ts';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, ReplaceIdentity, StopRelinking } from './relinking.commands.ts';
 import { relinkingDecider } from './relinking.ts';
@@ -88,6 +88,12 @@ export class MintTokenHandler extends DeciderHandler(tokenDecider, MintToken, {
     charter: loadCharter(load),
     contact: load(contact, contactStream(state.claims?.person ?? command.person)),
   }),
+}) {}
+
+@CommandHandler(EndTokens)
+export class EndTokensHandler extends DeciderHandler(tokenDecider, EndTokens, {
+  stream: (_, { actor }) => personStream(actor),
+  context: (_, load) => ({ charter: loadCharter(load) }),
 }) {}
 
 const signInStreams: StreamsOf<typeof signInDecider> = {

@@ -13,6 +13,7 @@ import { SignInController } from './sign-in.controller.ts';
 import { SignInRenewals } from './sign-in-renewals.service.ts';
 import { Standing } from './standing.service.ts';
 import { TokenController } from './token.controller.ts';
+import { Tokens } from './tokens.service.ts';
 import { AccountPages } from './pages/account.controller.ts';
 import { InvitationPages } from './pages/invitations.controller.ts';
 import { JoiningPages } from './pages/joining.controller.ts';
@@ -42,6 +43,7 @@ import { peopleTasks } from './pages/tasks.ts';
       { provide: Renewals, useClass: SignInRenewals },
       { provide: Standing, useExisting: CallerStanding },
       SignInMailer,
+      Tokens,
       provideTasks(peopleTasks),
     ],
   }),

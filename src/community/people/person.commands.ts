@@ -17,3 +17,6 @@ export class MintToken {
   @IsUUID()
   readonly person!: string;
 }
+
+/** Ends every token that has been issued for the sender so far. */
+export class EndTokens {}

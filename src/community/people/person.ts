@@ -46,13 +46,15 @@ export type PersonEvent =
          */
         readonly identity?: string;
       }
-    >;
+    >
+  | Event<'TokensEnded', { readonly person: PersonId }>;
 
 export const personEvents = describeEvents<PersonEvent>({
   ...relinkingEvents,
   PersonLinked: { wire: 'community.person-linked.v1', visibility: ({ person }) => ['community', { person }] },
   NameCorrected: { wire: 'community.name-corrected.v1', visibility: ({ person }) => ['community', { person }] },
   TokenMinted: { wire: 'community.token-minted.v1', visibility: ({ person }) => [{ person }] },
+  TokensEnded: { wire: 'community.tokens-ended.v1', visibility: ({ person }) => [{ person }] },
 });
 
 interface Link {
@@ -72,6 +74,8 @@ export interface Person {
   /** Set on an unlinked identity that claims to be an existing person. */
   readonly claims?: { readonly person: PersonId; readonly relinking: string };
   readonly relinking?: Relinking;
+  /** The log position at which the person last ended their tokens. Those minted before it no longer work. */
+  readonly tokensEndedAt?: number;
   readonly isErased?: true;
 }
 
@@ -150,6 +154,7 @@ const relinkedIdentitiesOf = ({ former = [], identity }: Person): readonly strin
 function evolve(state: Person, event: Recorded<PersonEvent | PersonErased>): Person {
   if (event.type === 'PersonErased') return { links: [], former: relinkedIdentitiesOf(state), isErased: true };
   if (event.type === 'NameCorrected') return { ...state, name: event.data.name };
+  if (event.type === 'TokensEnded') return { ...state, tokensEndedAt: event.position };
   if (event.type !== 'PersonLinked') return applyRelinkingEvent(state, event);
   const { purpose, invitation, party, name } = event.data;
   const link: Link = {

@@ -38,12 +38,23 @@ export class Standing implements CallerStanding {
 
   /**
    * Returns the identity with `person` set to the person that it now signs in as.
-   * @throws Rejection InvalidToken (401) if the identity was replaced or the person was erased
+   * @throws Rejection InvalidToken (401) if the identity was replaced, the person was erased, or the token was ended
    */
   requireCurrentIdentity(identity: Identity): Identity {
     const person = this.personBehind(identity);
     if (person === undefined) throw edgeRejections.InvalidToken({ why: this.describeWhyIdentityEnded(identity) });
-    return person === identity.person ? identity : { ...identity, person };
+    const current = person === identity.person ? identity : { ...identity, person };
+    if (this.isEndedToken(current)) throw edgeRejections.InvalidToken({ why: 'ended by its owner' });
+    return current;
+  }
+
+  isEndedToken({ person: id, mintedAt }: Identity): boolean {
+    return mintedAt !== undefined && id !== OPERATOR && mintedAt < (this.tokensEndedAt(id) ?? 0);
+  }
+
+  /** The log position at which the person last ended their tokens. */
+  tokensEndedAt(id: string): number | undefined {
+    return this.load(person, personStream(id)).tokensEndedAt;
   }
 
   private describeWhyIdentityEnded({ id }: Identity): string {

@@ -1,5 +1,5 @@
 // Texts for joining, signing in and My page.
-import { message, pair, sentence } from '#messages';
+import { message, pair, sentence, type Link } from '#messages';
 import type { MembershipState, Misconduct, Office, OptionalNotice, Scope } from '../index.ts';
 import type { Role } from '#kernel';
 import { signInEvents, joiningEvents } from './event.texts.ts';
@@ -64,12 +64,34 @@ export const joining = {
     how: 'Let them scan this, or send the link.',
     send: 'Send the link',
     copied: 'Copied. Paste it into your message',
+    copiedText: 'Copied',
     read: 'Show the link',
     /** Shown above the QR code when other devices cannot reach the service, so scanning it would fail. */
     hereAlone: 'No phone can open this yet',
     hereAloneWhy:
       'The service is only available on this computer, so the link works in a private window or another browser here, and nowhere else.',
     online: message<{ file: string }>('Whoever runs the service can bring it online: the file {file} explains how.'),
+  },
+  tokens: {
+    title: 'Tokens for your own programs',
+    can: 'A token lets a program do everything that you can, including voting in your name. Keep it as secret as a password.',
+    get: 'Get a token',
+    expires: message<{ day: string }>('It expires on {day}. A program can renew it before then.'),
+    onlyFigures: sentence<{ link: Link }>(
+      'If your program only needs the dashboard’s figures, <link>a read key</link> is safer.',
+    ),
+    ready: 'Here is your token',
+    shownOnce: 'Copy it now, because it is shown only once. If it gets lost, end your tokens and get another.',
+    copy: 'Copy the token',
+    reference: 'Read the API reference',
+    end: 'End all my tokens',
+    ending: sentence<{ link: Link }>(
+      'Every program that uses one is refused at once. Your browsers stay signed in. If a token was stolen, also look for strangers among <link>your devices</link>.',
+    ),
+    ended: message<{ when: string }>('Last ended {when}. No earlier token works.'),
+    fromElsewhere: message<{ issuer: string }>(
+      'Tokens come from the community’s sign-in provider, {issuer}. Get and end them there.',
+    ),
   },
   join: {
     title: 'Invitation',

@@ -1,42 +1,25 @@
-// The route that issues tokens, and the first token of a newly linked person.
-import { Controller, Post } from '@nestjs/common';
+// The routes that issue and end tokens, and the first token of a newly linked person.
+import { Controller, Delete, Post, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
 import { IsISO8601, IsJWT, IsUUID } from 'class-validator';
 import {
   Acknowledgement,
   Acting,
   Answers,
+  callerOf,
   Command,
-  Commands,
   Describes,
   ForIdentified,
-  LocalIssuer,
+  ForLinkedPersons,
   Rejects,
+  type Commands,
+  type LocalIssuer,
   type MintedToken,
 } from '#http';
 import { derivedId } from '#kernel';
-import { MintToken } from './person.commands.ts';
-import type { PersonEvent } from './person.ts';
-import { communityRejections } from '../directory/rejections.ts';
+import { EndTokens, MintToken } from './person.commands.ts';
+import { mintToken, TokenAnswer, Tokens } from './tokens.service.ts';
 import { Doc, Optional } from '#validation';
-
-type Minted = Extract<PersonEvent, { type: 'TokenMinted' }>;
-
-/** The response that carries a new token. */
-export class TokenAnswer extends Acknowledgement implements MintedToken {
-  @Doc('The bearer token.')
-  @IsJWT()
-  readonly token: string;
-
-  @Doc('When the token expires.')
-  @IsISO8601()
-  readonly expiresAt: string;
-
-  constructor(done: Acknowledgement, { token, expiresAt }: MintedToken) {
-    super(done);
-    this.token = token;
-    this.expiresAt = expiresAt;
-  }
-}
 
 /** The response to a command that links a person. */
 export class LinkedAnswer extends Acknowledgement {
@@ -64,19 +47,6 @@ export class LinkedAnswer extends Acknowledgement {
   }
 }
 
-/** Records the token in the log, then signs it. A retry of the same command returns the same token. */
-async function mintToken(
-  command: MintToken,
-  acting: Acting,
-  commands: Commands,
-  issuer: LocalIssuer,
-): Promise<TokenAnswer> {
-  if (!issuer.enabled) throw communityRejections.TokensFromElsewhere({ issuer: issuer.issuer });
-  const ack = await commands.run(command, acting);
-  const { tokenId, expiresAt, identity = command.person } = ack.dataOf<Minted>('TokenMinted');
-  return new TokenAnswer(ack, await issuer.mint(identity, tokenId, expiresAt));
-}
-
 /**
  * Mints the first token of a person who was just linked. It uses a derived command id, so a retry returns the same
  * token.
@@ -90,10 +60,7 @@ export async function mintFirstToken(acting: Acting, commands: Commands, issuer:
 
 @Controller('tokens')
 export class TokenController {
-  constructor(
-    private readonly commands: Commands,
-    private readonly issuer: LocalIssuer,
-  ) {}
+  constructor(private readonly tokens: Tokens) {}
 
   @Post()
   @ForIdentified()
@@ -103,7 +70,22 @@ export class TokenController {
   )
   @Answers(TokenAnswer)
   @Rejects('NotOwnToken', 'PersonNotLinked', 'TokensFromElsewhere')
-  mint(@Command(MintToken) command: MintToken, @Acting() acting: Acting): Promise<TokenAnswer> {
-    return mintToken(command, acting, this.commands, this.issuer);
+  mint(
+    @Command(MintToken) command: MintToken,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<TokenAnswer> {
+    return this.tokens.mint(command, acting, callerOf(request).identity);
+  }
+
+  @Delete()
+  @ForLinkedPersons()
+  @Describes(
+    'End all your tokens',
+    'Every token issued for you so far stops working at once, including the one that you send. Your browsers stay signed in.',
+  )
+  @Rejects('TokensFromElsewhere')
+  end(@Command(EndTokens) command: EndTokens, @Acting() acting: Acting): Promise<Acknowledgement> {
+    return this.tokens.end(command, acting);
   }
 }

@@ -9,13 +9,14 @@ import * as handlers from './my-page.handlers.ts';
 import { ReceiptController } from './receipt.controller.ts';
 import { CalendarPages } from './pages/calendar.controller.ts';
 import { MyPages } from './pages/my-page.controller.ts';
+import { TokenPages } from './pages/tokens.controller.ts';
 
 @Module(
   featureModule({
     registry: myPageRegistry,
     handlers: [handlers],
     controllers: [MyPageController, CalendarController, MyCalendarController, DeadlineController, ReceiptController],
-    pages: [CalendarPages, MyPages],
+    pages: [CalendarPages, MyPages, TokenPages],
   }),
 )
 export class MyPageModule {}

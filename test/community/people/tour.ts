@@ -13,6 +13,7 @@ export const people: CastTour = {
     InvitationRevoked: OFFICERS,
     PersonLinked: { ...MEMBERS, persons: ['person'] },
     TokenMinted: { ...AUDITORS, persons: ['person'] },
+    TokensEnded: { ...AUDITORS, persons: ['person'] },
     NameCorrected: { ...MEMBERS, persons: ['person'] },
     SignInRenewed: { ...AUDITORS, persons: ['person'] },
     SignedIn: { ...AUDITORS, persons: ['person'] },
@@ -55,6 +56,12 @@ async function namesAndSignIns(town: WatchedTown): Promise<void> {
   for (const by of [mira, operator]) await does(by, 'POST /tokens', { person: mira.id });
   await refuses('NotOwnToken', mira, 'POST /tokens', { person: zara.id });
   await refuses('PersonNotLinked', operator, 'POST /tokens', { person: randomUUID() });
+
+  const leaked = await town.applicant(personal('Leaky Cauldwell'));
+  await does(leaked, 'DELETE /tokens');
+  await refuses('InvalidToken', leaked, 'POST /tokens', { person: leaked.id });
+  const { token } = (await does(operator, 'POST /tokens', { person: leaked.id })).body;
+  await town.watches('the applicant with a new token', { id: leaked.id, token: token as string });
 
   const device = 'Firefox on Android';
   const { signIn } = dataOf(await does(mira, 'POST /sign-ins', { person: mira.id, device })) as { signIn: string };

@@ -15,6 +15,8 @@ export interface Identity {
   readonly person: string;
   /** When the token expires, in ms. */
   readonly expiresAt: number;
+  /** For the service's own tokens: the log position of their minting, or 0 for one that does not say. */
+  readonly mintedAt?: number;
   /** Whether this is a browser's sign-in that is due for renewal. */
   readonly isDue?: boolean;
 }

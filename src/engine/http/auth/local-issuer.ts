@@ -18,9 +18,10 @@ export abstract class LocalIssuer {
   /**
    * Signs a token with the person's id as `sub` and the token id as `jti`. The same arguments give the same token, so a
    * resent command gets the same response. Record the minting in the log first.
+   * @param position that record's log position, which tells whether the person has ended their tokens since
    * @throws Rejection LocalIssuerOff (403)
    */
-  abstract mint(person: string, tokenId: string, expiresAt: Instant): Promise<MintedToken>;
+  abstract mint(person: string, tokenId: string, expiresAt: Instant, position?: number): Promise<MintedToken>;
 }
 
 /** PKCS #8 header of an Ed25519 private key; the 32 bytes of the seed follow (RFC 8410). */
@@ -57,8 +58,8 @@ export class SigningIssuer extends LocalIssuer {
     return personIdOf(this.issuer, `${FIRST_FOUNDER}:${key}`);
   }
 
-  async mint(person: string, tokenId: string, expiresAt: Instant): Promise<MintedToken> {
-    return { token: await this.sign(person, expiresAt, tokenId), expiresAt };
+  async mint(person: string, tokenId: string, expiresAt: Instant, position?: number): Promise<MintedToken> {
+    return { token: await this.sign(person, expiresAt, tokenId, position), expiresAt };
   }
 
   /** A token for the operator, who may mint tokens for linked people. It should expire within minutes. */
@@ -71,8 +72,8 @@ export class SigningIssuer extends LocalIssuer {
     return this.sign(this.firstFounder, expiresAt);
   }
 
-  private sign(subject: string, expiresAt: Instant, tokenId?: string): Promise<string> {
-    const token = new SignJWT()
+  private sign(subject: string, expiresAt: Instant, tokenId?: string, position?: number): Promise<string> {
+    const token = new SignJWT(position === undefined ? {} : { pos: position })
       .setProtectedHeader({ alg: ALGORITHM, typ: 'JWT' })
       .setIssuer(this.issuer)
       .setAudience(this.audience);

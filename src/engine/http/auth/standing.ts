@@ -14,6 +14,7 @@ export interface SignedInDevice {
 export abstract class CallerStanding {
   abstract catchUp(): Promise<void>;
   abstract requireCurrentIdentity(identity: Identity): Identity;
+  abstract isEndedToken(identity: Identity): boolean;
   abstract personBehind(identity: Pick<Identity, 'id'>): string | undefined;
   abstract devicesOf(person: string): readonly SignedInDevice[];
   abstract isLinked(person: string): boolean;

@@ -56,7 +56,8 @@ export class TokenVerifier {
       // The local issuer uses the person's id as the subject.
       if (payload.sub !== OPERATOR && !isUuid(payload.sub))
         throw new errors.JWTClaimValidationFailed('sub', payload, 'sub');
-      return toIdentity(payload, (_issuer, subject) => subject);
+      const { pos } = payload;
+      return { ...toIdentity(payload, (_issuer, subject) => subject), mintedAt: typeof pos === 'number' ? pos : 0 };
     }, clock);
   }
 

@@ -144,7 +144,7 @@ export class EventsController {
           types: types && new Set(types),
           positions,
           sight: () => (positions ? NO_EVENTS : this.computeFeedAccess(caller, recordedOn)),
-          isEntitled: () => caller.identity === undefined || caller.identity.expiresAt > this.clock.now(),
+          isEntitled: () => this.isStillValid(caller),
           onEnd,
         }),
     );
@@ -199,6 +199,10 @@ export class EventsController {
       .header('etag', `"${end}"`)
       .header(POSITION_HEADER, String(end))
       .send(text);
+  }
+
+  private isStillValid({ identity }: Caller): boolean {
+    return identity === undefined || (identity.expiresAt > this.clock.now() && !this.standing.isEndedToken(identity));
   }
 
   /**

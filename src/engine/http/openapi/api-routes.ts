@@ -19,10 +19,14 @@ export interface ApiRoute {
   readonly access: Access | undefined;
 }
 
-export function listApiRoutes(app: INestApplication): ApiRoute[] {
+/** Every route, with pages and their forms. */
+export function listRoutes(app: INestApplication): ApiRoute[] {
   const controllers = [...app.get(ModulesContainer).values()].flatMap((module) => [...module.controllers.values()]);
   return controllers.flatMap(({ metatype }) => (metatype ? listControllerRoutes(metatype) : []));
 }
+
+export const listApiRoutes = (app: INestApplication): ApiRoute[] =>
+  listRoutes(app).filter(({ metadata }) => !metadata.forBrowsers);
 
 /** The schema of one row of a list route. `route` uses Fastify's syntax: `/lots/:lot`. */
 export function rowSchemaOf(app: INestApplication, route: string): Schema | undefined {
@@ -39,7 +43,7 @@ function listControllerRoutes(controller: Function): ApiRoute[] {
     const handler: () => unknown = controller.prototype[name];
     const method: RequestMethod | undefined = Reflect.getMetadata(METHOD_METADATA, handler);
     const metadata = routeMetadata(handler);
-    if (method === undefined || metadata.forBrowsers) return [];
+    if (method === undefined) return [];
     return {
       id: `${controller.name}.${name}`,
       method: RequestMethod[method].toLowerCase(),

@@ -226,6 +226,7 @@ function AccountLinks({ visit, member }: { readonly visit: Visit; readonly membe
   const belongs = member?.status === 'member' || member?.status === 'suspended';
   const links = [
     [!isPast, '/my-page/calendar/addresses', words.calendar.title],
+    [!isPast, '/my-page/tokens', visit.words.joining.tokens.title],
     [!isPast, `/persons/${viewer.person}/name`, words.renameMe],
     [true, visit.to('/disclosures'), words.disclosures.title],
     [!isPast && belongs, '/membership/resignation', words.resign.title],

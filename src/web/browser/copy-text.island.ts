@@ -1,0 +1,15 @@
+// Copy buttons. They stay hidden without a clipboard, where a tap on the text selects all of it instead.
+const { clipboard } = navigator as { readonly clipboard?: Clipboard };
+document.documentElement.classList.toggle('can-copy', clipboard !== undefined);
+
+document.addEventListener('click', ({ target }) => {
+  const button = (target as Element).closest<HTMLElement>('[data-copy]');
+  const text = button?.previousElementSibling;
+  if (!button || !text) return;
+  void clipboard?.writeText(button.dataset['copy'] ?? '').then(
+    () => (button.textContent = button.dataset['copied'] ?? ''),
+    () => getSelection()?.selectAllChildren(text),
+  );
+});
+
+export {};

@@ -1,0 +1,177 @@
+// Tries a screen link and a read key on every route of the router, pages and forms included.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { strFromU8, unzipSync } from 'fflate';
+import { listRoutes, type ApiRoute } from '#engine/http/openapi/api-routes.ts';
+import { createLogger } from '#engine/http/operations/logger.ts';
+import { MEASURES } from '#chronicle/dashboards/measures.ts';
+import { browserOf } from '../support/plain-browser.ts';
+import { quickRequest, type QuickReply } from '../support/quick-request.ts';
+import { SimulatedService } from '../support/simulated-service.ts';
+import { foundTown, kg } from '../support/town-builders.ts';
+import { addCast, CAST_RULES, FOUNDER_NAMES, FULL_NAMES, type TownWithCast } from '../support/town-with-cast.ts';
+
+const READS = ['/balances', '/dashboard', '/materials', '/protocols', '/series', '/totals'];
+const PAGE = { accept: 'text/html' };
+const [PLACE, LOCATION] = ['Quibbleshed', 'Quibblecorner'];
+
+let town: TownWithCast;
+let routes: readonly ApiRoute[];
+let screen: string;
+let read: string;
+let place: string;
+let logged = '';
+
+const get = (path: string, headers: Readonly<Record<string, string>> = {}): Promise<QuickReply> =>
+  quickRequest(town.url + path, { method: 'GET', headers });
+const bearing = (secret: string) => ({ authorization: `Bearer ${secret}` });
+
+/** Gives people a part in everything that a key can read: as holders, a guardian, a witness and the subject of a vote. */
+async function fillTown(): Promise<void> {
+  const { zara, mira, goro, kaito, merle, community, works, meridian, makes, does } = town;
+  await town.addsMaterial('hemp');
+  const clauses = ['kept', 'paused'].map((id) => ({
+    kind: 'untouchable',
+    id,
+    materials: ['hemp'],
+    parties: 'all-external',
+  }));
+  await town.approves({ kind: 'adopt-protocol', protocol: 'hemp-stays', clauses });
+  await does(goro, 'POST /protocols/hemp-stays/clauses/paused/suspension', { ground: 'endangers-people' });
+  place = await makes(kaito, 'POST /places', { name: PLACE, party: community });
+  const load = { material: 'hemp', quantity: kg(100), method: 'weighed', provenance: 'collected', model: 'segregated' };
+  const lot = await makes(kaito, 'POST /lots', { ...load, owner: community, custodian: community, location: LOCATION });
+  await does(kaito, `POST /lots/${lot}/moves`, { place });
+  await town.ownLot('hemp', mira);
+  await town.refuses('DeniedByProtocol', merle, 'POST /requests', { party: meridian, lot, purpose: 'Rope' });
+  await does(mira, 'POST /sabotage', {
+    facility: works,
+    statement: `The lock of ${PLACE} is cut.`,
+    occurredAt: town.in({}),
+  });
+  await town.votes(
+    await town.frozen('A new chronicler', { kind: 'grant-role', person: mira.id, role: 'chronicler' }),
+    'yes',
+    [zara],
+  );
+  await town.passes({ minutes: 5 });
+}
+
+beforeAll(async () => {
+  const logger = createLogger('debug', { write: (line) => (logged += line) });
+  town = await addCast(await foundTown(await SimulatedService.open({ logger }), CAST_RULES, FOUNDER_NAMES));
+  await fillTown();
+  const create = async (kind: string) =>
+    (await town.does(town.zara, 'POST /access-keys', { kind, name: 'Library' })).body['secret'] as string;
+  [screen, read] = [await create('screen'), await create('read')];
+  routes = listRoutes(town.service.service.edge.app);
+}, 120_000);
+afterAll(() => town.close());
+
+/** The routes that do anything but refuse the key. No answer may repeat its secret. */
+async function routesOpenedBy(secret: string, query: string, headers: Readonly<Record<string, string>>) {
+  const opened: string[] = [];
+  for (const { method, path, metadata } of routes) {
+    const { status, text } = await quickRequest(town.url + path.replace(/\{\w+\}/g, randomUUID()) + query, {
+      method: method.toUpperCase(),
+      headers: {
+        ...headers,
+        ...(metadata.forBrowsers ? PAGE : {}),
+        'idempotency-key': randomUUID(),
+        'sec-fetch-site': 'same-origin',
+      },
+    });
+    const isRefused = status === 403 && /screen link or read key does not open this/i.test(text);
+    if (!isRefused) opened.push(`${method} ${path}${metadata.forBrowsers ? ' as a page' : ''}`);
+    if (status !== 200) expect(text).not.toContain(secret);
+  }
+  return opened.toSorted();
+}
+
+function privateWordsIn(text: string): string[] {
+  const people = Object.values(town.people).map(({ id }) => id);
+  const names = Object.values(FULL_NAMES).flatMap((name) => name.split(' ', 1));
+  return [...people, ...names, place, PLACE, LOCATION].filter((word) => text.includes(word));
+}
+
+/** The text of a read in each of its formats. */
+async function readInEveryFormat(path: string, query: string): Promise<string> {
+  const [json, csv] = [await get(path + query, bearing(read)), await get(`${path}.csv${query}`, bearing(read))];
+  const workbook = await fetch(`${town.url}${path}.xlsx${query}`, { headers: bearing(read) });
+  expect([path + query, json.status, csv.status, workbook.status]).toEqual([path + query, 200, 200, 200]);
+  const sheets = Object.values(unzipSync(new Uint8Array(await workbook.arrayBuffer())));
+  return [json.text, csv.text, ...sheets.map((part) => strFromU8(part))].join('\n');
+}
+
+test('a read key opens the six reads of the design, and no page, form or feed', async () => {
+  expect(routes.map(({ path }) => path)).toEqual(expect.arrayContaining(['/feed', '/embed/custody', '/sign-out']));
+  expect(await routesOpenedBy(read, '', bearing(read))).toEqual(READS.map((path) => `get ${path}`));
+  for (const path of READS) expect((await get(path, { ...bearing(read), ...PAGE })).status).toBe(403);
+  expect((await quickRequest(`${town.url}/balances`, { method: 'HEAD', headers: bearing(read) })).status).toBe(200);
+}, 120_000);
+
+test('a screen link opens only the wall, even in the browser of a steward', async () => {
+  const { cookie } = await browserOf(town.service, town.zara.id);
+  expect(await routesOpenedBy(screen, `?wall&key=${screen}`, { cookie })).toEqual(['get / as a page']);
+  expect((await get(`/?key=${screen}`, { ...PAGE, cookie })).status).toBe(403);
+  const { status, text } = await get(`/?wall&key=${screen}`, { ...PAGE, cookie });
+  expect([status, privateWordsIn(text)]).toEqual([200, []]);
+  expect(text).toContain('200 kg');
+}, 120_000);
+
+test('neither kind works in the other’s place', async () => {
+  const tries = [
+    get(`/balances?key=${read}`),
+    get(`/?wall&key=${read}`, PAGE),
+    get('/balances', bearing(screen)),
+    get('/?wall', { ...bearing(screen), ...PAGE }),
+  ];
+  expect((await Promise.all(tries)).map(({ status }) => status)).toEqual([403, 403, 403, 403]);
+});
+
+test('what a read key opens names no person and no place, in any format', async () => {
+  const asked = [
+    ...['/balances', '/dashboard', '/materials', '/protocols', '/totals'].map((path) => [path, ''] as const),
+    ['/protocols', '?state=suspended'],
+  ] as const;
+  for (const [path, query] of asked)
+    expect([path, privateWordsIn(await readInEveryFormat(path, query))]).toEqual([path, []]);
+  let answered = 0;
+  for (const measure of MEASURES)
+    for (const by of ['material', 'protocol', 'party']) {
+      const { status, text } = await get(`/series?measure=${measure}&by=${by}&step=year`, bearing(read));
+      answered += Number(status === 200);
+      expect([measure, by, privateWordsIn(text)]).toEqual([measure, by, []]);
+    }
+  expect(answered).toBeGreaterThan(10);
+  expect(privateWordsIn(await readInEveryFormat('/series', '?measure=takenIn&by=party'))).toEqual([]);
+});
+
+test('a read key gets a member’s figures, but cannot ask who has the material or where', async () => {
+  const { mira, reads, refuses } = town;
+  const key = { id: '', token: read };
+  expect(await reads(key, '/balances')).toMatchObject({ balanced: [{ material: 'hemp', quantity: kg(200) }] });
+  for (const path of ['/balances?material=hemp', '/totals', '/series?measure=takenIn&by=material'])
+    expect(await reads(key, path)).toEqual(await reads(mira, path));
+  for (const filter of [`custodian=${mira.id}`, `owner=${mira.id}`, `place=${place}`, `search=${LOCATION}`])
+    await refuses('MalformedRequest', key, `GET /balances?${filter}`);
+  const byPerson = await get(`/series?measure=takenIn&step=year&party=${mira.id}`, bearing(read));
+  expect(byPerson.text).not.toContain('"100"');
+});
+
+test('a visitor who asks right after a key gets a visitor’s answer', async () => {
+  for (const path of ['/dashboard', '/totals']) {
+    expect((await get(path, bearing(read))).text).toContain('"200"');
+    expect((await get(path)).text).not.toContain('"200"');
+  }
+  expect((await get(`/?wall&key=${screen}`, PAGE)).text).toContain('200 kg');
+  expect((await get('/?wall', PAGE)).text).not.toContain('200 kg');
+});
+
+test('no secret is in an error page, the diagnostic log, the metrics or the event log', async () => {
+  const missing = await get(`/nothing-here?key=${screen}`, PAGE);
+  const events = JSON.stringify(town.service.service.stores.log.readAll((await town.head()) - 20));
+  expect([missing.status, logged.includes('/balances'), events.includes('secretHash')]).toEqual([404, true, true]);
+  const written = [missing.text, logged, (await get('/metrics')).text, events].join();
+  expect([screen, read].filter((secret) => written.includes(secret))).toEqual([]);
+});
