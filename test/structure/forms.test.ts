@@ -7,7 +7,7 @@ import { listApiRoutes, type ApiRoute } from '#engine/http/openapi/api-routes.ts
 import { startTestService } from '../support/service.ts';
 
 const WITHOUT_A_FORM: Record<string, string[]> = {
-  'for operators and machines': ['MintToken', 'OrderErasure', 'RebuildViews', 'RenewPush', 'ReturnLetter'],
+  'for operators and machines': ['OrderErasure', 'RebuildViews', 'RenewPush', 'ReturnLetter'],
   'a page sends it under another name': [
     'AcceptInvitation',
     'CasesController.file',

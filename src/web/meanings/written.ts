@@ -6,6 +6,7 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   MeasureRefused: 'The charter refused a decision that can no longer be carried out. `cause` names the refusal.',
   SignInRenewed: 'A sign-in was extended until `expiresAt`.',
   AccessKeyUsed: 'A screen link or read key was used on `day`. Only its first use of a day is recorded.',
+  TokensEnded: '`person` ended all their API tokens.',
   TokenMinted: 'An API token was issued for `person`. The event does not contain the token.',
   RefusalAppealed: 'An applicant appealed against a refusal, so another steward decides.',
   SuspensionAppealed: 'A member appealed against their suspension.',
