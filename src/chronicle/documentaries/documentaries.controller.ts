@@ -34,11 +34,14 @@ const documentaryRow = rowOf(documentariesView.tables.documentary, {
   introduction: 'Plain text for its first page; null if there is none.',
   stories: { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'Ids of its stories, in order.' },
   period: { anyOf: [period, { type: 'null' }], description: 'The period that it reports on; null if there is none.' },
+  figuresAsOf:
+    'The position at which it got its period. Its figures are those of `/dashboard` as known then, or at the end of ' +
+    'the period if that is later. Null without a period, and for an older report that counts entries when they were recorded.',
   publishedAt: 'When it was published.',
   changedAt: 'When it was last changed; null if it never was.',
 });
 
-const BAD_CONTENTS = ['NotAChronicler', 'DocumentaryEmpty', 'PeriodUnclear', 'ChapterNotPublished'];
+const BAD_CONTENTS = ['NotAChronicler', 'DocumentaryEmpty', 'PeriodUnclear', 'TooManyYears', 'ChapterNotPublished'];
 
 @Controller('documentaries')
 export class DocumentariesController {
@@ -60,7 +63,10 @@ export class DocumentariesController {
 
   @Put(':documentary')
   @ForLinkedPersons()
-  @Describes('Change a documentary', 'Replaces its title, introduction, stories and period.')
+  @Describes(
+    'Change a documentary',
+    'Replaces its title, introduction, stories and period. Its figures change only with the period.',
+  )
   @Rejects('NoSuchDocumentary', ...BAD_CONTENTS)
   change(@Command(ChangeDocumentary) command: ChangeDocumentary, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -9,6 +9,7 @@ const tables = {
     introduction: 'text?',
     stories: 'json',
     period: 'json?',
+    figuresAsOf: 'integer?',
     publishedAt: 'instant',
     changedAt: 'instant?',
   }),
@@ -30,17 +31,23 @@ const toDocumentaryColumns = ({ title, introduction, stories, period }: Contents
 
 export const documentariesView = view<DocumentaryEvent>()({
   name: 'documentaries',
-  version: 1,
+  version: 2,
   tables,
   project: {
-    DocumentaryPublished: ({ data, time }, rows) =>
+    DocumentaryPublished: ({ data, time, position }, rows) =>
       rows.documentary.open(data.documentary, {
         ...toDocumentaryColumns(data),
+        figuresAsOf: data.countsByDay ? position : null,
         publishedAt: instantOf(time),
         changedAt: null,
       }),
-    DocumentaryChanged: ({ data, time }, rows) =>
-      rows.documentary.change(data.documentary, { ...toDocumentaryColumns(data), changedAt: instantOf(time) }),
+    DocumentaryChanged: ({ data, time, position }, rows) =>
+      rows.documentary.change(data.documentary, {
+        ...toDocumentaryColumns(data),
+        ...(data.countsByDay && { figuresAsOf: position }),
+        ...(!data.period && { figuresAsOf: null }),
+        changedAt: instantOf(time),
+      }),
     DocumentaryWithdrawn: ({ data }, rows) => rows.documentary.close(data.documentary),
   },
 });

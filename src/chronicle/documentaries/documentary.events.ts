@@ -17,6 +17,11 @@ export interface Contents {
   readonly stories: readonly string[];
   /** If set, the documentary also reports the decisions and tonnage of this period. */
   readonly period?: Period;
+  /**
+   * Set when the event gives the documentary a new period. Its report then has the dashboard's figures. Events from
+   * before the dashboard lack it, and their reports go on counting each entry when it was recorded.
+   */
+  readonly countsByDay?: true;
 }
 
 interface OfDocumentary {

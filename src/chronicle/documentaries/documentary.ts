@@ -1,18 +1,31 @@
 // The state of a documentary, and the deciders for publishing, changing and withdrawing one.
-import { accept, decider, defined, refuse, type Act, type Decision, type Fold, type Rejection } from '#kernel';
+import {
+  accept,
+  countSteps,
+  decider,
+  defined,
+  refuse,
+  type Act,
+  type Decision,
+  type Fold,
+  type Rejection,
+} from '#kernel';
+import { dashboardRejections, MOST_YEARS } from '../dashboards/index.ts';
 import { mediaRejections } from '../media/index.ts';
 import type { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from './documentary.commands.ts';
-import type { Contents, DocumentaryEvent } from './documentary.events.ts';
+import type { Contents, DocumentaryEvent, Period } from './documentary.events.ts';
 import { documentaryRejections as rejections } from './rejections.ts';
 
 interface Documentary {
   readonly isPublished: boolean;
+  readonly period?: Period | undefined;
 }
 
 const documentaryFold: Fold<DocumentaryEvent, Documentary> = {
   name: 'documentary',
   initial: { isPublished: false },
-  evolve: (_, { type }) => ({ isPublished: type !== 'DocumentaryWithdrawn' }),
+  evolve: (_, { type, data }) =>
+    type === 'DocumentaryWithdrawn' ? { isPublished: false } : { isPublished: true, period: data.period },
 };
 
 interface WriterContext extends Act {
@@ -30,15 +43,17 @@ function checkDocumentary(
 ): Rejection | undefined {
   if (!context.mayWrite) return mediaRejections.NotAChronicler();
   if (from === undefined ? to !== undefined : to === undefined || to < from) return rejections.PeriodUnclear();
+  if (from && to && countSteps({ from, to }, 'year') > MOST_YEARS) return dashboardRejections.TooManyYears();
   if (stories.length === 0 && from === undefined) return rejections.DocumentaryEmpty();
   return context.areStoriesPublished ? undefined : rejections.ChapterNotPublished();
 }
 
-const toContents = ({ title, introduction, stories = [], from, to }: PublishDocumentary): Contents => ({
-  title,
-  stories,
-  ...defined({ introduction, period: from && to ? { from, to } : undefined }),
-});
+/** A change that keeps the period keeps the figures too, so mending a title never alters a published number. */
+function toContents({ title, introduction, stories = [], from, to }: PublishDocumentary, before?: Period): Contents {
+  const period = from && to ? { from, to } : undefined;
+  const isNewPeriod = period !== undefined && (from !== before?.from || to !== before?.to);
+  return { title, stories, ...defined({ introduction, period }), ...(isNewPeriod && { countsByDay: true }) };
+}
 
 export const publishDocumentaryDecider = decider<DocumentaryEvent, Documentary>()({
   ...documentaryFold,
@@ -51,12 +66,15 @@ export const publishDocumentaryDecider = decider<DocumentaryEvent, Documentary>(
 
     ChangeDocumentary(
       command: ChangeDocumentary,
-      { isPublished },
+      { isPublished, period },
       context: PublishContext,
     ): Decision<DocumentaryEvent> {
       const fault = isPublished ? checkDocumentary(command, context) : rejections.NoSuchDocumentary();
       if (fault) return refuse(fault);
-      return accept({ type: 'DocumentaryChanged', data: { documentary: command.documentary, ...toContents(command) } });
+      return accept({
+        type: 'DocumentaryChanged',
+        data: { documentary: command.documentary, ...toContents(command, period) },
+      });
     },
   },
 });

@@ -21,13 +21,19 @@ export const documentaries = {
   report: {
     title: 'Decisions and tonnage',
     soFar: message<{ day: string }>('The period is not over. This is how things stood on {day}.'),
+    knownOn: message<{ day: string }>('The figures are as the record had them on {day}.'),
     tonnage: 'Tonnage',
     material: 'Material',
     byMaterial: 'By material',
     month: message<{ month: string; count: number }>(
       '<capital>{month}</capital>: {count, plural, =1 {1 vote} other {{count} votes}}',
     ),
-    byWeight: 'Stock is as of the end of the period. Material that was not weighed is left out.',
+    allByWeight: 'Total by weight',
+    byDay: 'Each entry counts on the day on which it happened.',
+    whenRecorded: 'Each entry counts on the day on which it was recorded.',
+    byWeight: 'Stock is as of the end of the period. The totals leave out material that was not weighed.',
+    noBalance:
+      'The figures do not add up to the stock, because earlier stock and what was found, used, disposed of, lost or stolen are not shown.',
     noTonnage: 'No material was recorded by weight.',
     withheld: 'The community has not made its totals public.',
     decisions: 'Decisions',
@@ -77,7 +83,8 @@ export const documentaries = {
   },
   change: {
     title: 'Change the report',
-    consequence: 'Copies that were already downloaded stay as they are.',
+    consequence:
+      'Copies that were already downloaded stay as they are. The figures change only if you change the period.',
     submit: 'Save the changes',
   },
   withdraw: {

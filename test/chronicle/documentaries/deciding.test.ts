@@ -20,7 +20,22 @@ test('a chronicler publishes stories in an order they choose', () => {
 test('a report needs no stories', () => {
   given(publishDocumentaryDecider, published, WRITER)
     .when('ChangeDocumentary', { documentary, title: 'Report', ...year })
-    .then({ type: 'DocumentaryChanged', data: { documentary, title: 'Report', stories: [], period: year } });
+    .then({
+      type: 'DocumentaryChanged',
+      data: { documentary, title: 'Report', stories: [], period: year, countsByDay: true },
+    });
+});
+
+test('a report from before the dashboard keeps its figures until its period is changed', () => {
+  const report = { documentary, title: 'Report', stories: [] };
+  const old: DocumentaryEvent = { type: 'DocumentaryPublished', data: { ...report, period: year } };
+  const half = { ...year, to: '2147-06-30' };
+  given(publishDocumentaryDecider, old, WRITER)
+    .when('ChangeDocumentary', { ...report, ...year, title: 'Mended' })
+    .then({ type: 'DocumentaryChanged', data: { ...report, period: year, title: 'Mended' } });
+  given(publishDocumentaryDecider, old, WRITER)
+    .when('ChangeDocumentary', { ...report, ...half })
+    .then({ type: 'DocumentaryChanged', data: { ...report, period: half, countsByDay: true } });
 });
 
 test.each([
@@ -30,6 +45,7 @@ test.each([
   ['PeriodUnclear', { ...contents, from: year.from }, {}],
   ['PeriodUnclear', { ...contents, to: year.to }, {}],
   ['PeriodUnclear', { ...contents, from: year.to, to: year.from }, {}],
+  ['TooManyYears', { ...contents, ...year, from: '1147-01-01' }, {}],
 ])('%s refuses %j', (name, command, context) => {
   given(publishDocumentaryDecider, { ...WRITER, ...context })
     .when('PublishDocumentary', command)

@@ -20,7 +20,7 @@ export interface BundledFile {
 export interface StatedFigure {
   /** The log position at which the figure was computed. */
   readonly position: number;
-  /** The figure as worded on the pages. */
+  /** The figure in words, without rounding. */
   readonly text: string;
 }
 

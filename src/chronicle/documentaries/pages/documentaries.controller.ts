@@ -41,12 +41,9 @@ export class DocumentaryPages {
   @Page(':documentary/report')
   async report(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { documentary } = await this.documentaries.loadFromPath(visit);
-    if (!documentary.period) return new SeeOther(visit.to(`/documentaries/${documentary.key}`));
-    const main = OnlineReportPage({
-      visit,
-      documentary,
-      report: await this.documentaries.buildReport(visit, documentary.period),
-    });
+    const report = await this.documentaries.buildReport(visit, documentary);
+    if (!report) return new SeeOther(visit.to(`/documentaries/${documentary.key}`));
+    const main = OnlineReportPage({ visit, documentary, report });
     return this.pages.show(visit, { title: visit.words.documentaries.report.title, main });
   }
 }

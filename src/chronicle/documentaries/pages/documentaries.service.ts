@@ -2,7 +2,13 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { RECORD, textFile, type BundledFile } from '../bundle/index.ts';
-import { documentariesView, documentaryById, documentaryRejections, MOST_MEDIA, type Period } from '../index.ts';
+import {
+  documentariesView,
+  documentaryById,
+  documentaryRejections,
+  MOST_MEDIA,
+  type DocumentaryRow,
+} from '../index.ts';
 import { readAssetBytes, LogReader, PublicUrl, Views } from '#http';
 import { mediaExtensionOf, type AvailableMedium } from '../../media/index.ts';
 import { MediaLibrary } from '../../media/library.service.ts';
@@ -71,13 +77,12 @@ export class Documentaries {
     return { visit, documentary, chapters, site: this.site.url };
   }
 
-  /** @throws Rejection PeriodTooLong */
-  async buildReport(visit: Visit, period: Period): Promise<Report> {
-    const { totals } = await this.teller.readPublicityRules();
-    return buildPeriodReport(visit, period, {
-      positionAt: (time) => this.log.positionAt(time),
-      areTotalsPublic: totals,
-    });
+  /**
+   * Undefined for a documentary without a period.
+   * @throws Rejection PeriodTooLong
+   */
+  async buildReport(visit: Visit, { period, figuresAsOf }: DocumentaryRow): Promise<Report | undefined> {
+    return period ? buildPeriodReport(visit, period, figuresAsOf, this.log) : undefined;
   }
 
   /**
@@ -101,7 +106,7 @@ export class Documentaries {
       pages.push({ path: chapterFileName(index), title: story.title, main });
       await turn();
     }
-    const report = documentary.period ? await this.buildReport(visit, documentary.period) : undefined;
+    const report = await this.buildReport(visit, documentary);
     if (report)
       pages.push({
         path: REPORT_PAGE,

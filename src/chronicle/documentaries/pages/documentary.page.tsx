@@ -11,7 +11,7 @@ import { UserText } from '#web/kit/written.tsx';
 import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import { CopyableText } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatDateWithYear, formatReportPeriod } from './report.ts';
+import { formatReportPeriod } from './period.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
@@ -41,7 +41,7 @@ export function TableOfContents({
           <li>
             <i aria-hidden="true">{index + 1}</i>
             <a href={links.chapter(story, index)}>{story.title}</a>
-            <span>{formatDateWithYear(visit.say, story.publishedAt)}</span>
+            <span>{visit.say.dayAndYear(story.publishedAt)}</span>
           </li>
         ))}
         {period && (
@@ -62,8 +62,8 @@ export function DocumentaryIntroduction(props: Omit<Props, 'chapters'> & { reado
   const { published, changed } = visit.words.documentaries;
   const dates = (
     <>
-      {published({ day: formatDateWithYear(visit.say, publishedAt) })}{' '}
-      {changedAt && changed({ day: formatDateWithYear(visit.say, changedAt) })}
+      {published({ day: visit.say.dayAndYear(publishedAt) })}{' '}
+      {changedAt && changed({ day: visit.say.dayAndYear(changedAt) })}
     </>
   );
   return (

@@ -3,7 +3,7 @@
 import type { CheckedBundle } from '../bundle/index.ts';
 import { Formats } from '#web/formats.ts';
 import { wordsIn, type Words } from '#web/words';
-import { formatDateWithYear, describeVoteResult } from './report.ts';
+import { describeVoteResult } from './report.ts';
 
 type Lists = readonly (readonly [heading: string, lines: readonly string[]])[];
 
@@ -44,7 +44,7 @@ export function summariseBundle({ record, events }: CheckedBundle): {
       event.type === 'ProposalCertified'
         ? `vote on “${record.titles[event.data.proposal] ?? event.data.proposal}”: ${describeVoteResult({ say, words }, event.data)}`
         : `${SUBJECTS[event.type] ?? event.type} “${'title' in event.data ? event.data.title : ''}”`;
-    return `Entry ${say.number(position)}, ${formatDateWithYear(say, time)}, ${what}`;
+    return `Entry ${say.number(position)}, ${say.dayAndYear(time)}, ${what}`;
   });
   const figures = record.figures.map(({ position, text }) => `${text} (as of entry ${say.number(position)})`);
   return {

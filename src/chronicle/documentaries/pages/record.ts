@@ -4,10 +4,12 @@ import { protocolStatusView, type Milestone } from '#governance';
 import type { Excerpt } from '#history/proofs';
 import { TOTALS, type PublishedStory, type QuoteKind } from '../../stories/index.ts';
 import type { Resolved } from '../../stories/story-resolver.service.ts';
-import { formatExactFigure, describeQuote, formatQuoteTitle, formatTotalLabel } from '../../stories/pages/wording.ts';
+import { formatExactFigure, describeQuote, formatQuoteTitle } from '../../stories/pages/wording.ts';
 import type { Visit } from '#web/visit.ts';
 import type { OfflineCopy } from './copy.page.tsx';
-import { formatReportPeriod, type Report } from './report.ts';
+import { nameFigure } from './figures.ts';
+import { formatReportPeriod } from './period.ts';
+import type { Report } from './report.ts';
 
 type Chapters = readonly Resolved<PublishedStory>[];
 
@@ -53,11 +55,12 @@ function listUnprovenFigures(visit: Visit, chapters: Chapters, report: Report | 
         text: `${formatQuoteTitle(visit, quote)}: ${describeQuote(visit, quote.original)}`,
       };
     });
-  if (!report?.totals) return quoted;
-  const { totals, end: position, period } = report;
+  if (!report?.figures.totals) return quoted;
+  const { figures, period } = report;
+  const { totals, position } = report.figures;
   const reported = TOTALS.map((total) => ({
     position,
-    text: `${formatReportPeriod(visit, period)}. ${formatTotalLabel(visit, total, null)}: ${formatExactFigure(visit, totals[total])}`,
+    text: `${formatReportPeriod(visit, period)}. ${nameFigure(visit, figures, total)}: ${formatExactFigure(visit, totals[total])}`,
   }));
   return [...reported, ...quoted];
 }

@@ -1,13 +1,16 @@
 // A period's tonnage and decisions. The site and the download show the same page.
 import type { DocumentaryRow } from '../index.ts';
-import { MASSES, TOTALS, type Totals } from '../../stories/index.ts';
+import { MASSES, TOTALS, type Masses, type Totals } from '../../stories/index.ts';
 import { sortByName } from '#web/kit/order.ts';
-import { formatExactFigure, formatRoundedFigure, formatTotalLabel } from '../../stories/pages/wording.ts';
+import { formatExactFigure, formatRoundedFigure } from '../../stories/pages/wording.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatDateWithYear, formatReportPeriod, type Report } from './report.ts';
+import { CustodyChart, ProtocolTimeline } from '../../dashboards/pages/charts.tsx';
+import { nameFigure, type ReportFigures } from './figures.ts';
+import { formatReportDay, formatReportPeriod } from './period.ts';
+import type { Report } from './report.ts';
 import { Headline } from '#web/kit/headline.tsx';
-import type { Instant } from '#kernel';
+import type { Instant, Quantity } from '#kernel';
 import { LOCALES } from '#messages';
 
 interface Props {
@@ -15,81 +18,106 @@ interface Props {
   readonly report: Report;
   /** Turns a path on the service into the URL to link to. */
   readonly link: (path: string) => string;
-  /** The site rounds figures and folds long lists. The download shows everything, with exact figures. */
+  /** The site folds long lists. The download shows everything. */
   readonly isOnline?: boolean;
 }
 
-type TotalsProps = Pick<Props, 'visit' | 'isOnline'> & { readonly totals: Totals };
+type TotalsProps = Pick<Props, 'visit' | 'isOnline'> & { readonly figures: ReportFigures; readonly totals: Totals };
 
 const MOST_UNFOLDED_VOTES = 8;
 
 const formatMonth = ({ say }: Visit, at: Instant): string =>
   new Date(at).toLocaleDateString(LOCALES[say.language], { month: 'long', year: 'numeric', timeZone: say.timeZone });
 
-function MaterialTotalsTable({ visit, totals, isOnline = false }: TotalsProps) {
-  const rows = [...sortByName(totals.materials), { ...totals, name: visit.words.stories.totals.all }];
+/** Rounded for reading. Pointing at it shows every digit. */
+const Figure = ({ visit, of }: { readonly visit: Visit; readonly of: Quantity | number }) => (
+  <span title={formatExactFigure(visit, of)}>{formatRoundedFigure(visit, of)}</span>
+);
+
+function MaterialTotalsTable({ visit, figures, totals }: TotalsProps) {
+  const { material, allByWeight } = visit.words.documentaries.report;
+  const { weighed = [], others = [] } = Object.groupBy(sortByName(totals.materials), ({ inStock }) =>
+    inStock.unit === 'KGM' ? 'weighed' : 'others',
+  );
+  const renderRow = (row: Masses & { readonly name: string }, isTotal = false) => (
+    <tr class={isTotal ? 'sum' : undefined}>
+      <th scope="row">{row.name}</th>
+      {MASSES.map((mass) => (
+        <td class="n" data-label={nameFigure(visit, figures, mass)}>
+          <Figure visit={visit} of={row[mass]} />
+        </td>
+      ))}
+    </tr>
+  );
   return (
     <table class="report-table">
       <thead>
         <tr>
-          <th scope="col">{visit.words.documentaries.report.material}</th>
+          <th scope="col">{material}</th>
           {MASSES.map((mass) => (
             <th scope="col" class="n">
-              {formatTotalLabel(visit, mass, null)}
+              {nameFigure(visit, figures, mass)}
             </th>
           ))}
         </tr>
       </thead>
       <tbody>
-        {rows.map((row) => (
-          <tr>
-            <th scope="row">{row.name}</th>
-            {MASSES.map((mass) => (
-              <td class="n" data-label={formatTotalLabel(visit, mass, null)}>
-                {(isOnline ? formatRoundedFigure : formatExactFigure)(visit, row[mass])}
-              </td>
-            ))}
-          </tr>
-        ))}
+        {weighed.map((row) => renderRow(row))}
+        {weighed.length > 0 && renderRow({ ...totals, name: allByWeight }, true)}
+        {others.map((row) => renderRow(row))}
       </tbody>
     </table>
   );
 }
 
-function TonnageSummary({ visit, totals, isOnline = false }: TotalsProps) {
-  const { noTonnage, byWeight, byMaterial } = visit.words.documentaries.report;
+function TonnageSummary(props: TotalsProps) {
+  const { visit, figures, totals, isOnline = false } = props;
+  const { dashboard } = figures;
+  const words = visit.words.documentaries.report;
   const hasMaterials = totals.materials.length > 0;
+  const hasMoved = dashboard?.custody?.bySteps.some(({ takenIn, wentOut }) => takenIn !== '0' || wentOut !== '0');
   return (
     <>
-      <dl class="totals">
+      <dl class="report-figures">
         {TOTALS.map((total) => (
           <div>
-            <dt>{formatTotalLabel(visit, total, null)}</dt>
-            <dd class="figure">{(isOnline ? formatRoundedFigure : formatExactFigure)(visit, totals[total])}</dd>
+            <dt>{nameFigure(visit, figures, total)}</dt>
+            <dd>
+              <Figure visit={visit} of={totals[total]} />
+            </dd>
           </div>
         ))}
       </dl>
+      {dashboard && hasMoved && <CustodyChart visit={visit} dashboard={dashboard} links={false} />}
       {hasMaterials && (
         <details open={!isOnline}>
-          <summary>{byMaterial}</summary>
-          <MaterialTotalsTable visit={visit} totals={totals} isOnline={isOnline} />
+          <summary>{words.byMaterial}</summary>
+          <MaterialTotalsTable {...props} />
         </details>
       )}
-      <p class="quote small">{hasMaterials ? byWeight : noTonnage}</p>
+      <p class="quote small">
+        {hasMaterials
+          ? `${dashboard ? words.byDay : words.whenRecorded} ${words.byWeight} ${words.noBalance}`
+          : words.noTonnage}
+      </p>
     </>
   );
 }
 
 export function ReportPage({ visit, report, link, isOnline = false }: Props) {
   const { report: words } = visit.words.documentaries;
-  const { votes = [] } = report;
+  const { votes = [], figures } = report;
+  const { totals, dashboard } = figures;
   return (
     <div class="report">
       <Headline detail={formatReportPeriod(visit, report.period)}>{words.title}</Headline>
-      {!report.isOver && <p class="soft">{words.soFar({ day: formatDateWithYear(visit.say, visit.now) })}</p>}
+      {!report.isOver && <p class="soft">{words.soFar({ day: visit.say.dayAndYear(visit.now) })}</p>}
+      {report.isOver && dashboard && (
+        <p class="soft">{words.knownOn({ day: formatReportDay(visit, dashboard.today) })}</p>
+      )}
       <Section class="lead" title={words.tonnage}>
-        {report.totals ? (
-          <TonnageSummary visit={visit} totals={report.totals} isOnline={isOnline} />
+        {totals ? (
+          <TonnageSummary visit={visit} figures={figures} totals={totals} isOnline={isOnline} />
         ) : (
           <p>
             {words.withheld}{' '}
@@ -97,6 +125,11 @@ export function ReportPage({ visit, report, link, isOnline = false }: Props) {
           </p>
         )}
       </Section>
+      {dashboard && dashboard.protocols.length > 0 && (
+        <Section class="lead" title={visit.words.dashboards.protocols.title}>
+          <ProtocolTimeline visit={visit} dashboard={dashboard} links={false} />
+        </Section>
+      )}
       <Section title={words.decisions}>
         {!report.votes && <p>{visit.words.decisions.arePrivate}</p>}
         {report.votes?.length === 0 && <p class="soft">{words.noVotes}</p>}
@@ -106,7 +139,7 @@ export function ReportPage({ visit, report, link, isOnline = false }: Props) {
             <ul class="news">
               {ofMonth.map(({ proposal, at, title, result, fate }) => (
                 <li>
-                  <span class="small">{formatDateWithYear(visit.say, at)}</span>
+                  <span class="small">{visit.say.dayAndYear(at)}</span>
                   <a href={link(`/proposals/${proposal}`)}>{title}</a>
                   <p>
                     {result} {fate}

@@ -1,14 +1,14 @@
 // Gathers a period's decisions and tonnage, using only what the public may see.
 import { setImmediate as turn } from 'node:timers/promises';
-import { documentaryRejections, MOST_VOTES, totalsBetween, type Period } from '../index.ts';
+import { documentaryRejections, MOST_VOTES, type Period } from '../index.ts';
 import { decidedTextOf, protocolStatusView, type Certificate, type Measure, type ProposalRow } from '#governance';
-import { runInSteps } from '#http';
-import { boundsOfDay, type Instant } from '#kernel';
-import { computeTotals, type Totals } from '../../stories/index.ts';
+import { createPositionTimeLookup, runInSteps, type LogReader } from '#http';
+import { boundsOfDay, dayOf, type Instant } from '#kernel';
 import { describeProposalState } from '#governance/proposals/pages/state.ts';
 import type { Formats } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
+import { readDashboardFigures, readRecordedFigures, type ReportFigures, type Span } from './figures.ts';
 
 interface DecidedVote {
   readonly proposal: string;
@@ -21,30 +21,15 @@ interface DecidedVote {
   readonly fate: string | undefined;
 }
 
-/** A range of log positions: `start` is excluded and `end` is included. */
-interface Span {
-  readonly start: number;
-  readonly end: number;
-}
-
 export interface Report extends Span {
   readonly period: Period;
   readonly isOver: boolean;
   /** Undefined if the charter keeps decisions to members. */
   readonly votes: readonly DecidedVote[] | undefined;
-  /** Undefined unless the charter makes totals public. */
-  readonly totals: Totals | undefined;
+  readonly figures: ReportFigures;
 }
 
 const MILESTONES_PER_TURN = 200;
-
-/** For example `31 December 2147`. The year is always included, because a download may be read years later. */
-export const formatDateWithYear = (say: Formats, at: Instant | number): string => say.full(at).replace(/^\S+ /, '');
-
-export function formatReportPeriod({ say, words }: Visit, { from, to }: Period): string {
-  const formatDay = (day: string): string => formatDateWithYear(say, boundsOfDay(day, say.timeZone).start);
-  return words.documentaries.period({ start: formatDay(from), end: formatDay(to) });
-}
 
 /**
  * Describes a vote's counts and outcome.
@@ -106,30 +91,30 @@ async function findDecidedVotes(visit: Visit, { start, end }: Span): Promise<Dec
   return votes;
 }
 
-const computeTotalsAt = (visit: Visit, position: number): Promise<Totals> =>
-  computeTotals((view) => visit.atPosition(position).read(view));
-
-interface Sources {
-  readonly positionAt: (time: number) => number;
-  /** Whether today's charter makes totals public. Today's rule applies even when the reader views a past moment. */
-  readonly areTotalsPublic: boolean;
-}
-
-/** @throws Rejection PeriodTooLong */
-export async function buildPeriodReport(reader: Visit, period: Period, sources: Sources): Promise<Report> {
+/**
+ * @param figuresAsOf the position at which the documentary got its period; null for one from before the dashboard
+ * @throws Rejection PeriodTooLong
+ */
+export async function buildPeriodReport(
+  reader: Visit,
+  period: Period,
+  figuresAsOf: number | null,
+  log: LogReader,
+): Promise<Report> {
   const visit = reader.asVisitor();
   const { timeZone, now } = visit.say;
   const [from, until] = [boundsOfDay(period.from, timeZone).start, boundsOfDay(period.to, timeZone).end];
-  const lastPositionBefore = (time: number): number => Math.min(sources.positionAt(time - 1), visit.position);
-  const [start, end] = [lastPositionBefore(from), lastPositionBefore(until)];
+  const lastPositionBefore = (time: number): number => Math.min(log.positionAt(time - 1), visit.position);
+  const span = { start: lastPositionBefore(from), end: lastPositionBefore(until) };
+  const dated = (position: number) => ({ position, day: dayOf(createPositionTimeLookup(log)(position), timeZone) });
   return {
     period,
     isOver: until <= now,
-    start,
-    end,
-    votes: visit.viewer.decisionsArePublic ? await findDecidedVotes(visit, { start, end }) : undefined,
-    totals: sources.areTotalsPublic
-      ? totalsBetween(await computeTotalsAt(visit, start), await computeTotalsAt(visit, end))
-      : undefined,
+    ...span,
+    votes: visit.viewer.decisionsArePublic ? await findDecidedVotes(visit, span) : undefined,
+    figures:
+      figuresAsOf === null
+        ? await readRecordedFigures(visit, span)
+        : await readDashboardFigures(visit, period, span, dated(figuresAsOf)),
   };
 }

@@ -1,9 +1,11 @@
 // Documentaries over HTTP: a steward compiles one, a visitor downloads it, and the command line checks it.
-import { writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { unzipSync } from 'fflate';
 import { checkBundle, filesInZip } from '#chronicle/documentaries/bundle';
+import { documentaryStream } from '#chronicle/documentaries/documentary.events.ts';
 import { maySee } from '#kernel';
 import { parsePublicKey } from '#history/proofs';
 import { catalogue } from '#registry.ts';
@@ -11,6 +13,7 @@ import { biolithic } from '../../../cli/biolithic.ts';
 import { download, openTownWithStory, unpack, type TownWithStory } from '../town.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { temporaryDirectory } from '../../../support/temporary.ts';
+import { kg } from '../../../support/town-builders.ts';
 import { VISITOR } from '../../../support/visitor.ts';
 
 const YEAR = { from: '2147-01-01', to: '2147-12-31' };
@@ -83,6 +86,7 @@ test('the report has the decisions and tonnage of its period, and of no other', 
   expect(text).toContain('3 yes, 0 no and 0 abstaining, with 6 on the roll. It passed. Status: In force.');
   expect(text).toMatch(/Taken in 1,200 kg .* Siphon attempts 1 Blocked offers 0/);
   expect(text).toContain('Copper 1,200 kg 0 kg 0 kg 1,200 kg');
+  expect(text).toMatch(/Kilograms by month.*do not add up to the stock.*Protocol status.*keep-copper.*1 refused/);
 
   const between = await visitor.open(`${await publishes({ from: '2147-03-02', to: '2147-03-03' })}/report`);
   expect(between.text).toContain('Copper 0 kg 0 kg 0 kg 1,200 kg');
@@ -137,6 +141,58 @@ test('the command line accepts the zip, and names the page that was changed in t
   expect(altered).toMatchObject({ code: 1, stdout: '', stderr: expect.stringContaining('changed: report.html') });
 });
 
+/** Appends a `DocumentaryPublished` exactly as some version stored it, and gives the documentary's path. */
+async function restores(sample: string): Promise<string> {
+  const stored = readFileSync(new URL(`../samples/${sample}.json`, import.meta.url), 'utf8');
+  const event = JSON.parse(stored) as { type: string; data: { documentary: string } };
+  await town.service.service.stores.log.append({
+    stream: documentaryStream(event.data.documentary),
+    expected: 'none',
+    events: [event],
+    guards: [],
+    commandId: randomUUID(),
+    attempt: 0,
+    metadata: { actor: town.zara.id },
+  });
+  await town.shown();
+  return `/documentaries/${event.data.documentary}`;
+}
+
+async function signedIntakeOf(documentary: string): Promise<string | undefined> {
+  const record = (await textsOf(`${documentary}/zip`))['proof/record.json'];
+  return /Taken in: ([^"]+)/.exec(record ?? '')?.[1];
+}
+
+test('a report counts a late load on its day, and no published report changes afterwards', async () => {
+  const march = { from: '2147-03-01', to: '2147-03-31' };
+  const running = await publishes(march);
+  await town.lot(town.copper, '20000.125');
+  await town.passes({ days: 31 });
+  const late = await town.makes(town.kim, 'POST /intakes', {
+    material: town.copper,
+    quantity: kg(500),
+    owner: town.community,
+    custodian: town.community,
+    place: town.place,
+    provenance: 'Door to door',
+    occurredAt: '2147-03-20T12:00:00Z',
+  });
+  const [old, recent] = [await restores('published-before-dashboards'), await restores('published')];
+  await town.does(town.kim, `POST /lots/${late}/corrections`, { quantity: kg(400) });
+  for (const one of [old, recent]) await town.does(town.zara, `PUT ${one}`, { title: 'A better title', ...march });
+  const corrected = await publishes(march);
+
+  const intakes = [];
+  for (const one of [running, old, recent, corrected]) intakes.push(await signedIntakeOf(one));
+  expect(intakes).toEqual(['21,200.125 kg', '21,200.125 kg', '21,700.125 kg', '21,600.125 kg']);
+  expect((await visitor.open(`${recent}/report`)).text).toMatch(
+    /as the record had them on \d+ April.*Taken in 21\.7 t/,
+  );
+  const oldPage = (await textsOf(`${old}/zip`))['report.html'];
+  expect(oldPage).toMatch(/>21\.2.t<.*on which it was recorded/);
+  expect(oldPage).not.toContain('<svg');
+});
+
 test('a withdrawn picture and totals that are no longer public are gone, from past moments too', async () => {
   const before = await town.head();
   const { withdrawal } = await town.reads<{ withdrawal: string }>(town.zara, `/media/${town.picture}`);
@@ -146,7 +202,9 @@ test('a withdrawn picture and totals that are no longer public are gone, from pa
     const files = await textsOf(`${path}/zip${moment}`);
     expect(Object.keys(files).filter((name) => name.startsWith('media/'))).toEqual([]);
     expect(files['report.html']).toContain('has not made its totals public');
-    expect(pagesIn(files) + files['proof/record.json']).not.toMatch(/carry a bale|1,200|1\.2 tonnes/);
+    expect(pagesIn(files) + files['proof/record.json']).not.toMatch(
+      /carry a bale|1,200|21,200|21\.2.t|Kilograms by|Tonnes by|1\.2 tonnes/,
+    );
   }
 });
 
