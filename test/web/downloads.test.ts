@@ -1,7 +1,7 @@
 // Lists are downloaded as workbooks and as CSV, and read back.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
-import { readSheet } from 'read-excel-file/node';
+import readWorkbook, { readSheet } from 'read-excel-file/node';
 import type { JsonSchema } from '#http';
 import type { Somebody } from '../support/person.ts';
 import { positionOf } from '../support/requests.ts';
@@ -164,6 +164,130 @@ describe('CSV', () => {
   });
 });
 
+describe('the figures', () => {
+  const SPRING = 'from=2147-03-01&to=2147-05-31';
+
+  async function sheetsOf(response: Response) {
+    const sheets = await readWorkbook(Buffer.from(await response.arrayBuffer()));
+    return Object.fromEntries(sheets.map(({ sheet, data }) => [sheet, data]));
+  }
+
+  test('of a period are a workbook in tonnes, whose total leaves out litres', async () => {
+    const response = await get(`/dashboard.xlsx?${SPRING}`);
+    expect(response.headers.get('content-disposition')).toMatch(/UTF-8''\w.*%202147-03-01%20to%202147-05-31\.xlsx$/);
+    const sheets = await sheetsOf(response);
+    expect(Object.keys(sheets)).toEqual([
+      'Materials',
+      'By week',
+      'Protocols',
+      'Siphon attempts',
+      'About these figures',
+    ]);
+    expect(sheets['Materials']?.slice(1, 6)).toEqual([
+      ['Film, from farms', 'tonnes', 0, 1.78, 0, 0, 0, 0, 0, 0, 0, 1.78],
+      ['Leaves', 'tonnes', 0, 0.1, 0, 0, 0, 0.1, 0, 0, 0, 0],
+      ['Compost', 'tonnes', 0, 0, 0.08, 0, 0, 0, 0, 0, 0, 0.08],
+      ['Total by weight', 'tonnes', 0, 1.88, 0.08, 0, 0, 0.1, 0, 0, 0, 1.86],
+      ['Film, from farms', 'litres', 0, 2000, 0, 0, 0, 0, 0, 0, 0, 2000],
+    ]);
+    expect(sheets['By week']?.[1]?.slice(0, 4)).toEqual([new Date('2147-03-01'), new Date('2147-03-05'), 0, 1.78]);
+    expect(sheets['Protocols']?.[1]).toEqual(['ours', 'Protocol', 'In force', expect.any(Date), null, 1, 0]);
+    expect(sheets['Siphon attempts']?.slice(1)).toEqual([
+      ['Meridian', 1],
+      ['Total', 1],
+    ]);
+  });
+
+  test('of a past moment say how to get them again', async () => {
+    const then = await sheetsOf(await get(`/dashboard.xlsx?asOf=${afterFirstLot}`));
+    const [, address] = then['About these figures']?.find(([item]) => item === 'The same figures again') ?? [];
+    expect(address).toBe(`${town.service.url}/dashboard.xlsx?asOf=${afterFirstLot}&from=2146-04-01&to=2147-03-01`);
+    expect(then['Materials']?.[2]?.slice(0, 4)).toEqual(['Total by weight', 'tonnes', 0, 0.5]);
+    expect(await sheetsOf(await get(String(address).slice(town.service.url.length)))).toEqual(then);
+  });
+
+  test('show a visitor only what is public, and say that it does not add up', async () => {
+    const sheets = await sheetsOf(await fetch(`${town.service.url}/dashboard.xlsx?${SPRING}`));
+    expect(sheets['Materials']?.[0]?.join()).toBe(
+      'Material,Unit,Stock at the start,Taken in,Made,Went to outsiders,Stock at the end',
+    );
+    expect(sheets['Materials']?.at(-1)?.[0]).toContain('do not add up');
+    expect(JSON.stringify(sheets)).not.toMatch(/Meridian|Sabotage/);
+  });
+
+  test.each(['de', 'pt'])('have sheets whose names Excel accepts, in %s', async (language) => {
+    const titles = Object.keys(
+      await sheetsOf(await get('/dashboard.xlsx', town.mara, { 'accept-language': language })),
+    );
+    expect(titles).toEqual(Array(5).fill(expect.stringMatching(/^[^\\/?*[\]:]{1,31}$/)));
+    expect(titles).not.toContain('About these figures');
+  });
+
+  test('of a series have five columns in CSV, and dates and a named measure in a workbook', async () => {
+    const asked = `measure=takenIn&by=material&material=film&step=year&${SPRING}`;
+    const film = { Start: '2147-03-01', Group: 'film', Name: 'Film, from farms' };
+    expect(await csv(`/series.csv?${asked}`)).toEqual([
+      { ...film, Amount: '1780', Unit: 'KGM' },
+      { ...film, Amount: '2000', Unit: 'LTR' },
+    ]);
+    for (const query of ['measure=votes', 'measure=stolen&by=material'])
+      expect(await csvHeadings(`/series.csv?${query}`)).toBe('Start,Group,Name,Amount,Unit');
+    const sheets = await sheetsOf(await get(`/series.xlsx?${asked}`));
+    expect(sheets['By year']).toEqual([
+      ['First day', 'Material', 'Taken in (kg)', 'Taken in (litres)'],
+      [new Date('2147-03-01'), 'Film, from farms', 1780, null],
+      [new Date('2147-03-01'), 'Film, from farms', null, 2000],
+    ]);
+    expect(sheets['About these figures']).toContainEqual(['Material', 'Film, from farms']);
+  });
+
+  test('are open to a read key, and name no person or place', async () => {
+    const { secret } = (await town.does(town.zara, 'POST /access-keys', { kind: 'read', name: 'Funder' })).body;
+    const key = { id: '', token: secret as string };
+    let all = '';
+    for (const path of ['/dashboard', '/series', '/totals', '/balances', '/materials', '/protocols']) {
+      const query = path === '/series' ? '?measure=siphonAttempts&by=party' : '';
+      all += JSON.stringify(await sheetsOf(await get(`${path}.xlsx${query}`, key)));
+      all += await (await get(`${path}.csv${query}`, key)).text();
+    }
+    expect(all).toMatch(/Stolen.*Meridian/);
+    expect(all).not.toMatch(/Kim|Zara|Rana|East yard|Shed/);
+  });
+
+  test('lead to movements that keep the filter, and say what each one counts and when', async () => {
+    const asked = `measure=takenIn&unit=KGM&material=film&${SPRING}`;
+    expect(await workbook(`/movements.xlsx?${asked}&limit=1`)).toMatchObject(
+      [30, 1250, 500].map((kilograms) => ({ 'Counted (kg)': kilograms, 'Counts on': new Date('2147-03-01') })),
+    );
+    expect(await csvHeadings('/movements.csv')).toMatch(/,Log position,Kilograms,Litres,Counts on$/);
+    expect(await csvHeadings(`/movements.csv?${asked}`)).toMatch(
+      /,Kilograms,Counts on,Counts as,Counted \(kg\),Outside party$/,
+    );
+    expect(await csv('/refused-requests.csv?from=2147-06-01')).toEqual([]);
+  });
+
+  test('lead to protocols with their state and refusals, and to votes with their turnout', async () => {
+    expect(await workbook('/protocols.xlsx?state=all')).toMatchObject([{ Status: 'In force', 'Siphon attempts': 1 }]);
+    expect(await workbook('/protocols.xlsx?state=repealed')).toEqual([]);
+    for (const state of ['', '?state=all', '?state=repealed'])
+      expect(await csvHeadings(`/protocols.csv${state}`)).toMatch(/Title,.*,State,Refusals$/);
+    expect(await workbook(`/proposals.xlsx?${SPRING}`)).toMatchObject([{ 'Entitled to vote': 6, Voted: 3 }]);
+    expect(await csvHeadings(`/proposals.csv?${SPRING}`)).toMatch(/,Abstentions,Decided on,Entitled to vote,Voted$/);
+  });
+
+  test('have a row for each material in CSV', async () => {
+    expect((await csv('/dashboard.csv'))[0]).toMatchObject({
+      Unit: 'KGM',
+      'Taken in': '1780',
+      'Material code': 'film',
+    });
+    expect(await csv('/totals.csv')).toContainEqual(
+      expect.objectContaining({ Material: 'Compost', 'Made (kg)': '80' }),
+    );
+    expect(await workbook('/totals.xlsx')).toContainEqual(expect.objectContaining({ 'In stock (kg)': 1780 }));
+  });
+});
+
 test('every list that a member can read has headings in CSV, even when it is empty', async () => {
   type Answers = Record<number, { content?: Record<string, { schema: JsonSchema }> }>;
   const { paths } = (await (await get('/openapi.json')).json()) as {
@@ -175,7 +299,8 @@ test('every list that a member can read has headings in CSV, even when it is emp
   expect(lists).toEqual(expect.arrayContaining(['/lots', '/sessions', '/barriers']));
   const withoutHeadings: string[] = [];
   for (const path of lists) {
-    if ((await get(path)).status === 403) continue;
+    // A series needs a measure, and is tested above.
+    if (path === '/series' || (await get(path)).status === 403) continue;
     if (!/^[A-Z][\w ]*,/.test((await csvHeadings(`${path}.csv`)) ?? '')) withoutHeadings.push(path);
   }
   expect(withoutHeadings).toEqual([]);

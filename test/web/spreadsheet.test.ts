@@ -50,14 +50,8 @@ test('the amounts of a handover are numbers too', () => {
 async function readBack(heading: string, kind: Column['kind'], values: readonly string[]) {
   const column = { heading, kind, of: ({ value }: Record<string, unknown>) => String(value) };
   const visit = reader({ timeZone: 'Europe/Berlin' });
-  return readSheet(
-    await buildWorkbook(
-      visit,
-      'List',
-      [column],
-      values.map((value) => ({ value })),
-    ),
-  );
+  const table = { title: 'List', columns: [column], rows: values.map((value) => ({ value })) };
+  return readSheet(await buildWorkbook(visit, [table]));
 }
 
 test('a workbook has the times that the community’s clocks showed', async () => {

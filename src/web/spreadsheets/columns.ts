@@ -10,8 +10,10 @@ export type Row = Readonly<Record<string, unknown>>;
 
 export interface Column {
   readonly heading: string;
-  /** A `number` or `share` value is an exact decimal. A `date` value is a timestamp. */
-  readonly kind: 'text' | 'number' | 'share' | 'date';
+  /** A `number` or `share` value is an exact decimal. A `date` value is a timestamp, and a `day` is `2147-03-02`. */
+  readonly kind: 'text' | 'number' | 'share' | 'date' | 'day';
+  /** Excel's number format, if not the usual one for the kind. */
+  readonly format?: string;
   /** Returns the cell's text, or an empty string if the row has no value. */
   readonly of: (row: Row) => string;
 }
@@ -51,7 +53,8 @@ export class Columns {
   readonly lookups: Lookups;
   /** The list's rows. An empty list is represented by one blank row, so that its columns can still be worked out. */
   readonly rows: readonly Row[];
-  private readonly words: Words;
+  /** The texts in the language of the headings. */
+  readonly words: Words;
 
   /** @param words The language of the headings. Cells are always in the viewer's language. */
   constructor(visit: Visit, lookups: Lookups, rows: readonly Row[], words: Words) {
@@ -109,8 +112,7 @@ export class Columns {
    * Columns for a further quantity in the row, such as `Accepted (kg)`. The property holds either a quantity with its
    * own unit, or a bare amount in the row's unit.
    */
-  quantity(name: string, value: Value = (row) => row[name]): Column[] {
-    const { heading } = this.column('number', name);
+  quantity(name: string, value: Value = (row) => row[name], heading = this.column('number', name).heading): Column[] {
     const withUnit: Value = (row) => {
       const found = value(row);
       return typeof found === 'string' ? { amount: found, unit: row['unit'] } : found;

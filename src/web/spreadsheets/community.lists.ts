@@ -1,7 +1,7 @@
 // Spreadsheet columns for the lists of people, decisions and refusals.
 import type { RepresentativeShown } from '#community';
 import type { DecidingBarrier, DecidingClause } from '#custody';
-import { findVisibleProposal, type AgendaItem, type ProposalRow } from '#governance';
+import { findVisibleProposal, type AgendaItem, type DecidedVote, type ProposalRow } from '#governance';
 import type { Role } from '#kernel';
 import { describeProposalState } from '#governance/proposals/pages/state.ts';
 import type { Column, Columns, Row } from './columns.ts';
@@ -28,6 +28,28 @@ const proposalColumns = (make: Columns): Column[] => [
   ...voteColumns(make),
   make.choice('outcome', make.visit.words.decisions.outcome),
 ];
+
+/** In the list of a period, a row stands for one vote, which need not be its proposal's latest. */
+function decidedVoteColumns({ visit: { query }, date, number }: Columns): Column[] {
+  if (!query['from'] && !query['to']) return [];
+  const ofVote = (property: keyof DecidedVote) => (row: Row) => (row['decidedVote'] as DecidedVote)[property];
+  return [
+    date('decidedAt', ofVote('decidedAt')),
+    number('rollSize', ofVote('eligible')),
+    number('voted', ofVote('voted')),
+  ];
+}
+
+function proposalOrVoteColumns(make: Columns): Column[] {
+  const ofVote = decidedVoteColumns(make);
+  if (ofVote.length === 0) return proposalColumns(make);
+  const outcome: Readonly<Record<string, string>> = make.visit.words.decisions.outcome;
+  return [
+    make.text('title'),
+    ...ofVote,
+    make.text('outcome', (row) => outcome[(row['decidedVote'] as DecidedVote).outcome]),
+  ];
+}
 
 function sessionColumns(make: Columns): Column[] {
   const { visit, lookups } = make;
@@ -114,11 +136,22 @@ const refusalColumns = (make: Columns, ...between: readonly Column[]): Column[] 
 export const COMMUNITY_LISTS: ListSheets = {
   '/members': { title: 'members', columns: memberColumns },
   '/parties': { title: 'parties', columns: partyColumns },
-  '/proposals': { title: 'proposals', columns: proposalColumns, nested: voteColumns },
+  '/proposals': {
+    title: 'proposals',
+    columns: proposalOrVoteColumns,
+    nested: (make) => [...voteColumns(make), ...decidedVoteColumns(make)],
+  },
   '/sessions': { title: 'sessions', columns: sessionColumns },
   '/protocols': {
     title: 'protocols',
-    columns: ({ text, date }) => [text('title'), date('enactedAt'), date('until'), text('prose')],
+    columns: (make) => [
+      make.text('title'),
+      make.choice('state', make.visit.words.dashboards.protocols.states),
+      make.date('enactedAt'),
+      make.date('until'),
+      { ...make.column('number', 'refusals'), heading: make.words.spreadsheets.figures.names.siphonAttempts },
+      make.text('prose'),
+    ],
   },
   '/resolutions': {
     title: 'resolutions',

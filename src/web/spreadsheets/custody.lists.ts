@@ -111,6 +111,19 @@ const lotColumns = (make: Columns): Column[] => [
   make.materialCode(),
 ];
 
+/** The day on which an entry counts and, in the list of a measure, what it adds to that measure. */
+function countingColumns(make: Columns): Column[] {
+  const { query, words } = make.visit;
+  const day = make.column('day', 'countsOn', (row) => row['day']);
+  if (query['measure'] === undefined) return [day];
+  return [
+    day,
+    make.choice('countsAs', words.spreadsheets.figures.names, 'measure'),
+    ...make.quantity('countedAmount', ({ counted }) => counted),
+    make.name('outsideParty'),
+  ];
+}
+
 const movementColumns = (make: Columns): Column[] => [
   make.date('at'),
   make.lot(),
@@ -132,6 +145,7 @@ const movementColumns = (make: Columns): Column[] => [
   make.text('reason'),
   make.name('by'),
   make.date('recordedAt'),
+  ...countingColumns(make),
 ];
 
 const arrivalColumns = (make: Columns): Column[] =>
@@ -156,7 +170,7 @@ const transferColumns = (make: Columns): Column[] => [
 export const CUSTODY_LISTS: ListSheets = {
   '/lots': { title: 'lots', columns: lotColumns },
   '/lots/overdue': { title: 'lots', columns: lotColumns },
-  '/movements': { title: 'movements', columns: movementColumns },
+  '/movements': { title: 'movements', columns: movementColumns, nested: countingColumns },
   '/ledger': { title: 'ledger', columns: ledgerAccountColumns },
   '/transfers': { title: 'transfers', columns: transferColumns, nested: arrivalColumns },
   '/transfers/unexplained': { title: 'transfers', columns: transferColumns, nested: arrivalColumns },

@@ -9,6 +9,7 @@ import { Columns, type Row } from './columns.ts';
 import { COMMUNITY_LISTS } from './community.lists.ts';
 import { toCsv } from './csv.ts';
 import { CUSTODY_LISTS } from './custody.lists.ts';
+import { FIGURE_LISTS } from './figures/lists.ts';
 import {
   blankValueFor,
   chooseWorkbookColumns,
@@ -16,9 +17,9 @@ import {
   type ListSheet,
   type ListSheets,
 } from './list.ts';
-import { buildWorkbook } from './workbook.ts';
+import { buildWorkbook, type Workbook } from './workbook.ts';
 
-const LISTS: ListSheets = { ...CUSTODY_LISTS, ...COMMUNITY_LISTS };
+const LISTS: ListSheets = { ...CUSTODY_LISTS, ...COMMUNITY_LISTS, ...FIGURE_LISTS };
 
 export const findSheetSettings = (route: string): ListSheet => LISTS[route] ?? {};
 
@@ -32,20 +33,29 @@ async function createColumnBuilder(visit: Visit, { rows, schema }: WholeList, he
   return new Columns(visit, { custody, heaps, governance }, shapes, headings);
 }
 
+function layOutList(make: Columns, { route, rows }: WholeList): Workbook {
+  const { words, say, now } = make.visit;
+  const sheet = findSheetSettings(route);
+  const title = words.spreadsheets.titles[sheet.title ?? 'list'];
+  return {
+    name: `${title} ${say.local(now).slice(0, 10)}`,
+    tables: [{ title, columns: chooseWorkbookColumns(make, sheet), rows }],
+  };
+}
+
 export async function exportAsWorkbook(visit: Visit, list: WholeList): Promise<SheetFile> {
-  const sheet = findSheetSettings(list.route);
-  const title = visit.words.spreadsheets.titles[sheet.title ?? 'list'];
-  const columns = chooseWorkbookColumns(await createColumnBuilder(visit, list, visit.words), sheet);
-  const day = visit.say.local(visit.now).slice(0, 10);
-  return { name: `${title} ${day}`, content: await buildWorkbook(visit, title, columns, list.rows) };
+  const { workbook: layOut = layOutList } = findSheetSettings(list.route);
+  const { name, tables } = layOut(await createColumnBuilder(visit, list, visit.words), list);
+  return { name, content: await buildWorkbook(visit, tables) };
 }
 
 /** Exports the list as CSV. The headings are always in English. */
 export async function exportAsCsv(visit: Visit, list: WholeList): Promise<SheetFile> {
   const sheet = findSheetSettings(list.route);
   const make = await createColumnBuilder(visit, list, wordsIn('en'));
-  const parts = sheet.rowsIn
-    ? { plain: [], columns: chooseWorkbookColumns(make, sheet) }
-    : { plain: withMaterialsNamed(visit, make.lookups, make.rows), columns: quantityAndNestedColumns(make, sheet) };
+  const parts =
+    (sheet.rowsIn ?? sheet.workbook)
+      ? { plain: [], columns: chooseWorkbookColumns(make, sheet) }
+      : { plain: withMaterialsNamed(visit, make.lookups, make.rows), columns: quantityAndNestedColumns(make, sheet) };
   return { content: toCsv(visit, list.rows, parts) };
 }

@@ -1,8 +1,9 @@
 // Defines how a list chooses its spreadsheet columns, and the default columns if it chooses none.
-import type { JsonSchema } from '#http';
+import type { JsonSchema, WholeList } from '#http';
 import { INSTANT, isUuid } from '#kernel';
 import type { Words } from '../words/index.ts';
 import { isQuantity, type Column, type Columns, type Row } from './columns.ts';
+import type { Workbook } from './workbook.ts';
 
 export interface ListSheet {
   readonly title?: keyof Words['spreadsheets']['titles'];
@@ -10,8 +11,10 @@ export interface ListSheet {
   readonly columns?: (make: Columns) => readonly Column[];
   /** Extra columns for values that are nested inside the rows. In a CSV file they come last. */
   readonly nested?: (make: Columns) => readonly Column[];
-  /** Extracts rows from a response that is not a page of rows. The CSV then has the same columns as the workbook. */
+  /** Extracts rows from a response that is not a page of rows. The CSV then has exactly the list's `columns`. */
   readonly rowsIn?: (body: unknown) => readonly Row[];
+  /** Lays out a workbook that is more than one table of the rows. `columns` are then exactly those of the CSV. */
+  readonly workbook?: (make: Columns, list: WholeList) => Workbook;
 }
 
 /** Each list's spreadsheet settings, keyed by the route's API path. */

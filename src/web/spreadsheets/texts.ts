@@ -1,6 +1,11 @@
 // Texts for downloaded spreadsheets. A sheet's title may have at most 31 characters.
+import { figures } from './figures/texts.ts';
+
 export const spreadsheets = {
   dateFormat: 'dd/mm/yyyy hh:mm',
+  dayFormat: 'dd/mm/yyyy',
+  figures,
+  totals: { takenIn: 'Taken in', made: 'Made', handedOut: 'Passed to outside parties', inStock: 'In stock' },
   continued: 'continued',
   otherSources: 'Other sources',
   individuals: 'Individual people',
@@ -10,6 +15,7 @@ export const spreadsheets = {
     movements: 'Movements',
     ledger: 'Accounts',
     balances: 'Stock by material',
+    totals: 'Totals',
     flows: 'Sources and holders',
     materials: 'Materials',
     requests: 'Requests',
@@ -50,8 +56,12 @@ export const spreadsheets = {
     confirmedAt: 'Confirmed on',
     convenedBy: 'Called by',
     corroborations: 'Witnesses',
+    countedAmount: 'Counted',
+    countsAs: 'Counts as',
+    countsOn: 'Counts on',
     custodian: 'Holder',
     days: 'Days',
+    decidedAt: 'Decided on',
     delivered: 'Delivered',
     difference: 'Difference',
     draftedAt: 'Drafted on',
@@ -88,6 +98,7 @@ export const spreadsheets = {
     otherLot: 'Other lot',
     outcome: 'Result',
     outputs: 'Products',
+    outsideParty: 'Outside party',
     owner: 'Owner',
     party: 'Party',
     passes: 'What passes',
@@ -122,6 +133,7 @@ export const spreadsheets = {
     unexplained: 'Unexplained',
     unit: 'Unit',
     until: 'Until',
+    voted: 'Voted',
     wasteCode: 'Waste code',
     yes: 'Yes',
     yielded: 'Yielded',

@@ -1,10 +1,29 @@
-// Writes a list as an .xlsx file. Every cell has a type, so codes keep their zeros and user text never runs as a
+// Writes tables as an .xlsx file. Every cell has a type, so codes keep their zeros and user text never runs as a
 // formula.
 import { runInSteps } from '#http';
 import type { Instant } from '#kernel';
-import { writeWorkbook, type Worksheet } from '#runtime';
+import { writeWorkbook, type RowStyle, type Worksheet } from '#runtime';
 import type { Visit } from '../visit.ts';
 import type { Column, Row } from './columns.ts';
+
+/** What one sheet shows. */
+export interface Table {
+  /** At most 31 characters. */
+  readonly title: string;
+  readonly columns: readonly Column[];
+  readonly rows: readonly object[];
+  readonly styleOf?: (row: object) => RowStyle;
+  /** Lines of text below the table. */
+  readonly notes?: readonly string[];
+  /** The most characters that a column makes room for, if not the usual. */
+  readonly widest?: number;
+}
+
+export interface Workbook {
+  /** The file's name, without its extension. */
+  readonly name: string;
+  readonly tables: readonly Table[];
+}
 
 /**
  * Splits a text into pieces that each fit into a cell. Excel treats a file as damaged if a cell has more than 32,767
@@ -13,7 +32,9 @@ import type { Column, Row } from './columns.ts';
 const CELL_OF_TEXT = /.{1,16000}/gsu;
 const ROWS_IN_A_TURN = 200;
 /** Column widths, in characters. */
-const WIDTH = { least: 8, date: 16, most: 50, margin: 2 };
+const WIDTH = { least: 8, date: 16, most: 50, margin: 2, separatorsAndDecimals: 6 };
+/** Spreadsheets cannot show an earlier date, or disagree about it. */
+const FIRST_DATE = '1900-03-01';
 
 /** A proposal's text can be too long for one cell, so it continues in further columns. */
 function splitLongTextColumn({ words }: Visit, column: Column, rows: readonly Row[]): Column[] {
@@ -37,44 +58,52 @@ const toSpreadsheetDate = (say: Visit['say'], at: Instant): Date => new Date(`${
 function toCellValue({ say }: Visit, kind: Column['kind'], value: string): string | number | Date | null {
   if (value === '') return null;
   if (kind === 'date') return toSpreadsheetDate(say, value as Instant);
+  if (kind === 'day') return value < FIRST_DATE ? value : new Date(value);
   return kind === 'text' ? value : Number(value);
 }
 
-function* buildWorksheet(
-  visit: Visit,
-  title: string,
-  columns: readonly Column[],
-  rows: readonly Row[],
-): Generator<void, Worksheet> {
-  const formats = { text: '@', number: undefined, share: '0.00%', date: visit.words.spreadsheets.dateFormat };
+function measureCell({ kind, format }: Column, value: string, style: RowStyle | undefined): number {
+  if (kind === 'date') return WIDTH.date;
+  if (kind === 'share') return WIDTH.least;
+  const isFormatted = kind === 'number' && (format ?? style?.format) !== undefined;
+  return isFormatted ? value.replace(/\..*/, '').length + WIDTH.separatorsAndDecimals : value.length;
+}
+
+function* buildWorksheet(visit: Visit, table: Table): Generator<void, Worksheet> {
+  const { title, styleOf, notes = [], widest = WIDTH.most } = table;
+  const rows = table.rows as readonly Row[];
+  const { dateFormat, dayFormat } = visit.words.spreadsheets;
+  const formats = { text: '@', number: undefined, share: '0.00%', date: dateFormat, day: dayFormat };
+  const columns = table.columns.flatMap((column) => splitLongTextColumn(visit, column, rows));
   const widths = columns.map(({ heading }) => Math.max(WIDTH.least, heading.length));
+  const rowStyles = new Map<number, RowStyle>();
   const lines = [];
   for (const row of rows) {
-    const line = columns.map(({ kind, of }, index) => {
-      const value = of(row);
-      widths[index] = Math.max(widths[index] ?? 0, kind === 'date' ? WIDTH.date : value.length);
-      return toCellValue(visit, kind, value);
+    const style = styleOf?.(row);
+    if (style) rowStyles.set(lines.length, style);
+    const line = columns.map((column, index) => {
+      const value = column.of(row);
+      widths[index] = Math.max(widths[index] ?? 0, measureCell(column, value, style));
+      return toCellValue(visit, column.kind, value);
     });
     if (lines.push(line) % ROWS_IN_A_TURN === 0) yield;
   }
+  if (notes.length > 0) lines.push([], ...notes.map((note) => [note]));
   return {
     title,
     rows: lines,
-    columns: columns.map(({ heading, kind }, index) => ({
+    rowStyles,
+    columns: columns.map(({ heading, kind, format }, index) => ({
       heading,
       align: kind === 'text' ? 'left' : 'right',
-      width: Math.min(widths[index] ?? 0, WIDTH.most) + WIDTH.margin,
-      format: formats[kind],
+      width: Math.min(widths[index] ?? 0, widest) + WIDTH.margin,
+      format: format ?? formats[kind],
     })),
   };
 }
 
-export async function buildWorkbook(
-  visit: Visit,
-  title: string,
-  chosen: readonly Column[],
-  rows: readonly Row[],
-): Promise<Buffer> {
-  const columns = chosen.flatMap((column) => splitLongTextColumn(visit, column, rows));
-  return writeWorkbook(await runInSteps(buildWorksheet(visit, title, columns, rows)));
+export async function buildWorkbook(visit: Visit, tables: readonly Table[]): Promise<Buffer> {
+  const sheets = [];
+  for (const table of tables) sheets.push(await runInSteps(buildWorksheet(visit, table)));
+  return writeWorkbook(...sheets);
 }

@@ -64,7 +64,7 @@ export function installResponseHook(
       request,
       reply,
       format,
-      await browsers.sheet(request, format, { route, rows, schema: rowSchema(route) }),
+      await browsers.sheet(request, format, { route, rows, schema: rowSchema(route), answer }),
     );
   }
 

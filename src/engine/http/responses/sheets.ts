@@ -21,6 +21,8 @@ export interface WholeList {
   readonly rows: readonly Row[];
   /** The schema of one row. It supplies the headings when the list is empty. */
   readonly schema: Schema | undefined;
+  /** The route's own response, for a workbook that has more than the rows. */
+  readonly answer: Answer;
 }
 
 export interface SheetFile {
@@ -85,6 +87,13 @@ async function fetchRemainingPages(
   return rows;
 }
 
+/** RFC 8187 allows fewer characters than a URL does. A community's name may have any, such as the `'` that ends a part. */
+const encodeFileName = (name: string): string =>
+  encodeURIComponent(name.toWellFormed().replaceAll(/[\\/:*?"<>|]/g, '-')).replaceAll(
+    /['()]/g,
+    (mark) => `%${mark.charCodeAt(0).toString(16)}`,
+  );
+
 /** Sets the download headers and returns the body to send. */
 export function prepareSheetDownload(
   request: FastifyRequest,
@@ -93,7 +102,7 @@ export function prepareSheetDownload(
   file: SheetFile,
 ): SheetFile['content'] {
   const name = (request.url.split('?', 1)[0] as string).split('/').filter(Boolean).at(-1) ?? 'list';
-  const forPeople = file.name === undefined ? '' : `; filename*=UTF-8''${encodeURIComponent(file.name)}.${format}`;
+  const forPeople = file.name === undefined ? '' : `; filename*=UTF-8''${encodeFileName(file.name)}.${format}`;
   void reply
     .headers({
       'content-type': format === 'csv' ? 'text/csv; charset=utf-8' : XLSX,
