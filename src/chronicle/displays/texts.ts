@@ -13,8 +13,9 @@ const wall = {
   moreSabotage: message<{ count: number }>(
     '<capital><spelled>{count}</spelled></capital> more {count, plural, =1 {incident is} other {incidents are}} open.',
   ),
-  emergency: message<{ title: string }>('Emergency decision: “{title}”.'),
-  emergencyEnds: message<{ when: string }>('It ends {when}, unless a vote ratifies it.'),
+  emergency: sentence<{ title: string; when: string }>(
+    '<b>Emergency decision.</b> “{title}” ends {when}, unless a vote ratifies it.',
+  ),
   votes: 'Open votes',
   closes: message<{ when: string }>('Closes {when}.'),
   voted: message<{ voted: string; roll: string }>('{voted} of {roll} voted'),

@@ -1,9 +1,11 @@
 // An embedded chart, under its community's name and its period.
 import type { ComponentChildren } from 'preact';
 import type { Html } from '#http';
+import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { clearanceOf, type Dashboard } from '../../dashboards/index.ts';
 import { CustodyChart, ProtocolTimeline } from '../../dashboards/pages/charts.tsx';
+import { describeCustody } from '../../dashboards/pages/headline.ts';
 import { formatPeriod } from '../../dashboards/pages/time-axis.tsx';
 import { showDisplay } from './display.tsx';
 import { hasWeightMoved } from './wall.ts';
@@ -28,9 +30,9 @@ export function showProtocolsEmbed(visit: Visit, dashboard: Dashboard): Html {
   const { totals, decisions } = clearanceOf(visit.viewer);
   const withheld = totals ? 'decisions' : decisions ? 'totals' : 'both';
   return showEmbed(visit, dashboard, dashboards.protocols.title, [
+    !(totals && decisions) && <p class="soft small">{displays.embeds.partlyWithheld({ withheld })}</p>,
     dashboard.protocols.length === 0 && <p class="instead">{displays.embeds.noProtocols}</p>,
     <ProtocolTimeline visit={visit} dashboard={dashboard} links={false} />,
-    !(totals && decisions) && <p class="soft small">{displays.embeds.partlyWithheld({ withheld })}</p>,
   ]);
 }
 
@@ -39,6 +41,11 @@ export function showCustodyEmbed(visit: Visit, dashboard: Dashboard): Html {
   const instead = dashboard.custody
     ? !hasWeightMoved(dashboard) && displays.embeds.nothingMoved
     : displays.embeds.totalsWithheld({ name: visit.community?.name ?? '' });
-  const chart = <CustodyChart visit={visit} dashboard={dashboard} links={false} />;
-  return showEmbed(visit, dashboard, dashboards.custody.title, instead ? <p class="instead">{instead}</p> : chart);
+  if (instead) return showEmbed(visit, dashboard, dashboards.custody.title, <p class="instead">{instead}</p>);
+  return showEmbed(visit, dashboard, dashboards.custody.title, [
+    <p>
+      <Phrase of={describeCustody(visit, dashboard)} />
+    </p>,
+    <CustodyChart visit={visit} dashboard={dashboard} links={false} />,
+  ]);
 }

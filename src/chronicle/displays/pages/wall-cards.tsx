@@ -13,6 +13,8 @@ import { CustodyChart } from '../../dashboards/pages/charts.tsx';
 import { hasWeightMoved, MOST_ROWS, RECENT_DAYS, type WallShown } from './wall.ts';
 
 const MOST_CARDS = 3;
+/** A title is never cut, but a longer one is set smaller. */
+const LONG_TITLE = 70;
 const LONGEST_CHARTER = 320;
 
 interface Row {
@@ -31,7 +33,7 @@ const renderRows = (rows: readonly Row[], more?: (rest: { count: number }) => st
     {rows.slice(0, MOST_ROWS).map(({ title, detail, figure, bar }, index) => (
       <li data-more={index + 1 < rows.length ? more?.({ count: rows.length - index - 1 }) : undefined}>
         <p>
-          <bdi>{title}</bdi>
+          <bdi class={typeof title === 'string' && title.length > LONG_TITLE ? 'long' : undefined}>{title}</bdi>
           {detail && <small>{detail}</small>}
         </p>
         {figure && <b>{figure}</b>}

@@ -7,7 +7,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import type { Lookups } from '#web/today/lookups.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Dashboard } from '../../dashboards/index.ts';
-import { sumIntake } from '../../dashboards/pages/headline.ts';
+import { spellOut, sumIntake } from '../../dashboards/pages/headline.ts';
 import { formatShare } from '../../dashboards/pages/wording.ts';
 import { showDisplay } from './display.tsx';
 import { renderCards } from './wall-cards.tsx';
@@ -21,7 +21,7 @@ function describeYear(visit: Visit, { custody, from, timeZone }: Dashboard): Sen
   const [intake] = custody ? sumIntake(custody) : [];
   if (!custody || !community || !intake) return words.today.whatItIs({ name: community?.name ?? '' });
   return words.displays.wall.year({
-    amount: visit.formatQuantity(intake),
+    amount: spellOut(visit, intake),
     kept: custody.keptHere === null ? undefined : formatShare(visit, custody.keptHere),
     isYoung: dayOf(msOf(community.foundedAt), timeZone) > from && Number(custody.stockAtStart) === 0,
   });
@@ -40,8 +40,7 @@ function renderBand(visit: Visit, { sabotage, emergencies: [emergency] }: WallSh
       )}
       {emergency && (
         <p>
-          <b>{displays.wall.emergency({ title: emergency.title })}</b>{' '}
-          {displays.wall.emergencyEnds({ when: visit.formatDeadline(emergency.at) })}
+          <Phrase of={displays.wall.emergency({ title: emergency.title, when: visit.formatDeadline(emergency.at) })} />
         </p>
       )}
     </div>
