@@ -26,6 +26,8 @@ export interface OpenOffer extends OfferEnds {
    * Set if a keeper recorded the handover. It needs no acceptance, and takes effect when a second person confirms it.
    */
   readonly entered?: KeeperEntry;
+  /** When the lot left, if the offer was recorded later. */
+  readonly occurredAt?: Instant;
 }
 
 /** A registered lot. It always has exactly one owner and one custodian. */
@@ -162,8 +164,8 @@ function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
 function applyTransferEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
   switch (event.type) {
     case 'CustodyOffered': {
-      const { transfer, from, owner, to, passes, request, purpose, expiresAt, entered } = event.data;
-      const terms = defined({ request, purpose, expiresAt, entered });
+      const { transfer, from, owner, to, passes, request, purpose, expiresAt, entered, occurredAt } = event.data;
+      const terms = defined({ request, purpose, expiresAt, entered, occurredAt });
       return {
         ...lot,
         offer: { transfer, from, owner, to, passes, ...terms, offeredBy: event.actor, confirmedBy: [] },

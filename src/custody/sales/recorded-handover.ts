@@ -152,10 +152,8 @@ export function completeRecordedHandover(
     return refuse(toRejection(forbidden, context.commandId), offerDeniedEvent(lot, offer, forbidden, context));
   if (by) return undefined;
   const entered = { by: offer.entered.by, for: offer.entered.for };
-  return completeHandover(
-    { ...open, terms: { transfer: offer.transfer }, asked, before: [confirmed], entered },
-    context,
-  );
+  const terms = { transfer: offer.transfer, occurredAt: offer.occurredAt };
+  return completeHandover({ ...open, terms, asked, before: [confirmed], entered }, context);
 }
 
 type HandoverContext = OfferContext & { readonly destination: Destination | undefined };
@@ -225,9 +223,9 @@ export const recordAcceptanceDecider = decider<AnyLotEvent, Lot>()({
         );
       if (by) return refuse(toRejection(by));
       const entered = { by: actor, for: open.offer.entered?.for ?? [recipient.id] };
-      return (
-        refuseIfPacked(state) ?? completeHandover({ ...open, terms: { transfer }, asked, before: [], entered }, context)
-      );
+      // A handover that a keeper recorded has happened already, on the day that the keeper gave.
+      const terms = { transfer, occurredAt: open.offer.entered && open.offer.occurredAt };
+      return refuseIfPacked(state) ?? completeHandover({ ...open, terms, asked, before: [], entered }, context);
     },
   },
 });

@@ -131,6 +131,15 @@ describe('under a two-person clause', () => {
     expect(transferRow(transfer)).toMatchObject({ enteredBy: kaito, enteredFor: [dealer] });
   });
 
+  test('a sale that was entered late keeps its day when it is confirmed', async () => {
+    const occurredAt = '2147-06-22T12:00:00.000Z';
+    lot = await town.lot();
+    town.clock.advanceTo('2147-07-05T12:00:00.000Z');
+    transfer = await record({ occurredAt });
+    await confirms('lena');
+    expect(town.events('OfferAccepted')).toMatchObject([{ data: { transfer, occurredAt } }]);
+  });
+
   test('a sale that has been forbidden meanwhile is denied at its confirmation', async () => {
     await town.enact('silk-stays', silkStays());
     expect((await refusal(confirms('lena'))).name).toBe('DeniedByProtocol');
