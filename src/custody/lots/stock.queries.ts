@@ -14,21 +14,19 @@ import {
 import type { CustodyTables } from './material-custody.queries.ts';
 
 /** An amount of a material. `end` is its source or holder, or null for all the rest combined. */
-export interface Flow {
+interface Flow {
   readonly material: string;
   readonly end: string | null;
   readonly quantity: Quantity;
 }
 
-export interface Flows {
+interface Flows {
   /** By provenance, in kilograms. */
   readonly sources: readonly Flow[];
   /** Totals for each requested holder. The total with a null `end` is held by individuals. */
   readonly holders: readonly Flow[];
   /** Totals of the stock that is not measured by mass, by material. They are never converted to kilograms. */
   readonly unweighed: readonly { readonly material: string; readonly quantity: Quantity }[];
-  /** The log position of the last change to the totals. */
-  readonly since: number;
 }
 
 /** The most source totals to list separately. Provenances are free text, so there can be many. */
@@ -70,10 +68,6 @@ function scaleSourcesToStock(stock: readonly StockRow[], sources: readonly Flow[
   });
 }
 
-/** The log position of the last change to the stock totals, or 0 if there has been none. */
-export const lastStockChange = ({ stock }: Pick<StockTables, 'stock'>): number =>
-  Math.max(0, ...[...stock.scan()].map(({ since }) => since));
-
 /**
  * The stock by source and by holder. Only for viewers who may see all lots. `holders` lists the community and the
  * registered parties; the rest is held by individuals.
@@ -102,7 +96,6 @@ export function stockFlows({ stock, holding, source }: StockTables, holders: rea
     sources: [...sources, ...remainderFlows(weighed, sources)],
     holders: [...held, ...remainderFlows(weighed, held)],
     unweighed: all.filter((row) => !isMass(row)).map((row) => ({ material: row.material, quantity: quantityOf(row) })),
-    since: lastStockChange({ stock }),
   };
 }
 

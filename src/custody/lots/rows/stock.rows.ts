@@ -7,11 +7,8 @@ import { temporal, type RowsOf } from '#runtime';
 const totalColumns = { material: 'text', amount: 'text', unit: 'text', lots: 'integer' } as const;
 
 export const stockTables = {
-  /**
-   * The total of each material, keyed by material and unit. `changes` goes up on every change, and rows are never
-   * removed. So a result computed from the stock tables stays valid until one of these rows changes.
-   */
-  stock: temporal({ ...totalColumns, changes: 'integer' }),
+  /** The total of each material, keyed by material and unit. */
+  stock: temporal(totalColumns),
   /**
    * The parties that get running totals: the community and registered parties. There are many individual members, each
    * with few lots, so their totals are added up on demand.
@@ -98,8 +95,8 @@ export function updateTotalsForAmount(rows: Rows, before: Amount, after: StockFi
   adjustOutsideTotal(rows, after, change, lots);
   const key = `${after.material} ${change.unit}`;
   const sum = rows.stock.current(key);
-  if (sum) rows.stock.change(key, { amount: addToTotal(sum, change), lots: sum.lots + lots, changes: sum.changes + 1 });
-  else rows.stock.open(key, { material: after.material, ...change, lots, changes: 0 });
+  if (sum) rows.stock.change(key, { amount: addToTotal(sum, change), lots: sum.lots + lots });
+  else rows.stock.open(key, { material: after.material, ...change, lots });
 }
 
 /** Moves a lot's amount from the old custodian's total to the new one's. */
@@ -109,8 +106,6 @@ function moveBetweenHolderTotals(rows: Rows, lot: StockFields, custodian: string
   const quantity = toBaseQuantity(lot);
   adjustHolderTotal(rows, lot, negated(quantity), -1);
   adjustHolderTotal(rows, { material, custodian }, quantity, 1);
-  const key = `${material} ${quantity.unit}`;
-  rows.stock.change(key, { changes: (rows.stock.cell(key, 'changes') ?? 0) + 1 });
 }
 
 /** Adds a quantity to a source's total. The quantity can be negative for a correction. */
