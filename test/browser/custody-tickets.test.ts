@@ -78,6 +78,10 @@ inBrowser('a file of tickets', (browser) => {
       /Glass\s+1,800\skg\s+3 April 2024, Mill Lane/,
     );
 
+    expect(await town.reads(kim, '/series?measure=takenIn&step=quarter&from=2024-04-01&to=2024-06-30')).toMatchObject({
+      rows: [{ start: '2024-04-01', amount: '42800' }],
+    });
+
     await page.getByRole('link', { name: 'Take in a file' }).click();
     await sees('Latest files');
     await upload(['Ticket;Date;Net kg', '1;2024-04-03;1800']);

@@ -52,6 +52,32 @@ test('tickets become lots in the keeper’s name, and a dry run records nothing'
   expect(log.readAll(position).find(({ type }) => type.includes('lot-registered'))?.metadata.actor).toBe(town.kim.id);
 });
 
+test('last quarter’s tickets count in last quarter, although the town is younger and they are recorded today', async () => {
+  const [basalt, marble] = [await town.material('Basalt'), await town.material('Marble')];
+  await upload([
+    '901;2146-09-30 23:50;Quarry Road;Basalt;700',
+    '902;2146-10-01 00:10;Quarry Road;Basalt;1200',
+    '903;2146-11-17;Quarry Road;Marble;850',
+    '904;2146-12-31 23:50;Quarry Road;Basalt;2400',
+    '905;2147-01-01 00:10;Quarry Road;Marble;900',
+  ]);
+  const quarter = 'measure=takenIn&from=2146-10-01&to=2146-12-31';
+  const { rows } = await town.reads<{ rows: { amount: string }[] }>(
+    town.zara,
+    `/series?${quarter}&by=material&step=quarter`,
+  );
+  expect(rows).toHaveLength(2);
+  expect(rows).toEqual(
+    expect.arrayContaining([
+      expect.objectContaining({ start: '2146-10-01', group: basalt, amount: '3600', unit: 'KGM' }),
+      expect.objectContaining({ start: '2146-10-01', group: marble, amount: '850', unit: 'KGM' }),
+    ]),
+  );
+  expect(await town.reads(town.zara, `/movements?${quarter}`)).toMatchObject({
+    rows: [{ ticket: '904' }, { ticket: '903' }, { ticket: '902' }],
+  });
+});
+
 test('the keeper says whether a workbook’s hidden rows count, and skipped ones are listed', async () => {
   await town.material('Loam');
   const loads = [40, 90, 25].map((amount) => [7000 + amount, '4.3.24', 'Ott', 'Loam', amount]);

@@ -90,6 +90,8 @@ export const ledger = {
     stockOn: message<{ day: string }>('In stock on {day}'),
     stockChanges: 'This is everything that changed the stock.',
     exactly: message<{ sum: string }>('The entries add up to exactly {sum}.'),
+    wentTo: message<{ name: string }>('Went to {name}'),
+    cameFrom: message<{ name: string }>('Came from {name}'),
     passedOn: message<{ name: string; day: string }>('Changes what went to {name} on {day}'),
     passedBack: message<{ name: string; day: string }>('Changes what came from {name} on {day}'),
     party: 'Owned or held by',

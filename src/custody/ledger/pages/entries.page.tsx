@@ -90,7 +90,7 @@ function describeRecipient({
 
 function describeEntryDetails(
   entry: EntryProps & LedgerProps & WithHeaps,
-  isSigned: boolean,
+  namesPeople: boolean,
   isDated: boolean,
 ): string {
   const { visit, row } = entry;
@@ -108,7 +108,7 @@ function describeEntryDetails(
   ];
   return [
     !isDated && say.dayAndTime(row.at),
-    ...(isSigned ? [] : people),
+    ...(namesPeople ? [] : people),
     row.kind === 'moved' && row.location,
     ...describeSource(entry),
     describeRecipient(entry),
@@ -154,6 +154,13 @@ function describePassedOn(visit: Visit, row: MovementRow, measure: MovementFilte
   return (wentOut ? passedOn : passedBack)({ name: visit.name(outsideParty), day: formatDay(visit, day) });
 }
 
+/** For a handover that counts towards `wentOut`, says which way the material went. */
+function describeWayOut(visit: Visit, { corrects, outsideParty, owner }: MovementRow): string | undefined {
+  if (corrects !== null || outsideParty === null) return undefined;
+  const { wentTo, cameFrom } = visit.words.custody.ledger.movements;
+  return (outsideParty === owner ? wentTo : cameFrom)({ name: visit.name(outsideParty) });
+}
+
 export interface Listing extends LedgerProps, WithHeaps {
   readonly ledger: LedgerTables;
   readonly page: Page<MovementRow>;
@@ -176,6 +183,7 @@ export function LedgerEntryList({
         const link =
           row.otherLot === null && row.run === null ? chain.find(({ since }) => since === row.since) : undefined;
         const passedOn = describePassedOn(visit, row, measure);
+        const wayOut = describeWayOut(visit, row);
         const timing = passedOn === undefined ? timingOfEntry(ledger, visit.viewer, row) : undefined;
         return (
           <li>
@@ -188,10 +196,14 @@ export function LedgerEntryList({
               {link ? (
                 <SignatureLine visit={visit} custody={custody} link={link} />
               ) : (
-                <EntryDescription visit={visit} row={row} heaps={heaps} />
+                (wayOut ?? <EntryDescription visit={visit} row={row} heaps={heaps} />)
               )}
               <small>
-                {describeEntryDetails({ visit, custody, heaps, row }, link !== undefined, timing !== undefined)}
+                {describeEntryDetails(
+                  { visit, custody, heaps, row },
+                  (link ?? wayOut) !== undefined,
+                  timing !== undefined,
+                )}
               </small>
               <HappenedAndRecordedDates visit={visit} timing={timing} />
               {passedOn && <small class="both-dates">{passedOn}</small>}

@@ -1,0 +1,127 @@
+// What the figures must be, worked out from the lots' own states and without the ledger's postings or sums.
+import type { HeldLot, MaterialFigures, StockChange } from '#custody';
+import type { Period, Recorded } from '#kernel';
+import { foldInto, lotsNamedBy } from '../random-acts.ts';
+
+/** Amounts are whole billionths of a kilogram, litre or piece. */
+export function toBillionths(amount: string): bigint {
+  const [whole = '', fraction = ''] = amount.split('.');
+  return BigInt(whole + fraction.padEnd(9, '0'));
+}
+
+export const total = (amounts: readonly bigint[]): bigint => amounts.reduce((sum, one) => sum + one, 0n);
+
+const BASES = {
+  KGM: ['KGM', 1n],
+  TNE: ['KGM', 1000n],
+  LTR: ['LTR', 1n],
+  MTQ: ['LTR', 1000n],
+  H87: ['H87', 1n],
+} as const;
+const baseOf = ({ quantity }: HeldLot) => BASES[quantity.unit as keyof typeof BASES];
+
+export const rowOfLot = (lot: HeldLot): string => `${lot.material} ${baseOf(lot)[0]}`;
+export const amountIn = (lot: HeldLot | undefined): bigint =>
+  lot ? toBillionths(lot.quantity.amount) * baseOf(lot)[1] : 0n;
+
+const MEASURES: Readonly<Record<string, StockChange>> = { intake: 'takenIn', taken: 'stolen' };
+
+interface StockEffect {
+  readonly day: string;
+  readonly row: string;
+  readonly measure: StockChange;
+  /** Negative if the stock falls. */
+  readonly change: bigint;
+  readonly party?: string;
+  readonly isCorrection: boolean;
+}
+
+interface Fields {
+  readonly lot: string;
+  readonly into?: string;
+  readonly load?: string;
+  readonly cause?: string;
+  readonly corrects?: number;
+  readonly occurredAt?: string;
+}
+
+/** What an event did to the lot that it names first. */
+interface Step {
+  readonly position: number;
+  readonly day: string;
+  readonly lot: string;
+  readonly into: string | undefined;
+  readonly from: string;
+  readonly to: string;
+}
+
+export function listStockEffects(history: readonly Recorded[], outsiders: readonly string[], timeZone: string) {
+  const { format } = new Intl.DateTimeFormat('sv', { timeZone });
+  const isOurs = (party: string) => !outsiders.includes(party);
+  const [lots, steps, effects] = [new Map<string, HeldLot>(), [] as Step[], [] as StockEffect[]];
+  for (const event of history.filter((one) => lotsNamedBy(one).length > 0)) {
+    const { lot, into, load = lot, cause = 'intake', corrects, occurredAt } = event.data as Fields;
+    const before = lots.get(lot);
+    foldInto(lots, event);
+    const after = lots.get(lot);
+    if (!after) continue;
+    const own: Step = {
+      position: event.position,
+      day: format(occurredAt === undefined ? event.time : Date.parse(occurredAt)),
+      lot,
+      into: event.type === 'LotMerged' ? into : undefined,
+      from: (before ?? after).owner,
+      to: after.owner,
+    };
+    const common = { row: rowOfLot(after), isCorrection: corrects !== undefined };
+    const pass = ({ day, from, to }: Step, amount: bigint): void => {
+      if (isOurs(from) === isOurs(to)) return;
+      const [party, change] = isOurs(from) ? [to, -amount] : [from, amount];
+      effects.push({ ...common, day, measure: 'wentOut', change, party });
+    };
+    steps.push(own);
+    pass(own, amountIn(after));
+    if (event.type !== 'LotRegistered' && event.type !== 'QuantityBooked') continue;
+    // Go back to the entry, and replay what happened to its lot as if the change had been made then.
+    const change = amountIn(after) - amountIn(before);
+    const replay = steps.filter(({ position }) => position >= (corrects ?? event.position));
+    const { day, from } = replay[0]!;
+    if (isOurs(from)) effects.push({ ...common, day, measure: MEASURES[cause] ?? (cause as StockChange), change });
+    let carrier = load;
+    for (const step of replay) {
+      if (step.lot !== carrier) continue;
+      pass(step, change);
+      carrier = step.into ?? carrier;
+    }
+  }
+  return effects;
+}
+
+export type Figures = Record<string, bigint>;
+
+/** Adds up amounts by name, and leaves out the zeros. */
+export function sumByName(amounts: readonly (readonly [name: string, amount: bigint])[]): Figures {
+  const sums: Figures = {};
+  for (const [name, amount] of amounts) sums[name] = (sums[name] ?? 0n) + amount;
+  return Object.fromEntries(Object.entries(sums).filter(([, amount]) => amount !== 0n));
+}
+
+/** A period's figures, named like `glass KGM takenIn`. */
+export const expectedFigures = (effects: readonly StockEffect[], { from, to }: Period): Figures =>
+  sumByName(
+    effects
+      .filter(({ day }) => day <= to)
+      .flatMap(({ day, row, measure, change }) => [
+        [`${row} inStock`, change],
+        day < from
+          ? [`${row} stockAtStart`, change]
+          : [`${row} ${measure}`, ['takenIn', 'made', 'found'].includes(measure) ? change : -change],
+      ]),
+  );
+
+export const nameFigures = (rows: readonly MaterialFigures[]): Figures =>
+  sumByName(
+    rows.flatMap(({ material, unit, ...amounts }) =>
+      Object.entries(amounts).map(([name, amount]) => [`${material} ${unit} ${name}`, toBillionths(amount)] as const),
+    ),
+  );
