@@ -7,10 +7,10 @@ import { reactorAlarm, reactorIncidentCloses } from './incidents.ts';
 import { ivaGoesLive, ivaReports } from './live.ts';
 import { raceBegins, raceIsWon } from './response.ts';
 import type { Script } from './script.ts';
-import { flood, secondHands } from './second-hands.ts';
+import { flood, twoSignatures } from './two-signatures.ts';
 import { secondLooks, timeToObject } from './second-looks.ts';
 import { adopt, ballot, count, ELECTORATE, propose, resolve, vote } from './voting.ts';
-import { yard } from './yard/index.ts';
+import { planYard } from './yard/index.ts';
 import { proposeShares, voteOnShares } from './yard/runs.ts';
 
 const TEMPERATURES =
@@ -209,11 +209,11 @@ export function ratification(s: Script): void {
 }
 
 /** Siphon attempts on each day of the Carnival. */
-const ATTEMPTS = [8, 14, 21, 23, 17, 10, 5];
+export const CARNIVAL_ATTEMPTS = [8, 14, 21, 23, 17, 10, 5];
 
 export function carnival(s: Script): void {
   let attempts = 0;
-  for (const [n, today] of ATTEMPTS.entries()) {
+  for (const [n, today] of CARNIVAL_ATTEMPTS.entries()) {
     const day = 14 + n;
     s.on(`2147-09-${day}T10:00:00Z`);
     carnivalMorning(s, day);
@@ -388,7 +388,7 @@ function frost(s: Script): void {
   s.on('2147-11-13T08:00:00Z');
   propose(s, {
     name: 'frost',
-    title: 'Timber stays here during the frost',
+    title: 'Keep our timber for the frost',
     prose: 'We may need our timber for heating. None of it goes to outsiders until 15 December.',
     proposer: 'kaito',
     admittedBy: 'iva',
@@ -452,11 +452,12 @@ function closeCall(s: Script): void {
 }
 
 export function yearsEnd(s: Script): void {
+  planYard(s);
   lifting(s);
   secondThoughts(s);
   frost(s);
   december(s);
-  const copper = secondHands(s);
+  const copper = twoSignatures(s);
   timeToObject(s);
   flood(s, copper);
   s.send(undefined, 'GET /protocols/frost-days', undefined, {
@@ -464,7 +465,6 @@ export function yearsEnd(s: Script): void {
     tell: 'The frost is over, and so is its protocol.',
   });
   secondLooks(s);
-  yard(s);
   s.on('2147-12-31T17:00:00Z');
   s.tell('Iva closes the chronicle of 2147: all of it can be looked up, as of any day.');
 }

@@ -38,7 +38,7 @@ export function holdTheGates(s: Script): void {
   weighAt(s, 'dyke-gate', 'mycelial-network', 2);
   propose(s, {
     name: 'mycelial-barrier',
-    title: 'A barrier over the mycelial network',
+    title: 'Mycelial network barrier',
     prose:
       'The blockade lets Tidal Carriers through. Nobody at all should be able to take what we have hidden in the network.',
     measure: {

@@ -28,20 +28,13 @@ export interface Lot {
 /** Whose hands a party's lots are moved by: itself, or who acts for it. */
 export type ActsFor = (party: string) => string;
 
-interface Routine {
-  readonly weeks: number;
-  readonly work: (done: number) => unknown;
-  due: number;
-  done: number;
-}
-
 const HOUR = 3_600_000;
 const WEEK = 168 * HOUR;
 
 export class Script {
   readonly lots: Lot[] = [];
   readonly die: Die;
-  private readonly routines: Routine[] = [];
+  private readonly planned: { readonly due: number; readonly work: () => unknown }[] = [];
   private readonly lines: string[] = [];
   private readonly timed: boolean;
   private now: number;
@@ -67,12 +60,10 @@ export class Script {
   on(instant: string): void {
     const to = Date.parse(instant);
     if (!(to >= this.now)) throw new Error(`the story goes back from ${this.instant} to ${instant}`);
-    for (;;) {
-      const [next] = this.routines.toSorted((a, b) => a.due - b.due);
-      if (!next || next.due > to) break;
+    for (let next = this.planned[0]; next && next.due <= to; next = this.planned[0]) {
+      this.planned.shift();
       this.now = next.due;
-      next.due += next.weeks * WEEK;
-      next.work(next.done++);
+      next.work();
     }
     this.now = to;
   }
@@ -81,9 +72,20 @@ export class Script {
     this.on(new Date(this.now + Math.round(hours * HOUR)).toISOString());
   }
 
-  /** Plans work for every so many weeks. It is told how often it has been done, and must not move the clock. */
-  every(weeks: number, first: string, work: (done: number) => unknown): void {
-    this.routines.push({ weeks, work, due: Date.parse(first), done: 0 });
+  /** Plans work for when the clock gets there. The work must not move the clock. */
+  plan(instant: string, work: () => unknown): void {
+    const due = Date.parse(instant);
+    if (!(due >= this.now)) throw new Error(`it is too late at ${this.instant} to plan for ${instant}`);
+    this.planned.push({ due, work });
+    this.planned.sort((a, b) => a.due - b.due);
+  }
+
+  /** Plans work for every so many weeks. It is told how often it has been done. */
+  every(weeks: number, first: string, work: (done: number) => unknown, done = 0): void {
+    this.plan(first, () => {
+      work(done);
+      this.every(weeks, new Date(this.now + weeks * WEEK).toISOString(), work, done + 1);
+    });
   }
 
   comment(text: string): void {

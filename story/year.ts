@@ -2,6 +2,7 @@
 import { rulesTravel } from './adoption.ts';
 import { carnival, ratification, sabotage, summit, yearsEnd } from './autumn.ts';
 import { filterHall } from './choices.ts';
+import { dashboards } from './dashboards.ts';
 import { documentary } from './documentaries.ts';
 import { forgotten } from './erasure.ts';
 import { planCarnival } from './gatherings.ts';
@@ -33,6 +34,7 @@ export function year(): string {
   rulesTravel(s);
   forgotten(s);
   newYear(s);
+  dashboards(s);
   documentary(s);
   // Anybody can take a checkpoint, and ask for proof that the log has only grown.
   s.send(undefined, 'GET /record/checkpoint');

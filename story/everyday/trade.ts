@@ -80,4 +80,7 @@ export function planSiphonAttempts(s: Script): void {
   };
   for (const first of ['2147-04-18T10:20:00Z', '2147-04-20T16:05:00Z', '2147-04-24T11:45:00Z'])
     s.every(1, first, () => die.roll(5) < 3 && attempt());
+  // The last weekend, so that Today and the wall have news.
+  for (const instant of ['2148-01-06T09:35:00Z', '2148-01-07T08:50:00Z', '2148-01-07T11:20:00Z'])
+    s.plan(instant, attempt);
 }

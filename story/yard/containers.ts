@@ -1,4 +1,4 @@
-// The last week of the year: packing lots.
+// Packing lots.
 import { actsFor } from '../cast.ts';
 import type { Script } from '../script.ts';
 

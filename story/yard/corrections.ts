@@ -1,4 +1,4 @@
-// The last week of the year: correcting entries.
+// Correcting entries.
 import { KEEPERS } from '../cast.ts';
 import type { Script } from '../script.ts';
 

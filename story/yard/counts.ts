@@ -1,4 +1,4 @@
-// The last week of the year: counting stock.
+// Counting stock.
 import { KEEPERS } from '../cast.ts';
 import type { Script } from '../script.ts';
 

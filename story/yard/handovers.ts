@@ -1,4 +1,4 @@
-// The last week of the year: handing over loads.
+// Handing over loads.
 import { actsFor } from '../cast.ts';
 import type { Script } from '../script.ts';
 import { kg } from '../stock.ts';
@@ -22,7 +22,7 @@ export function handovers(s: Script): void {
     'POST /lots',
     {
       material,
-      quantity: kg(20_000),
+      quantity: kg(9400),
       method: 'weighed',
       owner: '{community}',
       custodian: '{community}',
@@ -35,18 +35,18 @@ export function handovers(s: Script): void {
   s.send(
     weaver,
     'POST /requests',
-    { party: '{biolooms}', material, quantity: kg(12_300), purpose: 'Sailcloth for the spring' },
+    { party: '{biolooms}', material, quantity: kg(6300), purpose: 'Sailcloth for the spring' },
     {
       save: { 'flakes-wanted': 'id' },
     },
   );
-  const [first, second] = [send('wet-flakes', 12_300, { request: '{flakes-wanted}' }), send('dry-flakes', 2200)];
+  const [first, second] = [send('wet-flakes', 6300, { request: '{flakes-wanted}' }), send('dry-flakes', 2200)];
 
   const location = 'Hall of the Biolooms';
   s.send(
     weaver,
     `POST ${first}/acceptance`,
-    { arrived: kg(11_400), refused: kg(1200), reason: 'Wet', location },
+    { arrived: kg(5400), refused: kg(1200), reason: 'Wet', location },
     {
       tell: 'A load of PET flakes reaches the Biolooms 900 kg short, and 1,200 kg of it go back wet.',
     },

@@ -1,4 +1,4 @@
-// The last week of the year: splitting, merging and writing off lots.
+// Splitting, merging and writing off lots.
 import { actsFor } from '../cast.ts';
 import type { Script } from '../script.ts';
 

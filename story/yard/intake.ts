@@ -1,4 +1,4 @@
-// The last week of the year: taking loads in.
+// Taking loads in.
 import { KEEPERS } from '../cast.ts';
 import type { Script } from '../script.ts';
 import { kg } from '../stock.ts';

@@ -1,4 +1,4 @@
-// The last week of the year: tracing and adding up.
+// Tracing and adding up.
 import type { Script } from '../script.ts';
 
 export function ledger(s: Script): void {

@@ -1,4 +1,4 @@
-// The last week of the year: a sale to a buyer without an account.
+// A sale to a buyer without an account.
 import { actsFor } from '../cast.ts';
 import type { Script } from '../script.ts';
 import { kg } from '../stock.ts';

@@ -1,4 +1,4 @@
-// The last week of the year: taking in files of tickets.
+// Taking in files of tickets.
 import { KEEPERS } from '../cast.ts';
 import type { Script } from '../script.ts';
 

@@ -12,15 +12,15 @@ const [taker, other, confirming, guardian] = [MEMBERS[40], MEMBERS[41], MEMBERS[
 const to = ({ name }: Lot, transfer: string): string => `POST /lots/{${name}}/offers/{${transfer}}`;
 
 /** @returns the copper that it is tried on */
-export function secondHands(s: Script): Lot {
+export function twoSignatures(s: Script): Lot {
   s.on('2147-12-13T08:00:00Z');
   propose(s, {
-    name: 'two-sign-for-copper',
-    title: 'Two people sign for copper',
+    name: 'copper-signatures',
+    title: 'Two signatures for copper',
     prose: 'Copper has gone missing twice. From now on, a keeper has to confirm every handover of it.',
     proposer: 'iva',
     admittedBy: 'zara',
-    measure: adopt('two-sign-for-copper', {
+    measure: adopt('copper-signatures', {
       kind: 'two-person',
       id: 'copper',
       materials: ['copper-scrap'],
@@ -30,9 +30,9 @@ export function secondHands(s: Script): Lot {
     closesAt: '2147-12-15T10:00:00Z',
   });
   s.on('2147-12-14T10:00:00Z');
-  vote(s, 'two-sign-for-copper', ELECTORATE.slice(0, 70), { yes: 80, no: 10 }, 1);
+  vote(s, 'copper-signatures', ELECTORATE.slice(0, 70), { yes: 80, no: 10 }, 1);
   s.on('2147-12-15T10:00:00Z');
-  s.send(undefined, 'GET /protocols/two-sign-for-copper', undefined, { answer: { suspended: [] } });
+  s.send(undefined, 'GET /protocols/copper-signatures', undefined, { answer: { suspended: [] } });
 
   const copper = keep(ourLot(s, 'copper-scrap', 'community'));
   const from = actsFor(copper.custodian);
@@ -56,26 +56,26 @@ export function flood(s: Script, copper: Lot): void {
   s.on('2147-12-16T23:00:00Z');
   s.send(
     taker,
-    'POST /protocols/two-sign-for-copper/clauses/copper/suspension',
+    'POST /protocols/copper-signatures/clauses/copper/suspension',
     { ground: 'endangers-people' },
     { expect: 'GuardianRequired' },
   );
   s.send(
     guardian,
-    'POST /protocols/two-sign-for-copper/clauses/copper/suspension',
+    'POST /protocols/copper-signatures/clauses/copper/suspension',
     { ground: 'endangers-people', until: '2147-12-17T11:00:00Z' },
     {
       tell: 'A flood at night: the copper is under water, and no keeper is awake. A guardian suspends the clause for twelve hours.',
     },
   );
-  s.send(undefined, 'GET /protocols/two-sign-for-copper', undefined, {
+  s.send(undefined, 'GET /protocols/copper-signatures', undefined, {
     answer: { suspended: [{ clause: 'copper', ground: 'endangers-people' }] },
   });
   const second = s.offer(copper, other, taker, 'custody');
   s.take(copper, second, other, other, 'custody', 'On the dyke');
 
   s.on('2147-12-17T11:00:00Z');
-  s.send(undefined, 'GET /protocols/two-sign-for-copper', undefined, { answer: { suspended: [] } });
+  s.send(undefined, 'GET /protocols/copper-signatures', undefined, { answer: { suspended: [] } });
   const back = s.offer(copper, 'community', other, 'custody');
   s.send(
     actsFor('community'),
@@ -88,7 +88,7 @@ export function flood(s: Script, copper: Lot): void {
   );
   s.send(
     guardian,
-    'POST /protocols/two-sign-for-copper/clauses/copper/suspension',
+    'POST /protocols/copper-signatures/clauses/copper/suspension',
     { ground: 'endangers-people' },
     { expect: 'SuspendedBefore' },
   );
