@@ -2,7 +2,6 @@
 import { seesAllDecisions, type Instant, type Viewer } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { mandatesView } from '../sessions/mandates.view.ts';
-import type { Measure } from './measure.ts';
 import { newestVisibleProposals, type GovernanceTables, type ProposalRow } from './queries.ts';
 import type { ProposalState } from './machine.ts';
 
@@ -105,10 +104,4 @@ export function upcomingExpiries(
       .rows.flatMap((row) => toExpiryClocks('barrier-ends', row.key, row.key, row)),
     ...rallies.flatMap((row) => toExpiryClocks('rally-ends', row.key, row.key, row)),
   ];
-}
-
-/** The emergency decision that a proposal would ratify, if any. */
-export function decisionToRatifyIn({ measure }: ProposalRow): string | undefined {
-  const asked = measure as Measure;
-  return asked.kind === 'ratify-emergency' ? asked.decision : undefined;
 }

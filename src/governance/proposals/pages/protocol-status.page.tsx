@@ -1,5 +1,4 @@
-// Shows a protocol's status and the transfers it refused recently. Used on the Today page, in the protocol list and on
-// the protocol's page.
+// Shows a protocol's status and the transfers it refused recently. Used in the protocol list and on the protocol's page.
 import type { Clause } from '#community';
 import type { GovernanceTables, SuspendedClause } from '#governance';
 import { List, ListItem } from '#web/kit/list.tsx';

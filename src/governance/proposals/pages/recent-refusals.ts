@@ -7,7 +7,7 @@ import type { Visit } from '#web/visit.ts';
 
 export const RECENT_DAYS = 30;
 /**
- * The maximum number of refused requests to read, and likewise of refused offers. This keeps the Today page fast during
+ * The maximum number of refused requests to read, and likewise of refused offers. This keeps pages fast during
  * a flood of refusals.
  */
 const MAX_ROWS_PER_KIND = 100;
@@ -29,8 +29,8 @@ export interface RecentRefusals {
   readonly isCut: boolean;
 }
 
-/** The latest refused requests and offers, however old, newest first. The result is the same for every member. */
-export function latestRefusals({ attempt, deniedOffer }: DefenceTables) {
+/** The latest refused requests and offers, however old, newest first. */
+function latestRefusals({ attempt, deniedOffer }: DefenceTables) {
   const newest = { order: 'newest', limit: MAX_ROWS_PER_KIND } as const;
   const requests = attempt.list(newest).rows.map((row) => ({ ...row, href: `/refused-requests/${row.key}` }));
   const offers = deniedOffer
@@ -43,13 +43,11 @@ export function latestRefusals({ attempt, deniedOffer }: DefenceTables) {
   };
 }
 
-export type LatestRefusals = ReturnType<typeof latestRefusals>;
-
 /** Loads the refusals of the last `RECENT_DAYS` days. Returns undefined if the reader may not see the defence log. */
-export async function loadRecentRefusals(visit: Visit, latest = latestRefusals): Promise<RecentRefusals | undefined> {
+export async function loadRecentRefusals(visit: Visit): Promise<RecentRefusals | undefined> {
   if (!maySee(visit.viewer, ['community'])) return undefined;
   const [defence, custody] = await Promise.all([visit.read(defenceLogView), visit.read(materialCustodyView)]);
-  const { rows, cuts } = latest(defence);
+  const { rows, cuts } = latestRefusals(defence);
   const since = after(visit.now, { days: -RECENT_DAYS });
   const isRecent = ({ at }: { readonly at: Instant }): boolean => at > since;
   return {
