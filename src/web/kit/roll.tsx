@@ -125,34 +125,3 @@ export function RollBarWithCounts({ visit, vote }: { readonly visit: Visit; read
     </>
   );
 }
-
-/** Shows only how many have voted. Used while ballots are still sealed, and for votes between several options. */
-export function TurnoutBar({
-  visit,
-  roll,
-  cast,
-}: {
-  readonly visit: Visit;
-  readonly roll: number;
-  readonly cast: number;
-}) {
-  const { words, say } = visit;
-  const [voted, left] = [say.number(cast), say.number(Math.max(0, roll - cast))];
-  return (
-    <>
-      <svg class="roll" role="img" aria-label={words.roll.turnout({ voted, total: say.number(roll) })}>
-        <BarSegments roll={roll} parts={[[cast, { class: 'f-soft' }]]} />
-      </svg>
-      <dl class="key">
-        <div>
-          <dt>{words.roll.voted}</dt>
-          <dd>{voted}</dd>
-        </div>
-        <div>
-          <dt>{words.roll.notVoted}</dt>
-          <dd>{left}</dd>
-        </div>
-      </dl>
-    </>
-  );
-}

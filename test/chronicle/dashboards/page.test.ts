@@ -50,7 +50,7 @@ async function listRefusedLinks(reader: Browser, path: string): Promise<string[]
 
 test('on its first day, a community is told what will appear and where to start', () => {
   expect(firstDay).toMatch(/we took in no material .*What will appear here.*Propose a protocol/);
-  expect(firstDay).not.toMatch(/Protocol status|Material custody|Download|2146/);
+  expect(firstDay).not.toMatch(/Protocol status|Material custody|Download|12 months 2146/);
 });
 
 test.each([

@@ -70,6 +70,8 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
   const { visit, dashboard } = props;
   const reaches = bySteps.map(reachOf);
   const top = Math.max(...reaches.map(({ up }) => up));
+  // Its figure is shown even where the others have no room, to give the scale.
+  const peak = reaches.findIndex(({ up }) => up === top);
   const height = top + Math.max(...reaches.map(({ down }) => down));
   const yOf = (amount: number): string => percent(height === 0 ? 1 : (top - amount) / height);
   const xOf = (steps: number): string => percent(steps / bySteps.length);
@@ -96,7 +98,12 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
                 width={xOf(COLUMN)}
                 height={percent(size / height)}
               />
-              <text x={xOf(index + 0.5)} y={yOf(isIn ? up : -down)} dy={isIn ? '-.45em' : '1.3em'}>
+              <text
+                class={isIn && index === peak ? 'peak' : undefined}
+                x={xOf(index + 0.5)}
+                y={yOf(isIn ? up : -down)}
+                dy={isIn ? '-.45em' : '1.3em'}
+              >
                 {label(amount)}
               </text>
             </>
