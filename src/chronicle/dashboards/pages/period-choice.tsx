@@ -37,7 +37,7 @@ function DatesForm({ visit, dashboard, wrongDates }: PeriodChoiceProps) {
       ))}
       <button class="btn">{periods.show}</button>
       {wrongDates && (
-        <p class="err" role="alert" id="mend" tabindex={-1}>
+        <p class="wrong" role="alert" id="mend" tabindex={-1}>
           {refusalText(visit, wrongDates)}
         </p>
       )}

@@ -34,7 +34,7 @@ function TotalsList({ visit, totals, of }: Props & { readonly of?: MaterialTotal
 export function QuoteTotalsPage({ visit, totals }: Props) {
   const words = visit.words.stories.totals;
   return (
-    <div class="slim">
+    <div class="slim quote-totals">
       <Headline detail={words.about}>{words.which}</Headline>
       <Section title={words.all}>
         <TotalsList visit={visit} totals={totals} />
