@@ -13,7 +13,7 @@ import { hasWeightMoved } from './wall.ts';
 function showEmbed(visit: Visit, dashboard: Dashboard, title: string, content: ComponentChildren): Html {
   const body = (
     <main>
-      <div>
+      <div class="embed-top">
         <h1>{title}</h1>
         <p class="soft">
           <bdi>{visit.community?.name}</bdi>, {formatPeriod(visit, dashboard)}

@@ -15,6 +15,7 @@ import { hasWeightMoved, MOST_ROWS, RECENT_DAYS, type WallShown } from './wall.t
 const MOST_CARDS = 3;
 /** A title is never cut, but a longer one is set smaller. */
 const LONG_TITLE = 70;
+const SHORT_CHARTER = 80;
 const LONGEST_CHARTER = 320;
 
 interface Row {
@@ -111,7 +112,10 @@ function renderComingUp(visit: Visit, { deadlines }: WallShown) {
 
 function renderCharter({ words, community }: Visit) {
   const text = shortenToExcerpt(community?.charterText ?? '', LONGEST_CHARTER);
-  return renderCard(words.charter.title, <p class="charter-words">{words.people.said({ text })}</p>);
+  return renderCard(
+    words.charter.title,
+    <p class={text.length > SHORT_CHARTER ? 'charter-words' : 'charter-words short'}>{words.people.said({ text })}</p>,
+  );
 }
 
 function renderInvitation({ words, origin }: Visit) {
