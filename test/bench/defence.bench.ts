@@ -49,7 +49,7 @@ async function serviceWith(count: number, seconds: number) {
   const data = await filledStore({ members: 10, open: 0, events: 0 }, refusals(count));
   const headers = { accept: 'text/html', authorization: `Bearer ${(await Voters.of(data, 1)).token(0)}` };
   const service = await startProduct(data);
-  const headline = `${count.toLocaleString('en')} requests`;
+  const headline = `refused ${count.toLocaleString('en')} times`;
   // Hashing the log would otherwise go on in the background, and count as the page's CPU.
   await (await fetch(`http://127.0.0.1:${service.port}/record/checkpoint`, { headers })).text();
 
@@ -58,7 +58,7 @@ async function serviceWith(count: number, seconds: number) {
     const before = cpuSecondsOf(service.pid);
     for (let times = 1; ; times += 1) {
       const page = await (await fetch(`http://127.0.0.1:${service.port}/defence`, { headers })).text();
-      if (!page.includes(headline) || !page.includes('Together with Party'))
+      if (!page.includes(headline) || !page.includes('with Party'))
         throw new Error(`/defence does not show ${headline} and the parties: ${page.slice(0, 2_000)}`);
       const taken = cpuSecondsOf(service.pid) - before;
       if (taken >= seconds) return (taken / times) * 1000;

@@ -25,6 +25,10 @@ export interface BenchOptions {
   readonly eventStoreDb: string | undefined;
   /** The directory of another checkout, already built, to compare with. */
   readonly baseline: string | undefined;
+  /** Likewise, of the last commit before a change. */
+  readonly previous: string | undefined;
+  /** A directory in which to keep a large store for later runs. */
+  readonly keep: string | undefined;
 }
 
 export type Emit = (figure: Figure) => void;

@@ -7,6 +7,7 @@ import {
   personStream,
   type CharterEvent,
   type MembershipEvent,
+  type PartyEvent,
   type PersonEvent,
 } from '#community';
 import {
@@ -27,6 +28,8 @@ export interface Chapter {
   readonly before: number;
   readonly actor: string;
   readonly events: readonly Event[];
+  /** When it is recorded, in ms, if the history has a `foundedAt`. */
+  readonly at?: number;
 }
 
 export interface HistorySize {
@@ -40,6 +43,8 @@ export interface HistorySize {
   /** Where the charter differs from the founding rules. */
   readonly rules?: Partial<typeof FOUNDING_RULES>;
   readonly hasOutsider?: boolean;
+  /** When the log begins, in ms. Without it, everything is recorded now. */
+  readonly foundedAt?: number;
 }
 
 /** The same ids in every run. */
@@ -54,14 +59,19 @@ export const COMMUNITY = idOf('community', 0);
 /** A tenth of all lots and transfers go to this member: the busiest holder. */
 export const BUSIEST = 0;
 
+export const TIME_ZONE = 'Europe/Lisbon';
+
 const FOUNDERS = 3;
+/** How many events the founding leaves in the charter's stream. */
+export const FOUNDING_EVENTS = FOUNDERS + 2;
 const FAR = '2999-12-31T23:59:59.999Z';
 const MATERIALS = 40;
-const material = (n: number): string => `material-${n % MATERIALS}`;
+export const material = (n: number): string => `material-${n % MATERIALS}`;
 
 type Any =
   | CharterEvent
   | MembershipEvent
+  | PartyEvent
   | PersonEvent
   | ProposalEvent
   | BallotEvent
@@ -69,7 +79,7 @@ type Any =
   | MaterialEvent
   | AttemptEvent
   | SabotageEvent;
-const chapter = (stream: string, actor: string, events: readonly Any[], before = 0): Chapter => ({
+export const chapter = (stream: string, actor: string, events: readonly Any[], before = 0): Chapter => ({
   stream,
   before,
   actor,
@@ -85,7 +95,7 @@ function* founding({ members, sealedName, rules }: HistorySize): Generator<Chapt
       data: {
         community: COMMUNITY,
         name: 'Bench',
-        timeZone: 'Europe/Lisbon',
+        timeZone: TIME_ZONE,
         language: 'en',
         charterText: 'For benches.',
         firstFounder: first,
@@ -166,7 +176,7 @@ function opened(proposal: string, members: number, closesAt: string, canvass?: D
   ];
 }
 
-function* pastVote(n: number, members: number): Generator<Chapter> {
+export function* pastVote(n: number, members: number): Generator<Chapter> {
   const proposal = idOf('past proposal', n);
   const beginning = opened(proposal, members, FAR);
   yield chapter(proposalStream(proposal), memberOf(1), beginning);

@@ -44,20 +44,23 @@ const FILLING = 512;
 /** Fills a new store through the log's own port, with `more` after the usual history. Gives its data directory. */
 export async function filledStore(
   size: Omit<HistorySize, 'sealedName'>,
-  more: Iterable<Chapter> = [],
+  more: Iterable<Chapter> | ((sealedText: string) => Iterable<Chapter>) = [],
 ): Promise<string> {
   const data = newDirectory();
   const config = configOf(data);
   const sealedName = openSecretsDirectory(config.secrets, { create: true }).seal(memberOf(0), 'Somebody');
-  const log = await openSqliteLog({ directory: data, namespace: config.namespace, clock: systemClock });
+  let time = size.foundedAt;
+  const clock = { ...systemClock, now: () => time ?? systemClock.now() };
+  const log = await openSqliteLog({ directory: data, namespace: config.namespace, clock });
   const chapters = (function* () {
     yield* historyOf({ ...size, sealedName });
-    yield* more;
+    yield* typeof more === 'function' ? more(sealedName) : more;
   })();
   let n = 0;
   const worker = async (): Promise<void> => {
     for (let next = chapters.next(); !next.done; next = chapters.next()) {
-      const { stream, before, actor, events } = next.value;
+      const { stream, before, actor, events, at } = next.value;
+      time = at ?? time;
       const commandId = derivedId('5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7bff', String((n += 1)));
       const encoded = events.map((event) => catalogue.encode(event));
       await log.append({
@@ -150,7 +153,7 @@ export async function startProduct(data: string, { isRateLimited = false, root =
   ];
   const child = spawn(join(root, 'bin/biolithic'), ['start', ...flags], { stdio: ['ignore', 'pipe', 'inherit'] });
   const port = await listening(child, /listens on http:\/\/127\.0\.0\.1:(\d+)/);
-  await untilReady(`http://127.0.0.1:${port}`, 600_000);
+  await untilReady(`http://127.0.0.1:${port}`, 1_800_000);
   return running(child, port, performance.now() - began);
 }
 

@@ -1,4 +1,4 @@
-// `npm run bench [-- NAME …] [-- --quick] [-- --baseline DIRECTORY]`: runs the benchmarks and prints one JSON line per figure.
+// `npm run bench [-- NAME …] [-- --quick] [-- --baseline|--previous|--keep DIRECTORY]`: runs the benchmarks and prints one JSON line per figure.
 import { parseArgs } from 'node:util';
 import type { Bench } from './harness.ts';
 
@@ -6,6 +6,7 @@ const benches: Record<string, () => Promise<{ bench: Bench }>> = {
   append: () => import('./append.bench.ts'),
   asof: () => import('./asof.bench.ts'),
   custody: () => import('./custody.bench.ts'),
+  dashboard: () => import('./dashboard.bench.ts'),
   defence: () => import('./defence.bench.ts'),
   live: () => import('./live.bench.ts'),
   pages: () => import('./pages.bench.ts'),
@@ -23,7 +24,12 @@ const benches: Record<string, () => Promise<{ bench: Bench }>> = {
 const onlyWhenNamed = ['peers'];
 
 const { values, positionals } = parseArgs({
-  options: { quick: { type: 'boolean', default: false }, baseline: { type: 'string' } },
+  options: {
+    quick: { type: 'boolean', default: false },
+    baseline: { type: 'string' },
+    previous: { type: 'string' },
+    keep: { type: 'string' },
+  },
   allowPositionals: true,
 });
 const unknown = positionals.filter((name) => !Object.hasOwn(benches, name.replace(/\/.*/, '')));
@@ -38,7 +44,8 @@ for (const asked of positionals.length > 0
   const [name = '', part] = asked.split('/');
   const { bench } = await benches[name]!();
   const eventStoreDb = process.env['BIOLITHIC_TEST_EVENTSTOREDB'];
-  await bench.run({ quick: values.quick, part, eventStoreDb, baseline: values.baseline }, (figure) =>
+  const { quick, baseline, previous, keep } = values;
+  await bench.run({ quick, part, eventStoreDb, baseline, previous, keep }, (figure) =>
     console.log(JSON.stringify(figure)),
   );
 }
