@@ -6,6 +6,7 @@ import {
   spanKey,
   SPANS,
   TIME_ZONE_ROW,
+  type Counts,
   type dayCountTables,
   type Group,
   type Kind,
@@ -21,6 +22,11 @@ export interface Selection {
   readonly includes: (group: Group) => boolean;
 }
 
+export interface GroupCount {
+  readonly group: Group;
+  readonly count: number;
+}
+
 const ALL_TIME: Period = { from: FIRST_DAY, to: LAST_DAY };
 const PAGE = 50;
 /** A page ends early once it has skipped this many entries, so that a rare filter cannot make it slow. */
@@ -29,8 +35,20 @@ const CURSOR = /^([1-9]\d{3}-\d\d-\d\d)\.([1-9]\d{0,14})$/;
 
 export const timeZoneOf = ({ timeZone }: Tables): string => timeZone.get(TIME_ZONE_ROW)?.name ?? 'UTC';
 
-const listCountedMonths = ({ countedMonths }: Tables, kind: Kind) =>
-  (countedMonths.get(kind)?.starts ?? []) as readonly Day[];
+const listCountedMonths = ({ counted }: Tables, kind: Kind) => (counted.get(kind)?.months ?? []) as readonly Day[];
+
+const readCounts = ({ spanCounts }: Tables, key: string) =>
+  Object.entries((spanCounts.get(key)?.counts ?? {}) as Counts);
+
+/** Looks groups up by their number, each only once. */
+function createGroupLookup(tables: Tables, kind: Kind): (number: string) => Group {
+  const known = new Map<string, Group>();
+  return (number) => {
+    const group = known.get(number) ?? (tables.group.get(`${kind}/${number}`)?.of as Group);
+    known.set(number, group);
+    return group;
+  };
+}
 
 const overlapOf = (a: Period, b: Period): Period => ({
   from: a.from > b.from ? a.from : b.from,
@@ -52,32 +70,41 @@ function coverWithSpans(kind: Kind, { from, to }: Period, [span, ...shorter]: re
   ];
 }
 
+/** Most steps are one whole span, which is much quicker to see than to work out. */
+function findSpans(kind: Kind, period: Period): string[] {
+  const whole = SPANS.find((span) => {
+    const { from, to } = stepAround(period.from, span);
+    return from === period.from && to === period.to;
+  });
+  return whole ? [spanKey(kind, whole, period.from)] : coverWithSpans(kind, period, SPANS);
+}
+
 /** Each step's counts, by group. */
-export function countGroups(
-  tables: Tables,
-  kind: Kind,
-  steps: readonly Period[],
-): (Group & { readonly count: number })[][] {
+export function countGroups(tables: Tables, kind: Kind, steps: readonly Period[]): GroupCount[][] {
   const months = listCountedMonths(tables, kind);
   const [first, last] = [months[0], months.at(-1)];
   if (first === undefined || last === undefined) return steps.map(() => []);
   const counted = { from: first, to: stepAround(last, 'month').to };
+  const groupOf = createGroupLookup(tables, kind);
   return steps.map((step) => {
     const sums = new Map<string, number>();
-    for (const span of coverWithSpans(kind, overlapOf(step, counted), SPANS))
-      for (const { group, count } of tables.spanCount.scan({ span })) sums.set(group, (sums.get(group) ?? 0) + count);
-    return [...sums].map(([group, count]) => Object.assign(JSON.parse(group) as Group, { count }));
+    for (const span of findSpans(kind, overlapOf(step, counted)))
+      for (const [group, count] of readCounts(tables, span)) sums.set(group, (sums.get(group) ?? 0) + count);
+    return [...sums].map(([group, count]) => ({ group: groupOf(group), count }));
   });
 }
 
-const sumOf = (groups: readonly { readonly count: number }[]): number =>
-  groups.reduce((sum, { count }) => sum + count, 0);
+const sumOf = (groups: readonly GroupCount[]): number => groups.reduce((sum, { count }) => sum + count, 0);
 
 export const countEntriesBySteps = (tables: Tables, kind: Kind, steps: readonly Period[]): number[] =>
   countGroups(tables, kind, steps).map(sumOf);
 
 export const countEntries = (tables: Tables, { kind, period = ALL_TIME, includes }: Selection): number =>
-  sumOf(countGroups(tables, kind, [period]).flat().filter(includes));
+  sumOf(
+    countGroups(tables, kind, [period])
+      .flat()
+      .filter(({ group }) => includes(group)),
+  );
 
 /** An entry's place in a list. */
 interface Place {
@@ -87,19 +114,20 @@ interface Place {
 
 /** The selected entries that come after a place: the latest day first, and within a day the last recorded first. */
 function* walkEntries(tables: Tables, { kind, period = ALL_TIME, includes }: Selection, after?: Place) {
-  const findCounts = (span: Span, start: Day) =>
-    [...tables.spanCount.scan({ span: spanKey(kind, span, start) })].filter(({ group }) =>
-      includes(JSON.parse(group) as Group),
-    );
+  const groupOf = createGroupLookup(tables, kind);
+  function findLists(span: Span, start: Day): string[] {
+    const key = spanKey(kind, span, start);
+    return readCounts(tables, key).flatMap(([group]) => (includes(groupOf(group)) ? `${key}/${group}` : []));
+  }
   const rest = after ? overlapOf(period, { from: FIRST_DAY, to: after.day }) : period;
   for (const month of listCountedMonths(tables, kind).toReversed()) {
     const days = overlapOf(rest, stepAround(month, 'month'));
-    if (days.from > days.to || findCounts('month', month).length === 0) continue;
+    if (days.from > days.to || findLists('month', month).length === 0) continue;
     for (let day = days.to; day >= days.from; day = addDays(day, -1)) {
       const start = day === after?.day ? after.position - 1 : Infinity;
       // Merge the lists of the day's groups. Positions start at 1, so 0 marks a list that has ended.
-      const lists = findCounts('day', day).map(({ key }) => {
-        const seek = tables.countedEntry.seeker({ under: key }, 'newest');
+      const lists = findLists('day', day).map((under) => {
+        const seek = tables.countedEntry.seeker({ under }, 'newest');
         return { seek, position: seek(start) ?? 0 };
       });
       while (lists.some(({ position }) => position > 0)) {

@@ -21,15 +21,22 @@ export type Span = (typeof SPANS)[number];
 
 export const spanKey = (kind: Kind, span: Span, start: Day): string => `${kind}/${span}/${start}`;
 
+/** How many entries each group has, by the group's number. */
+export type Counts = Readonly<Record<string, number>>;
+
 export const TIME_ZONE_ROW = 'community';
 
 export const dayCountTables = {
   timeZone: temporal({ name: 'text' }),
-  /** One group's count in one day, week or month. `span` is a `spanKey`, and `group` is a `Group` as JSON text. */
-  spanCount: temporal({ span: 'text', group: 'text', count: 'integer' }, [['span']]),
-  /** The first days of the months that have entries, in order, keyed by kind. */
-  countedMonths: temporal({ starts: 'json' }),
-  /** Each entry's id, under the key of its day's `spanCount`. An event adds at most one. */
+  /** Keyed by kind: how many groups it has, and the first days of the months that have entries, in order. */
+  counted: temporal({ groups: 'integer', months: 'json' }),
+  /** Each `Group`, keyed by `<kind>/<number>`. Groups are numbered because every version of a count repeats them. */
+  group: temporal({ of: 'json' }),
+  /** The reverse, keyed by the kind and the group as JSON. */
+  groupNumber: temporal({ number: 'integer' }),
+  /** The `Counts` of one day, week or month, keyed by `spanKey`. */
+  spanCounts: temporal({ counts: 'json' }),
+  /** Each entry's id, under `<its day's spanKey>/<its group's number>`. An event adds at most one. */
   countedEntry: facts({ under: 'text', id: 'text' }, [['under']]),
 };
 
@@ -51,32 +58,37 @@ function dayOfEntry(rows: Rows, { time }: Entry): Day {
   return day < FIRST_DAY ? FIRST_DAY : day;
 }
 
-/** Returns the key of the count that it changed. */
-function changeCount(rows: Rows, { kind, group: of }: Entry, length: Span, day: Day, by: number): string {
-  const group = JSON.stringify({ party: of.party, isOutside: of.isOutside, material: of.material, rules: of.rules });
-  const span = spanKey(kind, length, stepAround(day, length).from);
-  const key = `${span}/${group}`;
-  const count = rows.spanCount.cell(key, 'count');
-  if (count === undefined) rows.spanCount.open(key, { span, group, count: by });
-  else if (count + by === 0) rows.spanCount.close(key);
-  else rows.spanCount.change(key, { count: count + by });
-  return key;
+function numberOfGroup(rows: Rows, { kind, group: { party, isOutside, material, rules } }: Entry): number {
+  const of: Group = { party, isOutside, material, rules };
+  const key = `${kind}/${JSON.stringify(of)}`;
+  const known = rows.groupNumber.cell(key, 'number');
+  if (known !== undefined) return known;
+  const number = rows.counted.cell(kind, 'groups') ?? 0;
+  if (number === 0) rows.counted.open(kind, { groups: 1, months: [] });
+  else rows.counted.change(kind, { groups: number + 1 });
+  rows.groupNumber.open(key, { number });
+  rows.group.open(`${kind}/${number}`, { of });
+  return number;
+}
+
+function changeCounts(rows: Rows, kind: Kind, group: number, day: Day, by: number): void {
+  for (const span of SPANS) {
+    const key = spanKey(kind, span, stepAround(day, span).from);
+    const before = rows.spanCounts.cell(key, 'counts') as Counts | undefined;
+    const counts = { ...before, [group]: (before?.[group] ?? 0) + by };
+    rows.spanCounts[before ? 'change' : 'open'](key, { counts });
+  }
 }
 
 export function addEntry(rows: Rows, entry: Entry): void {
-  const day = dayOfEntry(rows, entry);
-  for (const span of SPANS) {
-    const under = changeCount(rows, entry, span, day, 1);
-    if (span === 'day') rows.countedEntry.add({ under, id: entry.id });
-  }
-  const month = stepAround(day, 'month').from;
-  const starts = rows.countedMonths.cell(entry.kind, 'starts') as readonly Day[] | undefined;
-  if (!starts) rows.countedMonths.open(entry.kind, { starts: [month] });
-  else if (!starts.includes(month)) rows.countedMonths.change(entry.kind, { starts: [...starts, month].toSorted() });
+  const { kind, id } = entry;
+  const [day, group] = [dayOfEntry(rows, entry), numberOfGroup(rows, entry)];
+  changeCounts(rows, kind, group, day, 1);
+  rows.countedEntry.add({ under: `${spanKey(kind, 'day', day)}/${group}`, id });
+  const [month, months] = [stepAround(day, 'month').from, rows.counted.cell(kind, 'months') as readonly Day[]];
+  if (!months.includes(month)) rows.counted.change(kind, { months: [...months, month].toSorted() });
 }
 
 /** Takes an entry out of the counts. Its id stays, and lists skip it because they no longer find its row. */
-export function removeEntry(rows: Rows, entry: Entry): void {
-  const day = dayOfEntry(rows, entry);
-  for (const span of SPANS) changeCount(rows, entry, span, day, -1);
-}
+export const removeEntry = (rows: Rows, entry: Entry): void =>
+  changeCounts(rows, entry.kind, numberOfGroup(rows, entry), dayOfEntry(rows, entry), -1);

@@ -1,6 +1,6 @@
 // Counts refusals and sabotage reports in periods. Does no access control.
 import type { Period } from '#kernel';
-import { countEntriesBySteps, countGroups, listEntries, type Group } from '../day-counts/index.ts';
+import { countEntriesBySteps, countGroups, listEntries, type GroupCount } from '../day-counts/index.ts';
 import type { AttemptCounts } from './attempt-counts.ts';
 import type { DefenceTables, SabotageRow } from './defence-log.queries.ts';
 
@@ -16,7 +16,10 @@ export interface RefusalCount {
   readonly count: number;
 }
 
-function toRefusalCount({ party = '', isOutside, material = '', rules = [], count }: Group & { count: number }) {
+function toRefusalCount({
+  group: { party = '', isOutside, material = '', rules = [] },
+  count,
+}: GroupCount): RefusalCount {
   return { party: isOutside ? party : '', material, rules, count };
 }
 
@@ -26,7 +29,7 @@ function toRefusalCount({ party = '', isOutside, material = '', rules = [], coun
  * @param steps periods that follow each other without a gap
  */
 export const countSiphonAttempts = (defence: DefenceTables, steps: readonly Period[]): RefusalCount[][] =>
-  countGroups(defence, 'attempt', steps).map((all) => all.filter(({ isOutside }) => isOutside).map(toRefusalCount));
+  countGroups(defence, 'attempt', steps).map((all) => all.filter(({ group }) => group.isOutside).map(toRefusalCount));
 
 /** Each step's offers of our own that a protocol or a barrier refused. */
 export const countBlockedOffers = (defence: DefenceTables, steps: readonly Period[]): RefusalCount[][] =>
