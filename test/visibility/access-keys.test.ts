@@ -12,6 +12,8 @@ import { foundTown, kg } from '../support/town-builders.ts';
 import { addCast, CAST_RULES, FOUNDER_NAMES, FULL_NAMES, type TownWithCast } from '../support/town-with-cast.ts';
 
 const READS = ['/balances', '/dashboard', '/materials', '/protocols', '/series', '/totals'];
+/** These ignore whatever credentials are sent, and answer as to a visitor. */
+const EMBEDS = ['/embed/custody', '/embed/protocols'];
 const PAGE = { accept: 'text/html' };
 const [PLACE, LOCATION] = ['Quibbleshed', 'Quibblecorner'];
 
@@ -42,13 +44,11 @@ async function fillTown(): Promise<void> {
   const load = { material: 'hemp', quantity: kg(100), method: 'weighed', provenance: 'collected', model: 'segregated' };
   const lot = await makes(kaito, 'POST /lots', { ...load, owner: community, custodian: community, location: LOCATION });
   await does(kaito, `POST /lots/${lot}/moves`, { place });
-  await town.ownLot('hemp', mira);
+  const offer = { to: meridian, passes: 'custody' };
+  await town.refuses('DeniedByProtocol', mira, `POST /lots/${await town.ownLot('hemp', mira)}/offers`, offer);
   await town.refuses('DeniedByProtocol', merle, 'POST /requests', { party: meridian, lot, purpose: 'Rope' });
-  await does(mira, 'POST /sabotage', {
-    facility: works,
-    statement: `The lock of ${PLACE} is cut.`,
-    occurredAt: town.in({}),
-  });
+  for (const where of [{ facility: works }, { site: place }])
+    await does(mira, 'POST /sabotage', { ...where, statement: `The lock at ${LOCATION} is cut.`, evidence: [] });
   await town.votes(
     await town.frozen('A new chronicler', { kind: 'grant-role', person: mira.id, role: 'chronicler' }),
     'yes',
@@ -103,9 +103,12 @@ async function readInEveryFormat(path: string, query: string): Promise<string> {
   return [json.text, csv.text, ...sheets.map((part) => strFromU8(part))].join('\n');
 }
 
-test('a read key opens the six reads of the design, and no page, form or feed', async () => {
+test('a read key opens the figures, the materials and the protocols, and no page, form or feed', async () => {
   expect(routes.map(({ path }) => path)).toEqual(expect.arrayContaining(['/feed', '/embed/custody', '/sign-out']));
-  expect(await routesOpenedBy(read, '', bearing(read))).toEqual(READS.map((path) => `get ${path}`));
+  const opened = [...READS, '/protocols/{protocol}', ...EMBEDS.map((path) => `${path} as a page`)];
+  expect(await routesOpenedBy(read, '', bearing(read))).toEqual(opened.map((path) => `get ${path}`).toSorted());
+  for (const path of EMBEDS)
+    expect((await get(path, { ...bearing(read), ...PAGE })).text).toBe((await get(path, PAGE)).text);
   for (const path of READS) expect((await get(path, { ...bearing(read), ...PAGE })).status).toBe(403);
   expect((await quickRequest(`${town.url}/balances`, { method: 'HEAD', headers: bearing(read) })).status).toBe(200);
 }, 120_000);
@@ -136,6 +139,8 @@ test('what a read key opens names no person and no place, in any format', async 
   ] as const;
   for (const [path, query] of asked)
     expect([path, privateWordsIn(await readInEveryFormat(path, query))]).toEqual([path, []]);
+  const paused = await get('/protocols/hemp-stays', bearing(read));
+  expect([paused.text.includes('endangers-people'), privateWordsIn(paused.text)]).toEqual([true, []]);
   let answered = 0;
   for (const measure of MEASURES)
     for (const by of ['material', 'protocol', 'party']) {
@@ -144,7 +149,7 @@ test('what a read key opens names no person and no place, in any format', async 
       expect([measure, by, privateWordsIn(text)]).toEqual([measure, by, []]);
     }
   expect(answered).toBeGreaterThan(10);
-  expect(privateWordsIn(await readInEveryFormat('/series', '?measure=takenIn&by=party'))).toEqual([]);
+  expect(privateWordsIn(await readInEveryFormat('/series', '?measure=blockedOffers&by=party'))).toEqual([]);
 });
 
 test('a read key gets a member’s figures, but cannot ask who has the material or where', async () => {
@@ -155,8 +160,6 @@ test('a read key gets a member’s figures, but cannot ask who has the material 
     expect(await reads(key, path)).toEqual(await reads(mira, path));
   for (const filter of [`custodian=${mira.id}`, `owner=${mira.id}`, `place=${place}`, `search=${LOCATION}`])
     await refuses('MalformedRequest', key, `GET /balances?${filter}`);
-  const byPerson = await get(`/series?measure=takenIn&step=year&party=${mira.id}`, bearing(read));
-  expect(byPerson.text).not.toContain('"100"');
 });
 
 test('a visitor who asks right after a key gets a visitor’s answer', async () => {

@@ -107,9 +107,13 @@ describe('the document', () => {
     expect(problems(pin, 422)).toEqual(['NoDryRun', 'IdempotencyKeyReused', 'ToyRudeNote']);
     expect(problems(pin, 412)).toEqual(['StreamChanged']);
     expect(problems(pin, 403)).toContain('NotLinked');
-    expect(problems(of('post', '/notes/pictures'), 403)).toEqual(['NotRepresentative', 'RoleRequired']);
+    expect(problems(of('post', '/notes/pictures'), 403)).toEqual([
+      'AccessKeyNotAllowed',
+      'NotRepresentative',
+      'RoleRequired',
+    ]);
     expect(problems(pin, 500)).toEqual(['InternalError']);
-    expect(problems(of('get', '/notes'), 401)).toEqual(['InvalidToken']);
+    expect(problems(of('get', '/notes'), 401)).toEqual(['InvalidToken', 'InvalidAccessKey']);
   });
 });
 
