@@ -152,7 +152,7 @@ export function completeRecordedHandover(
     return refuse(toRejection(forbidden, context.commandId), offerDeniedEvent(lot, offer, forbidden, context));
   if (by) return undefined;
   const entered = { by: offer.entered.by, for: offer.entered.for };
-  const terms = { transfer: offer.transfer, occurredAt: offer.occurredAt };
+  const terms = { transfer: offer.transfer, ...defined({ occurredAt: offer.occurredAt }) };
   return completeHandover({ ...open, terms, asked, before: [confirmed], entered }, context);
 }
 
@@ -224,7 +224,7 @@ export const recordAcceptanceDecider = decider<AnyLotEvent, Lot>()({
       if (by) return refuse(toRejection(by));
       const entered = { by: actor, for: open.offer.entered?.for ?? [recipient.id] };
       // A handover that a keeper recorded has happened already, on the day that the keeper gave.
-      const terms = { transfer, occurredAt: open.offer.entered && open.offer.occurredAt };
+      const terms = { transfer, ...defined({ occurredAt: open.offer.entered && open.offer.occurredAt }) };
       return refuseIfPacked(state) ?? completeHandover({ ...open, terms, asked, before: [], entered }, context);
     },
   },

@@ -7,8 +7,11 @@ import { temporal, type RowsOf } from '#runtime';
 const totalColumns = { material: 'text', amount: 'text', unit: 'text', lots: 'integer' } as const;
 
 export const stockTables = {
-  /** The total of each material, keyed by material and unit. */
-  stock: temporal(totalColumns),
+  /**
+   * The total of each material, keyed by material and unit. `changes` goes up on every change, so that the yard can
+   * offer the most used materials first. Rows are never removed.
+   */
+  stock: temporal({ ...totalColumns, changes: 'integer' }),
   /**
    * The parties that get running totals: the community and registered parties. There are many individual members, each
    * with few lots, so their totals are added up on demand.
@@ -95,8 +98,8 @@ export function updateTotalsForAmount(rows: Rows, before: Amount, after: StockFi
   adjustOutsideTotal(rows, after, change, lots);
   const key = `${after.material} ${change.unit}`;
   const sum = rows.stock.current(key);
-  if (sum) rows.stock.change(key, { amount: addToTotal(sum, change), lots: sum.lots + lots });
-  else rows.stock.open(key, { material: after.material, ...change, lots });
+  if (sum) rows.stock.change(key, { amount: addToTotal(sum, change), lots: sum.lots + lots, changes: sum.changes + 1 });
+  else rows.stock.open(key, { material: after.material, ...change, lots, changes: 0 });
 }
 
 /** Moves a lot's amount from the old custodian's total to the new one's. */
@@ -106,6 +109,8 @@ function moveBetweenHolderTotals(rows: Rows, lot: StockFields, custodian: string
   const quantity = toBaseQuantity(lot);
   adjustHolderTotal(rows, lot, negated(quantity), -1);
   adjustHolderTotal(rows, { material, custodian }, quantity, 1);
+  const key = `${material} ${quantity.unit}`;
+  rows.stock.change(key, { changes: (rows.stock.cell(key, 'changes') ?? 0) + 1 });
 }
 
 /** Adds a quantity to a source's total. The quantity can be negative for a correction. */
