@@ -13,7 +13,6 @@ export const roll = {
   no: 'No',
   abstain: 'Abstain',
   notVoted: 'Not voted',
-  voted: 'Voted',
   quorum: message<{ votes: string }>('quorum, {votes}'),
   carried: message<{ count: number; formatted: string }>(
     '{formatted} of these {count, plural, =1 {vote is} other {votes are}} carried by a delegate.',
@@ -22,8 +21,6 @@ export const roll = {
     'Of {total} on the roll: {yes} yes, {no} no, {abstain} abstained, {notVoted} have not voted.',
   ),
   needs: message<{ votes: string }>('The result only counts with at least {votes} yes or no votes.'),
-  secret: 'The count is shown when the vote closes.',
-  turnout: message<{ voted: string; total: string }>('{voted} of {total} on the roll have voted.'),
 };
 
 /** Sentences about what could still change the outcome of an open vote. */
