@@ -305,3 +305,13 @@ test('every list that a member can read has headings in CSV, even when it is emp
   }
   expect(withoutHeadings).toEqual([]);
 });
+
+test('a visitor is told when the totals are not public, rather than given an empty table', async () => {
+  await town.decides({ kind: 'change-rules', rules: { publicity: {} } });
+  expect((await fetch(`${town.service.url}/dashboard.csv`)).status).toBe(403);
+  const sheets = await readWorkbook(
+    Buffer.from(await (await fetch(`${town.service.url}/dashboard.xlsx`)).arrayBuffer()),
+  );
+  expect(JSON.stringify(sheets)).toContain('has not made its totals public');
+  expect(JSON.stringify(sheets)).not.toMatch(/Taken in|Siphon attempts/);
+});

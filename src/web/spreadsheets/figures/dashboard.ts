@@ -105,7 +105,7 @@ function tabulateSteps({ words }: Visit, dashboard: Dashboard, columns: readonly
   };
 }
 
-function tabulateProtocols(visit: Visit, { protocols, siphonAttempts, timeZone, today }: Dashboard): Table {
+function tabulateProtocols(visit: Visit, { protocols, custody, siphonAttempts, timeZone, today }: Dashboard): Table {
   const { titles, headings, figures } = visit.words.spreadsheets;
   const column = columnOf<ProtocolShown>;
   const toDay = (at: Instant | null | undefined) => at && dayOf(msOf(at), timeZone);
@@ -126,6 +126,7 @@ function tabulateProtocols(visit: Visit, { protocols, siphonAttempts, timeZone, 
     ],
     rows: protocols,
     notes: [
+      ...(custody ? [] : [visit.words.documentaries.report.withheld]),
       figures.statusOn({ day: formatReportDay(visit, today) }),
       ...(siphonAttempts ? [figures.underSeveral] : []),
     ],

@@ -1,5 +1,5 @@
 // Downloads of the community's figures: a series, a period's dashboard, and the totals since the founding.
-import { type Dashboard } from '#chronicle/dashboards';
+import { clearanceOf, dashboardRejections, type Dashboard } from '#chronicle/dashboards';
 import { MASSES, type Totals } from '#chronicle/stories';
 import type { Column, Columns } from '../columns.ts';
 import type { ListSheets } from '../list.ts';
@@ -7,6 +7,18 @@ import { layOutDashboard, TERMS } from './dashboard.ts';
 import { layOutSeries } from './series.ts';
 
 const materialNameColumn = ({ text }: Columns): Column => text('material', ({ name }) => name);
+
+/** @throws Rejection FigureNotPublic, because a file without rows would say that there was no material */
+function dashboardCsvColumns(make: Columns): Column[] {
+  if (!clearanceOf(make.visit.viewer).totals) throw dashboardRejections.FigureNotPublic();
+  const { names } = make.words.spreadsheets.figures;
+  return [
+    materialNameColumn(make),
+    make.text('unit'),
+    ...TERMS.map((term) => ({ ...make.column('number', term), heading: names[term] })),
+    make.materialCode(),
+  ];
+}
 
 export const FIGURE_LISTS: ListSheets = {
   '/series': {
@@ -21,15 +33,7 @@ export const FIGURE_LISTS: ListSheets = {
   },
   '/dashboard': {
     rowsIn: (body) => (body as Dashboard).custody?.materials.map((one) => ({ ...one })) ?? [],
-    columns: (make) => [
-      materialNameColumn(make),
-      make.text('unit'),
-      ...TERMS.map((term) => ({
-        ...make.column('number', term),
-        heading: make.words.spreadsheets.figures.names[term],
-      })),
-      make.materialCode(),
-    ],
+    columns: dashboardCsvColumns,
     workbook: layOutDashboard,
   },
   '/totals': {
