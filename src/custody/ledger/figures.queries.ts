@@ -70,7 +70,9 @@ function sumStep({ sum }: LedgerTables, spans: readonly string[], before: readon
     for (const loss of LOSSES) figures.inStock = minus(row.unit, figures.inStock, row[loss]);
     step.set(keyOf(row), figures);
   }
-  return [...step.values()].filter(hasAnyFigure).toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  const shown = [...step.values()].filter(hasAnyFigure);
+  // The materials of the step before are in order already.
+  return step.size === before.length ? shown : shown.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
 }
 
 /**
