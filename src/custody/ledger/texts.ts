@@ -81,7 +81,13 @@ export const ledger = {
     list: sentence<{ what: string; when: string | undefined }>(
       '<b>{what}</b>{hasWhen, select, true {, {when}} other {}}',
     ),
-    figure: sentence<{ what: string } & Record<'material' | 'party' | 'when' | 'sum', string | undefined>>(
+    figure: sentence<{
+      what: string;
+      material: string | undefined;
+      party: string | undefined;
+      when: string | undefined;
+      sum: string | undefined;
+    }>(
       '{what}{hasParty, select, true { to {party}} other {}}{hasMaterial, select, true { ({material})} other {}}' +
         '{hasWhen, select, true {, {when}} other {}}{hasSum, select, true {: <b>{sum}</b>} other {}}',
     ),
