@@ -88,8 +88,7 @@ export const ledger = {
       when: string | undefined;
       sum: string | undefined;
     }>(
-      '{what}{hasParty, select, true { to {party}} other {}}{hasMaterial, select, true { ({material})} other {}}' +
-        '{hasWhen, select, true {, {when}} other {}}{hasSum, select, true {: <b>{sum}</b>} other {}}',
+      '{what}{hasParty, select, true { to {party}} other {}}{hasMaterial, select, true { ({material})} other {}}{hasWhen, select, true {, {when}} other {}}{hasSum, select, true {: <b>{sum}</b>} other {}}',
     ),
     since: message<{ day: string }>('since {day}'),
     upTo: message<{ day: string }>('up to {day}'),
