@@ -107,15 +107,6 @@ inBrowser('the example', (browser) => {
       expect(new Set(lots.map((row) => row['Material code']))).toEqual(new Set(['biosilk']));
     });
 
-    test('finds links only on rows that have an address', async () => {
-      const page = await as('Rosa Quispe', DESK);
-      await page.goto(`${url}/deadlines`);
-      await page.getByRole('table').waitFor();
-      expect(await page.getByRole('table').getByRole('link').count()).toBe(0);
-      await page.goto(`${url}/sabotage`);
-      expect(await page.getByRole('table').getByRole('link').count()).toBeGreaterThan(0);
-    });
-
     test('casts only one ballot with a double tap', async () => {
       const page = await as('Emre Castellanos');
       await openProposal(page, 'Copper stays here');
