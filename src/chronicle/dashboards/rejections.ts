@@ -20,9 +20,5 @@ export const dashboardRejections = defineRejections({
     `the series would have more than ${MOST_ROWS.toLocaleString('en')} rows`,
     'Use the step in `stepThatFits`, a shorter period, or a filter.',
   ],
-  TooManyYears: [
-    422,
-    `a dashboard covers ${MOST_YEARS} years at most`,
-    'Check the years, or choose a shorter period.',
-  ],
+  TooManyYears: [422, `a dashboard covers ${MOST_YEARS} years at most`, 'Check the years, or choose a shorter period.'],
 });
