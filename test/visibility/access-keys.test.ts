@@ -116,7 +116,8 @@ test('a read key opens the figures, the materials and the protocols, and no page
 test('a screen link opens only the wall, even in the browser of a steward', async () => {
   const { cookie } = await browserOf(town.service, town.zara.id);
   expect(await routesOpenedBy(screen, `?wall&key=${screen}`, { cookie })).toEqual(['get / as a page']);
-  expect((await get(`/?key=${screen}`, { ...PAGE, cookie })).status).toBe(403);
+  for (const query of ['', 'wall&asOf=5&', 'wall&at=2147-03-01T09:00&'])
+    expect((await get(`/?${query}key=${screen}`, { ...PAGE, cookie })).status).toBe(403);
   const { status, text } = await get(`/?wall&key=${screen}`, { ...PAGE, cookie });
   expect([status, privateWordsIn(text)]).toEqual([200, []]);
   expect(text).toContain('200 kg');

@@ -145,7 +145,7 @@ export const letterWordsIn = translatable('letters', {
     ),
     token: pair<{ at: string }>(
       'A new API token in your name',
-      'An API token was created on {at}. Anybody who has it can act in your name. If you did not ask for it, end your tokens on My page, and tell whoever runs the service.',
+      'An API token was created on {at}. Anybody who has it can act in your name. If you did not ask for it, end your tokens on My page, sign out any device there that you do not know, and tell whoever runs the service.',
     ),
   } satisfies Record<NoticeKind, unknown>,
   /** Replaces `vote-opens` for a vote by show of hands. */

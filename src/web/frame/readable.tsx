@@ -15,8 +15,6 @@ const isForPrograms = (name: string): boolean =>
   /^(since|cursor|names|position|version|passes)$|(Hash|Root|Revision)$/.test(name);
 const MOST_COLUMNS = 6;
 const DEEPEST = 5;
-/** Lists without a page of their own whose rows have an address. */
-const HAS_ROW_ADDRESSES = /\/sabotage$/;
 
 type Fields = Readonly<Record<string, unknown>>;
 const isFields = (value: unknown): value is Fields =>
@@ -90,17 +88,14 @@ function List({ visit, fields, depth }: { readonly visit: Visit; readonly fields
   );
 }
 
-/** Rows with a page of their own are linked to it. */
 function Rows({
   visit,
   rows,
   depth,
-  base,
 }: {
   readonly visit: Visit;
   readonly rows: readonly unknown[];
   readonly depth: number;
-  readonly base?: string | undefined;
 }) {
   const fields = rows.filter(isFields).map((row) => withUnits(visit, row));
   const fitsCell = ([, value]: readonly [string, unknown]): boolean => isPlain(value) && !isNamelessId(visit, value);
@@ -130,19 +125,11 @@ function Rows({
         <tbody>
           {fields.map((row) => (
             <tr>
-              {columns.map((name, i) => {
-                const shown = <Value visit={visit} value={row[name] ?? ''} depth={depth} />;
-                const key = row['key'];
-                return (
-                  <td>
-                    {i === 0 && base !== undefined && typeof key === 'string' ? (
-                      <a href={visit.to(`${base}/${encodeURIComponent(key)}`)}>{shown}</a>
-                    ) : (
-                      shown
-                    )}
-                  </td>
-                );
-              })}
+              {columns.map((name) => (
+                <td>
+                  <Value visit={visit} value={row[name] ?? ''} depth={depth} />
+                </td>
+              ))}
             </tr>
           ))}
         </tbody>
@@ -179,11 +166,7 @@ export function Readable({ visit, body }: { readonly visit: Visit; readonly body
         <b>{titleOf(path)}</b>
       </h1>
       <section>
-        {page ? (
-          <Rows visit={visit} rows={page.rows} depth={0} base={HAS_ROW_ADDRESSES.test(path) ? path : undefined} />
-        ) : (
-          <Value visit={visit} value={body} depth={0} />
-        )}
+        {page ? <Rows visit={visit} rows={page.rows} depth={0} /> : <Value visit={visit} value={body} depth={0} />}
         {next !== undefined && (
           <p>
             <a href={next}>{readable.next}</a>

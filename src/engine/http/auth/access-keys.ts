@@ -33,10 +33,13 @@ export interface PresentedKey {
   readonly as: AccessKeyKind;
 }
 
-/** Whether a request is one that a key of this kind can make: a screen reads the wall, and a program reads data. */
+/** Whether a request is one that a key of this kind can make: a screen reads today's wall, and a program reads data. */
 export function suitsKind(request: FastifyRequest, kind: AccessKeyKind): boolean {
   if (request.method !== 'GET' && request.method !== 'HEAD') return false;
-  return kind === 'screen' ? 'wall' in (request.query as object) : !asksForPage(request);
+  if (kind === 'read') return !asksForPage(request);
+  const query = request.query as object;
+  // Past walls would give away how each ballot changed a running count.
+  return 'wall' in query && !('asOf' in query) && !('at' in query);
 }
 
 /** The secret in the `key` parameter, if there is one. Of several, the first counts. */
