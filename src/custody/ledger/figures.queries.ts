@@ -1,9 +1,9 @@
 // Reads the figures of periods from the ledger's sums. A read costs by the number of steps and materials, however many
 // entries they have.
-import { add, addDays, FIRST_DAY, subtract, type Day, type Period, type Unit } from '#kernel';
+import { add, addDays, FIRST_DAY, subtract, isInPeriod, type Day, type Period, type Unit } from '#kernel';
 import { listDaysWithEntries } from './calendar.rows.ts';
 import { quantityInUnit } from './entries.ts';
-import { SPANS } from './figures.rows.ts';
+import { LATEST, SPANS } from './figures.rows.ts';
 import { GAINS, LOSSES, NO_CHANGES, STOCK_CHANGES, type MaterialFigures, type WentOut } from './figures.ts';
 import type { LedgerTables } from './ledger.view.ts';
 
@@ -25,6 +25,7 @@ function coverWithSpans(days: readonly Day[], start: number, end: number, [spanO
 /** The spans to read for each period. The periods must be in order. */
 function findSpans(ledger: LedgerTables, periods: readonly Period[]): string[][] {
   const days = listDaysWithEntries(ledger);
+  const latest = ledger.latest.get(LATEST)?.day;
   let next = 0;
   const skipWhile = (isPassed: (day: Day) => boolean): number => {
     while (next < days.length && isPassed(days[next] as Day)) next += 1;
@@ -33,7 +34,9 @@ function findSpans(ledger: LedgerTables, periods: readonly Period[]): string[][]
   return periods.map(({ from, to }) => {
     const start = skipWhile((day) => day < from);
     const end = skipWhile((day) => day <= to);
-    return coverWithSpans(days, start, end);
+    const spans = coverWithSpans(days, start, end);
+    // The latest day is not in its longer spans yet.
+    return latest && isInPeriod(latest, { from, to }) && !spans.includes(latest) ? [...spans, latest] : spans;
   });
 }
 

@@ -1,11 +1,11 @@
 // Adds the ledger's postings to the community's figures. Sums are kept for every day, week, month and year, so that any
-// period can be read from a few of them.
-import { add, negated, type Day, type Quantity } from '#kernel';
-import { facts, temporal, type RowsOf } from '#runtime';
+// period can be read from a few of them. Most entries are for the latest day, which is added to the longer spans only
+// when a later day begins.
+import { addAmounts, negated, type Day } from '#kernel';
+import { facts, temporal, type Row, type RowsOf } from '#runtime';
 import { findDayOfEntry, type calendarTables } from './calendar.rows.ts';
-import { quantityInUnit } from './entries.ts';
 import type { Posting, Term } from './equation.ts';
-import { NO_CHANGES, type StockChange } from './figures.ts';
+import { NO_CHANGES, STOCK_CHANGES, type StockChange } from './figures.ts';
 
 export const figureTables = {
   /** Carriers and external parties. A party's kind never changes. */
@@ -29,6 +29,8 @@ export const figureTables = {
   ),
   /** Keyed by span, outside party, material and unit. */
   wentOut: temporal({ span: 'text', party: 'text', material: 'text', unit: 'text', amount: 'text' }, [['span']]),
+  /** One row: the day that is not yet in its week, month and year, and the keys of its rows in the two tables above. */
+  latest: temporal({ day: 'text', sum: 'json', wentOut: 'json' }),
   /**
    * What one entry adds to one figure. `datedBy` is the log position of the entry that gives it its day. `party` is the
    * outside party, for `wentOut`.
@@ -44,22 +46,29 @@ export const figureTables = {
       amount: 'text',
       party: 'text?',
     },
-    [['day'], ['day', 'measure'], ['day', 'material']],
+    [
+      ['day', 'measure', 'unit'],
+      ['day', 'measure', 'unit', 'material'],
+    ],
   ),
 };
 
 type Rows = RowsOf<typeof figureTables & typeof calendarTables>;
+type Sum = Row<typeof figureTables.sum.columns>;
+type WentOut = Row<typeof figureTables.wentOut.columns>;
 
+export const LATEST = 'latest';
 const WEEK = 7 * 86_400_000;
 const A_MONDAY = Date.parse('1970-01-05');
 
-/** Each function names the span that contains a day: its year, its month, its week and the day itself. */
-export const SPANS: readonly ((day: Day) => string)[] = [
+/** Each function names a span that contains a day: its year, its month and its week. */
+const LONG_SPANS: readonly ((day: Day) => string)[] = [
   (day) => day.slice(0, 4),
   (day) => day.slice(0, 7),
   (day) => `week ${Math.floor((Date.parse(day) - A_MONDAY) / WEEK)}`,
-  (day) => day,
 ];
+
+export const SPANS = [...LONG_SPANS, (day: Day): string => day];
 
 /** The stock follows from these, so `held` has no measure. */
 const MEASURE_OF_TERM: Readonly<Record<Exclude<Term, 'held'>, StockChange>> = {
@@ -74,21 +83,47 @@ const MEASURE_OF_TERM: Readonly<Record<Exclude<Term, 'held'>, StockChange>> = {
   taken: 'stolen',
 };
 
-const addTo = (sum: string, change: Quantity): string => add(quantityInUnit(change.unit, sum), change).amount;
-
-function addToSum({ sum }: Rows, span: string, material: string, measure: StockChange, change: Quantity): void {
-  const key = `${span} ${material} ${change.unit}`;
-  const before = sum.cell(key, measure);
-  if (before === undefined)
-    sum.open(key, { span, material, unit: change.unit, ...NO_CHANGES, [measure]: change.amount });
-  else sum.change(key, { [measure]: addTo(before, change) });
+function noteNewRow({ latest }: Rows, table: 'sum' | 'wentOut', span: string, key: string): void {
+  if (span === latest.cell(LATEST, 'day'))
+    latest.change(LATEST, { [table]: [...(latest.cell(LATEST, table) as readonly string[]), key] });
 }
 
-function addToWentOut({ wentOut }: Rows, span: string, material: string, party: string, change: Quantity): void {
-  const key = `${span} ${party} ${material} ${change.unit}`;
-  const before = wentOut.cell(key, 'amount');
-  if (before === undefined) wentOut.open(key, { span, party, material, ...change });
-  else wentOut.change(key, { amount: addTo(before, change) });
+function addToSum(rows: Rows, { span, material, unit }: Omit<Sum, StockChange>, measure: StockChange, amount: string) {
+  const key = `${span} ${material} ${unit}`;
+  const before = rows.sum.cell(key, measure);
+  if (before !== undefined) return rows.sum.change(key, { [measure]: addAmounts(before, amount) });
+  rows.sum.open(key, { span, material, unit, ...NO_CHANGES, [measure]: amount });
+  noteNewRow(rows, 'sum', span, key);
+}
+
+function addToWentOut(rows: Rows, part: WentOut): void {
+  const key = `${part.span} ${part.party} ${part.material} ${part.unit}`;
+  const before = rows.wentOut.cell(key, 'amount');
+  if (before !== undefined) return rows.wentOut.change(key, { amount: addAmounts(before, part.amount) });
+  rows.wentOut.open(key, part);
+  noteNewRow(rows, 'wentOut', part.span, key);
+}
+
+function addDayToLongSpans(rows: Rows, latest: Row<typeof figureTables.latest.columns>): void {
+  const sums = (latest.sum as readonly string[]).flatMap((key) => rows.sum.current(key) ?? []);
+  const wentOut = (latest.wentOut as readonly string[]).flatMap((key) => rows.wentOut.current(key) ?? []);
+  for (const span of LONG_SPANS.map((spanOf) => spanOf(latest.day))) {
+    for (const sum of sums)
+      for (const measure of STOCK_CHANGES.filter((one) => sum[one] !== '0'))
+        addToSum(rows, { ...sum, span }, measure, sum[measure]);
+    for (const part of wentOut) addToWentOut(rows, { ...part, span });
+  }
+}
+
+/** Makes the day the latest one if it is later. Returns the spans to which its entries must be added. */
+function prepareSpans(rows: Rows, day: Day): string[] {
+  const latest = rows.latest.current(LATEST);
+  if (latest && day < latest.day) return SPANS.map((spanOf) => spanOf(day));
+  if (day !== latest?.day) {
+    if (latest) addDayToLongSpans(rows, latest);
+    rows.latest[latest ? 'change' : 'open'](LATEST, { day, sum: [], wentOut: [] });
+  }
+  return [day];
 }
 
 interface DatedEntry {
@@ -110,9 +145,8 @@ export function addToFigures(rows: Rows, entry: DatedEntry, posting: Posting): v
   const day = passedOnAt === undefined ? entry.day : findDayOfEntry(rows, passedOnAt);
   const datedBy = passedOnAt ?? entry.datedBy;
   rows.contribution.add({ entry: entry.key, day, datedBy, measure, material, ...change, party: party ?? null });
-  for (const spanOf of SPANS) {
-    const span = spanOf(day);
-    addToSum(rows, span, material, measure, change);
-    if (party !== undefined) addToWentOut(rows, span, material, party, change);
+  for (const span of prepareSpans(rows, day)) {
+    addToSum(rows, { span, material, unit: change.unit }, measure, change.amount);
+    if (party !== undefined) addToWentOut(rows, { span, party, material, ...change });
   }
 }

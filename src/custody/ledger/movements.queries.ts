@@ -15,7 +15,7 @@ import {
 import { cursorRejections, type Page, type Seek } from '#runtime';
 import { listDaysWithEntries } from './calendar.rows.ts';
 import { sumMaterials, sumWentOutByParty } from './figures.queries.ts';
-import { LOSSES, type MaterialMeasure, type StockChange } from './figures.ts';
+import { FIGURE_UNITS, LOSSES, STOCK_CHANGES, type MaterialMeasure, type StockChange } from './figures.ts';
 import { entryMatcher, listLedgerEntries, maySeeLedgerEntry, redactEntry, type EntryFilter } from './ledger.queries.ts';
 import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
 
@@ -106,23 +106,38 @@ function entriesByDay(tables: LedgerTables, viewer: Viewer, filter: EntryFilter)
 
 type Contribution = NonNullable<ReturnType<LedgerTables['contribution']['get']>>;
 
+/** Finds the latest position that any of the seeks finds. Each call must start no later than the one before. */
+function joinSeeks(seeks: readonly Seek[]): Seek {
+  // Positions start at 1, so 0 marks a seek that has ended.
+  let found = seeks.map(() => Infinity);
+  return (from) => {
+    found = seeks.map((seek, index) => {
+      const position = found[index] ?? 0;
+      return position < from ? position : (seek(from) ?? 0);
+    });
+    return Math.max(...found) || undefined;
+  };
+}
+
 function contributionsByDay(
   tables: LedgerTables,
   viewer: Viewer,
   filter: MovementFilter,
   measure: MaterialMeasure,
 ): DatedFacts<Contribution> {
-  const { material, party } = filter;
+  const { material, unit, party } = filter;
   const [namedParty, outsideParty] = measure === 'wentOut' ? [undefined, party] : [party, undefined];
   const fits = entryMatcher({ ...filter, party: namedParty, period: undefined });
-  const index = material === undefined ? measure !== 'inStock' && { measure } : { material };
+  const lists = (measure === 'inStock' ? STOCK_CHANGES : [measure]).flatMap((change) =>
+    (unit ? [unit] : FIGURE_UNITS).map((one) => ({ measure: change, unit: one, ...(material && { material }) })),
+  );
   const maySeeEntryAt = (position: number): boolean => {
     const entry = tables.entry.get(`${position}.0`);
     return entry !== undefined && maySeeLedgerEntry(viewer, entry);
   };
   return {
     get: (key) => tables.contribution.get(key),
-    seekOn: (day) => tables.contribution.seeker({ day, ...index }, 'newest'),
+    seekOn: (day) => joinSeeks(lists.map((list) => tables.contribution.seeker({ day, ...list }, 'newest'))),
     toRow(part) {
       if ((measure !== 'inStock' && part.measure !== measure) || (outsideParty ?? part.party) !== part.party)
         return undefined;
