@@ -1,6 +1,7 @@
 // Events as earlier versions wrote them, read as today's.
 import { describe, expect, test } from '@jest/globals';
-import { communityView, FOUNDING_RULES, missingMembersProcess, signInDecider } from '#community';
+import { communityView, FOUNDING_RULES, missingMembersProcess, signInDecider, hashSecretCode } from '#community';
+import { accessKeysDecider } from '#community/access-keys/access-key.ts';
 import { catalogue } from '#registry.ts';
 import { given, type Past } from '../support/given.ts';
 
@@ -172,4 +173,23 @@ test('a browser that was signed in stays so, and one that was signed out does no
     ],
     links: ['l'],
   });
+});
+
+test('stored access keys still match their secrets, and a revoked one stays revoked', () => {
+  const secretHash = '15cb82e6ab4049116974336b08b6dd6e66f0dbfe5ca6637366b74f0398befa18';
+  const stored: readonly (readonly [string, object])[] = [
+    ['community.access-key-created.v1', { accessKey: 'hall', kind: 'screen', name: 'Hall', secretHash }],
+    ['community.access-key-created.v1', { accessKey: 'tool', kind: 'read', name: 'Grafana', secretHash: 'h' }],
+    ['community.access-key-revoked.v1', { accessKey: 'tool', kind: 'read', name: 'Grafana' }],
+  ];
+  const events = stored.map(
+    ([wire, written]) => catalogue.decode(wire, written) as Parameters<typeof accessKeysDecider.evolve>[1],
+  );
+  expect(events.reduce(accessKeysDecider.evolve, accessKeysDecider.initial)).toMatchObject([
+    { kind: 'screen', secretHash: hashSecretCode('key_00112233445566778899aabbccddeeff') },
+  ]);
+  expect(catalogue.decode('community.access-key-used.v1', { accessKey: 'hall', day: '2026-12-27' }).type).toBe(
+    'AccessKeyUsed',
+  );
+  expect(catalogue.decode('community.tokens-ended.v1', { person: 'p' }).type).toBe('TokensEnded');
 });

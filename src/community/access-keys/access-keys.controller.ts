@@ -96,7 +96,10 @@ export class AccessKeysController {
 
   @Delete(':accessKey')
   @ForLinkedPersons()
-  @Describes('Revoke a screen link or a read key', 'For stewards. It stops working at once, on every replica.')
+  @Describes(
+    'Revoke a screen link or a read key',
+    'For stewards. It stops working at once, and on other replicas as soon as they have the event.',
+  )
   @Rejects('StewardRequired', 'NoSuchAccessKey')
   revoke(@Command(RevokeAccessKey) command: RevokeAccessKey, @Acting() acting: Acting): Promise<Acknowledgement> {
     return this.commands.run(command, acting);
