@@ -41,6 +41,7 @@ inBrowser('correcting an entry', (browser) => {
     const lee = await opens(town.lee, '/', DESK);
     await follows(lee, 'Check');
     await sees(lee, 'Is this correction right?');
+    await sees(lee, 'Door to door · ');
     await presses(lee, 'Confirm');
     await follows(lee, 'See the lot before this correction');
     await sees(lee, 'A correction is waiting.');
@@ -61,6 +62,7 @@ inBrowser('correcting an entry', (browser) => {
     await kim.locator('.headline .more summary').click();
     await follows(kim, 'Correct an entry');
     await sees(kim, 'Which entry is wrong?');
+    await sees(kim, 'Door to door · ');
     await follows(kim, /^Intake/);
     await kim.getByLabel('The right amount').fill('10');
     await presses(kim, 'Correct the amount');

@@ -188,8 +188,8 @@ test('stored access keys still match their secrets, and a revoked one stays revo
   expect(events.reduce(accessKeysDecider.evolve, accessKeysDecider.initial)).toMatchObject([
     { kind: 'screen', secretHash: hashSecretCode('key_00112233445566778899aabbccddeeff') },
   ]);
-  expect(catalogue.decode('community.access-key-used.v1', { accessKey: 'hall', day: '2026-12-27' }).type).toBe(
+  expect(catalogue.decode('community.access-key-used.v1', { accessKey: 'hall', day: '2026-12-27' })?.type).toBe(
     'AccessKeyUsed',
   );
-  expect(catalogue.decode('community.tokens-ended.v1', { person: 'p' }).type).toBe('TokensEnded');
+  expect(catalogue.decode('community.tokens-ended.v1', { person: 'p' })?.type).toBe('TokensEnded');
 });

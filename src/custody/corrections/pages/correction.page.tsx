@@ -7,6 +7,7 @@ import type { Visit } from '#web/visit.ts';
 import { formatEntryTitle, mayConfirmCorrection, type CorrectionPageProps } from './corrections.ts';
 import { BackToLot } from './lists.page.tsx';
 import { CorrectionErrors } from './refused.page.tsx';
+import { Load, type WithLedger } from './load.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -69,9 +70,10 @@ function CorrectionTimeline({ visit, row: { state, proposedBy, proposedAt, settl
 export function CorrectionPage({
   visit,
   custody,
+  ledger,
   row,
   isUnread,
-}: CorrectionPageProps & Props & { readonly isUnread: boolean }) {
+}: CorrectionPageProps & WithLedger & Props & { readonly isUnread: boolean }) {
   const words = visit.words.custody.corrections;
   const isMade = row.state === 'made';
   const [before, after] = isMade ? words.figures.made : words.figures.proposed;
@@ -82,6 +84,7 @@ export function CorrectionPage({
       <h1>
         {formatEntryTitle(visit, custody, row)}. <b>{words.states[row.state]}</b>
       </h1>
+      <Load visit={visit} ledger={ledger} entry={row.entry} />
       <CorrectionErrors visit={visit} />
       <dl class="before-after">
         <dt>{before}</dt>

@@ -11,7 +11,7 @@ import {
   listLotEntries,
   type CorrectionTables,
 } from '../index.ts';
-import { findLotUnchecked, materialCustodyView, type CustodyTables } from '#custody';
+import { findLotUnchecked, materialCustodyView, ledgerView, type CustodyTables, type LedgerTables } from '#custody';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';
@@ -39,9 +39,9 @@ export class CorrectionPages {
       params: { lot = '' },
       query: { cursor },
     } = visit;
-    return this.showToSignedInReader(visit, (tables, custody) => {
+    return this.showToSignedInReader(visit, (tables, custody, ledger) => {
       if (!findLotUnchecked(custody, lot)) notFound('lot', lot);
-      return EntriesPage({ visit, custody, lot, page: listLotEntries(tables, viewer, lot, { after: cursor }) });
+      return EntriesPage({ visit, custody, ledger, lot, page: listLotEntries(tables, viewer, lot, { after: cursor }) });
     });
   }
 
@@ -51,11 +51,12 @@ export class CorrectionPages {
       viewer,
       params: { lot = '', entry: position = '' },
     } = visit;
-    return this.showToSignedInReader(visit, (tables, custody) => {
+    return this.showToSignedInReader(visit, (tables, custody, ledger) => {
       const entry = findLotEntry(tables, viewer, lot, Number(position)) ?? notFound('entry', position);
       return EntryPage({
         visit,
         custody,
+        ledger,
         entry,
         rows: findCorrections(tables, viewer, { lot, entry: entry.entry }).rows,
       });
@@ -85,9 +86,9 @@ export class CorrectionPages {
       viewer,
       params: { correction: id = '' },
     } = visit;
-    return this.showToSignedInReader(visit, (tables, custody) => {
+    return this.showToSignedInReader(visit, (tables, custody, ledger) => {
       const row = correctionById(tables, viewer, id) ?? notFound('correction', id);
-      return CorrectionPage({ visit, custody, row, isUnread: isUnread(tables, viewer, id) });
+      return CorrectionPage({ visit, custody, ledger, row, isUnread: isUnread(tables, viewer, id) });
     });
   }
 
@@ -118,10 +119,14 @@ export class CorrectionPages {
    */
   private async showToSignedInReader(
     visit: Visit,
-    draw: (tables: CorrectionTables, custody: CustodyTables) => VNode,
+    draw: (tables: CorrectionTables, custody: CustodyTables, ledger: LedgerTables) => VNode,
   ): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const main = draw(await visit.read(correctionsView), await visit.read(materialCustodyView));
+    const main = draw(
+      await visit.read(correctionsView),
+      await visit.read(materialCustodyView),
+      await visit.read(ledgerView),
+    );
     return this.pages.show(visit, { title: visit.words.custody.corrections.title, main });
   }
 }

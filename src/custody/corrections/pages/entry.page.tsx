@@ -6,6 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import { formatEntryTitle, entryPath, type CorrectionPageProps } from './corrections.ts';
 import { BackToLot, CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
 import { CorrectionErrors } from './refused.page.tsx';
+import { Load, type WithLedger } from './load.tsx';
 
 const mayCorrectSource = ({ viewer }: Visit, { cause, by }: EntryRow): boolean =>
   cause === 'intake' && (viewer.roles.includes('keeper') || (viewer.member && viewer.person === by));
@@ -40,8 +41,9 @@ function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: E
 
 export function EntryPage({
   entry,
+  ledger,
   ...shown
-}: CorrectionPageProps & { readonly entry: EntryRow; readonly rows: readonly CorrectionRow[] }) {
+}: CorrectionPageProps & WithLedger & { readonly entry: EntryRow; readonly rows: readonly CorrectionRow[] }) {
   const { visit, custody } = shown;
   const words = visit.words.custody.corrections;
   return (
@@ -51,6 +53,7 @@ export function EntryPage({
         {formatEntryTitle(visit, custody, entry)}:{' '}
         <b>{entry.amount === '0' ? words.struck : formatExactQuantity(visit, entry)}</b>
       </h1>
+      <Load visit={visit} ledger={ledger} entry={entry.entry} />
       <p class="quote">
         {words.enteredBy({ name: visit.name(entry.by) })}, {visit.formatDayAndTime(entry.at)}
       </p>

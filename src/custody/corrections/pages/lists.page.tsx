@@ -7,6 +7,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatEntryTitle, entryPath, summariseCorrection, type CorrectionPageProps } from './corrections.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
+import { Load, type WithLedger } from './load.tsx';
 
 type Corrections = CorrectionPageProps & { readonly rows: readonly CorrectionRow[] };
 
@@ -56,9 +57,10 @@ export function CorrectionsOfLot({ rows, visit, custody }: Corrections) {
 export function EntriesPage({
   visit,
   custody,
+  ledger,
   lot,
   page: { rows, next },
-}: CorrectionPageProps & { readonly lot: string; readonly page: Page<EntryRow> }) {
+}: CorrectionPageProps & WithLedger & { readonly lot: string; readonly page: Page<EntryRow> }) {
   const {
     custody: { corrections: words },
   } = visit.words;
@@ -76,8 +78,9 @@ export function EntriesPage({
               {formatEntryTitle(visit, custody, row)}:{' '}
               {row.amount === '0' ? words.struck : formatExactQuantity(visit, row)}
             </a>
+            <Load visit={visit} ledger={ledger} entry={row.entry} />
             <span>
-              {visit.name(row.by)}, {visit.formatDayAndTime(row.at)}
+              {words.enteredBy({ name: visit.name(row.by) })}, {visit.formatDayAndTime(row.at)}
             </span>
           </li>
         ))}

@@ -8,7 +8,7 @@ import { withTermDescription, withTermDescriptions } from './api-terms.ts';
 import { Acknowledgement } from '../responses/answer.ts';
 import { DRY_RUN_TYPE, DryRun } from '../commands/dry-run.ts';
 import type { ResponseShape, RouteMetadata } from './metadata.ts';
-import { Paging } from '../requests/reading.ts';
+import { docOf } from '#validation';
 import { describeProblemResponses, type ProblemSources } from './api-problems.ts';
 import { TOTAL } from '../responses/totals.ts';
 
@@ -335,8 +335,7 @@ function toProblemSources(
     body: metadata.command !== undefined && method !== 'get',
     file: metadata.takesFile === true,
     reading: metadata.reading === true,
-    paging:
-      metadata.listing !== undefined && (metadata.listing === Paging || metadata.listing.prototype instanceof Paging),
+    paging: metadata.listing !== undefined && docOf(metadata.listing, 'cursor') !== undefined,
     path: pathNames.length > 0,
     rejects: metadata.rejects ?? [],
   };

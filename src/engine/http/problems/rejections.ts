@@ -34,7 +34,11 @@ export const edgeRejections = defineRejections({
     'the value of asOf is not a position, a date or a timestamp',
     'Write 4711, 2026-03-02 or 2026-03-02T10:00:00+01:00.',
   ],
-  InvalidDay: [400, 'the start or the end of the period is not a date', 'Write it like this: 2026-03-02.'],
+  InvalidDay: [
+    400,
+    'the start or the end of the period is not a date',
+    'Write it like this: 2026-03-02. Check that the month has such a day.',
+  ],
   PeriodEndsBeforeStart: [400, 'the period ends before it starts', 'Swap the two dates, or correct one of them.'],
   InvalidWaitFor: [400, 'the value of waitFor is not a position in the record', 'Use a whole number, starting from 1.'],
   InvalidLastEventId: [
@@ -52,7 +56,7 @@ export const edgeRejections = defineRejections({
   InvalidToken: [
     401,
     'your token has expired or is not valid here',
-    'Sign in again, or get a new token from its issuer. `POST /tokens` renews one that is still valid.',
+    'Sign in again, or get a new token from its issuer. `POST /tokens` renews one that is still valid. Send a read key whole, as `Bearer key_…`.',
   ],
   InvalidAccessKey: [
     401,
