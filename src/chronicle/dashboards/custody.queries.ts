@@ -88,7 +88,8 @@ export async function readCustody(
   ]);
   const community = readCommunity(people);
   const before = periodBefore(period);
-  const isComparable = community && dayOf(msOf(community.foundedAt), community.timeZone) <= before.from;
+  const existedBefore = community && dayOf(msOf(community.foundedAt), community.timeZone) <= before.from;
+  const isComparable = existedBefore && period.to <= today;
   const sums = sumMaterials(ledger, isComparable ? [before, ...steps] : steps);
   const earlier = isComparable ? sums.shift() : undefined;
   const materials = joinSteps(sums);

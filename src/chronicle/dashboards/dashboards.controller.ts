@@ -2,6 +2,7 @@
 import { Controller, Get } from '@nestjs/common';
 import { IsIn, IsString, IsUUID, MaxLength } from 'class-validator';
 import { communityView, readCommunity } from '#community';
+import { FIGURE_UNITS } from '#custody';
 import {
   Answers,
   Describes,
@@ -20,7 +21,7 @@ import {
   Views,
   ForAccessKeys,
 } from '#http';
-import { dayOf, msOf, STEPS, type Step, type Viewer } from '#kernel';
+import { dayOf, msOf, STEPS, type Step, type Unit, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import type { ReadView } from '../stories/index.ts';
 import { clearanceOf } from './clearance.ts';
@@ -50,6 +51,11 @@ class SeriesListing extends PeriodQuery {
   @IsString()
   @MaxLength(128)
   readonly material?: string;
+
+  @Doc('Only kilograms, litres or pieces, for a measure of material.')
+  @Optional()
+  @IsIn(FIGURE_UNITS)
+  readonly unit?: Unit;
 
   @Doc('Only the refusals under the protocol with this code, or the barrier with this id.')
   @Optional()
@@ -86,12 +92,13 @@ export class DashboardsController {
   @Rejects(...BAD_PERIOD, 'MeasureNotKeptThatWay', 'FigureNotPublic', 'NotFound', 'SeriesTooLong')
   async series(@Reading() at: Reading, @Listing(SeriesListing) listing: SeriesListing, @Viewing() viewer: Viewer) {
     const { position, read, period, clearance } = await this.open(at, listing, viewer);
-    const { measure, step = 'month', by, material, protocol, party } = listing;
-    const query = { measure, period, step, by, material, protocol, party };
+    const { measure, step = 'month', by, material, unit, protocol, party } = listing;
+    const query = { measure, period, step, by, material, unit, protocol, party };
     assertMayRead(query, clearance);
     for (const dimension of DIMENSIONS) {
       const key = query[dimension];
-      if (key !== undefined && (await readNames(read, dimension))(key) === undefined) notFound(dimension, key);
+      if (key !== undefined && (await readNames(read, dimension))(key) === undefined)
+        notFound(dimension === 'party' ? 'outside party' : dimension, key);
     }
     return timeDependentAnswer(position, { rows: await readSeries(read, query) });
   }

@@ -23,7 +23,7 @@ export const seriesSchema = objectOf<{ rows: unknown }>({
     objectOf<SeriesRow>({
       start: day('The first day of the step. The first step starts with the period.'),
       group: textOrNull(
-        'The code or id of the material, protocol or party. Null without `by`. Blocked offers to members and facilities are in the group `community`.',
+        'The code or id of the material, protocol or party. Null without `by`. Blocked offers to members and facilities are in the group `community`, which has the community’s name.',
       ),
       name: textOrNull('The group’s name.'),
       amount: text('An exact decimal.'),
@@ -73,7 +73,7 @@ const custody = objectOf<CustodyShown>({
   bySteps: listOf(objectOf<Masses>(masses), 'The same for each step.'),
   before: orNull(
     objectOf<NonNullable<CustodyShown['before']>>({ ...period, takenIn: amounts.takenIn }),
-    'The period of the same length before. Null unless the community existed from its start.',
+    'The period of the same length before. Null if the community did not exist from its start, or if the asked period ends after today.',
   ),
   materials: listOf(material, 'One row for each material and unit.'),
 });

@@ -1,6 +1,13 @@
 // The measures of `/series`: how each can be divided, who may see it, and where it is read from.
 import { communityView, readCommunity } from '#community';
-import { ledgerView, MATERIAL_MEASURES, sumMaterials, sumWentOutByParty, type MaterialMeasure } from '#custody';
+import {
+  ledgerView,
+  MATERIAL_MEASURES,
+  sumMaterials,
+  sumWentOutByParty,
+  type FigureFilter,
+  type MaterialMeasure,
+} from '#custody';
 import {
   countBlockedOffers,
   countSabotageReports,
@@ -37,8 +44,22 @@ export interface Part extends Partial<Record<Dimension, readonly string[]>> {
 interface Definition {
   readonly dimensions: readonly Dimension[];
   readonly needs: keyof Clearance;
-  /** Each step's parts. They name their party only if `byParty` is set. */
-  readonly read: (read: ReadView, steps: readonly Period[], byParty: boolean) => Promise<Part[][]>;
+  /** Each step's parts. They name their party only if `byParty` is set. Only material measures apply `filter`. */
+  readonly read: (
+    read: ReadView,
+    steps: readonly Period[],
+    byParty: boolean,
+    filter: FigureFilter,
+  ) => Promise<Part[][]>;
+}
+
+/** The group of the blocked offers to members and facilities. */
+export const COMMUNITY_GROUP = 'community';
+
+/** Like `map`, but steps that share one list also share one result. A long series has many such steps. */
+export function mapSteps<T, R>(steps: readonly T[], convert: (step: T) => R): R[] {
+  const results = new Map([...new Set(steps)].map((step) => [step, convert(step)]));
+  return steps.map((step) => results.get(step) as R);
 }
 
 /** The material measures that `/totals` has, and that the charter can therefore release. */
@@ -54,20 +75,20 @@ export const turnoutOf = ({ voted, eligible }: VoteCount): number | null =>
 const materialMeasure = (measure: MaterialMeasure): Definition => ({
   dimensions: measure === 'wentOut' ? ['material', 'party'] : ['material'],
   needs: PUBLIC_MEASURES.some((one) => one === measure) ? 'totals' : 'everything',
-  async read(read, steps, byParty) {
+  async read(read, steps, byParty, filter) {
     const ledger = await read(ledgerView);
     if (byParty)
-      return sumWentOutByParty(ledger, steps).map((step) =>
+      return sumWentOutByParty(ledger, steps, filter).map((step) =>
         step.map(({ party, material, ...quantity }) => ({ party: [party], material: [material], ...quantity })),
       );
-    return sumMaterials(ledger, steps).map((step) =>
+    return mapSteps(sumMaterials(ledger, steps, filter), (step) =>
       step.map((one) => ({ material: [one.material], amount: one[measure], unit: one.unit })),
     );
   },
 });
 
 const toPart = ({ party, material, rules, count }: RefusalCount): Part => ({
-  party: [party || 'community'],
+  party: [party || COMMUNITY_GROUP],
   material: [material],
   protocol: rules,
   amount: String(count),

@@ -3,10 +3,9 @@ import {
   addDays,
   countDays,
   countSteps,
-  FIRST_DAY,
-  LAST_DAY,
   lastTwelveMonths,
   stepAround,
+  type AskedPeriod,
   type Day,
   type Period,
   type Step,
@@ -14,9 +13,11 @@ import {
 import { dashboardRejections, MOST_YEARS } from './rejections.ts';
 
 /** Without an end, the period lasts until today. Without a start, it has twelve months. */
-export function closePeriod({ from, to }: Period = { from: FIRST_DAY, to: LAST_DAY }, today: Day): Period {
-  const end = to !== LAST_DAY ? to : from > today ? from : today;
-  return from === FIRST_DAY ? lastTwelveMonths(end) : { from, to: end };
+export function closePeriod(asked: AskedPeriod | undefined, today: Day): Period {
+  if (!asked) return lastTwelveMonths(today);
+  const { from, to, leftOut } = asked;
+  if (leftOut === 'from') return lastTwelveMonths(to);
+  return leftOut === 'to' ? { from, to: from > today ? from : today } : { from, to };
 }
 
 const MOST_COLUMNS: readonly (readonly [Step, number])[] = [

@@ -5,11 +5,7 @@ export const MOST_ROWS = 10_000;
 export const MOST_YEARS = 100;
 
 export const dashboardRejections = defineRejections({
-  FigureNotPublic: [
-    403,
-    'this figure is only for members',
-    'Sign in, or ask a steward for a read key. Figures by party are never public.',
-  ],
+  FigureNotPublic: [403, 'this figure is only for members', 'Sign in, or ask a steward for a read key.'],
   MeasureNotKeptThatWay: [
     400,
     'this measure cannot be divided or filtered that way',

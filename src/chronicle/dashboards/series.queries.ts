@@ -1,11 +1,20 @@
 // One measure over time, as flat rows that any charting tool can draw.
-import { communityView } from '#community';
+import { communityView, readCommunity } from '#community';
 import { materialCustodyView } from '#custody';
 import { listProtocolCourses, protocolStatusView } from '#governance';
 import { addAmounts, countSteps, divideIntoSteps, STEPS, type Day, type Period, type Step, type Unit } from '#kernel';
 import type { ReadView } from '../stories/index.ts';
 import type { Clearance } from './clearance.ts';
-import { definitionOf, DIMENSIONS, isMaterialMeasure, type Dimension, type Measure, type Part } from './measures.ts';
+import {
+  COMMUNITY_GROUP,
+  definitionOf,
+  DIMENSIONS,
+  isMaterialMeasure,
+  mapSteps,
+  type Dimension,
+  type Measure,
+  type Part,
+} from './measures.ts';
 import { dashboardRejections, MOST_ROWS } from './rejections.ts';
 
 export interface SeriesQuery extends Partial<Record<Dimension, string | undefined>> {
@@ -13,6 +22,7 @@ export interface SeriesQuery extends Partial<Record<Dimension, string | undefine
   readonly period: Period;
   readonly step: Step;
   readonly by?: Dimension | undefined;
+  readonly unit?: Unit | undefined;
 }
 
 export interface SeriesRow {
@@ -23,9 +33,9 @@ export interface SeriesRow {
   readonly unit: Unit | null;
 }
 
-/** One line of a chart. Its amounts are keyed by the index of their step. */
+/** One line of a chart, with an amount for each step. */
 interface Line extends Pick<SeriesRow, 'group' | 'unit'> {
-  readonly amounts: Map<number, string>;
+  readonly amountAt: (step: number) => string;
 }
 
 const usesDimension = (query: SeriesQuery, dimension: Dimension): boolean =>
@@ -35,7 +45,10 @@ const usesDimension = (query: SeriesQuery, dimension: Dimension): boolean =>
 export function assertMayRead(query: SeriesQuery, clearance: Clearance): void {
   const { measure } = query;
   const { dimensions, needs } = definitionOf(measure);
-  const asked = DIMENSIONS.find((one) => usesDimension(query, one) && !dimensions.includes(one));
+  const asked =
+    query.unit && !isMaterialMeasure(measure)
+      ? 'unit'
+      : DIMENSIONS.find((one) => usesDimension(query, one) && !dimensions.includes(one));
   if (asked) throw dashboardRejections.MeasureNotKeptThatWay({ measure, asked, possible: dimensions });
   if (!clearance[usesDimension(query, 'party') ? 'everything' : needs])
     throw dashboardRejections.FigureNotPublic({ measure });
@@ -49,41 +62,64 @@ export async function readNames(read: ReadView, dimension: Dimension): Promise<(
     const titles = new Map(enacted.map(({ key, title }) => [key, title]));
     return (key) => titles.get(key);
   }
-  const table = dimension === 'party' ? (await read(communityView)).party : (await read(materialCustodyView)).material;
-  return (key) => table.get(key)?.name;
+  if (dimension === 'material') {
+    const { material } = await read(materialCustodyView);
+    return (key) => material.get(key)?.name;
+  }
+  const people = await read(communityView);
+  return (key) => {
+    if (key === COMMUNITY_GROUP) return readCommunity(people)?.name;
+    const party = people.party.get(key);
+    return party?.kind === 'facility' ? undefined : party?.name;
+  };
 }
 
-async function readLines(read: ReadView, query: SeriesQuery, steps: readonly Period[]): Promise<Line[]> {
-  const { measure, by } = query;
+/** One step's amounts, keyed by their line. */
+function sumByLine(query: SeriesQuery, parts: readonly Part[]) {
   const filters = DIMENSIONS.filter((one) => query[one] !== undefined);
   const isWanted = (part: Part): boolean =>
     part.amount !== '0' && filters.every((one) => part[one]?.includes(query[one] as string));
-  const lines = new Map<string, Line>();
-  const partsBySteps = await definitionOf(measure).read(read, steps, usesDimension(query, 'party'));
-  for (const [index, parts] of partsBySteps.entries()) {
-    for (const { amount, unit = null, ...part } of parts.filter(isWanted)) {
-      for (const group of by ? (part[by] ?? []) : [null]) {
-        const key = `${group} ${unit}`;
-        const line = lines.get(key) ?? { group, unit, amounts: new Map<number, string>() };
-        lines.set(key, line);
-        line.amounts.set(index, addAmounts(line.amounts.get(index) ?? '0', amount));
-      }
+  const sums = new Map<string, Pick<SeriesRow, 'group' | 'unit' | 'amount'>>();
+  for (const { amount, unit = null, ...part } of parts.filter(isWanted)) {
+    for (const group of query.by ? (part[query.by] ?? []) : [null]) {
+      const key = `${group} ${unit}`;
+      sums.set(key, { group, unit, amount: addAmounts(sums.get(key)?.amount ?? '0', amount) });
     }
   }
-  if (lines.size === 0 && !by)
-    return [{ group: null, unit: isMaterialMeasure(measure) ? 'KGM' : null, amounts: new Map() }];
-  return [...lines].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, line]) => line);
+  return sums;
 }
 
-function assertFits({ period, step }: SeriesQuery, lines: readonly Line[]): void {
-  const rowsAt = (one: Step): number => countSteps(period, one) * Math.max(lines.length, 1);
-  if (rowsAt(step) <= MOST_ROWS) return;
-  const stepThatFits = STEPS.find((one) => rowsAt(one) <= MOST_ROWS) ?? null;
-  throw dashboardRejections.SeriesTooLong({ rows: rowsAt(step), most: MOST_ROWS, stepThatFits });
+async function readLines(read: ReadView, query: SeriesQuery, steps: readonly Period[]): Promise<Line[]> {
+  const { measure, by, unit: onlyUnit = 'KGM' } = query;
+  const parts = await definitionOf(measure).read(read, steps, usesDimension(query, 'party'), query);
+  const sums = mapSteps(parts, (step) => sumByLine(query, step));
+  const lines = new Map([...new Set(sums)].flatMap((step) => Array.from(step)));
+  if (lines.size === 0 && !by)
+    return [{ group: null, unit: isMaterialMeasure(measure) ? onlyUnit : null, amountAt: () => '0' }];
+  return [...lines]
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, { group, unit }]) => ({ group, unit, amountAt: (step) => sums[step]?.get(key)?.amount ?? '0' }));
 }
 
 /** With more steps than this, the period is read as a whole first, so that a refusal costs little. */
 const MANY_STEPS = 366;
+
+/** Undefined if the series has too many rows at this step. */
+async function readLinesThatFit(read: ReadView, query: SeriesQuery, step: Step): Promise<Line[] | undefined> {
+  const { period } = query;
+  const steps = countSteps(period, step);
+  const fit = (lines: readonly Line[]): boolean => steps * Math.max(lines.length, 1) <= MOST_ROWS;
+  // The whole period can have fewer lines than its steps, for example if a material has run out, but never more.
+  if (steps > MANY_STEPS && !fit(await readLines(read, query, [period]))) return undefined;
+  const lines = await readLines(read, query, divideIntoSteps(period, step));
+  return fit(lines) ? lines : undefined;
+}
+
+async function findStepThatFits(read: ReadView, query: SeriesQuery): Promise<Step | null> {
+  for (const step of STEPS.slice(STEPS.indexOf(query.step) + 1))
+    if (await readLinesThatFit(read, query, step)) return step;
+  return null;
+}
 
 /**
  * Does no access control: call `assertMayRead` first.
@@ -91,13 +127,12 @@ const MANY_STEPS = 366;
  */
 export async function readSeries(read: ReadView, query: SeriesQuery): Promise<SeriesRow[]> {
   const { period, step, by } = query;
-  if (countSteps(period, step) > MANY_STEPS) assertFits(query, await readLines(read, query, [period]));
-  const steps = divideIntoSteps(period, step);
-  const lines = await readLines(read, query, steps);
-  assertFits(query, lines);
+  const lines = await readLinesThatFit(read, query, step);
+  if (!lines)
+    throw dashboardRejections.SeriesTooLong({ most: MOST_ROWS, stepThatFits: await findStepThatFits(read, query) });
   const nameOf = by && (await readNames(read, by));
   const named = lines.map((line) => ({ ...line, name: line.group && (nameOf?.(line.group) ?? line.group) }));
-  return steps.flatMap(({ from: start }, index) =>
-    named.map(({ group, name, unit, amounts }) => ({ start, group, name, amount: amounts.get(index) ?? '0', unit })),
+  return divideIntoSteps(period, step).flatMap(({ from: start }, index) =>
+    named.map(({ group, name, unit, amountAt }) => ({ start, group, name, amount: amountAt(index), unit })),
   );
 }

@@ -1,6 +1,6 @@
 // The day on which each ledger entry counts: the day on which it happened, in the community's time zone. A correction
 // counts on the day of the entry that it corrects.
-import { dayOf, FIRST_DAY, msOf, type Day, type Recorded } from '#kernel';
+import { countingDayOf, FIRST_DAY, msOf, type Day, type Recorded } from '#kernel';
 import { temporal, type ReaderOf, type Row, type RowsOf } from '#runtime';
 import type { LedgerEvent } from './entries.ts';
 
@@ -30,13 +30,10 @@ export function openCalendar({ calendar }: Rows, timeZone = 'UTC'): Row<typeof c
 /** Time zone lookups are slow, so the last one is cached. */
 let cached = { minute: NaN, timeZone: '', day: FIRST_DAY };
 
-/** An entry dated before the first day of any period counts on that day, so that no figure misses it. */
 function localDay(ms: number, timeZone: string): Day {
   const minute = Math.floor(ms / MINUTE);
-  if (minute !== cached.minute || timeZone !== cached.timeZone) {
-    const day = dayOf(ms, timeZone);
-    cached = { minute, timeZone, day: day < FIRST_DAY ? FIRST_DAY : day };
-  }
+  if (minute !== cached.minute || timeZone !== cached.timeZone)
+    cached = { minute, timeZone, day: countingDayOf(ms, timeZone) };
   return cached.day;
 }
 

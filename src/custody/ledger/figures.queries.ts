@@ -1,10 +1,18 @@
 // Reads the figures of periods from the ledger's sums. A read costs by the number of steps and materials, however many
 // entries they have.
-import { add, addDays, FIRST_DAY, subtract, isInPeriod, type Day, type Period, type Unit } from '#kernel';
+import { addAmounts, addDays, FIRST_DAY, subtract, isInPeriod, type Day, type Period, type Unit } from '#kernel';
 import { listDaysWithEntries } from './calendar.rows.ts';
 import { quantityInUnit } from './entries.ts';
-import { LATEST, SPANS } from './figures.rows.ts';
-import { GAINS, LOSSES, NO_CHANGES, STOCK_CHANGES, type MaterialFigures, type WentOut } from './figures.ts';
+import { LATEST, SPANS, sumKey } from './figures.rows.ts';
+import {
+  FIGURE_UNITS,
+  GAINS,
+  LOSSES,
+  NO_CHANGES,
+  STOCK_CHANGES,
+  type MaterialFigures,
+  type WentOut,
+} from './figures.ts';
 import type { LedgerTables } from './ledger.view.ts';
 
 /** The fewest spans that contain exactly the days from index `start` up to, but not including, `end`. */
@@ -41,11 +49,6 @@ function findSpans(ledger: LedgerTables, periods: readonly Period[]): string[][]
 }
 
 /** Most figures are zero, and exact arithmetic is slow. */
-function plus(unit: string, a: string, b: string): string {
-  if (a === '0' || b === '0') return a === '0' ? b : a;
-  return add(quantityInUnit(unit, a), quantityInUnit(unit, b)).amount;
-}
-
 const minus = (unit: string, a: string, b: string): string =>
   b === '0' ? a : subtract(quantityInUnit(unit, a), quantityInUnit(unit, b)).amount;
 
@@ -64,12 +67,29 @@ const startFigures = (material: string, unit: Unit, stock: string): RunningFigur
 const hasAnyFigure = (figures: MaterialFigures): boolean =>
   figures.inStock !== '0' || STOCK_CHANGES.some((measure) => figures[measure] !== '0');
 
-function sumStep({ sum }: LedgerTables, spans: readonly string[], before: readonly MaterialFigures[]) {
+export interface FigureFilter {
+  readonly material?: string | undefined;
+  readonly unit?: string | undefined;
+}
+
+const matches = (row: Record<'material' | 'unit', string>, { material, unit }: FigureFilter): boolean =>
+  (material ?? row.material) === row.material && (unit ?? row.unit) === row.unit;
+
+function readSums({ sum }: LedgerTables, span: string, filter: FigureFilter) {
+  const { material } = filter;
+  const rows =
+    material === undefined
+      ? [...sum.scan({ span })]
+      : FIGURE_UNITS.flatMap((unit) => sum.get(sumKey(span, material, unit)) ?? []);
+  return rows.filter((row) => matches(row, filter));
+}
+
+function sumStep(sums: ReturnType<typeof readSums>, before: readonly MaterialFigures[]) {
   const step = new Map(before.map((one) => [keyOf(one), startFigures(one.material, one.unit, one.inStock)]));
-  for (const row of spans.flatMap((span) => [...sum.scan({ span })])) {
+  for (const row of sums) {
     const figures = step.get(keyOf(row)) ?? startFigures(row.material, row.unit as Unit, '0');
-    for (const measure of STOCK_CHANGES) figures[measure] = plus(row.unit, figures[measure], row[measure]);
-    for (const gain of GAINS) figures.inStock = plus(row.unit, figures.inStock, row[gain]);
+    for (const measure of STOCK_CHANGES) figures[measure] = addAmounts(figures[measure], row[measure]);
+    for (const gain of GAINS) figures.inStock = addAmounts(figures.inStock, row[gain]);
     for (const loss of LOSSES) figures.inStock = minus(row.unit, figures.inStock, row[loss]);
     step.set(keyOf(row), figures);
   }
@@ -79,25 +99,39 @@ function sumStep({ sum }: LedgerTables, spans: readonly string[], before: readon
 }
 
 /**
- * The figures of each step, by material code. A material is left out of a step in which all its figures are zero.
+ * The figures of each step, by material code. A material is left out of a step in which all its figures are zero. Steps
+ * without entries that follow each other share one list.
  * @param steps periods that follow each other without a gap
  */
-export function sumMaterials(ledger: LedgerTables, steps: readonly Period[]): MaterialFigures[][] {
+export function sumMaterials(
+  ledger: LedgerTables,
+  steps: readonly Period[],
+  filter: FigureFilter = {},
+): MaterialFigures[][] {
   if (!steps[0]) return [];
   const earlier = { from: FIRST_DAY, to: addDays(steps[0].from, -1) };
   const figures: MaterialFigures[][] = [];
-  for (const spans of findSpans(ledger, [earlier, ...steps]))
-    figures.push(sumStep(ledger, spans, figures.at(-1) ?? []));
+  let wasEmpty = false;
+  for (const spans of findSpans(ledger, [earlier, ...steps])) {
+    const [sums, before] = [spans.flatMap((span) => readSums(ledger, span, filter)), figures.at(-1) ?? []];
+    figures.push(wasEmpty && sums.length === 0 ? before : sumStep(sums, before));
+    wasEmpty = sums.length === 0;
+  }
   return figures.slice(1);
 }
 
 /** Each step's `wentOut`, by outside party. */
-export function sumWentOutByParty(ledger: LedgerTables, steps: readonly Period[]): WentOut[][] {
+export function sumWentOutByParty(
+  ledger: LedgerTables,
+  steps: readonly Period[],
+  filter: FigureFilter = {},
+): WentOut[][] {
   return findSpans(ledger, steps).map((spans) => {
     const step = new Map<string, WentOut>();
     for (const row of spans.flatMap((span) => [...ledger.wentOut.scan({ span })])) {
+      if (!matches(row, filter)) continue;
       const key = `${row.party} ${keyOf(row)}`;
-      const amount = plus(row.unit, step.get(key)?.amount ?? '0', row.amount);
+      const amount = addAmounts(step.get(key)?.amount ?? '0', row.amount);
       step.set(key, { party: row.party, material: row.material, unit: row.unit as Unit, amount });
     }
     return [...step.values()].filter(({ amount }) => amount !== '0');

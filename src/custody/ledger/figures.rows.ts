@@ -83,13 +83,15 @@ const MEASURE_OF_TERM: Readonly<Record<Exclude<Term, 'held'>, StockChange>> = {
   taken: 'stolen',
 };
 
+export const sumKey = (span: string, material: string, unit: string): string => `${span} ${material} ${unit}`;
+
 function noteNewRow({ latest }: Rows, table: 'sum' | 'wentOut', span: string, key: string): void {
   if (span === latest.cell(LATEST, 'day'))
     latest.change(LATEST, { [table]: [...(latest.cell(LATEST, table) as readonly string[]), key] });
 }
 
 function addToSum(rows: Rows, { span, material, unit }: Omit<Sum, StockChange>, measure: StockChange, amount: string) {
-  const key = `${span} ${material} ${unit}`;
+  const key = sumKey(span, material, unit);
   const before = rows.sum.cell(key, measure);
   if (before !== undefined) return rows.sum.change(key, { [measure]: addAmounts(before, amount) });
   rows.sum.open(key, { span, material, unit, ...NO_CHANGES, [measure]: amount });

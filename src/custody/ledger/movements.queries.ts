@@ -2,6 +2,7 @@
 import type { RequestedPage } from '#community';
 import {
   add,
+  ALL_TIME,
   FIRST_DAY,
   isInPeriod,
   LAST_DAY,
@@ -31,7 +32,6 @@ export type MovementRow = LedgerEntryRow & {
 };
 
 const NOT_COUNTED = { measure: null, counted: null, outsideParty: null };
-const ALL_TIME: Period = { from: FIRST_DAY, to: LAST_DAY };
 const PAGE = 50;
 /** A page ends early once it has skipped this many rows, so that a rare filter cannot make it slow. */
 const MOST_SKIPPED = 2_000;
@@ -187,20 +187,19 @@ export function listMovements(
  * figure, because of the filter or of what the viewer may see.
  */
 export function sumMovements(tables: LedgerTables, viewer: Viewer, filter: MovementFilter): Quantity[] | undefined {
-  const { measure, material, unit, party, lot } = filter;
+  const { measure, party, lot } = filter;
   if (measure === undefined || !viewer.member || lot !== undefined) return undefined;
   if (party !== undefined && measure !== 'wentOut') return undefined;
   const steps = [listedPeriod(filter)];
   const parts =
     party === undefined
-      ? sumMaterials(tables, steps)
+      ? sumMaterials(tables, steps, filter)
           .flat()
-          .map((one) => ({ material: one.material, unit: one.unit, amount: one[measure] }))
-      : sumWentOutByParty(tables, steps)
+          .map((one) => ({ unit: one.unit, amount: one[measure] }))
+      : sumWentOutByParty(tables, steps, filter)
           .flat()
           .filter((one) => one.party === party);
-  const wanted = parts.filter((one) => (material ?? one.material) === one.material && (unit ?? one.unit) === one.unit);
-  return [...Map.groupBy(wanted, (one) => one.unit).values()]
+  return [...Map.groupBy(parts, (one) => one.unit).values()]
     .map((some) => some.map(quantityOf).reduce(add))
     .filter(({ amount }) => amount !== '0');
 }

@@ -78,8 +78,9 @@ export const ledger = {
     order: 'The latest entry comes first.',
     byDay: 'The latest day comes first.',
     none: 'There are no entries here.',
+    noneYet: 'No entries have been found yet. Try the next page.',
     list: sentence<{ what: string; when: string | undefined }>(
-      '<b>{what}</b>{hasWhen, select, true {, {when}} other {}}',
+      '<b>{what}</b>{hasWhen, select, true { {when}} other {}}',
     ),
     figure: sentence<{
       what: string;
@@ -88,10 +89,8 @@ export const ledger = {
       when: string | undefined;
       sum: string | undefined;
     }>(
-      '{what}{hasParty, select, true { to {party}} other {}}{hasMaterial, select, true { ({material})} other {}}{hasWhen, select, true {, {when}} other {}}{hasSum, select, true {: <b>{sum}</b>} other {}}',
+      '{what}{hasParty, select, true { to {party}} other {}}{hasMaterial, select, true { ({material})} other {}}{hasWhen, select, true { {when}} other {}}{hasSum, select, true {: <b>{sum}</b>} other {}}',
     ),
-    since: message<{ day: string }>('since {day}'),
-    upTo: message<{ day: string }>('up to {day}'),
     stockOn: message<{ day: string }>('In stock on {day}'),
     stockChanges: 'This is everything that changed the stock.',
     exactly: message<{ sum: string }>('The entries add up to exactly {sum}.'),

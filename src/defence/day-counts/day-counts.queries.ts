@@ -1,6 +1,6 @@
 // Counts and lists a view's entries in periods. Both read the same rows, so a count is the length of its list.
 import type { RequestedPage } from '#community';
-import { addDays, divideIntoSteps, FIRST_DAY, LAST_DAY, stepAround, type Day, type Period } from '#kernel';
+import { addDays, ALL_TIME, divideIntoSteps, FIRST_DAY, stepAround, type Day, type Period } from '#kernel';
 import { cursorRejections, type Page, type ReaderOf } from '#runtime';
 import {
   spanKey,
@@ -27,7 +27,6 @@ export interface GroupCount {
   readonly count: number;
 }
 
-const ALL_TIME: Period = { from: FIRST_DAY, to: LAST_DAY };
 const PAGE = 50;
 /** A page ends early once it has skipped this many entries, so that a rare filter cannot make it slow. */
 const MOST_SKIPPED = 1_000;

@@ -1,6 +1,6 @@
 // Tables that a view includes to count and list its entries by the day on which they happened. Weeks and months have
 // counts of their own, so that a long period costs by its steps and not by its entries.
-import { dayOf, FIRST_DAY, stepAround, type Day } from '#kernel';
+import { countingDayOf, stepAround, type Day } from '#kernel';
 import { facts, temporal, type RowsOf } from '#runtime';
 
 export type Kind = 'attempt' | 'offer' | 'sabotage' | 'report';
@@ -52,11 +52,8 @@ interface Entry {
 
 export const setTimeZone = (rows: Rows, name: string): void => rows.timeZone.open(TIME_ZONE_ROW, { name });
 
-/** A report can be dated before any period starts. It then counts on the first day there is. */
-function dayOfEntry(rows: Rows, { time }: Entry): Day {
-  const day = dayOf(time, rows.timeZone.cell(TIME_ZONE_ROW, 'name') ?? 'UTC');
-  return day < FIRST_DAY ? FIRST_DAY : day;
-}
+const dayOfEntry = (rows: Rows, { time }: Entry): Day =>
+  countingDayOf(time, rows.timeZone.cell(TIME_ZONE_ROW, 'name') ?? 'UTC');
 
 function numberOfGroup(rows: Rows, { kind, group: { party, isOutside, material, rules } }: Entry): number {
   const of: Group = { party, isOutside, material, rules };

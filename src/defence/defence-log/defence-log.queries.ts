@@ -200,11 +200,8 @@ export function findEvidence({ evidence }: DefenceTables, viewer: Viewer, hash: 
   return row && maySee(viewer, COMMUNITY) ? row : undefined;
 }
 
-export const hasSeenNothing = (
-  { declined }: DefenceTables,
-  { person }: Viewer,
-  { key }: { readonly key: string },
-): boolean => person !== undefined && declined.get(corroborationKey(key, person)) !== undefined;
+const hasSeenNothing = ({ declined }: DefenceTables, { person }: Viewer, { key }: { readonly key: string }): boolean =>
+  person !== undefined && declined.get(corroborationKey(key, person)) !== undefined;
 
 /** Whether the report needs witnesses, and the viewer is a member who has neither filed nor answered it. */
 export function isAskedToCorroborate(

@@ -21,12 +21,6 @@ export const defence = {
       'There {count, plural, =0 {are no reports} =1 {is <b>one report</b>} other {are <b>{times} reports</b>}} of sabotage{hasWhen, select, true { {when}} other {}}.',
     ),
   },
-  days: {
-    between: message<{ from: string; to: string }>('between {from} and {to}'),
-    on: message<{ day: string }>('on {day}'),
-    since: message<{ from: string }>('on or after {from}'),
-    until: message<{ to: string }>('on or before {to}'),
-  },
   wholeList: 'Show the whole list',
   lately: 'Lately',
   older: 'Show older',

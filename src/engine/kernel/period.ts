@@ -12,6 +12,12 @@ export interface Period {
 
 export const FIRST_DAY: Day = '1000-01-01';
 export const LAST_DAY: Day = '9999-12-31';
+export const ALL_TIME: Period = { from: FIRST_DAY, to: LAST_DAY };
+
+/** A period as somebody asked for it. An end that they left out is that of `ALL_TIME`. */
+export interface AskedPeriod extends Period {
+  readonly leftOut?: keyof Period;
+}
 
 /** From the shortest to the longest. Weeks begin on Monday. */
 export const STEPS = ['day', 'week', 'month', 'quarter', 'year'] as const;
@@ -23,6 +29,12 @@ const MONTHS = { month: 1, quarter: 3, year: 12 } as const;
 const dayAt = (utc: number): Day => new Date(utc).toISOString().slice(0, 10);
 
 export const dayOf = (ms: number, timeZone: string): Day => dayAt(localDayNumber(ms, timeZone) * DAY);
+
+/** The day on which an entry counts. One that is dated before `FIRST_DAY` counts then, so that no figure misses it. */
+export function countingDayOf(ms: number, timeZone: string): Day {
+  const day = dayOf(ms, timeZone);
+  return day < FIRST_DAY ? FIRST_DAY : day;
+}
 
 export const addDays = (day: Day, days: number): Day => dayAt(Date.parse(day) + days * DAY);
 

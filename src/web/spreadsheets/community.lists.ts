@@ -146,11 +146,11 @@ export const COMMUNITY_LISTS: ListSheets = {
     title: 'protocols',
     columns: (make) => [
       make.text('title'),
-      make.choice('state', make.visit.words.dashboards.protocols.states),
       make.date('enactedAt'),
       make.date('until'),
-      { ...make.column('number', 'refusals'), heading: make.words.spreadsheets.figures.names.siphonAttempts },
       make.text('prose'),
+      make.choice('state', make.visit.words.dashboards.protocols.states),
+      { ...make.column('number', 'refusals'), heading: make.words.spreadsheets.figures.names.siphonAttempts },
     ],
   },
   '/resolutions': {

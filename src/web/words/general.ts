@@ -66,6 +66,14 @@ export const frame = {
 };
 
 export const time = {
+  days: {
+    between: message<{ from: string; to: string }>('between {from} and {to}'),
+    on: message<{ day: string }>('on {day}'),
+    inMonth: message<{ month: string }>('in {month}'),
+    inYear: message<{ year: string }>('in {year}'),
+    since: message<{ from: string }>('on or after {from}'),
+    until: message<{ to: string }>('on or before {to}'),
+  },
   today: message<{ clock: string }>('today, {clock}'),
   tomorrow: message<{ clock: string }>('tomorrow, {clock}'),
   yesterday: message<{ clock: string }>('yesterday, {clock}'),

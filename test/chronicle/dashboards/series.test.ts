@@ -59,6 +59,22 @@ describe('a series', () => {
     expect(rows.map(({ amount, unit }) => `${amount} ${unit}`)).toEqual(['900.5 KGM', '200 LTR']);
   });
 
+  test('can be limited to one unit, also where that has nothing', async () => {
+    for (const [unit, amount] of Object.entries({ KGM: '900.5', LTR: '200', H87: '0' }))
+      expect(await rowsOf(`measure=inStock&step=year&unit=${unit}&${SPRING}`)).toMatchObject([{ amount, unit }]);
+  });
+
+  test('covers all time if it is asked to', async () => {
+    for (const measure of ['inStock&unit=LTR', 'siphonAttempts', 'votes']) {
+      const amounts = await amountsOf(`measure=${measure}&step=year&from=1000-01-01&to=9999-12-31`);
+      expect([amounts.length, amounts.findIndex((amount) => amount !== '0')]).toEqual([9000, 1147]);
+    }
+  });
+
+  test('knows no facility as an outside party', async () => {
+    await town.refuses('NotFound', town.mara, `GET /series?measure=blockedOffers&party=${town.loom}`);
+  });
+
   test('takes timestamps for their local days, and starts its first step with the period', async () => {
     const rows = await rowsOf(`measure=takenIn&step=week&from=2147-03-31T23:10:00.000Z&to=2147-04-02T12:00:00+01:00`);
     expect(rows[0]).toMatchObject({ start: '2147-04-01', amount: '0.5' });
@@ -90,12 +106,15 @@ describe('a series', () => {
     ['MalformedRequest', '/series?measure=takenIn&from=2147-01-01&from=2147-02-01'],
     ['MeasureNotKeptThatWay', '/series?measure=votes&by=material'],
     ['MeasureNotKeptThatWay', '/series?measure=takenIn&protocol=glass-stays'],
+    ['MeasureNotKeptThatWay', '/series?measure=votes&unit=KGM'],
     ['NotFound', '/series?measure=takenIn&material=glas'],
     ['InvalidDay', '/series?measure=takenIn&from=2147-02-30'],
     ['InvalidDay', '/dashboard?to=01/03/2147'],
     ['InvalidDay', '/dashboard?to=9999-12-31T23:59:59-12:00'],
     ['PeriodEndsBeforeStart', '/dashboard?from=2147-03-02&to=2147-03-01'],
     ['TooManyYears', '/dashboard?from=1147-03-01'],
+    ['TooManyYears', '/dashboard?from=1000-01-01'],
+    ['TooManyYears', '/dashboard?from=2147-03-01&to=9999-12-31'],
   ])('a mistake is refused as %s: %s', async (name, path) => {
     const { status } = await town.refuses(name, town.mara, `GET ${path}`);
     expect(status).toBeLessThan(500);
@@ -115,10 +134,11 @@ describe('the dashboard', () => {
     expect(votes).toMatchObject({ votes: 1, voted: 3, eligible: 6, turnout: 0.5 });
   });
 
-  test('compares with the period before only if the community existed then', async () => {
+  test('compares with the period before only if the community existed then, and no day is still to come', async () => {
     expect((await dashboardOf('from=2147-03-01&to=2147-03-31')).custody?.before).toBeNull();
-    const { custody } = await dashboardOf('from=2147-04-01&to=2147-04-30');
-    expect(custody?.before).toEqual({ from: '2147-03-01', to: '2147-03-31', takenIn: '1200' });
+    expect((await dashboardOf('from=2147-04-01&to=2147-04-30')).custody?.before).toBeNull();
+    const { custody } = await dashboardOf('from=2147-04-01&to=2147-04-01');
+    expect(custody?.before).toEqual({ from: '2147-03-31', to: '2147-03-31', takenIn: '200' });
     expect(custody).toMatchObject({ stockAtStart: '900', takenIn: '0.5', inStock: '900.5' });
   });
 
@@ -154,4 +174,20 @@ describe('a visitor', () => {
     expect(shown.protocols).toMatchObject([{ key: 'glass-stays', refusals: null, phases: [{ kind: 'in-force' }] }]);
     expect(JSON.stringify(await dashboardOf(`${SPRING}&asOf=${asOf + 5}`))).toContain(proposal);
   });
+});
+
+test('the step that is said to fit does so, although a material has run out', async () => {
+  const wax = await town.material('Wax');
+  const { kim, community, place } = town;
+  const load = { material: wax, owner: community, custodian: community, place, provenance: 'Quay', quantity: kg(5) };
+  const lot = await town.makes(kim, 'POST /intakes', { ...load, occurredAt: '2147-03-03T12:00:00Z' });
+  const to = await town.party('external', 'Chandler');
+  const sale = { to, passes: 'ownership-and-custody', occurredAt: '2147-03-20T12:00:00Z' };
+  await town.does(kim, `POST /lots/${lot}/handovers`, sale);
+  // About 4,200 weeks: glass and oil alone would fit.
+  const asked = 'GET /series?measure=inStock&by=material&from=2068-01-01&to=2147-12-31&step=';
+  const { body } = await town.refuses('SeriesTooLong', town.mara, `${asked}day`);
+  expect(body['details']).toMatchObject({ stepThatFits: 'month' });
+  await town.refuses('SeriesTooLong', town.mara, `${asked}week`);
+  await town.does(town.mara, `${asked}month`);
 });

@@ -2,7 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
+import type { Dashboard } from '#chronicle/dashboards';
 import { entryLinks } from '#chronicle/dashboards/pages/links.ts';
+import type { SeriesRow } from '#chronicle/dashboards/series.queries.ts';
 import type { HeldLot } from '#custody';
 import {
   GAINS,
@@ -14,7 +16,17 @@ import {
   sumWentOutByParty,
 } from '#custody/ledger';
 import type { MovementRow } from '#custody/ledger/movements.queries.ts';
-import { addDays, divideIntoSteps, FIRST_DAY, isInPeriod, LAST_DAY, STEPS, type Period, type Recorded } from '#kernel';
+import {
+  addDays,
+  ALL_TIME,
+  divideIntoSteps,
+  FIRST_DAY,
+  isInPeriod,
+  LAST_DAY,
+  STEPS,
+  type Period,
+  type Recorded,
+} from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import type { Somebody } from '../../support/person.ts';
@@ -32,9 +44,9 @@ import {
   sumByName,
   toBillionths,
   total,
+  type Figures,
 } from './figures-model.ts';
 
-const ALL_TIME = { from: FIRST_DAY, to: LAST_DAY };
 const SALE = { passes: 'ownership-and-custody' };
 
 /** The dealer is an outsider without an account. The town is in Lisbon, and its clock starts on 1 March 2147. */
@@ -59,6 +71,9 @@ async function readLedger(asOf?: number) {
   const position = asOf ?? log.head().position;
   return (await views.read(ledgerView, { asOf: position, waitFor: position })).tables;
 }
+
+const without = (names: RegExp, figures: Figures): Figures =>
+  Object.fromEntries(Object.entries(figures).filter(([name]) => !names.test(name)));
 
 async function listAll(path: string, who: Somebody = town.mara): Promise<MovementRow[]> {
   const rows: MovementRow[] = [];
@@ -172,14 +187,59 @@ describe('in a random history', () => {
 
   test.each(STEPS)('each %s has its own figures, and together they add up to the period', async (step) => {
     const [ledger, effects] = [await readLedger(), effectsUpTo()];
-    const withoutStock = (figures: ReturnType<typeof sumMaterials>) =>
-      Object.fromEntries(Object.entries(nameFigures(figures.flat())).filter(([name]) => !/stock/i.test(name)));
+    const withoutStock = (figures: ReturnType<typeof sumMaterials>) => without(/stock/i, nameFigures(figures.flat()));
     for (const period of periods.slice(0, 4)) {
       const steps = divideIntoSteps(period, step);
       const figures = sumMaterials(ledger, steps);
       expect(figures.map(nameFigures)).toEqual(steps.map((one) => expectedFigures(effects, one)));
       expect(withoutStock(figures)).toEqual(withoutStock(sumMaterials(ledger, [period])));
     }
+  });
+
+  test.each(['day', 'week', 'quarter'] as const)('`/series` has the figures of each %s', async (step) => {
+    const effects = effectsUpTo();
+    for (const period of periods.slice(0, 3)) {
+      const steps = divideIntoSteps(period, step);
+      const rows: (SeriesRow & { readonly measure: string })[] = [];
+      for (const measure of MATERIAL_MEASURES) {
+        const path = `/series?measure=${measure}&by=material&step=${step}&from=${period.from}&to=${period.to}`;
+        for (const row of (await town.reads<{ rows: SeriesRow[] }>(town.mara, path)).rows)
+          rows.push({ ...row, measure });
+      }
+      const sumOf = (some: typeof rows) =>
+        sumByName(some.map((row) => [`${row.group} ${row.unit} ${row.measure}`, toBillionths(row.amount)]));
+      expect(steps.map(({ from }) => sumOf(rows.filter(({ start }) => start === from)))).toEqual(
+        steps.map((one) => without(/stockAtStart/, expectedFigures(effects, one))),
+      );
+      expect(without(/stock/i, sumOf(rows))).toEqual(without(/stock/i, expectedFigures(effects, period)));
+    }
+  });
+
+  test('`/dashboard` has the figures of each material, and their kilograms for the period and each step', async () => {
+    const effects = effectsUpTo();
+    const massesIn = (period: Period) =>
+      sumByName(
+        Object.entries(expectedFigures(effects, period))
+          .filter(([name]) => name.includes(' KGM '))
+          .map(([name, amount]) => [name.split(' ')[2]!, amount]),
+      );
+    const termsOf = (shown: object, prefix = '') =>
+      ['stockAtStart', ...MATERIAL_MEASURES].map(
+        (term) => [prefix + term, toBillionths((shown as Record<string, string>)[term]!)] as const,
+      );
+    const read = ({ from, to }: Period) => town.reads<Dashboard>(town.mara, `/dashboard?from=${from}&to=${to}`);
+    for (const period of periods.slice(0, 6)) {
+      const { custody, steps } = await read(period);
+      expect(sumByName(custody!.materials.flatMap((one) => termsOf(one, `${one.material} ${one.unit} `)))).toEqual(
+        expectedFigures(effects, period),
+      );
+      expect([custody!, ...custody!.bySteps].map((one) => sumByName(termsOf(one)))).toEqual(
+        [period, ...steps].map(massesIn),
+      );
+    }
+    const march = { from: '2147-03-01', to: '2147-03-31' };
+    const { takenIn, ...before } = (await read({ from: '2147-04-01', to: '2147-04-30' })).custody!.before!;
+    expect([before, toBillionths(takenIn)]).toEqual([march, massesIn(march)['takenIn'] ?? 0n]);
   });
 
   test('every figure is the sum of the entries that it links to, over all pages', async () => {
@@ -285,7 +345,7 @@ describe('for example', () => {
     const mara = await browserOf(town.service, town.mara.id);
     const path = entryLinks.movements({ from: '2146-02-01', to: '2146-02-28' }, 'wentOut', { material });
     const { text, html } = await mara.open(path);
-    expect(text).toMatch(/Went out \(Flint\), February 2146: 90\skg/);
+    expect(text).toMatch(/Went out \(Flint\) in February 2146: 90\skg/);
     expect(text).toMatch(/Changes what went to Dealer on 10 February 2146 −10\skg.*Went to Dealer.*\+100\skg/);
     const [, download = ''] = /href="(\/movements\.xlsx[^"]+)"/.exec(html) ?? [];
     const filtersOf = (address: string) => Object.fromEntries(new URLSearchParams(address.split('?')[1]));

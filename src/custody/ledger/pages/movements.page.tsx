@@ -1,12 +1,11 @@
 // The list of movements: all of them, those of a lot or a period, or those that add up to one of the community's figures.
-import { formatPeriod } from '#chronicle/dashboards/pages/time-axis.tsx';
-import { FIRST_DAY, LAST_DAY, type Period, type Quantity } from '#kernel';
+import { LAST_DAY, type Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
+import { describePeriod } from '#web/kit/period.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
-import type { Visit } from '#web/visit.ts';
 import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { MaterialFilter, PartyFilter } from '../../lots/pages/stock-filters.tsx';
@@ -42,12 +41,6 @@ function MovementFilters({ visit, custody, filter: { material, party, measure } 
   );
 }
 
-function describePeriod(visit: Visit, { from, to }: Period): string | undefined {
-  const { since, upTo } = visit.words.custody.ledger.movements;
-  if (from === FIRST_DAY) return to === LAST_DAY ? undefined : upTo({ day: formatDay(visit, to) });
-  return to === LAST_DAY ? since({ day: formatDay(visit, from) }) : formatPeriod(visit, { from, to });
-}
-
 function describeList({ visit, custody, filter, sums }: Props) {
   const { words, say } = visit;
   const { movements } = words.custody.ledger;
@@ -68,7 +61,7 @@ function describeList({ visit, custody, filter, sums }: Props) {
 
 function explainList({ visit, filter: { measure, period, lot }, page, sums = [] }: Props): string {
   const { movements, books } = visit.words.custody.ledger;
-  if (page.rows.length === 0) return movements.none;
+  if (page.rows.length === 0) return page.next === undefined ? movements.none : movements.noneYet;
   if (measure === undefined) return period && !lot ? movements.byDay : movements.order;
   const exact = sums.map((sum) => formatExactQuantity(visit, sum));
   const isRounded = sums.some((sum, index) => visit.formatQuantity(sum) !== exact[index]);

@@ -1,6 +1,6 @@
 // What the pages of lists by day share: the period that they show, and the way back to the whole list.
 import { parsePeriod } from '#http';
-import { FIRST_DAY, LAST_DAY, msOfLocalTime, type Day, type Period } from '#kernel';
+import type { Period } from '#kernel';
 import type { ComponentChildren } from 'preact';
 import type { Visit } from '#web/visit.ts';
 
@@ -12,17 +12,6 @@ export const requestedPeriod = ({ query, say }: Visit): Period | undefined =>
 /** The filters that the reader gave, to carry over to the next page. */
 export const givenFilters = ({ query }: Visit, names: readonly string[]) =>
   Object.fromEntries(names.flatMap((name) => (query[name] ? [[name, query[name]]] : [])));
-
-/** `between 1 March and 31 May`, for the end of a sentence. */
-export function describePeriod({ words, say }: Visit, period: Period | undefined): string | undefined {
-  if (!period) return undefined;
-  const { days } = words.defence;
-  const { from, to } = period;
-  const format = (day: Day) => say.day(msOfLocalTime(`${day}T12:00`, say.timeZone));
-  if (to === LAST_DAY) return days.since({ from: format(from) });
-  if (from === FIRST_DAY) return days.until({ to: format(to) });
-  return from === to ? days.on({ day: format(from) }) : days.between({ from: format(from), to: format(to) });
-}
 
 /** A headline's second line: what the list is about and, if it is filtered, a link to all of it. */
 export function AboutList(props: {

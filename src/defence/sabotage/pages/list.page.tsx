@@ -7,10 +7,11 @@ import { Headline } from '#web/kit/headline.tsx';
 import { Badge, List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
+import { describePeriod } from '#web/kit/period.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { AboutList, describePeriod, givenFilters, PERIOD_FILTERS } from '../../day-counts/pages/period.tsx';
+import { AboutList, givenFilters, PERIOD_FILTERS } from '../../day-counts/pages/period.tsx';
 import type { SabotageRow, WithDecryptedStatement } from '../../defence-log/index.ts';
 import { findReportEnding, sabotageSiteName } from './report.ts';
 

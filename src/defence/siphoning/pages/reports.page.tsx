@@ -1,7 +1,7 @@
 // Lists members' reports of outsiders who tried to get material. Each is shown as that member's claim, not as fact.
 import type { Period } from '#kernel';
 import type { Page } from '#runtime';
-import { AboutList, describePeriod, givenFilters, PERIOD_FILTERS } from '../../day-counts/pages/period.tsx';
+import { AboutList, givenFilters, PERIOD_FILTERS } from '../../day-counts/pages/period.tsx';
 import type { Channel, ReportedAttempt } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
@@ -14,6 +14,7 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { partySummaryPath, type SummaryNames } from './summary-names.ts';
 import { Headline } from '#web/kit/headline.tsx';
+import { describePeriod } from '#web/kit/period.ts';
 
 interface Props {
   readonly visit: Visit;

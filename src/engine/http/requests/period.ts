@@ -1,6 +1,6 @@
 // The query parameters `from` and `to`, which every route reads as the same days.
 import { isISO8601, IsString } from 'class-validator';
-import { dayOf, FIRST_DAY, INSTANT, LAST_DAY, msOf, type Day, type Period } from '#kernel';
+import { dayOf, FIRST_DAY, INSTANT, LAST_DAY, msOf, type AskedPeriod, type Day } from '#kernel';
 import { Doc, Optional } from '#validation';
 import { edgeRejections } from '../problems/rejections.ts';
 import { DAY, mendTimestamp } from './reading.ts';
@@ -31,10 +31,10 @@ function parseDay(property: string, text: string | undefined, timeZone: string):
  * Returns undefined if the query gives neither end. An end that is left out is open.
  * @throws Rejection InvalidDay, PeriodEndsBeforeStart
  */
-export function parsePeriod(query: PeriodQuery, timeZone: string): Period | undefined {
+export function parsePeriod(query: PeriodQuery, timeZone: string): AskedPeriod | undefined {
   const [from, to] = [parseDay('from', query.from, timeZone), parseDay('to', query.to, timeZone)];
-  if (from === undefined && to === undefined) return undefined;
-  const period = { from: from ?? FIRST_DAY, to: to ?? LAST_DAY };
-  if (period.to < period.from) throw edgeRejections.PeriodEndsBeforeStart(period);
-  return period;
+  if (from === undefined) return to === undefined ? undefined : { from: FIRST_DAY, to, leftOut: 'from' };
+  if (to === undefined) return { from, to: LAST_DAY, leftOut: 'to' };
+  if (to < from) throw edgeRejections.PeriodEndsBeforeStart({ from, to });
+  return { from, to };
 }

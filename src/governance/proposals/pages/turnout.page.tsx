@@ -1,7 +1,6 @@
 // The votes that were decided in a period, with the turnout of each and of all together.
 import { formatShare } from '#chronicle/dashboards/pages/wording.ts';
 import type { Outcome } from '#community';
-import { describePeriod } from '#defence/day-counts/pages/period.tsx';
 import type { ProposalWithVote, VoteCount } from '#governance';
 import { seesAllDecisions, type Period } from '#kernel';
 import type { Page } from '#runtime';
@@ -9,6 +8,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
+import { describePeriod } from '#web/kit/period.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { PrivateHeadline } from './board.page.tsx';
