@@ -92,7 +92,7 @@ function Head({
       {shown.feed && <link rel="alternate" type="application/atom+xml" href={shown.feed} />}
       <link rel="icon" href={asset('icon.svg')} />
       {shown.manifest && <link rel="manifest" href={asset(`${shown.manifest}.webmanifest`)} />}
-      <link rel="preload" href={asset('latin.woff2')} as="font" type="font/woff2" crossorigin="anonymous" />
+      {/* The font is not preloaded: on a slow line it would hold up the style sheet, and so the first text. */}
       <link rel="stylesheet" href={asset('style.css')} />
       {scripts.map((name) => (
         <script type="module" src={asset(`${name}.island.js`)} />

@@ -1,6 +1,6 @@
 // Each protocol's state, and its course over the period: discussion and vote, the time in force, and what it refused.
 import type { Phase, ProtocolState } from '#governance';
-import { addDays, countDays } from '#kernel';
+import { addDays, countDays, type Period } from '#kernel';
 import { Badge } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Dashboard, ProtocolShown } from '../index.ts';
@@ -23,6 +23,10 @@ const TONES: Partial<Record<ProtocolState, 'good' | 'due' | 'alarm'>> = {
 /** Even a phase of a few hours must be visible. */
 const NARROWEST = 0.005;
 
+/** The width and the height that the columns of refusals are drawn in. */
+const SCALE = 1000;
+
+const scale = (share: number): number => Math.round(share * SCALE);
 const hasEnded = ({ state }: ProtocolShown): boolean => state === 'repealed' || state === 'expired';
 const listInForce = ({ phases }: ProtocolShown): Phase[] => phases.filter(({ kind }) => kind === 'in-force');
 
@@ -44,8 +48,11 @@ function spanOf(dashboard: Dashboard, { start, end }: Phase) {
   return { from, to: Math.max(placeOf(dashboard, end === null ? addDays(last, 1) : last), from + NARROWEST) };
 }
 
-function Track({ protocol, most, ...props }: ChartProps & { readonly protocol: ProtocolShown; readonly most: number }) {
-  const { dashboard } = props;
+function Track({
+  dashboard,
+  protocol,
+  most,
+}: ChartProps & { readonly protocol: ProtocolShown; readonly most: number }) {
   const { length } = dashboard.steps;
   const spansOf = (kind: Phase['kind']) =>
     protocol.phases.flatMap((phase) => (phase.kind === kind && spanOf(dashboard, phase)) || []);
@@ -53,12 +60,26 @@ function Track({ protocol, most, ...props }: ChartProps & { readonly protocol: P
     <rect class={kind} x={percent(from)} y="68%" width={percent(to - from)} height="28%" />
   );
   const inForce = spansOf('in-force');
+  const days = countDays(dashboard);
   const grid = Array.from({ length: length + 1 }, (_, index) => `M${index} 0v1`).join('');
+  const column = ({ from, to, count }: Period & { readonly count: number }): string => {
+    // A week may begin before the protocol did, or outlast it.
+    const left = Math.max(placeOf(dashboard, from), inForce[0]?.from ?? 0);
+    const right = Math.min(placeOf(dashboard, addDays(to, 1)), inForce.at(-1)?.to ?? 1);
+    const width = Math.max(Math.min(right - left, countDays({ from, to }) / days) * 0.72, NARROWEST);
+    const [x, height] = [(left + right - width) / 2, 0.07 + (0.56 * count) / most];
+    return `M${scale(x)} ${scale(0.63)}v-${scale(height)}h${scale(width)}v${scale(height)}z`;
+  };
   return (
     <svg class="track" aria-hidden="true">
       <svg viewBox={`0 0 ${length} 1`} preserveAspectRatio="none">
-        <path d={grid} />
+        <path class="grid" d={grid} />
       </svg>
+      {protocol.refusalsOverTime && (
+        <svg viewBox={`0 0 ${SCALE} ${SCALE}`} preserveAspectRatio="none">
+          <path class="refusals" d={protocol.refusalsOverTime.map(column).join('')} />
+        </svg>
+      )}
       {spansOf('proposed').map((span) => [
         bar('proposed', span),
         <Dots {...span} y="76%" />,
@@ -68,33 +89,6 @@ function Track({ protocol, most, ...props }: ChartProps & { readonly protocol: P
         bar(hasEnded(protocol) ? 'ended' : 'in-force', span),
         index > 0 && <rect class="gap" x={percent(span.from)} y="66%" width="3" height="32%" />,
       ])}
-      {protocol.refusalsOverTime?.map(({ from, to, count }) => {
-        // A week may begin before the protocol did, or outlast it.
-        const left = Math.max(placeOf(dashboard, from), inForce[0]?.from ?? 0);
-        const right = Math.min(placeOf(dashboard, addDays(to, 1)), inForce.at(-1)?.to ?? 1);
-        const width = Math.max(
-          Math.min(right - left, countDays({ from, to }) / countDays(dashboard)) * 0.72,
-          NARROWEST,
-        );
-        const height = 0.07 + (0.56 * count) / most;
-        const href = linkEntries(props, entryLinks.siphonAttempts({ from, to }, { protocol: protocol.key }));
-        const column = (
-          <rect
-            class="refusals"
-            x={percent((left + right - width) / 2)}
-            y={percent(0.63 - height)}
-            width={percent(width)}
-            height={percent(height)}
-          />
-        );
-        return href === undefined ? (
-          column
-        ) : (
-          <a href={href} tabindex={-1}>
-            {column}
-          </a>
-        );
-      })}
     </svg>
   );
 }
@@ -143,6 +137,12 @@ function CourseTable(props: ChartProps) {
     end === null
       ? protocols.since({ day: visit.say.dayAndYear(start) })
       : formatPeriod(visit, { from: dayIn(dashboard, start), to: dayIn(dashboard, end) });
+  // Most protocols have the same weeks, and formatting dates is slow.
+  const labels = new Map<string, string>();
+  const labelOf = (period: Period): string => {
+    if (!labels.has(period.from)) labels.set(period.from, formatPeriod(visit, period));
+    return labels.get(period.from) ?? '';
+  };
   return (
     <AsTable visit={visit} id="protocols-table">
       {dashboard.protocols.map(({ key, title, phases, refusalsOverTime }) => (
@@ -168,7 +168,7 @@ function CourseTable(props: ChartProps) {
                   {visit.say.number(count)} {protocols.refusedAfterNumber({ count })}
                 </Linked>
               </td>
-              <td>{formatPeriod(visit, period)}</td>
+              <td>{labelOf(period)}</td>
             </tr>
           ))}
         </tbody>
@@ -177,12 +177,12 @@ function CourseTable(props: ChartProps) {
   );
 }
 
-/** How much a protocol deserves a row while the list is folded. */
+/** How much a protocol deserves a row while the list is folded. Those that have ended come last. */
 function weigh(protocol: ProtocolShown): number {
   const { state, refusals, materials, kind } = protocol;
-  if (hasEnded(protocol)) return refusals && kind === 'protocol' ? 3 : 0;
+  if (hasEnded(protocol)) return refusals && kind === 'protocol' ? 1 : 0;
   if (refusals) return 5;
-  return state === 'voting' ? 4 : materials.length > 0 ? 2 : 1;
+  return state === 'voting' ? 4 : materials.length > 0 ? 3 : 2;
 }
 
 /** Draws nothing if the period had no protocols. */
