@@ -330,6 +330,20 @@ describe('the HTTP endpoints', () => {
     }
   });
 
+  test('tell a wall that was turned away to try again by itself', async () => {
+    const busy = await openToyService({ rateLimit: 1 });
+    const askUntilRefused = async (path: string): Promise<request.Response> => {
+      const answer = await request(busy.url).get(path).set('accept', 'text/html');
+      return answer.status === 429 ? answer : askUntilRefused(path);
+    };
+    try {
+      expect((await askUntilRefused('/notes/x?wall&key=k')).headers['refresh']).toBe('30');
+      expect((await askUntilRefused('/notes/x?wallet')).headers['refresh']).toBeUndefined();
+    } finally {
+      await busy.close();
+    }
+  });
+
   test('stay open to a client with a token, whatever others do from the same address', async () => {
     const busy = await openToyService({ rateLimit: 1 });
     const knocks = async (token?: string): Promise<number> =>

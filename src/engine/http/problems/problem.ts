@@ -111,6 +111,11 @@ export function noteProblem(error: unknown, request: FastifyRequest, onProblem: 
   return rejection;
 }
 
+/** Nobody is there to reload the wall, so its browser is told to try again after a failure that will pass. */
+export function askWallToRetry({ url }: FastifyRequest, reply: FastifyReply, status: number): void {
+  if ((status >= 500 || status === 429) && /[?&]wall(?:[=&]|$)/.test(url)) void reply.header('refresh', '30');
+}
+
 /** Sends an error as a problem response. */
 export function sendProblem(error: unknown, request: FastifyRequest, reply: FastifyReply, onProblem: OnProblem): void {
   if (reply.sent) return;
@@ -121,6 +126,7 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
     reply.header('www-authenticate', isInvalid ? 'Bearer error="invalid_token"' : 'Bearer');
   }
   if (rejection.status === 503 || rejection.status === 429) reply.header('retry-after', formatRetryAfter(rejection));
+  askWallToRetry(request, reply, rejection.status);
   if (rejection.recordedAt !== undefined) void reply.header(POSITION_HEADER, String(rejection.recordedAt));
   // Close the connection instead of reading the rest of an oversized body.
   if (rejection.status === 413) reply.header('connection', 'close');
