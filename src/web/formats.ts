@@ -53,7 +53,7 @@ function numberFormatOf(locale: string, digits?: number): Intl.NumberFormat {
 }
 
 /** The time remaining, in days, hours and minutes. */
-export interface TimeLeft {
+interface TimeLeft {
   readonly days: number;
   readonly hours: number;
   readonly minutes: number;
@@ -66,13 +66,6 @@ export function toTimeLeft(ms: number): TimeLeft {
     hours: Math.floor((left % DAY) / HOUR),
     minutes: Math.floor((left % HOUR) / MINUTE),
   };
-}
-
-/** The time remaining in a single unit. Less than two days is counted in hours. */
-export function inOneUnit({ days, hours, minutes }: TimeLeft) {
-  if (days > 1) return { count: days, unit: 'days' } as const;
-  const allHours = days * 24 + hours;
-  return allHours > 0 ? ({ count: allHours, unit: 'hours' } as const) : ({ count: minutes, unit: 'minutes' } as const);
 }
 
 export class Formats {
@@ -174,8 +167,6 @@ export class Formats {
     };
     return Math.round((localDateAsUtcMs(toEpochMs(at)) - localDateAsUtcMs(this.now)) / DAY);
   }
-
-  left = (until: Instant | number): TimeLeft => toTimeLeft(toEpochMs(until) - this.now);
 
   /** `a, b and c`. */
   list(items: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction'): string {

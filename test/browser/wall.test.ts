@@ -1,12 +1,13 @@
-// The wall on a screen that nobody attends to.
+// The wall on a screen that nobody attends to, and the dashboard while somebody reads it.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { MANY, openBusyTown } from '../chronicle/displays/busy-town.ts';
-import { barriers, inBrowser } from '../support/browser.ts';
+import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { faultsInLayout } from '../support/page-faults.ts';
+import { openTownWithYard } from '../support/town-builders.ts';
 
 const SCREENS = [
   { width: 1280, height: 720 },
@@ -108,6 +109,45 @@ inBrowser('the wall', (browser) => {
       expect([...proxy.referrers].filter((address) => address.includes('key='))).toEqual([]);
     } finally {
       proxy.stop();
+      await town.close();
+    }
+  });
+
+  test('the dashboard keeps up too, leaves the reader where they are, and waits while they type dates', async () => {
+    const town = await openTownWithYard();
+    try {
+      const glass = await town.material('Glass');
+      await town.lot(glass, 40_000);
+      const page = await signIn(await browser.page(PHONE), town.service, town.mara.id);
+      await page.clock.install();
+      await page.goto(`${town.url}/dashboard`);
+      const headline = page.locator('h1');
+      const passesUntil = async (text: string): Promise<void> => {
+        while (!(await headline.textContent())?.includes(text)) await page.clock.fastForward(500);
+      };
+      await page.getByText('How the stock adds up').click();
+      await page.evaluate('window.isSameDocument = true');
+      const scrolled = await page.evaluate('scrollY');
+      expect(scrolled).toBeGreaterThan(0);
+
+      await town.lot(glass, 11_000);
+      await passesUntil('51 tonnes');
+      expect(await page.locator('#equation[open]').textContent()).toContain('51,000');
+      expect(await page.evaluate('[window.isSameDocument, scrollY]')).toEqual([true, scrolled]);
+
+      await page.locator('#other-dates summary').click();
+      const firstDay = page.getByLabel('First day');
+      await firstDay.fill('2147-01-15');
+      let asked = 0;
+      page.on('request', () => (asked += 1));
+      await town.lot(glass, 11_000);
+      await town.shown();
+      for (let n = 0; n < 10; n += 1) await page.clock.fastForward(5_000);
+      expect(asked).toBe(0);
+      await firstDay.blur();
+      await passesUntil('62 tonnes');
+      expect(await firstDay.inputValue()).toBe('2147-01-15');
+    } finally {
       await town.close();
     }
   });

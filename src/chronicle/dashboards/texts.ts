@@ -24,8 +24,11 @@ const headline = {
 
 const page = {
   download: 'Download',
+  downloadSources: 'Download where the stock came from',
   showElsewhere: 'Show elsewhere',
   forMembers: 'Only members can see the figures on material.',
+  quotesDiffer:
+    'A total quoted in a story can differ from these figures, because it counts each load on the day it was recorded and includes what we took in for outside owners.',
   printed: message<{ community: string; period: string; day: string }>('{community}, {period}. As known on {day}.'),
   empty: {
     title: 'What will appear here',
@@ -129,6 +132,7 @@ const custody = {
     members: 'Members',
     outsiders: 'Outsiders, such as carriers',
   },
+  heldNow: 'Who holds how much now',
   protectedBy: 'Protected by',
   unprotected: sentence<{ link: Link; canPropose: boolean }>(
     'Nothing{canPropose, select, true {. <link>Propose a protocol</link>} other {}}',

@@ -1,14 +1,13 @@
 // Reopens a page's folds after a reload, and when the reader comes back to it.
-const folds = [...document.querySelectorAll<HTMLDetailsElement>('details[id]')];
+const listFolds = () => [...document.querySelectorAll<HTMLDetailsElement>('details[id]')];
 const { openFolds = [] } = (history.state ?? {}) as { readonly openFolds?: readonly string[] };
 
 function remember(): void {
-  history.replaceState({ openFolds: folds.filter(({ open }) => open).map(({ id }) => id) }, '');
+  history.replaceState({ openFolds: listFolds().flatMap(({ open, id }) => (open ? id : [])) }, '');
 }
 
-for (const fold of folds) {
-  fold.open ||= openFolds.includes(fold.id);
-  fold.addEventListener('toggle', remember);
-}
+for (const fold of listFolds()) fold.open ||= openFolds.includes(fold.id);
+// Listens on the document, because an update may replace a fold. The event does not bubble, so it is captured.
+document.addEventListener('toggle', remember, { capture: true });
 
 export {};

@@ -1,7 +1,9 @@
-// Offers a reload button when new events arrive, so that nothing moves while the user taps.
+// Offers a reload button when new events arrive, so that nothing moves while the user taps. A page marked
+// `data-live` updates by itself instead.
 import { deliverAlarm, loadUnsentAlarms } from './alarm/unsent.ts';
 import { forgetCopiesExcept } from './copy.ts';
 import { followLogPosition } from './feed.ts';
+import { findLivePart, updateInPlace } from './update-in-place.ts';
 import { workerAddress } from './worker-address.ts';
 
 const { body, documentElement: root } = document;
@@ -36,6 +38,7 @@ function announceNewEvents(): void {
 function onLogPosition(position: number): void {
   if (!(position > head)) return;
   head = position;
+  if (findLivePart(document)) return void updateInPlace();
   clearTimeout(timer);
   timer = setTimeout(announceNewEvents, DEBOUNCE_MS);
 }

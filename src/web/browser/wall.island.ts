@@ -1,11 +1,11 @@
 // Keeps the wall up to date by asking for its own address, which is all that a screen link opens. It swaps the content
 // instead of reloading, because nobody is there to get a screen out of an error page.
+import { fetchPage, isUpgraded } from './fetch-page.ts';
+
 const SECOND = 1_000;
 const POLL_INTERVAL = 5 * SECOND;
 /** A revoked link is still tried now and then, in case the service was being restored. */
 const REVOKED_INTERVAL = 60 * SECOND;
-/** How long a connection may hang. */
-const PATIENCE = 15 * SECOND;
 /** One lost request is not worth a warning. */
 const STALE_AFTER = 15 * SECOND;
 
@@ -19,32 +19,15 @@ const warning = Object.assign(document.createElement('p'), { className: 'stale',
 let wall = document.querySelector('main') as HTMLElement;
 let confirmedAt = Date.now();
 
-/**
- * Resolves with the status 0 if there is no answer. XMLHttpRequest parses the page itself, whereas DOMParser would need
- * a Trusted Types policy that lets any markup through.
- */
 function askForWall(): Promise<XMLHttpRequest> {
   const address = new URL(location.href);
   address.searchParams.set('edition', wall.dataset['edition'] ?? '');
-  const request = new XMLHttpRequest();
-  request.open('GET', address);
-  request.responseType = 'document';
-  request.setRequestHeader('accept', 'text/html');
-  request.send();
-  const timer = setTimeout(() => request.abort(), PATIENCE);
-  return new Promise((resolve) => {
-    request.addEventListener('loadend', () => {
-      clearTimeout(timer);
-      resolve(request);
-    });
-  });
+  return fetchPage(address);
 }
 
-const scriptOf = (page: Document) => page.querySelector('script')?.getAttribute('src');
-
 function show(page: Document, content: HTMLElement): void {
-  // After an upgrade, the new markup needs the new styles and script. The service has just answered, so a reload is safe.
-  if (scriptOf(page) !== scriptOf(document)) return location.reload();
+  // The service has just answered, so a reload is safe.
+  if (isUpgraded(page)) return location.reload();
   wall = content;
   document.body.replaceChildren(wall);
 }

@@ -1,14 +1,11 @@
 // Open votes on the dashboard and the wall, and how they stand.
-import { ballotsNeededForQuorum } from '#community';
 import {
   isElectionVote,
   isVotingOpen,
-  outlookFor,
   currentVoteKey,
   type GovernanceTables,
   type ProposalRow,
   type InterimTally,
-  type VoteOutlook,
 } from '#governance';
 import type { Instant } from '#kernel';
 import type { RollTally } from '../kit/roll.tsx';
@@ -19,7 +16,6 @@ export interface VoteShown {
   readonly closesAt: Instant;
   /** Counts of yes and no, to members; absent where nobody is told before the close, or it is between options. */
   readonly bar?: RollTally;
-  readonly outlook?: VoteOutlook;
   /** How many have voted, where that is all that is told. */
   readonly turnout?: { readonly roll: number; readonly cast: number };
 }
@@ -27,25 +23,17 @@ export interface VoteShown {
 /** The counts of a yes/no vote, including delegated votes. Undefined if they are not known. */
 type Counted = (row: ProposalRow) => InterimTally | undefined;
 
-function standing(
-  tables: GovernanceTables,
-  row: ProposalRow,
-  counted: Counted,
-): Pick<VoteShown, 'bar' | 'outlook' | 'turnout'> {
+function standing(tables: GovernanceTables, row: ProposalRow, counted: Counted): Pick<VoteShown, 'bar' | 'turnout'> {
   const roll = row.rollSize ?? 0;
   if (row.privacy !== 'open' || isElectionVote(row)) {
     const { marked = 0, abstain = 0 } = tables.tally.get(currentVoteKey(row)) ?? {};
     return { turnout: { roll, cast: marked + abstain } };
   }
   const counts = counted(row);
-  const outlook = counts && (outlookFor(tables, row, {}, counts) as VoteOutlook | undefined);
+  if (counts) return { bar: { ...counts, roll } };
   // So many delegate that what it comes to is only counted at the close.
   const { yes = 0, no = 0, abstain = 0 } = tables.tally.get(currentVoteKey(row)) ?? {};
-  if (!counts || !outlook) return { turnout: { roll, cast: yes + no + abstain } };
-  return {
-    outlook,
-    bar: { ...counts, roll, quorum: ballotsNeededForQuorum(outlook.rule, roll) },
-  };
+  return { turnout: { roll, cast: yes + no + abstain } };
 }
 
 /** Sorted by when they close. */

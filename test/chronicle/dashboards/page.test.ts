@@ -70,6 +70,8 @@ test('a member reads what a protocol does and refused, who tried, and what is le
   expect(text).toMatch(/Meridian 2 1 of our own offers was blocked/);
   expect(text).toMatch(/Oil 200 litres 0 litres 200 litres Nothing\. Propose a protocol/);
   expect(linkOn(html, 'Propose a protocol')).toContain(`materials=${oil}`);
+  expect(text).toMatch(/Who holds how much now Material The community Glass 40\.3 t\w* Oil 200 litres/);
+  expect(linkOn(html, 'Download where the stock came from')).toBe('/flows.xlsx');
   expect(mainOf(html)).not.toContain(' style=');
 });
 
@@ -86,7 +88,7 @@ test('every link opens, for a member and for a visitor, who gets no party and no
   expect(await listRefusedLinks(visitor, '/dashboard')).toEqual([]);
   const { text, html } = await visitor.open('/dashboard');
   expect(text).toContain('40.5 tonnes');
-  expect(mainOf(html)).not.toMatch(/Meridian|\/movements|Show elsewhere|Propose a protocol|Who holds it/);
+  expect(mainOf(html)).not.toMatch(/Meridian|\/movements|Show elsewhere|Propose a protocol|Who holds|flows/);
 });
 
 test.each([
@@ -109,9 +111,15 @@ test('in the past, the page knows of no later protocol, and its links and its fo
 });
 
 test('the old page of totals and a search for them both lead here', async () => {
-  expect((await member.open('/totals')).location).toBe('/dashboard');
+  const { location } = await member.open(`/totals?asOf=${beforeVote}`);
+  expect((await member.open(location ?? '')).text).toMatch(/40\.5 tonnes.*A total quoted in a story can differ/);
+  expect((await member.open('/dashboard')).text).not.toContain('can differ');
   for (const word of ['totals', 'statistics', 'charts'])
     expect(linksOn((await member.open(`/search?q=${word}`)).html)).toContain('/dashboard');
+});
+
+test('the wall’s old address leads to the wall', async () => {
+  expect((await member.open('/dashboard?wall')).location).toBe('/?wall');
 });
 
 test('once the charter withholds totals and decisions, a visitor sees only the protocols in force', async () => {

@@ -85,3 +85,13 @@ export const AsTable = ({ visit, id, children }: TableProps) => (
     <table>{children}</table>
   </details>
 );
+
+/** Further figures, which are printed too. The table scrolls sideways if it must. */
+export const FoldedTable = ({ id, title, children }: Omit<TableProps, 'visit'> & { readonly title: string }) => (
+  <details class="folded-table" id={id}>
+    <summary>{title}</summary>
+    <div class="wide" role="group" aria-label={title} tabindex={0}>
+      <table>{children}</table>
+    </div>
+  </details>
+);

@@ -1,7 +1,7 @@
 // Columns of what was taken in and what went out, with the days on which protocols came into force.
 import { countDays, isInPeriod } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import type { Masses } from '../index.ts';
+import type { Dashboard, Masses } from '../index.ts';
 import { Amount, AsTable, Legend, linkEntries, type ChartProps } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
 import { dayIn, formatPeriod, percent, placeOf, TimeAxis } from './time-axis.tsx';
@@ -15,6 +15,10 @@ const LONGEST_TITLE = 40;
 const COLUMN = 0.68;
 /** Even the smallest amount must be visible. */
 const LOWEST = 0.012;
+
+/** Whether the chart has any column to draw. */
+export const hasWeightMoved = ({ custody }: Dashboard): boolean =>
+  custody?.bySteps.some((step) => MEASURES.some((measure) => Number(step[measure]) !== 0)) ?? false;
 
 /** How far a step's column reaches up and down. A negative figure is stacked on the other side of the baseline. */
 function reachOf({ takenIn, wentOut }: Masses) {

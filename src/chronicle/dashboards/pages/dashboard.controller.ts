@@ -46,7 +46,9 @@ export class DashboardPages {
   ) {}
 
   @Page('dashboard')
-  async dashboard(@Visiting() visit: Visit): Promise<Html> {
+  async dashboard(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    // Screens that were set up for an earlier release have this address.
+    if (visit.query['wall'] !== undefined) return new SeeOther(visit.to('/?wall'));
     if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
     const { dashboard, wrongDates } = await loadAskedPeriod(visit);
     const governance = await visit.read(protocolStatusView);
@@ -66,6 +68,6 @@ export class DashboardPages {
   totals(@Visiting() visit: Visit): SeeOther {
     const founded = foundingDayOf(visit);
     const isOlder = founded < lastTwelveMonths(dayOf(visit.say.now, visit.say.timeZone)).from;
-    return new SeeOther(visit.to(isOlder ? `/dashboard?from=${founded}` : '/dashboard'));
+    return new SeeOther(visit.to(`/dashboard?via=totals${isOlder ? `&from=${founded}` : ''}`));
   }
 }

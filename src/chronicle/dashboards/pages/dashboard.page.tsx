@@ -9,7 +9,7 @@ import { Section } from '#web/kit/section.tsx';
 import { mayWrite } from '../../media/index.ts';
 import type { Dashboard } from '../index.ts';
 import type { ChartProps } from './chart-parts.tsx';
-import { CustodyChart, ProtocolTimeline } from './charts.tsx';
+import { CustodyChart, hasWeightMoved, ProtocolTimeline } from './charts.tsx';
 import { describeCustody } from './headline.ts';
 import { Materials } from './materials.tsx';
 import { PeriodChoice, type PeriodChoiceProps } from './period-choice.tsx';
@@ -27,6 +27,10 @@ const hasMaterial = ({ custody }: Dashboard): boolean => custody !== null && cus
 function listActions({ visit, dashboard }: ChartProps) {
   const { page } = visit.words.dashboards;
   const { from, to, custody, protocols } = dashboard;
+  const rare = [
+    visit.viewer.member && <a href={visit.to('/flows.xlsx')}>{page.downloadSources}</a>,
+    mayWrite(visit) && <a href={visit.to('/stories/quote/totals')}>{visit.words.stories.totals.quote}</a>,
+  ].filter(Boolean);
   return [
     custody && (hasMaterial(dashboard) || protocols.length > 0) && (
       <ButtonLink variant="secondary" href={visit.to(`/dashboard.xlsx?from=${from}&to=${to}`)}>
@@ -38,11 +42,7 @@ function listActions({ visit, dashboard }: ChartProps) {
         {page.showElsewhere}
       </ButtonLink>
     ),
-    mayWrite(visit) && hasMaterial(dashboard) && (
-      <More visit={visit}>
-        <a href={visit.to('/stories/quote/totals')}>{visit.words.stories.totals.quote}</a>
-      </More>
-    ),
+    hasMaterial(dashboard) && rare.length > 0 && <More visit={visit}>{rare}</More>,
   ].filter(Boolean);
 }
 
@@ -77,14 +77,13 @@ function Missing({ visit, dashboard }: ChartProps) {
 }
 
 export function DashboardPage(props: Props) {
-  const { visit, dashboard, governance, notes } = props;
+  const { visit, dashboard, governance, notes, wrongDates } = props;
   const { page, protocols, custody: words } = visit.words.dashboards;
   const { custody } = dashboard;
   const shown = { visit, dashboard };
   const actions = listActions(shown);
-  const hasFlows = custody?.bySteps.some(({ takenIn, wentOut }) => Number(takenIn) !== 0 || Number(wentOut) !== 0);
   return (
-    <div class="period-dashboard">
+    <div class="period-dashboard" data-live={visit.isPast || wrongDates ? undefined : 'in-place'}>
       <p class="printed">
         {page.printed({
           community: visit.community?.name ?? '',
@@ -92,7 +91,10 @@ export function DashboardPage(props: Props) {
           day: visit.say.dayAndYear(visit.now),
         })}
       </p>
-      <Headline detail={!custody && page.forMembers} actions={actions.length > 0 && actions}>
+      <Headline
+        detail={custody ? visit.query['via'] === 'totals' && page.quotesDiffer : page.forMembers}
+        actions={actions.length > 0 && actions}
+      >
         <Phrase of={describeCustody(visit, dashboard)} />
       </Headline>
       <PeriodChoice {...props} />
@@ -104,7 +106,7 @@ export function DashboardPage(props: Props) {
       )}
       {custody && hasMaterial(dashboard) && (
         <Section title={words.title}>
-          {hasFlows && <CustodyChart {...shown} />}
+          {hasWeightMoved(dashboard) && <CustodyChart {...shown} />}
           <Materials {...shown} custody={custody} governance={governance} />
         </Section>
       )}

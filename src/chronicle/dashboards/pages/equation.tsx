@@ -3,7 +3,7 @@ import { GAINS, LOSSES } from '#custody';
 import { addAmounts, addDays, negated, type Unit } from '#kernel';
 import { formatExactNumber, unitName } from '#web/kit/amount.tsx';
 import type { CustodyShown, ShownAmounts } from '../index.ts';
-import { Amount, type ChartProps } from './chart-parts.tsx';
+import { Amount, FoldedTable, type ChartProps } from './chart-parts.tsx';
 import { withMinus } from './wording.ts';
 
 type Row = ShownAmounts & { readonly name: string; readonly material?: string; readonly unit: Unit };
@@ -39,36 +39,31 @@ export function Equation({ custody, ...props }: ChartProps & { readonly custody:
     </td>
   );
   return (
-    <details class="stock-sum" id="equation">
-      <summary>{words.equation}</summary>
-      <div class="wide" role="group" aria-label={words.equation} tabindex={0}>
-        <table>
-          <thead>
-            <tr>
-              <th>{words.material}</th>
-              <th class="n">{measures.stockAtStart}</th>
-              {terms.map((term) => (
-                <th class="n">{`${GAINS.some((gain) => gain === term) ? '+' : '−'}\u00A0${measures[term]}`}</th>
-              ))}
-              {hasOthers && <th class="n">{`+\u00A0${words.otherChanges}`}</th>}
-              <th class="n">{`=\u00A0${words.stockAtEnd}`}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map((row) => (
-              <tr class={row.material === undefined ? 'sum' : undefined}>
-                <th scope="row">
-                  {row.name} <span class="soft">({unitName(visit, row.unit)})</span>
-                </th>
-                {cell(row, 'stockAtStart')}
-                {terms.map((term) => cell(row, term))}
-                {hasOthers && <td class="n">{exact(sumOtherChanges(row))}</td>}
-                {cell(row, 'inStock')}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-    </details>
+    <FoldedTable id="equation" title={words.equation}>
+      <thead>
+        <tr>
+          <th>{words.material}</th>
+          <th class="n">{measures.stockAtStart}</th>
+          {terms.map((term) => (
+            <th class="n">{`${GAINS.some((gain) => gain === term) ? '+' : '−'}\u00A0${measures[term]}`}</th>
+          ))}
+          {hasOthers && <th class="n">{`+\u00A0${words.otherChanges}`}</th>}
+          <th class="n">{`=\u00A0${words.stockAtEnd}`}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr class={row.material === undefined ? 'sum' : undefined}>
+            <th scope="row">
+              {row.name} <span class="soft">({unitName(visit, row.unit)})</span>
+            </th>
+            {cell(row, 'stockAtStart')}
+            {terms.map((term) => cell(row, term))}
+            {hasOthers && <td class="n">{exact(sumOtherChanges(row))}</td>}
+            {cell(row, 'inStock')}
+          </tr>
+        ))}
+      </tbody>
+    </FoldedTable>
   );
 }

@@ -3,10 +3,11 @@ import type { GovernanceTables } from '#governance';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { findRuleLink } from '#web/kit/rules.ts';
 import { HOLDERS, type CustodyShown, type MaterialShown } from '../index.ts';
-import { Amount, Dots, Legend, Spark, type ChartProps } from './chart-parts.tsx';
+import { Amount, Dots, FoldedTable, Legend, Spark, type ChartProps } from './chart-parts.tsx';
 import { Equation } from './equation.tsx';
 import { foldRow, MoreRows } from './long-list.tsx';
 import { percent } from './time-axis.tsx';
+import { formatAmount } from './wording.ts';
 
 const MEASURES = ['takenIn', 'wentOut', 'inStock'] as const;
 
@@ -37,6 +38,34 @@ function Holders({ visit, of: { holders, unit } }: RowProps) {
         ];
       })}
     </svg>
+  );
+}
+
+/** The amounts that the bars stand for. */
+function HeldAmounts({ visit, custody, holders }: Props & { readonly holders: readonly (typeof HOLDERS)[number][] }) {
+  const words = visit.words.dashboards.custody;
+  const held = custody.materials.filter((one) => holders.some((holder) => Number(one.holders?.[holder]) > 0));
+  return (
+    <FoldedTable id="holders" title={words.heldNow}>
+      <thead>
+        <tr>
+          <th>{words.material}</th>
+          {holders.map((holder) => (
+            <th class="n">{words.holders[holder]}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {held.map(({ name, unit, holders: amounts }) => (
+          <tr>
+            <th scope="row">{name}</th>
+            {holders.map((holder) => (
+              <td class="n">{formatAmount(visit, { amount: amounts?.[holder] ?? '0', unit })}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </FoldedTable>
   );
 }
 
@@ -102,6 +131,7 @@ export function Materials(props: Props) {
         {holders.length > 0 && <Legend of={holders.map((holder) => [holder, custody.holders[holder]])} />}
         <MoreRows id="more-materials" count={materials.length} label={custody.more} />
         <Equation {...props} />
+        {holders.length > 0 && <HeldAmounts {...props} holders={holders} />}
       </div>
     </div>
   );

@@ -11,7 +11,7 @@ const ROOM = { wide: 13, narrow: 4 };
 export const percent = (share: number): string => `${Number((share * 100).toFixed(2))}%`;
 
 /** Formats days that were parsed with `Date.parse`, which puts them at midnight in UTC. */
-export const calendarOf = ({ say }: Visit): Formats => new Formats(say.language, 'UTC', say.now);
+const calendarOf = ({ say }: Visit): Formats => new Formats(say.language, 'UTC', say.now);
 
 export const dayIn = ({ timeZone }: Dashboard, at: Instant): Day => dayOf(msOf(at), timeZone);
 

@@ -4,11 +4,10 @@ import type { Html } from '#http';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { clearanceOf, type Dashboard } from '../../dashboards/index.ts';
-import { CustodyChart, ProtocolTimeline } from '../../dashboards/pages/charts.tsx';
+import { CustodyChart, hasWeightMoved, ProtocolTimeline } from '../../dashboards/pages/charts.tsx';
 import { describeCustody } from '../../dashboards/pages/headline.ts';
 import { formatPeriod } from '../../dashboards/pages/time-axis.tsx';
 import { showDisplay } from './display.tsx';
-import { hasWeightMoved } from './wall.ts';
 
 function showEmbed(visit: Visit, dashboard: Dashboard, title: string, content: ComponentChildren): Html {
   const body = (

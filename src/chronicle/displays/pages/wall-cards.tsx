@@ -9,8 +9,8 @@ import { RollBar } from '#web/kit/roll.tsx';
 import { describeDeadline } from '#web/today/coming-up.ts';
 import type { VoteShown } from '#web/today/votes.ts';
 import type { Visit } from '#web/visit.ts';
-import { CustodyChart } from '../../dashboards/pages/charts.tsx';
-import { hasWeightMoved, MOST_ROWS, RECENT_DAYS, type WallShown } from './wall.ts';
+import { CustodyChart, hasWeightMoved } from '../../dashboards/pages/charts.tsx';
+import { MOST_ROWS, RECENT_DAYS, type WallShown } from './wall.ts';
 
 const MOST_CARDS = 3;
 /** A title is never cut, but a longer one is set smaller. */
@@ -60,7 +60,7 @@ function voteRow(visit: Visit, { title, closesAt, bar, turnout }: VoteShown): Ro
   const closes = words.displays.wall.closes({ when: describeClose(visit, closesAt) });
   if (bar) {
     const counts = words.decisions.counted({ yes: say.number(bar.yes), no: say.number(bar.no) });
-    return { title, detail: `${closes} ${counts}`, bar: <RollBar visit={visit} vote={{ ...bar, quorum: 0 }} /> };
+    return { title, detail: `${closes} ${counts}`, bar: <RollBar visit={visit} vote={bar} /> };
   }
   const voted =
     turnout && words.displays.wall.voted({ voted: say.number(turnout.cast), roll: say.number(turnout.roll) });

@@ -25,7 +25,7 @@ export const MOST_ROWS = 10;
 const LAST_DECIDED = 3;
 const MOST_INCIDENTS = 500;
 
-export interface OpenSabotage {
+interface OpenSabotage {
   /** Undefined if it happened anywhere else. */
   readonly facility: string | undefined;
   /** Sentences about the tasks and the witnesses that it still needs. */
@@ -34,7 +34,7 @@ export interface OpenSabotage {
   readonly others: number;
 }
 
-export interface InForce extends ProtocolShown {
+interface InForce extends ProtocolShown {
   readonly since: Instant;
 }
 
@@ -55,9 +55,6 @@ export interface WallShown {
 
 /** Sees what every member sees, and nothing that is somebody's own. */
 const ANY_MEMBER: Viewer = { ...PUBLIC, member: true };
-
-export const hasWeightMoved = ({ custody }: Dashboard): boolean =>
-  custody?.bySteps.some(({ takenIn, wentOut }) => Number(takenIn) !== 0 || Number(wentOut) !== 0) ?? false;
 
 async function findOpenSabotage(visit: Visit, viewer: Viewer): Promise<OpenSabotage | undefined> {
   const { rows } = listWholeIncidents(

@@ -5,7 +5,7 @@ import { sortByName } from '#web/kit/order.ts';
 import { formatExactFigure, formatRoundedFigure } from '../../stories/pages/wording.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { CustodyChart, ProtocolTimeline } from '../../dashboards/pages/charts.tsx';
+import { CustodyChart, hasWeightMoved, ProtocolTimeline } from '../../dashboards/pages/charts.tsx';
 import { nameFigure, type ReportFigures } from './figures.ts';
 import { formatReportDay, formatReportPeriod } from './period.ts';
 import type { Report } from './report.ts';
@@ -34,7 +34,8 @@ const Figure = ({ visit, of }: { readonly visit: Visit; readonly of: Quantity | 
   <span title={formatExactFigure(visit, of)}>{formatRoundedFigure(visit, of)}</span>
 );
 
-function MaterialTotalsTable({ visit, figures, totals }: TotalsProps) {
+/** The download has every digit, because it may be printed or read without the site. */
+function MaterialTotalsTable({ visit, figures, totals, isOnline }: TotalsProps) {
   const { material, allByWeight } = visit.words.documentaries.report;
   const { weighed = [], others = [] } = Object.groupBy(sortByName(totals.materials), ({ inStock }) =>
     inStock.unit === 'KGM' ? 'weighed' : 'others',
@@ -44,7 +45,7 @@ function MaterialTotalsTable({ visit, figures, totals }: TotalsProps) {
       <th scope="row">{row.name}</th>
       {MASSES.map((mass) => (
         <td class="n" data-label={nameFigure(visit, figures, mass)}>
-          <Figure visit={visit} of={row[mass]} />
+          {isOnline ? <Figure visit={visit} of={row[mass]} /> : formatExactFigure(visit, row[mass])}
         </td>
       ))}
     </tr>
@@ -75,7 +76,6 @@ function TonnageSummary(props: TotalsProps) {
   const { dashboard } = figures;
   const words = visit.words.documentaries.report;
   const hasMaterials = totals.materials.length > 0;
-  const hasMoved = dashboard?.custody?.bySteps.some(({ takenIn, wentOut }) => takenIn !== '0' || wentOut !== '0');
   return (
     <>
       <dl class="report-figures">
@@ -88,7 +88,7 @@ function TonnageSummary(props: TotalsProps) {
           </div>
         ))}
       </dl>
-      {dashboard && hasMoved && <CustodyChart visit={visit} dashboard={dashboard} links={false} />}
+      {dashboard && hasWeightMoved(dashboard) && <CustodyChart visit={visit} dashboard={dashboard} links={false} />}
       {hasMaterials && (
         <details open={!isOnline}>
           <summary>{words.byMaterial}</summary>

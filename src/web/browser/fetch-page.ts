@@ -1,0 +1,30 @@
+// Fetches a page as a document, so that its content can replace what is shown.
+
+/** How long a connection may hang. */
+const PATIENCE_MS = 15_000;
+
+/**
+ * Resolves with the status 0 if there is no answer. XMLHttpRequest parses the page itself, whereas DOMParser would need
+ * a Trusted Types policy that lets any markup through.
+ */
+export function fetchPage(address: string | URL): Promise<XMLHttpRequest> {
+  const request = new XMLHttpRequest();
+  request.open('GET', address);
+  request.responseType = 'document';
+  request.setRequestHeader('accept', 'text/html');
+  // An answer without a type, such as a 204, would be parsed as XML, and the parser's complaint has inline styles.
+  request.overrideMimeType('text/html; charset=utf-8');
+  request.send();
+  const timer = setTimeout(() => request.abort(), PATIENCE_MS);
+  return new Promise((resolve) => {
+    request.addEventListener('loadend', () => {
+      clearTimeout(timer);
+      resolve(request);
+    });
+  });
+}
+
+const scriptOf = (page: Document) => page.querySelector('script')?.getAttribute('src');
+
+/** After an upgrade, the new markup needs the new styles and scripts. */
+export const isUpgraded = (page: Document): boolean => scriptOf(page) !== scriptOf(document);
