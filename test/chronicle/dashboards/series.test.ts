@@ -71,10 +71,6 @@ describe('a series', () => {
     }
   });
 
-  test('knows no facility as an outside party', async () => {
-    await town.refuses('NotFound', town.mara, `GET /series?measure=blockedOffers&party=${town.loom}`);
-  });
-
   test('takes timestamps for their local days, and starts its first step with the period', async () => {
     const rows = await rowsOf(`measure=takenIn&step=week&from=2147-03-31T23:10:00.000Z&to=2147-04-02T12:00:00+01:00`);
     expect(rows[0]).toMatchObject({ start: '2147-04-01', amount: '0.5' });
@@ -190,4 +186,16 @@ test('the step that is said to fit does so, although a material has run out', as
   expect(body['details']).toMatchObject({ stepThatFits: 'month' });
   await town.refuses('SeriesTooLong', town.mara, `${asked}week`);
   await town.does(town.mara, `${asked}month`);
+});
+
+test('a blocked offer to a facility is under the community’s name, because that is no outside party', async () => {
+  const { kim, mara, loom } = town;
+  const flax = await town.material('Flax');
+  const lot = await town.lot(flax, 10);
+  await town.enacts('flax-stays', [{ kind: 'untouchable', id: 'keep', materials: [flax], parties: [loom] }]);
+  await town.tries(kim, `POST /lots/${lot}/offers`, { to: loom, passes: 'ownership-and-custody' });
+  const { name } = await town.reads<{ name: string }>(mara, '/community');
+  const rows = await rowsOf(`measure=blockedOffers&by=party&material=${flax}&step=year&${SPRING}`);
+  expect(rows).toMatchObject([{ group: 'community', name, amount: '1' }]);
+  await town.refuses('NotFound', mara, `GET /series?measure=blockedOffers&party=${loom}`);
 });
