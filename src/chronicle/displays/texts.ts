@@ -28,7 +28,7 @@ const wall = {
   material: 'Material',
   stocks: 'Largest stocks',
   takePart: 'Take part',
-  scan: 'Scan the code to see what we decide.',
+  scan: 'Scan the code to learn about us.',
 };
 
 const embeds = {

@@ -74,9 +74,13 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
   const { visit, dashboard } = props;
   const reaches = bySteps.map(reachOf);
   const top = Math.max(...reaches.map(({ up }) => up));
-  // Its figure is shown even where the others have no room, to give the scale.
-  const peak = reaches.findIndex(({ up }) => up === top);
-  const height = top + Math.max(...reaches.map(({ down }) => down));
+  const bottom = Math.max(...reaches.map(({ down }) => down));
+  // Their figures are shown even where the others have no room, to give the scale.
+  const peaks = {
+    takenIn: reaches.findIndex(({ up }) => up === top),
+    wentOut: reaches.findIndex(({ down }) => down === bottom),
+  };
+  const height = top + bottom;
   const yOf = (amount: number): string => percent(height === 0 ? 1 : (top - amount) / height);
   const xOf = (steps: number): string => percent(steps / bySteps.length);
   const label = (amount: number): string =>
@@ -103,7 +107,7 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
                 height={percent(size / height)}
               />
               <text
-                class={isIn && index === peak ? 'peak' : undefined}
+                class={index === peaks[measure] ? 'peak' : undefined}
                 x={xOf(index + 0.5)}
                 y={yOf(isIn ? up : -down)}
                 dy={isIn ? '-.45em' : '1.3em'}

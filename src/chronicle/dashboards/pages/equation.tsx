@@ -8,6 +8,8 @@ import { withMinus } from './wording.ts';
 
 type Row = ShownAmounts & { readonly name: string; readonly material?: string; readonly unit: Unit };
 
+type Term = keyof ShownAmounts | 'others';
+
 const minus = (amount: string): string => negated({ amount, unit: 'KGM' }).amount;
 
 /** The terms that are only for members, as one. It follows from those that are public. */
@@ -26,29 +28,40 @@ export function Equation({ custody, ...props }: ChartProps & { readonly custody:
   const hasOthers = custody.used === null && rows.some((row) => Number(sumOtherChanges(row)) !== 0);
   const dayBefore = addDays(dashboard.from, -1);
   const exact = (amount: string): string => withMinus(formatExactNumber(visit, amount));
-  const cell = (row: Row, term: keyof ShownAmounts) => (
-    <td class="n">
-      <Amount
-        {...props}
-        period={term === 'stockAtStart' ? { from: dayBefore, to: dayBefore } : dashboard}
-        measure={term === 'stockAtStart' ? 'inStock' : term}
-        amount={row[term] ?? '0'}
-        of={row}
-        text={exact(row[term] ?? '0')}
-      />
-    </td>
-  );
+  const headingOf = (term: Term): string => {
+    if (term === 'stockAtStart') return measures.stockAtStart;
+    if (term === 'inStock') return `=\u00A0${words.stockAtEnd}`;
+    if (term === 'others') return `+\u00A0${words.otherChanges}`;
+    return `${GAINS.some((gain) => gain === term) ? '+' : '−'}\u00A0${measures[term]}`;
+  };
+  const columns: Term[] = ['stockAtStart', ...terms, ...(hasOthers ? (['others'] as const) : []), 'inStock'];
+  const cell = (row: Row, term: Term) => {
+    const amount = term === 'others' ? sumOtherChanges(row) : (row[term] ?? '0');
+    return (
+      <td class="n" data-label={headingOf(term)} data-zero={amount === '0' && term !== 'inStock' ? '' : undefined}>
+        {term === 'others' ? (
+          exact(amount)
+        ) : (
+          <Amount
+            {...props}
+            period={term === 'stockAtStart' ? { from: dayBefore, to: dayBefore } : dashboard}
+            measure={term === 'stockAtStart' ? 'inStock' : term}
+            amount={amount}
+            of={row}
+            text={exact(amount)}
+          />
+        )}
+      </td>
+    );
+  };
   return (
     <FoldedTable id="equation" title={words.equation}>
       <thead>
         <tr>
           <th>{words.material}</th>
-          <th class="n">{measures.stockAtStart}</th>
-          {terms.map((term) => (
-            <th class="n">{`${GAINS.some((gain) => gain === term) ? '+' : '−'}\u00A0${measures[term]}`}</th>
+          {columns.map((term) => (
+            <th class="n">{headingOf(term)}</th>
           ))}
-          {hasOthers && <th class="n">{`+\u00A0${words.otherChanges}`}</th>}
-          <th class="n">{`=\u00A0${words.stockAtEnd}`}</th>
         </tr>
       </thead>
       <tbody>
@@ -57,10 +70,7 @@ export function Equation({ custody, ...props }: ChartProps & { readonly custody:
             <th scope="row">
               {row.name} <span class="soft">({unitName(visit, row.unit)})</span>
             </th>
-            {cell(row, 'stockAtStart')}
-            {terms.map((term) => cell(row, term))}
-            {hasOthers && <td class="n">{exact(sumOtherChanges(row))}</td>}
-            {cell(row, 'inStock')}
+            {columns.map((term) => cell(row, term))}
           </tr>
         ))}
       </tbody>
