@@ -9,7 +9,6 @@ import {
   Listing,
   LogReader,
   momentOf,
-  notFound,
   parsePeriod,
   PeriodQuery,
   Public,
@@ -29,6 +28,7 @@ import { readDashboard } from './dashboard.queries.ts';
 import { dashboardSchema, seriesSchema } from './dashboards.schemas.ts';
 import { DIMENSIONS, MEASURES, type Dimension, type Measure } from './measures.ts';
 import { closePeriod } from './periods.ts';
+import { dashboardRejections } from './rejections.ts';
 import { assertMayRead, readNames, readSeries } from './series.queries.ts';
 
 class SeriesListing extends PeriodQuery {
@@ -89,7 +89,7 @@ export class DashboardsController {
     `${PERIOD} Empty steps are zero. Visitors get the measures of \`/totals\` if the charter makes totals public, and votes if decisions are public.`,
   )
   @Answers(seriesSchema)
-  @Rejects(...BAD_PERIOD, 'MeasureNotKeptThatWay', 'FigureNotPublic', 'NotFound', 'SeriesTooLong')
+  @Rejects(...BAD_PERIOD, 'MeasureNotKeptThatWay', 'FigureNotPublic', 'UnknownSeriesFilter', 'SeriesTooLong')
   async series(@Reading() at: Reading, @Listing(SeriesListing) listing: SeriesListing, @Viewing() viewer: Viewer) {
     const { position, read, period, clearance } = await this.open(at, listing, viewer);
     const { measure, step = 'month', by, material, unit, protocol, party } = listing;
@@ -98,7 +98,7 @@ export class DashboardsController {
     for (const dimension of DIMENSIONS) {
       const key = query[dimension];
       if (key !== undefined && (await readNames(read, dimension))(key) === undefined)
-        notFound(dimension === 'party' ? 'outside party' : dimension, key);
+        throw dashboardRejections.UnknownSeriesFilter({ [dimension]: key });
     }
     return timeDependentAnswer(position, { rows: await readSeries(read, query) });
   }

@@ -11,6 +11,11 @@ export const dashboardRejections = defineRejections({
     'this measure cannot be divided or filtered that way',
     'Use one of the choices in `possible`, or leave it out.',
   ],
+  UnknownSeriesFilter: [
+    404,
+    'there is no such material, protocol or outside party',
+    'Use its code or id, not its name. With `by`, the series gives them as `group`.',
+  ],
   SeriesTooLong: [
     422,
     `the series would have more than ${MOST_ROWS.toLocaleString('en')} rows`,
