@@ -52,7 +52,8 @@ inBrowser('the first ten minutes', (browser) => {
     expect(await barriers(zara)).toEqual([]);
 
     await turnTo(oren, 'Today', 'Dashboard');
-    await sees(oren, /It refused (one|1) handover in the last 30 days/);
+    await sees(oren, '200 kg went to outsiders');
+    await sees(oren, '1 blocked offer');
     await turnTo(oren, 'Defence');
     await sees(oren, 'One of our own offers was blocked.');
   });
