@@ -70,7 +70,7 @@ async function comparePages(few: Site, many: Site, { quick }: BenchOptions): Pro
   return compared({ name: 'dashboard/page', unit: 'ms CPU', ...cost, against, bound: ['at most', 1.3] });
 }
 
-async function compareSeries(site: Site, { quick }: BenchOptions): Promise<Figure> {
+async function compareSeries(name: string, site: Site, rounds: number): Promise<Figure> {
   const year = { from: stepAround(TODAY, 'week', -52).from, to: stepAround(TODAY, 'week', -1).to };
   const query = `measure=inStock&by=material&step=week&from=${year.from}&to=${year.to}`;
   const timeOf = (reads: readonly Asked[]) => () =>
@@ -85,10 +85,10 @@ async function compareSeries(site: Site, { quick }: BenchOptions): Promise<Figur
     ours: timeOf([[`/series?${query}`, 'material-11']]),
     theirs: timeOf(divideIntoSteps(year, 'week').map(({ to }) => [`/totals?asOf=${to}`, 'material-11'])),
   };
-  await interleaved(10, contenders);
-  const took = await interleaved(quick ? 9 : 25, contenders);
+  await interleaved(Math.ceil(rounds / 3), contenders);
+  const took = await interleaved(rounds, contenders);
   const against = '52 reads of /totals?asOf=';
-  return compared({ name: 'dashboard/series', unit: 'ms', ...took, against, bound: ['at most', 0.1] });
+  return compared({ name, unit: 'ms', ...took, against, bound: ['at most', 0.1] });
 }
 
 async function compareOnSlowPhone(baseline: string, { quick }: BenchOptions): Promise<Figure> {
@@ -155,13 +155,14 @@ async function* measure(options: BenchOptions): AsyncGenerator<Figure> {
   const isAsked = (name: string): boolean => part?.split(',').includes(name) ?? true;
   if (isAsked('page') || isAsked('series')) {
     const many = await open(await prepareYear(quick ? 100_000 : 1_000_000, keep));
-    if (isAsked('page')) {
-      const few = await open(await fillYear(FEW));
-      yield await comparePages(few, many, options);
-      await few.service.stop();
+    const few = await open(await fillYear(FEW));
+    if (isAsked('page')) yield await comparePages(few, many, options);
+    if (isAsked('series')) {
+      yield await compareSeries('dashboard/series', few, 25);
+      // `/totals` counts every blocked offer, so a round takes seconds here.
+      yield await compareSeries('dashboard/series-large', many, 3);
     }
-    if (isAsked('series')) yield await compareSeries(many, options);
-    await many.service.stop();
+    await Promise.all([few.service.stop(), many.service.stop()]);
   }
   if (isAsked('phone')) {
     if (baseline === undefined) console.error('The slow phone was left out: it needs --baseline DIRECTORY.');
