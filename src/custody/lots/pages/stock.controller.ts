@@ -43,7 +43,7 @@ export class StockPages {
     return this.pages.show(visit, { title: visit.words.materials.title, main });
   }
 
-  /** The dashboard shows people what `/flows` tells programs. */
+  /** The dashboard shows who holds the stock, and offers its sources as a download. */
   @Page('flows')
   flows(@Visiting() visit: Visit): SeeOther {
     return new SeeOther(visit.to('/dashboard'));
