@@ -27,7 +27,10 @@ beforeAll(async () => {
   // One of the routes makes Zara resign, so later ones need another steward.
   tokens = [zara.token, await service.operatorToken(), oren.token];
   document = (await call(service.url, 'GET', '/openapi.json')).body as unknown as ApiDescription;
-  routes = routesOf(document).filter(({ operation }) => operation.requestBody?.content['application/json']);
+  routes = routesOf(document)
+    .filter(({ operation }) => operation.requestBody?.content['application/json'])
+    // Its first valid request would end the token that sends all the others.
+    .filter(({ method, path }) => `${method} ${path}` !== 'delete /tokens');
 });
 
 afterAll(() => service?.close());

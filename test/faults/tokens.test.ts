@@ -52,9 +52,9 @@ async function ask(url: string, { method, path, operation }: Route, token: strin
 let routes: Route[] | undefined;
 
 /** A few at a time, so that connections are used again. */
-async function askEverywhere(url: string, token: string, but?: string): Promise<Answered[]> {
+async function askEverywhere(url: string, token: string, but: readonly string[] = []): Promise<Answered[]> {
   routes ??= routesOf((await call(url, 'GET', '/openapi.json')).body as unknown as ApiDescription);
-  const next = routes.filter(({ path }) => path !== but).values();
+  const next = routes.filter(({ method, path }) => !but.includes(`${method} ${path}`)).values();
   const answers: Answered[] = [];
   const worker = async (): Promise<void> => {
     for (const route of next) answers.push(await ask(url, route, token));
@@ -70,9 +70,9 @@ async function expectRefusedEverywhere(url: string, token: string): Promise<void
   expect(answers).toEqual(answers.map(({ route }) => ({ route, ...refused })));
 }
 
-/** On every route but the feed, which goes on for ever. */
+/** The feed goes on for ever, so it is asked apart. Ending all tokens would end this one. */
 async function expectTakenEverywhere(url: string, token: string): Promise<void> {
-  const answers = await askEverywhere(url, token, '/feed');
+  const answers = await askEverywhere(url, token, ['get /feed', 'delete /tokens']);
   expect(answers.filter(({ status, name }) => status === 401 || name === 'InvalidToken')).toEqual([]);
   const feed = await listen(`${url}/feed`, { authorization: `Bearer ${token}` });
   expect(feed.status).toBe(200);
