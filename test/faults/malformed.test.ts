@@ -21,8 +21,8 @@ interface Route {
   readonly operation: Operation;
 }
 
-/** Streams that stay open are read by their own suite. */
-const ENDLESS = ['/feed'];
+/** The feed stays open, and ending all tokens would end the one that asks. Both have suites of their own. */
+const LEFT_OUT = ['GET /feed', 'DELETE /tokens'];
 
 let service: ServiceHere;
 let town: TestTown;
@@ -39,7 +39,7 @@ beforeAll(async () => {
 
 afterAll(() => service?.close());
 
-const tested = () => routes.filter(({ path }) => !ENDLESS.includes(path));
+const tested = () => routes.filter(({ method, path }) => !LEFT_OUT.includes(`${method} ${path}`));
 
 /** Each route gets other values. */
 const seedFor = (route: Route): number => SEED + routes.indexOf(route);
@@ -179,6 +179,7 @@ describe('whatever a client sends', () => {
 
   test('the service answers as before', async () => {
     expect((await call(service.url, 'GET', '/health/ready')).status).toBe(200);
-    expect((await call(service.url, 'GET', '/community')).body['status']).toBe('in-force');
+    const { token } = town.zara;
+    expect((await call(service.url, 'GET', '/community', { token })).body['status']).toBe('in-force');
   });
 });
