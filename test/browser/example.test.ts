@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Page, Request } from 'playwright-core';
 import { readSheet } from 'read-excel-file/node';
 import { barriers, DESK, inBrowser, PHONE } from '../support/browser.ts';
+import { shapeOf } from '../support/crawler.ts';
 import { becomeInExample, copyExample, startExample } from '../support/example.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import type { Running } from '../cli/biolithic.ts';
@@ -448,6 +449,9 @@ inBrowser('the example', (browser) => {
     await page.getByText('It passed.').waitFor();
   });
 
+  /** What looks the same to two readers at one width is checked once. */
+  const checked = new Set<string>();
+
   test.each([
     ['Zara Telos', DESK],
     ['Rosa Quispe', PHONE],
@@ -482,8 +486,10 @@ inBrowser('the example', (browser) => {
       '/nowhere',
       '/proposals?asOf=4000',
     ]) {
-      await page.goto(url + path);
-      found.push(...(await barriers(page)).map((one) => `${path} ${one}`));
+      const html = (await (await page.goto(url + path))?.text()) ?? '';
+      const shape = shapeOf(`${viewport.width} ${new URL(page.url()).pathname}`, html);
+      if (!checked.has(shape)) found.push(...(await barriers(page)).map((one) => `${path} ${one}`));
+      checked.add(shape);
     }
     expect(found).toEqual([]);
   });

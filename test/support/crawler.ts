@@ -25,7 +25,7 @@ function kindOf(address: string): string {
 }
 
 /** Pages of one address can differ, such as an open vote and a decided one. The styles that they use tell them apart. */
-const shapeOf = (kind: string, html: string): string =>
+export const shapeOf = (kind: string, html: string): string =>
   [
     kind,
     ...new Set(
@@ -85,8 +85,9 @@ export interface Crawl {
 }
 
 export class Crawler {
-  /** What looks the same to two readers is looked at once. */
+  /** Kinds of pages, and the styles that each path has shown. A page is looked at if it adds to them. */
   private readonly lookedAt = new Set<string>();
+  private readonly workbooks = new Set<string>();
 
   /** Starts from Today, as whoever is signed in on the page. */
   async crawl(page: Page, reader: string): Promise<Crawl> {
@@ -99,7 +100,7 @@ export class Crawler {
       const { address, from, taps } = link;
       if (opened.has(address)) continue;
       opened.add(address);
-      const url = new URL(address, origin);
+      const url = this.cheapest(new URL(address, origin));
       const seen = await open(url, cookie);
       const { kind, shape, html } = seen;
       if (!found.taps.has(kind)) found.taps.set(kind, taps);
@@ -119,9 +120,20 @@ export class Crawler {
     return found;
   }
 
+  /** Each kind of workbook is made once. The same list as CSV tells more cheaply whether another reader is refused. */
+  private cheapest(url: URL): URL {
+    if (!url.pathname.endsWith('.xlsx')) return url;
+    const kind = kindOf(url.href);
+    if (this.workbooks.has(kind)) url.pathname = url.pathname.replace(/xlsx$/, 'csv');
+    this.workbooks.add(kind);
+    return url;
+  }
+
   private async lookAt(page: Page, url: URL, { kind, shape, html, is }: Seen, reader: string): Promise<string[]> {
-    if (is === 'other' || this.lookedAt.has(shape)) return [];
-    this.lookedAt.add(shape);
+    const [, ...styles] = shape.split(' ');
+    const traits = [kind, ...styles.map((style) => `${kind.split('?')[0]} ${style}`)];
+    if (is === 'other' || traits.every((trait) => this.lookedAt.has(trait))) return [];
+    for (const trait of traits) this.lookedAt.add(trait);
     // A saved document is opened without the service, and without its security policy.
     await page.goto(is === 'page' ? url.href : 'about:blank');
     if (is === 'document') await page.setContent(html);
