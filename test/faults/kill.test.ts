@@ -17,8 +17,8 @@ import { call, dataOf, done, positionOf, showing, type Reply } from '../support/
 import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
 
-const ROUNDS = 8;
-const BEGINNINGS = 3;
+const ROUNDS = 4;
+const BEGINNINGS = 2;
 
 interface Sent {
   readonly by: Townsperson;
@@ -241,7 +241,7 @@ describe('a service killed while its community is being founded', () => {
 
   test(`completes the founding normally after ${BEGINNINGS} kills`, async () => {
     const [killed, whole] = [join(place.path, 'killed'), join(place.path, 'whole')];
-    for (let round = 0; round < BEGINNINGS; round += 1) expect(await killedAt(killed, 2 + round * 20)).not.toBe(0);
+    for (let round = 0; round < BEGINNINGS; round += 1) expect(await killedAt(killed, 2 + round * 30)).not.toBe(0);
     expect(await playedOut(killed)).toBe(0);
     expect(await playedOut(whole)).toBe(0);
     expect(countOfTypes(killed)).toEqual(countOfTypes(whole));

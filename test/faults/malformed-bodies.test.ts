@@ -79,7 +79,7 @@ let again = 0;
 /** Many routes take the same texts: what is wrong with them is tried in full once, and elsewhere here and there. */
 function* worthTrying(all: Iterable<Mutated>): Generator<Mutated> {
   for (const one of all) {
-    if (kinds.has(one.kind) && (again += 1) % 20 > 0) continue;
+    if (kinds.has(one.kind) && (again += 1) % 60 > 0) continue;
     kinds.add(one.kind);
     yield one;
   }

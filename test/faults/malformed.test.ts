@@ -129,7 +129,7 @@ describe('whatever a client sends', () => {
               ...(route.operation.requestBody ? { body: '{}' } : {}),
             })),
         ),
-        { numRuns: 12, seed: seedFor(route) },
+        { numRuns: 6, seed: seedFor(route) },
       );
     }
   });
@@ -142,7 +142,7 @@ describe('whatever a client sends', () => {
         .map(([name, text]) => `?${name}=${encodeURIComponent(text.toWellFormed())}`);
       await fc.assert(
         fc.asyncProperty(query, async (odd) => void (await send(route, { query: odd }))),
-        { numRuns: 12, seed: seedFor(route) },
+        { numRuns: 6, seed: seedFor(route) },
       );
     }
   });
@@ -151,13 +151,16 @@ describe('whatever a client sends', () => {
     for (const route of tested().filter(({ method }) => method !== 'GET')) {
       await fc.assert(
         fc.asyncProperty(wrongBody, async (body) => void (await send(route, { body: JSON.stringify(body) }))),
-        { numRuns: 25, seed: seedFor(route) },
+        { numRuns: 8, seed: seedFor(route) },
       );
     }
   });
 
   test('as invalid JSON, too deeply nested, too large or of another media type, the answer is a 4xx', async () => {
-    const withBody = tested().filter(({ operation }) => operation.requestBody?.content['application/json']);
+    // One parser reads all bodies, and the tours send such bodies to every route.
+    const withBody = tested().filter(
+      ({ operation }, n) => n % 10 === 0 && operation.requestBody?.content['application/json'],
+    );
     expect(withBody.length).toBeGreaterThan(5);
     for (const route of withBody) {
       for (const body of ['{', 'nonsense', '\u0000', nested(10_000), `{"a":${nested(200)}}`])

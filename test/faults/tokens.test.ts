@@ -52,9 +52,9 @@ async function ask(url: string, { method, path, operation }: Route, token: strin
 let routes: Route[] | undefined;
 
 /** A few at a time, so that connections are used again. */
-async function askEverywhere(url: string, token: string, but: readonly string[] = []): Promise<Answered[]> {
+async function askAll(url: string, token: string, isAsked: (route: Route, n: number) => boolean): Promise<Answered[]> {
   routes ??= routesOf((await call(url, 'GET', '/openapi.json')).body as unknown as ApiDescription);
-  const next = routes.filter(({ method, path }) => !but.includes(`${method} ${path}`)).values();
+  const next = routes.filter(isAsked).values();
   const answers: Answered[] = [];
   const worker = async (): Promise<void> => {
     for (const route of next) answers.push(await ask(url, route, token));
@@ -64,15 +64,21 @@ async function askEverywhere(url: string, token: string, but: readonly string[] 
   return answers;
 }
 
-async function expectRefusedEverywhere(url: string, token: string): Promise<void> {
-  const answers = await askEverywhere(url, token);
+const SHARES = 6;
+let faultyTokens = 0;
+
+/** One guard checks all tokens. So each faulty token goes to a share of the routes, and six of them in a row meet every route. */
+async function expectRefused(url: string, token: string): Promise<void> {
+  const share = (faultyTokens += 1) % SHARES;
+  const answers = await askAll(url, token, (_, n) => n % SHARES === share);
   const refused = { status: 401, name: 'InvalidToken', challenge: 'Bearer error="invalid_token"' };
   expect(answers).toEqual(answers.map(({ route }) => ({ route, ...refused })));
 }
 
 /** The feed goes on for ever, so it is asked apart. Ending all tokens would end this one. */
 async function expectTakenEverywhere(url: string, token: string): Promise<void> {
-  const answers = await askEverywhere(url, token, ['get /feed', 'delete /tokens']);
+  const apart = ['get /feed', 'delete /tokens'];
+  const answers = await askAll(url, token, ({ method, path }) => !apart.includes(`${method} ${path}`));
   expect(answers.filter(({ status, name }) => status === 401 || name === 'InvalidToken')).toEqual([]);
   const feed = await listen(`${url}/feed`, { authorization: `Bearer ${token}` });
   expect(feed.status).toBe(200);
@@ -89,7 +95,7 @@ function altered(token: string, claims: JWTPayload): string {
   return [header, Buffer.from(JSON.stringify({ ...stated, ...claims })).toString('base64url'), signature].join('.');
 }
 
-describe('a service with its own issuer refuses, on every route, a token', () => {
+describe('a service with its own issuer refuses a token', () => {
   let service: ServiceHere;
   let elsewhere: ServiceHere;
   let town: TestTown;
@@ -149,10 +155,10 @@ describe('a service with its own issuer refuses, on every route, a token', () =>
       async () => altered(await signedAs(namespace, audience, Date.now() - 60_000), { exp: now() + 600 }),
     ],
     ['that is a text', () => 'biolithic'],
-  ])('%s', async (_, token) => expectRefusedEverywhere(service.url, await token()), 30_000);
+  ])('%s', async (_, token) => expectRefused(service.url, await token()), 30_000);
 });
 
-describe('a service with another issuer refuses, on every route, a token', () => {
+describe('a service with another issuer refuses a token', () => {
   const issuer = 'https://login.example';
   const audience = 'commons';
   let keySet: Server;
@@ -210,5 +216,5 @@ describe('a service with another issuer refuses, on every route, a token', () =>
         return local.operatorToken(instantOf(Date.now() + HOUR));
       },
     ],
-  ])('%s', async (_, token) => expectRefusedEverywhere(service.url, await token()), 30_000);
+  ])('%s', async (_, token) => expectRefused(service.url, await token()), 30_000);
 });

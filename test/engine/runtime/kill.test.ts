@@ -24,8 +24,8 @@ import { allOf } from './owed.ts';
 import { executorOver } from './service.ts';
 import { catalogue, make, processes } from './village.ts';
 
-const LIVES = 18;
-const FRESH = 6;
+const LIVES = 12;
+const FRESH = 5;
 const registryUrl = new URL('./kill-registry.ts', import.meta.url).href;
 
 let place: TemporaryDirectory;

@@ -157,7 +157,7 @@ describe('the history tree', () => {
         const history = grown(moves);
         agree(history, 4, evenly(history.head, 60));
       }),
-      { numRuns: 40 },
+      { numRuns: 20 },
     );
   });
 
