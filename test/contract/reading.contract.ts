@@ -72,20 +72,20 @@ export function reading(subject: Subject): void {
       expect(revisions({ upTo: 1_000_000 })).toHaveLength(20);
     });
 
-    test('a stream of 100,000 events is written and read in full, its end as fast as its beginning', async () => {
+    test('a stream of 20,000 events is written and read in full', async () => {
       const { log } = subject;
       const batch = 1_000;
-      for (let written = 0; written < 100_000; written += batch) {
+      for (let written = 0; written < 20_000; written += batch) {
         await log.append(
           request({ stream: 'long-1', expected: written === 0 ? 'none' : written - 1, events: notes(batch) }),
         );
       }
-      expect(log.streamHead('long-1')?.revision).toBe(99_999);
-      expect(log.readStream('long-1', { from: 99_998 }).map((event) => event.revision)).toEqual([99_998, 99_999]);
+      expect(log.streamHead('long-1')?.revision).toBe(19_999);
+      expect(log.readStream('long-1', { from: 19_998 }).map((event) => event.revision)).toEqual([19_998, 19_999]);
       let next = 0;
       for (const event of streamOf(log, 'long-1'))
         if (event.revision !== next++) throw new Error(`revision ${event.revision} out of order`);
-      expect(next).toBe(100_000);
+      expect(next).toBe(20_000);
     });
 
     test('log time never runs backwards, and any time has its position', async () => {

@@ -76,10 +76,10 @@ function fault(how: string, text: string, { status, name }: Answered, isAllowed:
 const kinds = new Set<string>();
 let again = 0;
 
-/** Many routes take the same texts: what is wrong with them is tried in full once, and elsewhere here and there. */
+/** Many places have the same schema. The first gets every wrong value, and each of the others gets a tenth of them. */
 function* worthTrying(all: Iterable<Mutated>): Generator<Mutated> {
   for (const one of all) {
-    if (kinds.has(one.kind) && (again += 1) % 60 > 0) continue;
+    if (kinds.has(one.kind) && (again += 1) % 10 > 0) continue;
     kinds.add(one.kind);
     yield one;
   }

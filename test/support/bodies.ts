@@ -182,7 +182,7 @@ const MARK = '~here~';
 export function* mutations(body: Json, schema: Schema, schemas: Schemas): Generator<Mutated> {
   for (const { path, value, schema: own } of placesIn(body, schema, schemas)) {
     const where = path.join('.') || 'the body';
-    const place = `${path.at(-1) ?? ''} ${JSON.stringify(own)}`;
+    const place = JSON.stringify({ ...own, description: undefined });
     const changed = (how: string, text: () => string): Mutated => ({
       how: `${where}: ${how}`,
       kind: `${how} ${place}`,

@@ -219,8 +219,6 @@ const WRONG_QUERIES: Readonly<Record<string, readonly string[]>> = {
 const WRONG_BODIES = [
   '{',
   'null',
-  '[]',
-  '7',
   '{}',
   '{"weather":"fine"}',
   '{"__proto__":1}',
@@ -228,22 +226,8 @@ const WRONG_BODIES = [
   `{"list":[${'0,'.repeat(2_000)}0]}`,
   JSON.stringify({ name: 'x'.repeat(300_000) }),
 ];
-const WRONG_VALUES = [
-  undefined,
-  null,
-  7,
-  -1,
-  '',
-  'x',
-  {},
-  [],
-  [7],
-  [[]],
-  [null],
-  { x: 1 },
-  '2026-02-30T00:00:00Z',
-  true,
-];
+/** One of each type. test/faults/malformed-bodies.test.ts tries many more. */
+const WRONG_VALUES = [undefined, null, 7, '', 'x', {}, [], true];
 const JSON_TYPE = { 'content-type': 'application/json' };
 
 /** The request of an exchange again in all these ways; `queries` are the names that its route takes, `others` headers of other callers. */
