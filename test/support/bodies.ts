@@ -100,7 +100,7 @@ const INHERITED = Object.getOwnPropertyNames(Object.prototype);
 export interface Mutated {
   /** What was done to it. */
   readonly how: string;
-  /** The same for what was done in the same way to a property of the same name and schema. */
+  /** The same for what was done in the same way to a place with the same schema. */
   readonly kind: string;
   /** The body as it is sent. Made on demand: most are never tried. */
   text(): string;
