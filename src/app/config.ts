@@ -2,7 +2,8 @@
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import { isLoopback, isTamperProofUrl, OPTIONS, type Option } from './options.ts';
+import { isLoopback, isTamperProofUrl } from './option-parsers.ts';
+import { OPTIONS, type Option } from './options.ts';
 
 type Table = typeof OPTIONS;
 type Optional =
