@@ -487,7 +487,7 @@ inBrowser('the example', (browser) => {
       '/proposals?asOf=4000',
     ]) {
       const html = (await (await page.goto(url + path))?.text()) ?? '';
-      const shape = shapeOf(`${viewport.width} ${new URL(page.url()).pathname}`, html);
+      const shape = shapeOf(`${viewport.width} ${path}`, html);
       if (!checked.has(shape)) found.push(...(await barriers(page)).map((one) => `${path} ${one}`));
       checked.add(shape);
     }
