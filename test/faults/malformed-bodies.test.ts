@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { mutations, validBody, type Json, type Mutated } from '../support/bodies.ts';
-import { inApi, newAjv, routesOf, type ApiDescription, type Route } from '../support/openapi.ts';
+import { endsTokens, inApi, newAjv, routesOf, type ApiDescription, type Route } from '../support/openapi.ts';
 import { quickRequest } from '../support/quick-request.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call } from '../support/requests.ts';
@@ -29,8 +29,7 @@ beforeAll(async () => {
   document = (await call(service.url, 'GET', '/openapi.json')).body as unknown as ApiDescription;
   routes = routesOf(document)
     .filter(({ operation }) => operation.requestBody?.content['application/json'])
-    // Its first valid request would end the token that sends all the others.
-    .filter(({ method, path }) => `${method} ${path}` !== 'delete /tokens');
+    .filter((route) => !endsTokens(route));
 });
 
 afterAll(() => service?.close());

@@ -4,25 +4,12 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { readConfig } from '#app/config.ts';
+import { endsTokens, routesOf, type ApiDescription, type Route } from '../support/openapi.ts';
 import { quickRequest } from '../support/quick-request.ts';
 import { SEED } from '../support/seed.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
-
-interface Operation {
-  readonly parameters?: readonly { readonly name: string; readonly in: string }[];
-  readonly requestBody?: { readonly content: Readonly<Record<string, { readonly schema?: object }>> };
-}
-
-interface Route {
-  readonly method: string;
-  readonly path: string;
-  readonly operation: Operation;
-}
-
-/** The feed stays open, and ending all tokens would end the one that asks. Both have suites of their own. */
-const LEFT_OUT = ['GET /feed', 'DELETE /tokens'];
 
 let service: ServiceHere;
 let town: TestTown;
@@ -32,14 +19,13 @@ beforeAll(async () => {
   service = await startTestService();
   town = await TestTown.found(service);
   const { body } = await call(service.url, 'GET', '/openapi.json');
-  routes = Object.entries(body['paths'] as Record<string, Record<string, Operation>>).flatMap(([path, operations]) =>
-    Object.entries(operations).map(([method, operation]) => ({ method: method.toUpperCase(), path, operation })),
-  );
+  routes = routesOf(body as unknown as ApiDescription);
 });
 
 afterAll(() => service?.close());
 
-const tested = () => routes.filter(({ method, path }) => !LEFT_OUT.includes(`${method} ${path}`));
+/** The feed stays open, so a suite of its own reads it. */
+const tested = () => routes.filter((route) => route.path !== '/feed' && !endsTokens(route));
 
 /** Each route gets other values. */
 const seedFor = (route: Route): number => SEED + routes.indexOf(route);
@@ -97,13 +83,13 @@ async function send(
   const response = await quickRequest(
     `${service.url}${parts.path ?? route.path.replaceAll(/\{\w+\}/g, randomUUID())}${parts.query ?? ''}`,
     {
-      method: route.method,
+      method: route.method.toUpperCase(),
       headers: {
         authorization: `Bearer ${town.zara.token}`,
-        ...(route.method === 'GET' ? {} : { 'idempotency-key': parts.key ?? randomUUID() }),
+        ...(route.method === 'get' ? {} : { 'idempotency-key': parts.key ?? randomUUID() }),
         ...(parts.body === undefined ? {} : { 'content-type': parts.type ?? 'application/json' }),
       },
-      ...(parts.body === undefined || route.method === 'GET' ? {} : { body: parts.body }),
+      ...(parts.body === undefined || route.method === 'get' ? {} : { body: parts.body }),
     },
   );
   if (response.status >= 500) {
@@ -136,7 +122,7 @@ describe('whatever a client sends', () => {
 
   test('in the query, the answer is never a 5xx', async () => {
     for (const route of tested()) {
-      const names = (route.operation.parameters ?? []).filter((one) => one.in === 'query').map(({ name }) => name);
+      const names = route.operation.parameters.filter((one) => one.in === 'query').map(({ name }) => name);
       const query = fc
         .tuple(fc.constantFrom(...names, 'asOf', 'waitFor', 'cursor', 'limit', 'unknown', '__proto__'), oddText)
         .map(([name, text]) => `?${name}=${encodeURIComponent(text.toWellFormed())}`);
@@ -148,7 +134,7 @@ describe('whatever a client sends', () => {
   });
 
   test('in the body, the answer is never a 5xx', async () => {
-    for (const route of tested().filter(({ method }) => method !== 'GET')) {
+    for (const route of tested().filter(({ method }) => method !== 'get')) {
       await fc.assert(
         fc.asyncProperty(wrongBody, async (body) => void (await send(route, { body: JSON.stringify(body) }))),
         { numRuns: 8, seed: seedFor(route) },
@@ -171,7 +157,7 @@ describe('whatever a client sends', () => {
   });
 
   test('as an idempotency key, the answer is never a 5xx', async () => {
-    const [route] = tested().filter(({ method, path }) => method === 'POST' && path === '/invitations');
+    const [route] = tested().filter(({ method, path }) => method === 'post' && path === '/invitations');
     for (const key of ['', ' ', '"', 'a'.repeat(256), 'ä', '"quoted"', '1'.repeat(255)]) {
       await send(route as Route, { key }).catch((error: unknown) => {
         // What no HTTP client can put into a header never arrives.

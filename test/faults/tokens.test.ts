@@ -8,7 +8,7 @@ import { readConfig } from '#app/config.ts';
 import { SigningIssuer } from '#engine/http/opening';
 import { instantOf } from '#kernel';
 import { openSecretsDirectory } from '#runtime';
-import { routesOf, type ApiDescription, type Route } from '../support/openapi.ts';
+import { endsTokens, routesOf, type ApiDescription, type Route } from '../support/openapi.ts';
 import { quickRequest } from '../support/quick-request.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { listen } from '../support/sse.ts';
@@ -75,10 +75,9 @@ async function expectRefused(url: string, token: string): Promise<void> {
   expect(answers).toEqual(answers.map(({ route }) => ({ route, ...refused })));
 }
 
-/** The feed goes on for ever, so it is asked apart. Ending all tokens would end this one. */
+/** The feed goes on for ever, so it is asked apart. */
 async function expectTakenEverywhere(url: string, token: string): Promise<void> {
-  const apart = ['get /feed', 'delete /tokens'];
-  const answers = await askAll(url, token, ({ method, path }) => !apart.includes(`${method} ${path}`));
+  const answers = await askAll(url, token, (route) => route.path !== '/feed' && !endsTokens(route));
   expect(answers.filter(({ status, name }) => status === 401 || name === 'InvalidToken')).toEqual([]);
   const feed = await listen(`${url}/feed`, { authorization: `Bearer ${token}` });
   expect(feed.status).toBe(200);

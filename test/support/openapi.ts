@@ -45,6 +45,9 @@ export const routesOf = (document: ApiDescription): Route[] =>
     Object.entries(item).map(([method, operation]) => ({ method, path, operation })),
   );
 
+/** This route ends the token that calls it, so a sweep of all routes leaves it out or sends it last. */
+export const endsTokens = ({ method, path }: Route): boolean => method === 'delete' && path === '/tokens';
+
 /** What every OpenAPI 3.1 document must have, as far as ours goes; after the specification's own schema. */
 const ESSENTIALS = {
   type: 'object',

@@ -8,7 +8,7 @@ import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { findUnfinishedSentences } from '../history/record/unfinished.ts';
 import { amiss, Contract } from '../support/contract.ts';
-import { openIn, type ApiDescription, type Route } from '../support/openapi.ts';
+import { endsTokens, openIn, type ApiDescription } from '../support/openapi.ts';
 import type { Somebody } from '../support/person.ts';
 import { addSentinel, exportedTo, readUpTo, type Published } from '../support/published.ts';
 import { startTestService } from '../support/service.ts';
@@ -67,9 +67,7 @@ async function sendBadRequests(town: TestTown, more: readonly Readonly<Record<st
   const stranger = await town.service.service.issuer?.mint(randomUUID(), randomUUID(), town.in({ days: 1 }));
   const outsiders: Pick<Somebody, 'token'>[] = [stranger!, await town.applicant('New'), await town.operator()];
   const callers = [...outsiders.map(bearer), ...more];
-  // Last, because the callers' tokens end with it.
-  const endsTokens = ({ method, path }: Route): number => Number(method === 'delete' && path === '/tokens');
-  const routes = contract.routes.toSorted((a, b) => endsTokens(a) - endsTokens(b));
+  const routes = contract.routes.toSorted((a, b) => Number(endsTokens(a)) - Number(endsTokens(b)));
   const requests = routes.flatMap(({ method, path, operation }) => {
     const route = `${method.toUpperCase()} ${path}`;
     const success = contract.successes.get(route);
