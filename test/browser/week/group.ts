@@ -13,3 +13,6 @@ export interface Group {
   readonly browser: Pages;
   passes(duration: Duration): Promise<unknown>;
 }
+
+/** Mara's idea, which becomes the proposal that the group goes on with. */
+export const TRUCK = 'A new pallet truck';
