@@ -60,7 +60,7 @@ inBrowser('four months', (browser) => {
     await oren.locator('#canvass').getByRole('link', { name: 'Propose a change' }).click();
     await oren.getByRole('textbox', { name: 'Time to count paper votes' }).fill('2');
     await oren.getByLabel('Why?').fill('Nils prefers paper.');
-    await submit(oren, 'Write the draft');
+    await submit(oren, 'See what it would do');
     await propose('Charter change');
     await carry('Charter change');
     await home(mara);

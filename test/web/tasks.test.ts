@@ -51,10 +51,12 @@ test('a proposer hears of other people’s comments, and nobody else does', asyn
   });
   await town.does(town.mara, `POST /proposals/${proposal}/submission`);
   await town.does(town.zara, `POST /proposals/${proposal}/admission`);
-  for (const author of [town.kim, town.mara])
+  for (const author of [town.mara, town.kim])
     await town.makes(author, `POST /proposals/${proposal}/comments`, { text: 'Good.' });
   expect(await todayOf(town.mara)).toContain('1 new comment on your proposal');
   expect(await todayOf(town.lee)).toMatch(/^(?!.*new comment).*Benches New proposal from Mara/);
+  await town.makes(town.mara, `POST /proposals/${proposal}/comments`, { text: 'Thank you.' });
+  expect(await todayOf(town.mara)).not.toContain('new comment');
 });
 
 test('sabotage and its incident are one thing, and a member can say from Today that they saw nothing', async () => {

@@ -24,7 +24,7 @@ export const charter = {
     titled: message<{ rule: string }>('Charter change: {rule}'),
     why: 'Why?',
     consequence: 'You will see the old and the new setting side by side before you submit the proposal.',
-    submit: 'Write the draft',
+    submit: 'See what it would do',
     membersOnly: 'Only members can propose a change.',
   },
   publishesPast:

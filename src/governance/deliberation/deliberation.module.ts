@@ -1,5 +1,6 @@
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { provideTasks } from '#web/tasks.ts';
 import { AdmissionController } from './admission.controller.ts';
 import { AmendmentController } from './amendment.controller.ts';
 import { CommentController } from './comment.controller.ts';
@@ -9,6 +10,7 @@ import { ProtocolHistoryController, RevisionController } from './texts.controlle
 import { AmendmentPages } from './pages/amendment.controller.ts';
 import { commentForms } from './pages/comment.forms.tsx';
 import { CommentPages, CommentReader } from './pages/comments.controller.ts';
+import { sponsorshipTasks } from './pages/tasks.ts';
 
 @Global()
 @Module(
@@ -23,7 +25,7 @@ import { CommentPages, CommentReader } from './pages/comments.controller.ts';
       AmendmentController,
     ],
     pages: [CommentPages, ...commentForms, AmendmentPages],
-    providers: [CommentReader],
+    providers: [CommentReader, provideTasks(sponsorshipTasks)],
   }),
 )
 export class DeliberationModule {}

@@ -3,7 +3,7 @@ import { instantOf } from '#kernel';
 import { temporal, view } from '#runtime';
 import type { SponsorEvent } from './sponsoring.ts';
 
-const sponsorKey = (proposal: string, sponsor: string): string => `${proposal}/${sponsor}`;
+export const sponsorKey = (proposal: string, sponsor: string): string => `${proposal}/${sponsor}`;
 
 export const sponsorsView = view<SponsorEvent>()({
   name: 'sponsors',

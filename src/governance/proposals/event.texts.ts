@@ -10,7 +10,7 @@ export const decisionsEvents = {
     DelegationGiven: 'Delegated your vote',
     DelegationRevoked: 'Ended a delegation',
     ProposalAdmitted: 'Admitted a proposal',
-    ProposalDrafted: 'Wrote a proposal',
+    ProposalDrafted: 'Wrote an idea or a proposal',
     ProposalFoundInadmissible: 'Found a proposal inadmissible',
     ProposalFrozen: 'Called a vote',
     ProposalRebased: 'Rewrote a proposal',
@@ -21,7 +21,7 @@ export const decisionsEvents = {
   },
   recordSentences: {
     DelegationGiven: '{person} delegated their vote to {to}.',
-    ProposalDrafted: '{actor} drafted {proposal}.',
+    ProposalDrafted: '{actor} wrote {proposal}.',
     ProposalSubmitted: '{actor} submitted {proposal}.',
     ProposalAdmitted: '{proposal} was admitted for discussion.',
     ProposalRevised: '{actor} changed the text of {proposal}.',

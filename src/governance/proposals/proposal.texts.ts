@@ -12,7 +12,7 @@ export const proposal = {
   },
   /** Explains why a proposal is in its current state. */
   why: {
-    draft: message<{ name: string }>('Nothing happens to this draft until {name} submits it.'),
+    draft: message<{ name: string }>('Nobody votes on this unless {name} makes it a proposal.'),
     declined: message<{ name: string; reason: string }>('{name} declined it: “{reason}”'),
     opens: message<{ when: string }>('The text is final. The vote opens {when}.'),
     hands: message<{ when: string }>(
@@ -152,8 +152,8 @@ export const proposal = {
     renew: {
       title: 'Propose to renew it',
       fields: { until: { label: 'New end date', hint: 'Leave this empty if it should have no end date.' } },
-      consequence: 'This creates a draft with the same text, which you can then submit for a vote.',
-      submit: 'Write the draft',
+      consequence: 'You will see the text before you submit it. Until then, members see it as an idea.',
+      submit: 'See what it would do',
     },
   },
 

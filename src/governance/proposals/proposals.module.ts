@@ -12,6 +12,8 @@ import * as proposalHandlers from './proposal.handlers.ts';
 import { ProtocolController, RefusalCounts, ResolutionController } from './protocol.controller.ts';
 import * as renewalHandlers from './renewal.handlers.ts';
 import { finder } from './pages/finder.ts';
+import { ideaForms } from './pages/ideas/idea.forms.ts';
+import { IdeaPages } from './pages/ideas/ideas.controller.ts';
 import { proposalForms } from './pages/proposal.forms.ts';
 import { ProposalPages } from './pages/proposals.controller.ts';
 import { ChangingPages } from './pages/proposing/changing.controller.ts';
@@ -34,7 +36,16 @@ const createRefusalCounts = (views: Views): RefusalCounts => ({
     registry: proposalsRegistry,
     handlers: [renewalHandlers, proposalHandlers],
     controllers: [ProposalController, ProtocolController, ResolutionController],
-    pages: [ProposalPages, ProtocolPages, ...proposalForms, ChangingPages, WritingPages, RewritingPages],
+    pages: [
+      ProposalPages,
+      ProtocolPages,
+      ...proposalForms,
+      ChangingPages,
+      WritingPages,
+      RewritingPages,
+      IdeaPages,
+      ...ideaForms,
+    ],
     providers: [
       provideFinder(finder),
       { provide: APP_GUARD, useClass: PrivateDecisionsGuard },

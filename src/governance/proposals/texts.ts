@@ -1,6 +1,7 @@
 // Texts for proposals, votes and protocols.
 import { message, pair } from '#messages';
 import { moderation } from '../deliberation/texts.ts';
+import { ideas } from './idea.texts.ts';
 import { proposal } from './proposal.texts.ts';
 import { writing } from './writing.texts.ts';
 
@@ -42,6 +43,7 @@ export const decisions = {
   ...writing,
   ...proposal,
   moderation,
+  ideas,
   title: 'Decisions',
   headline: {
     open: message<{ count: number }>(
@@ -116,6 +118,7 @@ export const decisions = {
   sponsorHint: message<{ needed: number }>(
     'If <spelled>{needed}</spelled> {needed, plural, =1 {member supports} other {members support}} it, it is admitted without a steward.',
   ),
+  needsSupport: { title: message<{ title: string }>('“{title}” needs support'), act: 'Read it' },
   search: 'Find a decision',
   find: 'Find',
   all: 'All proposals',
@@ -123,7 +126,7 @@ export const decisions = {
   talked: 'Being discussed',
   called: 'Votes about to open',
   counting: 'Being counted',
-  drafts: 'Your drafts',
+  drafts: 'Ideas',
   toAdmit: 'Waiting for a steward',
   none: 'No proposals yet. Any member can make one.',
   arePrivate: 'Only members can read this community’s proposals, votes and minutes.',
@@ -132,7 +135,7 @@ export const decisions = {
   until: message<{ when: string }>('Open until {when}'),
   vote: 'Vote',
   state: {
-    draft: 'Draft',
+    draft: 'Idea',
     submitted: 'Waiting for a steward',
     inadmissible: 'Declined by a steward',
     deliberation: 'Being discussed',

@@ -64,7 +64,7 @@ export const writing = {
     whyAlone: 'Why?',
     whyHint: 'One or two sentences are enough.',
     act: 'See what it would do',
-    next: 'This saves a draft, which only members can read.',
+    next: 'Until you submit it, members see it as an idea.',
     choose: 'Choose…',
     none: 'None',
     unit: 'unit',
@@ -258,6 +258,12 @@ export const writing = {
       act: 'Save it',
       next: '',
       notNow: 'Its proposer can change the text until the vote is called.',
+    },
+    measure: {
+      headline: ['Make it', 'a proposal'],
+      act: 'See what it would do',
+      next: 'It stays an idea until you submit it.',
+      notNow: 'Only its author can make an idea a proposal, and only once.',
     },
     amendments: {
       headline: ['How would', 'you put it?'],

@@ -11,6 +11,7 @@ import type { DatedEntry } from './entries.ts';
 /** The most rows to read from each source. */
 const LATEST = { order: 'newest', limit: 6 } as const;
 const MOST_OWN_ACTS = 20;
+const MOST_OWN_PROPOSALS = 20;
 const MOST_COMMENTS = 50;
 const MOST_OFFICERS = 50;
 
@@ -32,18 +33,30 @@ const entryAt = (href: string, at: Instant, title: string, detail: string): Date
   detail,
 });
 
-/** Other people's comments on the reader's latest proposals. */
+/** Other people's comments on the reader's latest ideas and proposals, unless the reader has commented since. */
 export function listNewComments(visit: Visit, { governance, comments }: MyPageTables, since: Instant): DatedEntry[] {
   const { person: proposer } = visit.viewer;
   if (proposer === undefined) return [];
-  return governance.proposal.list({ where: { proposer }, ...LATEST }).rows.flatMap(({ key: proposal, title }) => {
-    const fresh = comments.comment
-      .list({ where: { proposal }, order: 'newest', limit: MOST_COMMENTS })
-      .rows.filter(({ author, state, madeAt }) => author !== proposer && state === 'shown' && madeAt > since);
-    const detail = () => visit.words.today.news.comments({ count: fresh.length });
+  const own = governance.proposal.list({ where: { proposer }, order: 'newest', limit: MOST_OWN_PROPOSALS }).rows;
+  return own.flatMap(({ key: proposal, title, state: phase }) => {
+    if (phase === 'withdrawn') return [];
+    const latest = comments.comment.list({ where: { proposal }, order: 'newest', limit: MOST_COMMENTS }).rows;
+    const answer = latest.findIndex(({ author }) => author === proposer);
+    const fresh = (answer === -1 ? latest : latest.slice(0, answer)).filter(
+      ({ state, madeAt }) => state === 'shown' && madeAt > since,
+    );
+    const detail = () => visit.words.today.news.comments({ count: fresh.length, isIdea: phase === 'draft' });
     return fresh[0] ? entryAt(`/proposals/${proposal}`, fresh[0].madeAt, title, detail()) : [];
   });
 }
+
+const listNewIdeas = (visit: Visit, { governance }: MyPageTables, since: Instant): DatedEntry[] =>
+  governance.proposal
+    .list({ where: { state: 'draft' }, ...LATEST })
+    .rows.filter(({ draftedAt, proposer }) => draftedAt > since && proposer !== visit.viewer.person)
+    .map(({ key, draftedAt, title, proposer }) =>
+      entryAt(`/proposals/${key}`, draftedAt, title, visit.words.today.news.idea({ name: visit.name(proposer) })),
+    );
 
 const listNewProposals = (visit: Visit, { governance }: MyPageTables, since: Instant): DatedEntry[] =>
   governance.proposal
@@ -99,7 +112,7 @@ function listChangesOfOffice(
   });
 }
 
-/** Results, changes of office, new proposals, minutes and stories, newest first. */
+/** Results, changes of office, new ideas and proposals, minutes and stories, newest first. */
 export async function listNews(
   visit: Visit,
   tables: MyPageTables,
@@ -111,6 +124,7 @@ export async function listNews(
   return [
     ...offices,
     ...decided.filter(({ subject }) => !offices.some((office) => office.subject === subject)),
+    ...listNewIdeas(visit, tables, since),
     ...listNewProposals(visit, tables, since),
     ...listNewMinutes(visit, tables, since),
     ...(await listNewStories(visit, since)),

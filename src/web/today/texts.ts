@@ -59,9 +59,10 @@ const waits = {
 
 const news = {
   title: 'Since your last visit',
-  comments: message<{ count: number }>(
-    '{count, plural, =1 {1 new comment} other {{count} new comments}} on your proposal',
+  comments: message<{ count: number; isIdea: boolean }>(
+    '{count, plural, =1 {1 new comment} other {{count} new comments}} on your {isIdea, select, true {idea} other {proposal}}',
   ),
+  idea: message<{ name: string }>('New idea from {name}'),
   proposal: message<{ name: string }>('New proposal from {name}'),
   minutes: message<{ day: string }>('Minutes of the meeting on {day}'),
   story: 'New story',

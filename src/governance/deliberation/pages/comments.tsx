@@ -29,6 +29,8 @@ export function CommentsSection({ visit, seen: { row, comments, moreComments, po
   // If the server refused a reply, show the reply form again under the parent comment.
   const typed = visit.refused?.typed;
   const answered = comments.find(({ key }) => key === typed?.get('replyTo'))?.key;
+  // A comment that is made before admission stays with the members for good.
+  const publicWhen = row.shown === 'public' ? 'decision' : undefined;
   if (comments.length === 0 && !mayComment) return null;
   return (
     <Section id="comments" title={decisions.comments}>
@@ -51,10 +53,17 @@ export function CommentsSection({ visit, seen: { row, comments, moreComments, po
                 <PostForm action={action}>
                   <input type="hidden" name="replyTo" value={one.key} />
                   {one.key === answered ? (
-                    <Field visit={visit} name="text" label={decisions.answer} publicWhen="decision" rows={3} required />
+                    <Field
+                      visit={visit}
+                      name="text"
+                      label={decisions.answer}
+                      publicWhen={publicWhen}
+                      rows={3}
+                      required
+                    />
                   ) : (
                     <>
-                      <PublicNote visit={visit} when="decision" scope="field" />
+                      <PublicNote visit={visit} when={publicWhen} scope="field" />
                       <textarea class="f" name="text" rows={3} required aria-label={decisions.answer} />
                     </>
                   )}
@@ -74,7 +83,7 @@ export function CommentsSection({ visit, seen: { row, comments, moreComments, po
       )}
       {mayComment && answered === undefined && (
         <PostForm action={action}>
-          <Field visit={visit} name="text" label={decisions.comment} publicWhen="decision" rows={3} required />
+          <Field visit={visit} name="text" label={decisions.comment} publicWhen={publicWhen} rows={3} required />
           <div class="acts">
             <button class="btn line">{decisions.send}</button>
           </div>

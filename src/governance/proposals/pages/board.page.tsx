@@ -5,6 +5,7 @@ import {
   certifiedCountsOf,
   isVotingOpen,
   type Certificate,
+  type CommentTables,
   type GovernanceTables,
   type ProposalRow,
 } from '#governance';
@@ -25,6 +26,9 @@ import { describeDisputeStatus, describeVoteOpening, describeProposalState, prop
 
 const describeProposer = (visit: Visit, { proposer, draftedAt }: ProposalRow): string =>
   `${visit.words.decisions.by({ name: visit.name(proposer) })}, ${visit.say.day(draftedAt)}.`;
+
+const describeIdea = (visit: Visit, { proposer, draftedAt }: ProposalRow): string =>
+  `${visit.words.decisions.ideas.by({ name: visit.name(proposer) })}, ${visit.say.day(draftedAt)}.`;
 
 /** The figures or the winner of a certified vote, and whether it is disputed. */
 function describeResult(visit: Visit, row: ProposalRow): string {
@@ -53,6 +57,7 @@ export function describeProposalStatus(visit: Visit, row: ProposalRow, tables?: 
   const stateSentence = `${describeProposalState(visit, row, tables)}.`;
   if (isVotingOpen(row) && closesAt !== null)
     return `${state === 'voting' ? '' : `${stateSentence} `}${decisions.until({ when: visit.formatDeadline(closesAt) })}`;
+  if (state === 'draft') return describeIdea(visit, row);
   if (state === 'frozen') return describeVoteOpening(visit, row);
   return `${stateSentence} ${certificate === null ? describeProposer(visit, row) : describeResult(visit, row)}`.trim();
 }
@@ -63,7 +68,7 @@ interface BoardContext {
 }
 
 /** States that their group's heading already names. */
-const NAMED_BY_GROUP = ['draft', 'submitted', 'deliberation'];
+const NAMED_BY_GROUP = ['submitted', 'deliberation'];
 
 function OpenItem({ visit, row, isAwaited }: BoardEntry & { readonly visit: Visit }) {
   const { vote } = visit.words.decisions;
@@ -79,6 +84,19 @@ function OpenItem({ visit, row, isAwaited }: BoardEntry & { readonly visit: Visi
       )}
     </ListItem>
   );
+}
+
+interface IdeaItemProps {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  readonly comments: CommentTables;
+}
+
+function IdeaItem({ visit, row, comments }: IdeaItemProps) {
+  const count = comments.comment.count({ proposal: row.key });
+  const discussion = visit.words.decisions.ideas.comments({ count, formatted: visit.say.number(count) });
+  const detail = `${describeIdea(visit, row)} ${discussion}`;
+  return <ListItem title={row.title} href={visit.to(`/proposals/${row.key}`)} detail={detail} />;
 }
 
 function DecidedItem({ visit, tables, row, decidedAt }: BoardContext & DecidedEntry) {
@@ -121,6 +139,11 @@ function BoardHeadline({ visit, tables, detail, children }: BoardHeadlineProps) 
   const actions = (
     <>
       {canPropose && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>}
+      {canPropose && (
+        <ButtonLink variant="secondary" href="/proposals/idea">
+          {decisions.ideas.share.title}
+        </ButtonLink>
+      )}
       <More visit={visit}>
         {canPropose && community?.rules.delegation?.allowed && <a href="/delegations">{decisions.delegating.link}</a>}
         {hasAny && !visit.query['all'] && <a href={visit.to('/proposals?all=1')}>{decisions.all}</a>}
@@ -137,7 +160,12 @@ function BoardHeadline({ visit, tables, detail, children }: BoardHeadlineProps) 
 
 const GROUP_ORDER: readonly Group[] = ['open', 'called', 'counting', 'toAdmit', 'talked', 'drafts'];
 
-export function OpenPage({ visit, tables, board }: BoardContext & { readonly board: Board }) {
+interface OpenPageProps extends BoardContext {
+  readonly board: Board;
+  readonly comments: CommentTables;
+}
+
+export function OpenPage({ visit, tables, board, comments }: OpenPageProps) {
   const { decisions } = visit.words;
   const { headline } = decisions;
   const detail = board.talked.length > 0 && headline.discussed({ count: board.talked.length });
@@ -149,9 +177,13 @@ export function OpenPage({ visit, tables, board }: BoardContext & { readonly boa
       {GROUP_ORDER.filter((group) => board[group].length > 0).map((group) => (
         <Section title={decisions[group]}>
           <List>
-            {board[group].map((entry) => (
-              <OpenItem visit={visit} {...entry} />
-            ))}
+            {board[group].map((entry) =>
+              group === 'drafts' ? (
+                <IdeaItem visit={visit} row={entry.row} comments={comments} />
+              ) : (
+                <OpenItem visit={visit} {...entry} />
+              ),
+            )}
           </List>
         </Section>
       ))}

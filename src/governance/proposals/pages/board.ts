@@ -1,6 +1,6 @@
 // Builds the lists of proposals: the open ones, grouped by what people can do with them now, and the decided ones. Pure.
 import { admissionsOf } from '#community';
-import { seesAllDecisions, type Instant, type Period } from '#kernel';
+import { seesAllDecisions, type Instant, type Period, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import {
   addUpVotes,
@@ -36,18 +36,21 @@ const MAX_PER_GROUP = 20;
 
 export type Board = Readonly<Record<Group, readonly BoardEntry[]>>;
 
+/** Adds the reader's older ideas, so that other people's cannot push them off the list. */
+function withOwnIdeas(newest: readonly BoardEntry[], { proposal }: GovernanceTables, { member, person }: Viewer) {
+  if (!member || person === undefined || newest.length < MAX_PER_GROUP) return newest;
+  const older = proposal
+    .find({ where: { proposer: person, state: 'draft' }, order: 'newest', limit: MAX_PER_GROUP })
+    .rows.filter(({ key }) => newest.every(({ row }) => row.key !== key));
+  return [...newest, ...older.map((row) => ({ row, isAwaited: false }))];
+}
+
 export function buildProposalBoard({ viewer, people }: Visit, tables: GovernanceTables): Board {
   const admissions = viewer.person === undefined ? [] : admissionsOf(people, viewer.person);
   const isAwaited = (row: ProposalRow): boolean =>
     viewer.person !== undefined && awaitsBallot(tables, row, viewer.person, admissions);
   const listGroupEntries = (of: Group): readonly BoardEntry[] => {
-    const newest = { order: 'newest', limit: MAX_PER_GROUP } as const;
-    const rows = STATES_BY_GROUP[of].flatMap((state) => {
-      if (of !== 'drafts') return newestVisibleProposals(tables, viewer, state, MAX_PER_GROUP);
-      return viewer.member
-        ? tables.proposal.find({ where: { proposer: viewer.person ?? '', state }, ...newest }).rows
-        : [];
-    });
+    const rows = STATES_BY_GROUP[of].flatMap((state) => newestVisibleProposals(tables, viewer, state, MAX_PER_GROUP));
     const listed = rows.map((row) => ({ row, isAwaited: of === 'open' && isAwaited(row) }));
     const sorted =
       of === 'open'
@@ -59,7 +62,7 @@ export function buildProposalBoard({ viewer, people }: Visit, tables: Governance
     open: listGroupEntries('open'),
     called: listGroupEntries('called'),
     talked: listGroupEntries('talked'),
-    drafts: listGroupEntries('drafts'),
+    drafts: withOwnIdeas(listGroupEntries('drafts'), tables, viewer),
     counting: listGroupEntries('counting'),
     toAdmit: listGroupEntries('toAdmit'),
   };

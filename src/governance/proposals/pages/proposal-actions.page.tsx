@@ -125,11 +125,6 @@ export function ProposalActions(props: ProposalProps) {
   if (visit.isPast) return null;
   return (
     <>
-      {possible.submit && (
-        <ActionButton action={`${at}/submission`} class="yours" wide>
-          {decisions.submit}
-        </ActionButton>
-      )}
       <AdmitForm {...props} />
       <RivalsWarning {...props} />
       <CallVoteForm {...props} />

@@ -5,6 +5,7 @@ import { maySee } from '#kernel';
 import {
   listAmendments,
   amendmentsView,
+  commentsView,
   findBallotPosition,
   findRivals,
   delegationsView,
@@ -56,6 +57,7 @@ import { AllPage, DecidedPage, OpenPage } from './board.page.tsx';
 import { CommentReader } from '../../deliberation/pages/comments.controller.ts';
 import { describeProposalEffect, proposalHeadlineOf } from './effect.ts';
 import { FilledFreeze, toFreezeProposal } from './freeze.form.ts';
+import { IdeaPage } from './ideas/idea.page.tsx';
 import { describeVoteStanding } from './proposal.ts';
 import { ProposalPage } from './proposal.page.tsx';
 import { ReceiptPage } from '../../voting/pages/receipt.page.tsx';
@@ -85,17 +87,18 @@ export class ProposalPages {
     const { show, after } = visit.query;
     const all = visit.query['all'] ?? (show === undefined && after);
     const period = parsePeriod(visit.query, visit.say.timeZone);
-    const renderList = () => {
+    const renderList = async () => {
       if (period) return TurnoutPage({ visit, period, ...listVotesIn(visit, tables, period) });
       if (all) return AllPage({ visit, tables, all: listAll(visit, tables) });
       if (show === 'decided') return DecidedPage({ visit, tables, decided: listDecided(visit, tables) });
-      return OpenPage({ visit, tables, board: buildProposalBoard(visit, tables) });
+      const comments = await visit.read(commentsView);
+      return OpenPage({ visit, tables, comments, board: buildProposalBoard(visit, tables) });
     };
     return this.pages.show(visit, {
       title: visit.words.decisions.title,
       tab: period || all || show === 'decided' ? 'decided' : 'open',
       marks: this.protocolTimelineMarks(tables),
-      main: renderList(),
+      main: await renderList(),
     });
   }
 
@@ -113,6 +116,7 @@ export class ProposalPages {
     );
     const { rows, next } = await this.comments.loadPage(visit, row.key);
     const moves = readProposalTimeline(this.log, row.key, visit.position);
+    const wasSubmitted = moves.some(({ type }) => type === 'ProposalSubmitted');
     const after = visit.query['amendments'];
     const amendments = listAmendments(await visit.read(amendmentsView), tables, this.secrets, row.key, {
       limit: 20,
@@ -154,7 +158,7 @@ export class ProposalPages {
       ...(row.privacy === 'sealed' ? { scripts: ['ballot'] } : {}),
       marks: this.proposalTimelineMarks(visit, row),
       replay: await this.histories.loadReplayControls(visit, row.key),
-      main: ProposalPage({ visit, seen }),
+      main: wasSubmitted ? ProposalPage({ visit, seen }) : IdeaPage({ visit, seen }),
     });
   }
 

@@ -332,7 +332,7 @@ describe('a protocol', () => {
     expect((await browsers.mara.open(PROTOCOL)).html).toContain(`href="${form}"`);
     const { location } = await browsers.mara.send(form, { until: '2148-01-01T12:00' });
     expect((await browsers.mara.open(location ?? '')).text).toContain('It ends by itself on 1 January 2148.');
-    expect((await browsers.mara.open('/proposals')).text).toContain(`Your drafts ${title}`);
+    expect((await browsers.mara.open('/proposals')).text).toContain(`Ideas ${title}`);
   });
 
   test('that was repealed is nowhere said to be in force', async () => {

@@ -11,7 +11,14 @@ import { Headline } from '#web/kit/headline.tsx';
 
 const hasNoProtocol = ({ choices }: Sheet): boolean => choices.governance.protocol.count() === 0;
 
-function StartingPointList({ sheet, starts }: { readonly sheet: Sheet; readonly starts: readonly StartingPoint[] }) {
+interface StartingPointListProps {
+  readonly sheet: Sheet;
+  readonly starts: readonly StartingPoint[];
+  /** The path of the form that the links open, if it is not the one for a new proposal. */
+  readonly form?: string;
+}
+
+export function StartingPointList({ sheet, starts, form }: StartingPointListProps) {
   return (
     <ul class="news">
       {starts
@@ -20,7 +27,7 @@ function StartingPointList({ sheet, starts }: { readonly sheet: Sheet; readonly 
           const [name, hint] = sheet.words.starts[start];
           return (
             <li>
-              <a href={startingPointPath(start)}>{name}</a>
+              <a href={startingPointPath(start, form)}>{name}</a>
               <span>{hint}</span>
             </li>
           );
@@ -64,7 +71,7 @@ export function ChooseProposalKindPage({ sheet }: { readonly sheet: Sheet }) {
   );
 }
 
-function inferStartingPoint(sheet: Sheet): StartingPoint | undefined {
+export function inferStartingPoint(sheet: Sheet): StartingPoint | undefined {
   const kind = sheet.get('kind');
   if (sheet.get('clauses.0.kind') === 'untouchable' && sheet.keysUnder('clauses').length === 1) return 'keep';
   if (isElectionSheet(sheet)) return 'election';

@@ -24,10 +24,12 @@ import type { Visit } from '#web/visit.ts';
 import type { Sheet } from './fields/sheet.ts';
 import { RewritingPage, type RebaseContext, type Rewriting } from './rewriting.page.tsx';
 import { toValidatedCommand, openSheet, Sheets } from './sheets.ts';
+import { initialFieldsFromQuery } from './starts.tsx';
 import { proposalTextForm } from './text.fields.tsx';
 
 const PERMISSION_BY_REWRITING = {
   revisions: 'revise',
+  measure: 'submit',
   amendments: 'amend',
   rebase: 'rebase',
 } as const satisfies Readonly<Record<Rewriting, string>>;
@@ -85,6 +87,27 @@ export class RewritingPages {
     return this.forms.edit(command, acting, `/proposals/${proposal}`, { visit: sheet.visit, saved: row.textRevision });
   }
 
+  /** An idea's author says what it should decide. The query names the starting point. */
+  @Page('measure')
+  async measure(@Visiting() visit: Visit): Promise<Html> {
+    return this.render(await openSheet(visit), 'measure');
+  }
+
+  @Form('measure', 'measure')
+  @ForLinkedPersons()
+  async chooseMeasure(@Req() request: FastifyRequest, @Acting() acting: Acting): Promise<Html | SeeOther> {
+    const sheet = await this.sheets.readSubmitted(request, acting);
+    if (sheet.isEdit) return this.render(sheet, 'measure');
+    const { proposal, row, form } = await loadProposalToRewrite(sheet);
+    const command = await toValidatedCommand(ReviseProposal, {
+      proposal,
+      ...form.read(sheet),
+      ...sheet.writtenAgainst,
+    });
+    const preview = `/proposals/${proposal}/preview`;
+    return this.forms.edit(command, acting, preview, { visit: sheet.visit, saved: row.textRevision });
+  }
+
   @Page('rebase')
   async anew(@Visiting() visit: Visit): Promise<Html> {
     return this.render(await openSheet(visit), 'rebase');
@@ -136,7 +159,8 @@ export class RewritingPages {
     const may =
       !visit.isPast && proposalActionsFor(tables, visit.viewer, row, [], visit.now)[PERMISSION_BY_REWRITING[how]];
     const isTyped = !typed.isBlank('kind');
-    const sheet = isTyped ? typed : form.filled(typed);
+    const start = how === 'measure' ? initialFieldsFromQuery(visit.query).filter(([, text]) => text !== '') : [];
+    const sheet = isTyped ? typed : form.filled(typed, start);
     const moved = how === 'rebase' ? rebaseContextOf(visit, tables, row) : undefined;
     return this.pages.show(visit, {
       title: row.title,

@@ -10,11 +10,12 @@ import { HighlightedText } from '#web/kit/marked.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Sheet } from './fields/sheet.ts';
+import { inferStartingPoint } from './propose.page.tsx';
 import { subjectChoicesFor } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
 import { ProposalErrorSummary, ProposalForm } from './text.page.tsx';
 
-export type Rewriting = 'revisions' | 'amendments' | 'rebase';
+export type Rewriting = 'revisions' | 'measure' | 'amendments' | 'rebase';
 
 interface RewritingPageProps {
   readonly sheet: Sheet;
@@ -56,6 +57,7 @@ export function RewritingPage({
   const words = rewriting[how];
   const at = `/proposals/${row.key}`;
   const measure = row.measure as Measure;
+  const start = how === 'measure' && inferStartingPoint(sheet);
   // The form cannot edit rule changes, or the subject of an admitted proposal. The page shows those as text instead.
   const isFixed = sheet.get('kind') === 'change-rules' || (isSettled && subjectChoicesFor(sheet, measure.kind));
   return (
@@ -66,6 +68,7 @@ export function RewritingPage({
       <h1>
         {words.headline[0]} <b>{words.headline[1]}</b>
       </h1>
+      {may && start && <p class="big">{sheet.words.starts[start].join('. ')}</p>}
       {!may && <p class="big">{words.notNow}</p>}
       <ProposalErrorSummary visit={visit} />
       {(may || isTyped) && (

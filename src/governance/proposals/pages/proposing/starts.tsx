@@ -22,9 +22,10 @@ export const STARTING_POINTS = {
 export const measureKindOfStart = (start: StartingPoint): Measure['kind'] =>
   start === 'keep' ? 'adopt-protocol' : start === 'election' ? 'choose-one' : start;
 
-export function startingPointPath(start: StartingPoint): string {
+/** `form` is the path of the form that the starting point prefills. */
+export function startingPointPath(start: StartingPoint, form = '/proposals/new'): string {
   if (start === 'change-rules') return '/charter';
-  return start === 'keep' ? '/proposals/new?rule=untouchable' : `/proposals/new?kind=${start}`;
+  return start === 'keep' ? `${form}?rule=untouchable` : `${form}?kind=${start}`;
 }
 
 function initialFieldsOf(start: StartingPoint): readonly Entry[] {

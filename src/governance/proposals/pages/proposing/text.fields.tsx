@@ -257,10 +257,10 @@ export function proposalTextForm(standing: EditMode, before?: ProposedText) {
     vote: votingSettingsInput(sheet),
   });
   return {
-    /** Returns the sheet prefilled with the earlier text. */
-    filled(sheet: Sheet): Sheet {
+    /** Returns the sheet prefilled with the earlier text, and with any `changes` to it. */
+    filled(sheet: Sheet, changes: readonly Entry[] = []): Sheet {
       const { main, vote } = buildInputs(sheet);
-      return before ? sheet.with([...main.fill(before, ''), ...vote.fill(before, '')]) : sheet;
+      return before ? sheet.with([...main.fill(before, ''), ...vote.fill(before, ''), ...changes]) : sheet;
     },
     /** Parses the form into a proposal's text. @throws Rejection naming every invalid field */
     read(sheet: Sheet): ProposedText {
