@@ -24,6 +24,9 @@ export const clauses = {
   inherited: message<{ inputs: string }>('This lot was made from {inputs}, so the protocol applies to it too.'),
   carriers: message<{ parties: string }>('{parties} may carry it.'),
   quota: message<{ party: string; amount: string; time: string }>('{party} may take {amount} within {time}.'),
+  soleQuota: message<{ party: string; amount: string; materials: string; time: string }>(
+    '{party} may take at most {amount} of {materials} within {time}.',
+  ),
   mandate: message<{ party: string; protocol: string }>('{party} is exempt while “{protocol}” is in force.'),
   keepers: message<{ roles: string; materials: string }>('Only a {roles} may take over {materials}.'),
   twoPerson: message<{ materials: string; role: string }>(

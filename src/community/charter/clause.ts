@@ -152,6 +152,14 @@ export const coversMaterial = ({ materials }: Clause, material: string): boolean
 
 export const freesProducts = (clause: Clause): boolean => 'freesProducts' in clause && clause.freesProducts === true;
 
+/** The quota of a clause that does nothing but limit how much one party may take. */
+export function soleQuotaOf(clause: Clause): Quota | undefined {
+  if (clause.kind !== 'untouchable' || clause.parties === 'all-external' || !freesProducts(clause)) return undefined;
+  const { parties, exceptions, carriers = [], mandates = [], quotas = [] } = clause;
+  const isAlone = parties.length === 1 && quotas.length === 1 && [exceptions, carriers, mandates].flat().length === 0;
+  return isAlone ? quotas.find(({ party }) => party === parties[0]) : undefined;
+}
+
 /**
  * The kinds of clause that also apply to products made from the materials. The other kinds (time limits, reports and
  * allocations) stop applying once the material is used up.

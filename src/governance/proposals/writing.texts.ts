@@ -18,6 +18,7 @@ export const writing = {
         'Keep a material here',
         'Nobody from outside can buy it or be given it. Biolithic refuses every attempt.',
       ),
+      quota: told('Limit how much a buyer gets', 'A quota for one outside party, such as 200 kg of copper a month.'),
       'grant-role': told('Give somebody a role', 'Give one member an office, such as steward or keeper.'),
       resolution: told('Adopt a resolution', 'Put an opinion or a plan on record. Nothing is enforced.'),
       'choose-one': told('Choose between options', 'Members tick or rank several options, and one wins.'),
@@ -214,6 +215,8 @@ export const writing = {
         hint: 'Lets one party take a limited amount.',
         quantity: 'How much at most?',
         window: 'Within what time?',
+        party: 'For whom?',
+        putInto: message<{ title: string }>('Put the quota into “{title}”'),
       },
       mandate: {
         remove: 'Remove this mandate',

@@ -1,7 +1,7 @@
 // Describes clauses and measures in the reader's language, with parties and materials by name.
-import { freesProducts, coversMaterial, type Clause, type Untouchable } from '#community';
+import { freesProducts, coversMaterial, soleQuotaOf, type Clause, type Quota, type Untouchable } from '#community';
 import { generateTitle, type SingleMeasure } from '#governance';
-import { isUuid, type Duration, type Quantity } from '#kernel';
+import { isUuid, type Duration } from '#kernel';
 import type { Visit } from '../visit.ts';
 
 /** Control characters that mark the start and end of newly added words. */
@@ -58,19 +58,20 @@ const describeExemptions = (visit: Visit, parties: readonly string[] = []): stri
 function describeUntouchableClause(visit: Visit, clause: Untouchable, materials: string): string {
   const { clauses } = visit.words;
   const { parties, exceptions, carriers = [], quotas = [], mandates = [] } = clause;
+  const describeQuota = ({ party, quantity, window }: Quota) => ({
+    party: visit.name(party),
+    amount: visit.formatQuantity(quantity),
+    time: formatDuration(visit, window),
+  });
+  const sole = soleQuotaOf(clause);
+  if (sole) return clauses.soleQuota({ ...describeQuota(sole), materials });
   return [
     parties === 'all-external'
       ? clauses.untouchable({ materials, except: formatPartyNames(visit, exceptions) })
       : clauses.untouchableFor({ parties: formatPartyNames(visit, parties), materials }),
     ...(parties === 'all-external' ? [] : describeExemptions(visit, exceptions)),
     ...(carriers.length > 0 ? [clauses.carriers({ parties: formatPartyNames(visit, carriers) })] : []),
-    ...quotas.map(({ party, quantity, window }) =>
-      clauses.quota({
-        party: visit.name(party),
-        amount: visit.formatQuantity(quantity as Quantity),
-        time: formatDuration(visit, window),
-      }),
-    ),
+    ...quotas.map((quota) => clauses.quota(describeQuota(quota))),
     ...mandates.map(({ party, protocol }) =>
       clauses.mandate({ party: visit.name(party), protocol: protocolInWords(visit, protocol) }),
     ),

@@ -154,6 +154,7 @@ export const faults: Readonly<Record<string, string>> = {
   isDay: 'Choose a day.',
   noMaterial: 'Name at least one material. Without one, nothing would be enforced.',
   noRule: 'Add a clause. Without one, nothing would be enforced.',
+  restrictedAlready: 'A protocol already restricts this for that party. Put the quota into that protocol.',
   noResponse: 'Enter a number of refusals, tick a role, or do both.',
   candidateTwice: 'This person is already a candidate. Choose somebody else, or remove this option.',
   isLasting: 'Choose a time between one minute and 366 days.',

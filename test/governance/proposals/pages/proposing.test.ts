@@ -117,6 +117,60 @@ describe('a community with nothing in it', () => {
   });
 });
 
+describe('a quota', () => {
+  const KG = { 'clauses.0.quantity.amount': '200', 'clauses.0.quantity.unit': 'KGM' };
+  const quotaFor = async (name: string, amount = '200') => ({
+    party: await partyNamed(name),
+    quantity: { amount, unit: 'KGM' },
+    window: { days: 30 },
+  });
+
+  test('has a short form, which binds only the party that it names', async () => {
+    expect((await member.open('/proposals/new')).html).toContain('href="/proposals/new?kind=quota">Limit how much');
+    const { proposal, measure } = await proposed(await form('kind=quota'), {
+      ...WORDS,
+      ...KG,
+      'clauses.0.materials._material.name': 'Brass',
+      'clauses.0.party._external.name': 'Bell Foundry',
+    });
+    const quota = await quotaFor('Bell Foundry');
+    expect(measure.clauses).toMatchObject([
+      { kind: 'untouchable', materials: ['brass'], parties: [quota.party], quotas: [quota], freesProducts: true },
+    ]);
+    expect((await member.open(`/proposals/${proposal}`)).text).toContain(
+      'Bell Foundry may take at most 200 kg of brass within 30 days.',
+    );
+    const changed = await revised(proposal, { 'clauses.0.quantity.amount': '50' });
+    expect(changed.measure.clauses[0].quotas).toEqual([await quotaFor('Bell Foundry', '50')]);
+  });
+
+  test('names each answer that is missing', async () => {
+    const { status, text } = await send(await form('kind=quota'), WORDS);
+    expect(status).toBe(400);
+    expect(text).toMatch(/Which materials\? Name at least one.* How much at most\? .* For whom\? /);
+    expect(text).not.toContain('Add a clause.');
+  });
+
+  test('goes into the protocol that already keeps the material from the party', async () => {
+    await town.addsMaterial('tin');
+    await town.enacts('tin-stays', [{ kind: 'untouchable', id: 'c1', materials: ['tin'], parties: 'all-external' }]);
+    const { status, text, html } = await send(await form('kind=quota'), {
+      ...WORDS,
+      ...KG,
+      'clauses.0.materials.tin': 'true',
+      'clauses.0.party._external.name': 'Tin Works',
+    });
+    expect([status, text]).toEqual([400, expect.stringContaining('A protocol already restricts this')]);
+    const [, link = ''] = /href="([^"]+)">Put the quota into/.exec(html) ?? [];
+    const change = await steward.open(link.replaceAll('&amp;', '&'));
+    const { measure } = await stored(await send(change, {}, undefined, '/protocols/tin-stays/change'));
+    expect(measure).toMatchObject({
+      protocol: 'tin-stays',
+      clauses: [{ id: 'c1', parties: 'all-external', quotas: [await quotaFor('Tin Works')] }],
+    });
+  });
+});
+
 describe('clauses', () => {
   let cafe = '';
   const length = (at: string, amount: string, unit: string) => ({ [`${at}.amount`]: amount, [`${at}.unit`]: unit });

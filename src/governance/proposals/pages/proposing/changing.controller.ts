@@ -11,6 +11,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { ChangeProtocolPage } from './changing.page.tsx';
 import type { Sheet } from './fields/sheet.ts';
+import { quotaFieldsFromQuery } from './quota.fields.tsx';
 import { toValidatedCommand, openSheet, Sheets } from './sheets.ts';
 import { proposalTextForm } from './text.fields.tsx';
 
@@ -40,9 +41,9 @@ export class ChangingPages {
   @Page('change')
   async otherwise(@Visiting() visit: Visit): Promise<Html> {
     const sheet = await openSheet(visit);
-    return this.render(
-      visit.refused ? sheet : proposalTextForm('settled', protocolAsProposedText(sheet)).filled(sheet),
-    );
+    if (visit.refused) return this.render(sheet);
+    const filled = proposalTextForm('settled', protocolAsProposedText(sheet)).filled(sheet);
+    return this.render(filled.edited(quotaFieldsFromQuery(sheet)));
   }
 
   @Form('change', 'otherwise')

@@ -22,7 +22,8 @@ import {
 } from './fields/named.tsx';
 import { sharesInput } from './fields/shares.tsx';
 import { fieldPath, type Input, type Sheet } from './fields/sheet.ts';
-import { countInput, durationInput, checkboxInput, massInput, selectInput, textInput } from './fields/values.tsx';
+import { countInput, durationInput, checkboxInput, selectInput, textInput } from './fields/values.tsx';
+import { QUOTA, quotaInputs, withQuotaForm } from './quota.fields.tsx';
 
 /** The default id for a new clause of each kind. The form offers the kinds in this order. */
 const DEFAULT_CLAUSE_IDS: Readonly<Record<ClauseKind, string>> = {
@@ -83,10 +84,7 @@ function untouchableClauseInput(sheet: Sheet): Input<Untouchable> {
     exceptions: outsidersInput(sheet, words.stillHave),
     carriers: outsidersInput(sheet, words.carriers, 'carrier'),
     parties: boundPartiesInput(sheet),
-    quotas: perPartyListInput<NonNullable<Untouchable['quotas']>[number]>(sheet, words.quota, {
-      quantity: massInput(sheet, { label: words.quota.quantity }),
-      window: durationInput(sheet, { label: words.quota.window }),
-    }),
+    quotas: perPartyListInput<NonNullable<Untouchable['quotas']>[number]>(sheet, words.quota, quotaInputs(sheet)),
     mandates: {
       ...mandates,
       // A mandate refers to another protocol, so offer mandates only if one exists.
@@ -190,15 +188,16 @@ function assignClauseIds(all: readonly Clause[], before: readonly Clause[]): rea
 export function clauseListInput(sheet: Sheet): Input<readonly Clause[]> {
   const { visit } = sheet;
   const words = sheet.words.clauses;
-  const item = clauseInput(sheet);
+  const item = withQuotaForm(sheet, clauseInput(sheet));
   const all = listInput<Clause>(sheet, {
     item,
     remove: words.remove,
     fewest: 1,
     frame(fields, { at, before }) {
       const kind = CLAUSE_KINDS.find((one) => one === sheet.get(fieldPath(at, 'kind')));
+      const title = sheet.get(fieldPath(at, 'kind')) === QUOTA ? words.quota.title : kind && words.name[kind];
       const part = (
-        <TitledFieldset sheet={sheet} first={fieldPath(at, 'kind')} title={kind ? words.name[kind] : words.add}>
+        <TitledFieldset sheet={sheet} first={fieldPath(at, 'kind')} title={title ?? words.add}>
           {fields}
         </TitledFieldset>
       );
@@ -231,7 +230,9 @@ export function clauseListInput(sheet: Sheet): Input<readonly Clause[]> {
     ...all,
     read(at, before = []) {
       const read = all.read(at, before);
-      return read ? assignClauseIds(read, before) : sheet.addError(at, words.first, 'noRule');
+      if (read) return assignClauseIds(read, before);
+      // A quota that is filled in wrongly reads as nothing, and has its own errors.
+      return sheet.keysUnder(at).length > 0 && !sheet.isSound ? undefined : sheet.addError(at, words.first, 'noRule');
     },
   };
 }

@@ -3,6 +3,7 @@ import type { Measure } from '#governance';
 import { AdoptionOffer, ModelLinks } from '#chronicle/adoption/pages/offer.tsx';
 import { isElectionSheet } from './election.fields.tsx';
 import type { Sheet } from './fields/sheet.ts';
+import { QUOTA } from './quota.fields.tsx';
 import { startingPointPath, measureKindOfStart, STARTING_POINTS, type StartingPoint } from './starts.tsx';
 import { whyNothingToPropose } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
@@ -74,6 +75,7 @@ export function ChooseProposalKindPage({ sheet }: { readonly sheet: Sheet }) {
 export function inferStartingPoint(sheet: Sheet): StartingPoint | undefined {
   const kind = sheet.get('kind');
   if (sheet.get('clauses.0.kind') === 'untouchable' && sheet.keysUnder('clauses').length === 1) return 'keep';
+  if (sheet.get('clauses.0.kind') === QUOTA && sheet.keysUnder('clauses').length === 1) return 'quota';
   if (isElectionSheet(sheet)) return 'election';
   return Object.hasOwn(sheet.words.starts, kind) ? (kind as StartingPoint) : undefined;
 }
@@ -94,7 +96,9 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
         <b>{name}</b>
       </Headline>
       {lack && <p class="big">{lack}</p>}
-      {sheet.get('kind') === 'adopt-protocol' && hasNoProtocol(sheet) && <ModelLinks visit={visit} />}
+      {sheet.get('kind') === 'adopt-protocol' && start !== 'quota' && hasNoProtocol(sheet) && (
+        <ModelLinks visit={visit} />
+      )}
       <ProposalErrorSummary visit={visit} />
       {!lack && (
         <ProposalForm sheet={sheet} form={form} action="/proposals">

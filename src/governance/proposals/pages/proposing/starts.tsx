@@ -6,13 +6,14 @@ import { CLAUSE_KINDS } from './clauses.fields.tsx';
 import { ELECTION } from './election.fields.tsx';
 import { EditButton } from './fields/groups.tsx';
 import { fieldPath, type Entry, type Sheet } from './fields/sheet.ts';
+import { QUOTA } from './quota.fields.tsx';
 import { whyNothingToPropose } from './subjects.fields.tsx';
 
-/** Every kind of measure is a starting point. `keep` and `election` are shortcuts for two common cases. */
-export type StartingPoint = Measure['kind'] | 'keep' | 'election';
+/** Every kind of measure is a starting point. `keep`, `quota` and `election` are shortcuts for common cases. */
+export type StartingPoint = Measure['kind'] | 'keep' | 'quota' | 'election';
 
 export const STARTING_POINTS = {
-  common: ['keep', 'grant-role', 'election', 'resolution', 'choose-one', 'change-rules'],
+  common: ['keep', 'quota', 'grant-role', 'election', 'resolution', 'choose-one', 'change-rules'],
   materials: ['adopt-protocol', 'repeal-protocol', 'raise-barrier', 'lift-barrier'],
   people: ['recall-role', 'expel-member'],
   parties: ['register-party', 'ally-party', 'expel-party'],
@@ -20,7 +21,7 @@ export const STARTING_POINTS = {
 } as const satisfies Readonly<Record<string, readonly StartingPoint[]>>;
 
 export const measureKindOfStart = (start: StartingPoint): Measure['kind'] =>
-  start === 'keep' ? 'adopt-protocol' : start === 'election' ? 'choose-one' : start;
+  start === 'keep' || start === 'quota' ? 'adopt-protocol' : start === 'election' ? 'choose-one' : start;
 
 /** `form` is the path of the form that the starting point prefills. */
 export function startingPointPath(start: StartingPoint, form = '/proposals/new'): string {
@@ -31,6 +32,7 @@ export function startingPointPath(start: StartingPoint, form = '/proposals/new')
 function initialFieldsOf(start: StartingPoint): readonly Entry[] {
   const kind: Entry = ['kind', measureKindOfStart(start)];
   if (start === 'keep') return [kind, ['clauses.0.kind', 'untouchable']];
+  if (start === 'quota') return [kind, ['clauses.0.kind', QUOTA], ['clauses.0.window.amount', '30']];
   if (measureKindOfStart(start) !== 'choose-one') return [kind];
   const option = start === 'election' ? 'grant-role' : 'resolution';
   const options: Entry[] = [kind, ['options.0.kind', option], ['options.1.kind', option]];
@@ -61,7 +63,7 @@ export function initialFieldsFromQuery(query: Query): readonly Entry[] {
       ['clauses.0.kind', rule],
       ...scopeFieldsFromQuery(query, 'clauses.0'),
     ];
-  const start = [...MEASURE_KINDS, 'election' as const].find((one) => one === query['kind']);
+  const start = [...MEASURE_KINDS, 'quota' as const, 'election' as const].find((one) => one === query['kind']);
   if (!start || start === 'change-rules') return [];
   if (start === 'raise-barrier') return [...initialFieldsOf(start), ...scopeFieldsFromQuery(query, 'scope')];
   return [...initialFieldsOf(start), ...PRESELECTED.map((name): Entry => [name, query[name] ?? ''])];

@@ -73,15 +73,17 @@ function mayAdd({ visit: { viewer } }: Sheet, what: Addition): boolean {
   return viewer.roles.includes('steward') || viewer.roles.includes('keeper');
 }
 
-/** The fields for adding a material or party. They start expanded if there are no materials to tick yet. */
+/** The fields for adding a material or party. They are not folded away if there is nothing else to choose. */
 export function AdditionFields({
   sheet,
   at,
   what,
+  isOnlyWay = what === 'material' && sheet.choices.materials.length === 0,
 }: {
   readonly sheet: Sheet;
   readonly at: string;
   readonly what: Addition;
+  readonly isOnlyWay?: boolean;
 }) {
   const { visit } = sheet;
   const words = sheet.words.adding[what];
@@ -111,7 +113,7 @@ export function AdditionFields({
   ) : (
     <p class="ask-them">{words.whoCan}</p>
   );
-  if (what === 'material' && sheet.choices.materials.length === 0) return body;
+  if (isOnlyWay) return body;
   return (
     <details class="add-one" open={sheet.isJustAdded(fields) || (isPending && !sheet.isBlank(fields))}>
       <summary>{words.title}</summary>

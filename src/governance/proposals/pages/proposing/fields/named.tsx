@@ -120,6 +120,12 @@ export function outsiderInput(sheet: Sheet, { label }: FieldSpec): Input<string>
     read: (at) => (isUuid(chosenPartyAt(at)) ? chosenPartyAt(at) : sheet.addError(fieldPath(at, 'id'), label, 'isIn')),
     show(at, before) {
       const ids = new Set([...sheet.choices.outsiders.map(({ id }) => id), ...(before ? [before] : [])]);
+      if (ids.size === 0)
+        return (
+          <FieldGroup visit={sheet.visit} name={fieldPath(at, 'id')} label={label}>
+            <AdditionFields sheet={sheet} at={at} what="external" isOnlyWay />
+          </FieldGroup>
+        );
       const options = [['', sheet.words.choose] as const, ...[...ids].map((id) => [id, sheet.visit.name(id)] as const)];
       return (
         <>

@@ -59,6 +59,13 @@ export class Sheet {
     return new Sheet(this.visit, this.choices, new Map(entries));
   }
 
+  /** A copy of this sheet, as if an edit button had set these fields. */
+  edited(entries: readonly Entry[]): Sheet {
+    if (entries.length === 0) return this;
+    const edit = String(new URLSearchParams(Object.fromEntries(entries)));
+    return new Sheet(this.visit, this.choices, applyEdit(new Map([...this.typed, [EDIT, edit]])));
+  }
+
   /** Whether the request came from an edit button, so the form should only be shown again. */
   get isEdit(): boolean {
     return this.typed.has(EDIT);

@@ -1,0 +1,115 @@
+// The short form for a quota. It writes an `untouchable` clause that binds one party, and exempts it up to an amount.
+import { coversMaterial, soleQuotaOf, type Clause, type Quota, type Untouchable } from '#community';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { groupInput } from './fields/groups.tsx';
+import { materialsInput, outsiderInput } from './fields/named.tsx';
+import { fieldPath, type Entry, type Input, type Sheet } from './fields/sheet.ts';
+import { durationInput, massInput } from './fields/values.tsx';
+
+/** The kind that the form gives such a clause. It is never stored. */
+export const QUOTA = 'quota';
+
+export const quotaInputs = (sheet: Sheet) => ({
+  quantity: massInput(sheet, { label: sheet.words.clauses.quota.quantity }),
+  window: durationInput(sheet, { label: sheet.words.clauses.quota.window }),
+});
+
+type Answers = Quota & Pick<Untouchable, 'materials'>;
+
+function answersOf(clause: Clause | undefined): Answers | undefined {
+  const quota = clause && soleQuotaOf(clause);
+  return quota && { ...quota, materials: clause.materials };
+}
+
+const toClause = ({ materials, ...quota }: Answers, id = ''): Untouchable => ({
+  kind: 'untouchable',
+  id,
+  materials,
+  parties: [quota.party],
+  exceptions: [],
+  quotas: [quota],
+  // A quota does not carry over to products, so without this the party could get none of them.
+  freesProducts: true,
+});
+
+const restricts = (clause: Untouchable, { party, materials }: Answers): boolean =>
+  (clause.parties === 'all-external' || clause.parties.includes(party)) &&
+  !clause.exceptions.includes(party) &&
+  (materials === 'all' || materials.some((code) => coversMaterial(clause, code)));
+
+/**
+ * A clause in force that already keeps the material from the party. A quota exempts only from its own clause, so it
+ * belongs in that one.
+ */
+function findRestriction({ choices }: Sheet, answers: Answers) {
+  for (const { key: protocol, title, clauses } of choices.governance.protocol.scan())
+    for (const [index, clause] of (clauses as readonly Clause[]).entries())
+      if (clause.kind === 'untouchable' && restricts(clause, answers)) return { protocol, title, index, clause };
+  return undefined;
+}
+
+/** Leads to the form that changes the restricting protocol, with the quota filled in. */
+function ChangeInsteadOffer({ sheet, answers }: { readonly sheet: Sheet; readonly answers: Answers }) {
+  const found = findRestriction(sheet, answers);
+  if (!found) return null;
+  const { protocol, title, index, clause } = found;
+  const { quotas = [] } = clause;
+  const own = quotas.findIndex(({ party }) => party === answers.party);
+  const at = `clauses.${index}${soleQuotaOf(clause) ? '' : `.quotas.${own === -1 ? quotas.length : own}`}`;
+  const fields = groupInput<Quota>(sheet, quotaInputs(sheet)).fill(answers, at);
+  const query = new URLSearchParams(Object.fromEntries([...fields, [`${at}.party.id`, answers.party]]));
+  return (
+    <div class="acts">
+      <ButtonLink href={`/protocols/${protocol}/change?${query}`}>
+        {sheet.words.clauses.quota.putInto({ title })}
+      </ButtonLink>
+    </div>
+  );
+}
+
+/** The fields that `ChangeInsteadOffer` has put in a link. */
+export const quotaFieldsFromQuery = ({ visit }: Sheet): Entry[] =>
+  Object.entries(visit.query).flatMap(([name, value = '']): Entry[] =>
+    /^clauses\.\d+\.(quotas\.\d+\.)?(party\.id|(quantity|window)\.(amount|unit))$/.test(name) ? [[name, value]] : [],
+  );
+
+/** Extends the input for any clause with the short form. */
+export function withQuotaForm(sheet: Sheet, other: Input<Clause>): Input<Clause> {
+  const words = sheet.words.clauses;
+  const fields = groupInput<Answers>(sheet, {
+    materials: materialsInput(sheet, { label: words.which }),
+    ...quotaInputs(sheet),
+    party: outsiderInput(sheet, { label: words.quota.party }),
+  });
+  const isQuota = (at: string): boolean => sheet.get(fieldPath(at, 'kind')) === QUOTA;
+  function readAnswers(at: string, before?: Clause): Answers | undefined {
+    const { materials, quantity, window, party }: Partial<Answers> = fields.read(at, answersOf(before)) ?? {};
+    return materials && quantity && window && party ? { materials, party, quantity, window } : undefined;
+  }
+  // Only a new quota is checked, because a changed one would find its own earlier version in force.
+  const isNew = (before?: Clause): boolean => answersOf(before) === undefined;
+  return {
+    fill(clause, at) {
+      const answers = answersOf(clause);
+      return answers ? [[fieldPath(at, 'kind'), QUOTA], ...fields.fill(answers, at)] : other.fill(clause, at);
+    },
+    read(at, before) {
+      if (!isQuota(at)) return other.read(at, before);
+      const answers = readAnswers(at, before);
+      if (answers && isNew(before) && findRestriction(sheet, answers))
+        sheet.addError(fieldPath(at, 'materials'), words.which, 'restrictedAlready');
+      return answers && toClause(answers, before?.id);
+    },
+    show(at, before) {
+      if (!isQuota(at)) return other.show(at, before);
+      const answers = sheet.visit.refused && isNew(before) ? readAnswers(at) : undefined;
+      return (
+        <>
+          <input type="hidden" name={fieldPath(at, 'kind')} value={QUOTA} />
+          {answers && <ChangeInsteadOffer sheet={sheet} answers={answers} />}
+          {fields.show(at, answersOf(before))}
+        </>
+      );
+    },
+  };
+}
