@@ -36,6 +36,9 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
     describeFounding(visit) ??
     (checklist && toDos.length === 0 && today.guide.headline({ community: visit.community?.name ?? '' }));
   const isIdle = !sentence && visit.viewer.member && toDos.length === 0;
+  // Comments on the reader's own ideas and proposals must not be pushed off a phone's screen by hints.
+  const isNewsFirst = news.some(({ subject }) => notes.has(subject));
+  const newsSection = renderEntries(visit, today.news.title, news);
   return (
     <>
       <Headline actions={isIdle && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>}>
@@ -46,12 +49,13 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
         main={[
           toDos.length > 0 && <ToDoList visit={visit} toDos={toDos} notes={notes} />,
           unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />,
+          isNewsFirst && newsSection,
           renderWelcome(visit),
           checklist,
         ]}
         side={[
           live,
-          renderEntries(visit, today.news.title, news),
+          !isNewsFirst && newsSection,
           renderEntries(visit, today.lately, lately),
           renderEntries(visit, today.comingUp, comingUp),
           noEmail && renderNoEmailHint(visit),

@@ -1,10 +1,9 @@
 // A proposal's text on its pages: several rules and a last day, changes that others suggest, and a text that a vote has overtaken. All without script.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import type { Task } from '#personal/my-page';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
-import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { editOn, fieldsOn } from '../../../web/form-fields.ts';
 
 let town: TestTown;
@@ -119,74 +118,6 @@ test('a change that comes too late is refused, and what was typed is kept', asyn
   await mara.send(`${location}/withdrawal`);
   const { html } = await mara.send(path, { ...fields, prose: 'An hour of work.' });
   expect(html).toMatch(/role="alert".*An hour of work\./s);
-});
-
-describe('an idea', () => {
-  const [mara, nilsAt, zara] = [() => atMara as Browser, () => atNils as Browser, () => atZara as Browser];
-  const share = async (title: string) =>
-    (await mara().send('/proposals/idea', { title, prose: 'Ours is worn out.' })).location as string;
-
-  test('is listed for members with its comments, and is news to them and to its author', async () => {
-    const at = await share('A pallet truck');
-    await nilsAt().send(`${at}/comments`, { text: 'An electric one?' });
-    expect((await zara().open('/proposals')).text).toMatch(/Ideas A pallet truck Idea from Mara, [^.]+\. 1 comment\./);
-    expect((await zara().open('/')).text).toContain('A pallet truck New idea from Mara');
-    expect((await mara().open('/')).text).toContain('A pallet truck 1 new comment on your idea');
-    const { text } = await nilsAt().open(at);
-    expect(text).toMatch(/Ours is worn out\..* An electric one\?/);
-    expect(text).not.toMatch(/Timeline|What would change|Make it a proposal|will be public/);
-    expect((await nilsAt().open(`${at}/submission`)).location).toBe(at);
-    const visitor = new Browser(town.service.url);
-    for (const path of [at, '/proposals', '/proposals?all=1', '/'])
-      expect((await visitor.open(path)).html).not.toContain('pallet truck');
-  });
-
-  test('needs words, and keeps its title until it has them', async () => {
-    const { status, html } = await mara().send('/proposals/idea', { title: 'A kettle', prose: ' ' });
-    expect([status, fieldsOn(html, '/proposals/idea')]).toMatchObject([400, { title: 'A kettle' }]);
-  });
-
-  test('becomes a protocol with its title, words and comments, and visitors never read those comments', async () => {
-    const at = await share('Our own glass');
-    await nilsAt().send(`${at}/comments`, { text: 'Between ourselves.' });
-    const form = `${at}/measure`;
-    expect((await mara().open(`${at}/submission`)).html).toContain(`href="${form}?rule=untouchable"`);
-    const offered = fieldsOn((await mara().open(`${form}?rule=untouchable`)).html, form);
-    const fields = { ...offered, 'clauses.0.materials.glass': 'true' };
-    for (const _tap of [1, 2]) expect((await mara().send(form, fields)).location).toBe(`${at}/preview`);
-    await mara().send(`${at}/submission`);
-    await zara().send(`${at}/admission`, { 'textRevision:number': '2' });
-    expect((await nilsAt().open(at)).text).toMatch(
-      /Our own glass.* gets our glass.*Ours is worn out.*Between ourselves/,
-    );
-    const { text } = await new Browser(town.service.url).open(at);
-    expect([text.includes('Ours is worn out.'), text.includes('Between ourselves.')]).toEqual([true, false]);
-    expect((await town.anybody.reads(`${at}/comments`)).body.rows).toEqual([]);
-  });
-
-  test('once submitted, asks a steward to admit it and other members to support each text', async () => {
-    const at = await share('A new roof');
-    const tasksOf = async (reader: Person) =>
-      ((await reader.reads('/my-page', await town.head())).body.tasks as Task[])
-        .filter(({ href }) => href === at)
-        .map(({ kind }) => kind);
-    expect(await tasksOf(nils)).toEqual([]);
-    await mara().send(`${at}/submission`);
-    expect([await tasksOf(nils), await tasksOf(town.zara)]).toEqual([['sponsorships'], ['proposals']]);
-    expect((await mara().open('/')).text).not.toContain('A new roof');
-    await nilsAt().send(`${at}/sponsorship`, { 'textRevision:number': '1' });
-    expect(await tasksOf(nils)).toEqual([]);
-    await mara().send(`${at}/revisions`, { kind: 'resolution', title: 'A new roof', prose: 'Of slate.' });
-    expect((await nilsAt().open('/')).text).toContain('“A new roof” needs support');
-  });
-
-  test('leaves the list when its author withdraws it', async () => {
-    const at = await share('A hammock');
-    expect((await mara().open(at)).html).toContain(`href="${at}/idea/withdrawal"`);
-    await mara().send(`${at}/idea/withdrawal`);
-    expect((await mara().open(at)).text).toContain('A hammock Withdrawn Idea from Mara');
-    expect((await mara().open('/proposals')).text).not.toContain('A hammock');
-  });
 });
 
 describe('a text under discussion', () => {

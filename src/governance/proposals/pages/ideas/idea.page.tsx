@@ -48,7 +48,7 @@ export function IdeaPage({ visit, seen }: ProposalProps) {
       <ErrorSummary visit={visit} labels={{ text: decisions.comment }} />
       {prose !== undefined && <UserText class="big">{prose}</UserText>}
       <AdoptedFromNote visit={visit} origin={originOfMeasure(measure)} />
-      {!isOnlyWords(row) && <ProposalEffect visit={visit} seen={seen} />}
+      {(!isOnlyWords(row) || seen.effect.requires.length > 0) && <ProposalEffect visit={visit} seen={seen} />}
       {stage === 'undecided' && wouldPublishDecisions(visit, measure) && (
         <p class="explanation">
           <b>{charter.publishesPast}</b>

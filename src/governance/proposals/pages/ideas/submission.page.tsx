@@ -3,7 +3,6 @@ import { decisionsArePublic } from '#community';
 import type { ProposalRow } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Headline } from '#web/kit/headline.tsx';
-import { Section } from '#web/kit/section.tsx';
 import type { Sheet } from '../proposing/fields/sheet.ts';
 import { StartingPointList } from '../proposing/propose.page.tsx';
 import { STARTING_POINTS, type StartingPoint } from '../proposing/starts.tsx';
@@ -38,8 +37,9 @@ export function SubmissionPage({ sheet, row }: { readonly sheet: Sheet; readonly
           {ideas.asItStands}
         </ActionButton>
       </section>
+      <h2>{ideas.choose}</h2>
       <div class="starts">
-        <Section title={ideas.choose}>{renderStarts(common)}</Section>
+        <section>{renderStarts(common)}</section>
         <section class="fold">
           {Object.entries(others).map(([group, starts]) => (
             <details>

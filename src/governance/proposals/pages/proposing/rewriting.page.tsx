@@ -66,9 +66,14 @@ export function RewritingPage({
         {row.title}
       </a>
       <h1>
-        {words.headline[0]} <b>{words.headline[1]}</b>
+        {start ? (
+          <b>{sheet.words.starts[start][0]}</b>
+        ) : (
+          <>
+            {words.headline[0]} <b>{words.headline[1]}</b>
+          </>
+        )}
       </h1>
-      {may && start && <p class="big">{sheet.words.starts[start].join('. ')}</p>}
       {!may && <p class="big">{words.notNow}</p>}
       <ProposalErrorSummary visit={visit} />
       {(may || isTyped) && (
@@ -86,6 +91,7 @@ export function RewritingPage({
             sheet={sheet}
             form={form}
             action={`${at}/${how}`}
+            isIdea={row.state === 'draft'}
             lead={how !== 'amendments' && <SavedText sheet={sheet} row={row} />}
           >
             <input type="hidden" name="textRevision" value={textRevision} />

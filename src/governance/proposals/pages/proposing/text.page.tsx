@@ -16,18 +16,20 @@ interface ProposalFormProps {
   readonly sheet: Sheet;
   readonly form: TextForm;
   readonly action: string;
+  /** An idea's author is told about resolutions only when they make it a proposal. */
+  readonly isIdea?: boolean;
   /** Shown above the fields. */
   readonly lead?: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
-export function ProposalForm({ sheet, form, action, lead, children }: ProposalFormProps) {
+export function ProposalForm({ sheet, form, action, isIdea, lead, children }: ProposalFormProps) {
   return (
     <PostForm action={action} class="proposing writing">
       {/* The Enter key presses a form's first button. This hidden one makes Enter submit the form rather than trigger an edit button. */}
       <button class="unseen" tabindex={-1} aria-hidden="true" />
       {lead}
-      {sheet.get('kind') === 'resolution' && <p class="unenforced">{sheet.words.unenforced}</p>}
+      {sheet.get('kind') === 'resolution' && !isIdea && <p class="unenforced">{sheet.words.unenforced}</p>}
       {form.show(sheet)}
       {children}
     </PostForm>

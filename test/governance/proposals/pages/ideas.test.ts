@@ -1,0 +1,90 @@
+// An idea's way through its pages: shared, discussed, and made a proposal or withdrawn.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import type { Task } from '#personal/my-page';
+import type { Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { fieldsOn } from '../../../web/form-fields.ts';
+
+let town: TestTown;
+let supporter: Person;
+let mara: Browser;
+let nils: Browser;
+let zara: Browser;
+let visitor: Browser;
+
+beforeAll(async () => {
+  town = await openTown();
+  await town.addsMaterial('glass');
+  supporter = await town.member('Nils');
+  mara = await browserOf(town.service, (await town.member('Mara')).id);
+  nils = await browserOf(town.service, supporter.id);
+  zara = await browserOf(town.service, town.zara.id);
+  visitor = new Browser(town.service.url);
+});
+afterAll(() => town.close());
+
+describe('an idea', () => {
+  const share = async (title: string) =>
+    (await mara.send('/proposals/idea', { title, prose: 'Ours is worn out.' })).location as string;
+
+  test('is listed for members with its comments, and is news to them and to its author', async () => {
+    const at = await share('A pallet truck');
+    await nils.send(`${at}/comments`, { text: 'An electric one?' });
+    expect((await zara.open('/proposals')).text).toMatch(/Ideas A pallet truck Idea from Mara, [^.]+\. 1 comment\./);
+    expect((await zara.open('/')).text).toContain('A pallet truck New idea from Mara');
+    expect((await mara.open('/')).text).toContain('A pallet truck 1 new comment on your idea');
+    const { text } = await nils.open(at);
+    expect(text).toMatch(/Ours is worn out\..* An electric one\?/);
+    expect(text).not.toMatch(/Timeline|What would change|Make it a proposal|will be public/);
+    expect((await nils.open(`${at}/submission`)).location).toBe(at);
+    for (const path of [at, '/proposals', '/proposals?all=1', '/'])
+      expect((await visitor.open(path)).html).not.toContain('pallet truck');
+  });
+
+  test('needs words, and keeps its title until it has them', async () => {
+    const { status, html } = await mara.send('/proposals/idea', { title: 'A kettle', prose: ' ' });
+    expect([status, fieldsOn(html, '/proposals/idea')]).toMatchObject([400, { title: 'A kettle' }]);
+  });
+
+  test('becomes a protocol with its title, words and comments, and visitors never read those comments', async () => {
+    const at = await share('Our own glass');
+    await nils.send(`${at}/comments`, { text: 'Between ourselves.' });
+    const form = `${at}/measure`;
+    expect((await mara.open(`${at}/submission`)).html).toContain(`href="${form}?rule=untouchable"`);
+    const offered = fieldsOn((await mara.open(`${form}?rule=untouchable`)).html, form);
+    const fields = { ...offered, 'clauses.0.materials.glass': 'true' };
+    for (const _tap of [1, 2]) expect((await mara.send(form, fields)).location).toBe(`${at}/preview`);
+    await mara.send(`${at}/submission`);
+    await zara.send(`${at}/admission`, { 'textRevision:number': '2' });
+    expect((await nils.open(at)).text).toMatch(/Our own glass.* gets our glass.*Ours is worn out.*Between ourselves/);
+    const { text } = await visitor.open(at);
+    expect([text.includes('Ours is worn out.'), text.includes('Between ourselves.')]).toEqual([true, false]);
+    expect((await town.anybody.reads(`${at}/comments`)).body.rows).toEqual([]);
+  });
+
+  test('once submitted, asks a steward to admit it and other members to support each text', async () => {
+    const at = await share('A new roof');
+    const tasksOf = async (reader: Person) =>
+      ((await reader.reads('/my-page', await town.head())).body.tasks as Task[])
+        .filter(({ href }) => href === at)
+        .map(({ kind }) => kind);
+    expect(await tasksOf(supporter)).toEqual([]);
+    await mara.send(`${at}/submission`);
+    expect([await tasksOf(supporter), await tasksOf(town.zara)]).toEqual([['sponsorships'], ['proposals']]);
+    expect((await mara.open('/')).text).not.toContain('A new roof');
+    await nils.send(`${at}/sponsorship`, { 'textRevision:number': '1' });
+    expect(await tasksOf(supporter)).toEqual([]);
+    await mara.send(`${at}/revisions`, { kind: 'resolution', title: 'A new roof', prose: 'Of slate.' });
+    expect((await nils.open('/')).text).toContain('“A new roof” needs support');
+  });
+
+  test('leaves the list when its author withdraws it', async () => {
+    const at = await share('A hammock');
+    expect((await mara.open(at)).html).toContain(`href="${at}/idea/withdrawal"`);
+    await mara.send(`${at}/idea/withdrawal`);
+    expect((await mara.open(at)).text).toContain('A hammock Withdrawn Idea from Mara');
+    expect((await mara.open('/proposals')).text).not.toContain('A hammock');
+  });
+});
