@@ -33,8 +33,7 @@ inBrowser('the first ten minutes', (browser) => {
 
     await home(oren);
     await follow(oren, 'Review');
-    await submit(oren, 'Admit it');
-    await submit(oren, 'Bring it to a vote');
+    await submit(oren, 'Admit and open the vote');
     await vote([zara, oren, iva], 'Copper stays here');
     await submit(iva, 'Close the vote now');
     await iva.getByRole('heading', { name: 'Copper stays here In force' }).waitFor();

@@ -95,6 +95,9 @@ export const proposal = {
       'Everybody has {reading} to read it. The vote then runs from {opens} until {closes}.',
     ),
     final: 'After this, the text cannot be changed.',
+    admitAndOpen: 'Admit and open the vote',
+    admitOnly: 'Admit it for discussion',
+    notOpened: 'The proposal is admitted, but its vote did not open.',
     rivals: {
       title: 'This conflicts with a vote under way',
       consequence:

@@ -254,6 +254,10 @@ export const decisions = {
     entry: 'Entry',
     proof: 'Proof',
     entryOf: message<{ entry: string }>('{entry} in the record'),
+    waiting: message<{ count: number }>(
+      '{count, plural, =1 {One more vote is} other {<capital><spelled>{count}</spelled></capital> more votes are}} waiting for you.',
+    ),
+    nextVote: message<{ title: string }>('Next vote: {title}'),
     save: 'Save the receipt',
     proves: 'It proves that you voted, without revealing how.',
     change: message<{ until: string }>('You can change your vote until {until}.'),

@@ -1,4 +1,4 @@
-// Attendance: members check in and out themselves, and at an ordinary session a steward can tick them off.
+// Attendance: members check in and out themselves, or a steward ticks them off.
 import { accept, decider, defineRejections, refuse, type Act, type Decision, type Rejection } from '#kernel';
 import { communityRejections, isEligibleForNewRolls, holdsRole, type Admission, type Membership } from '#community';
 import { proposalRejections } from '../proposals/rejections.ts';
@@ -17,8 +17,8 @@ const presenceRejections = defineRejections({
   NotPresent: [409, 'you are not checked in', 'There is no need to check out.'],
   OwnCheckInOnly: [
     409,
-    'at an emergency meeting, members must check in themselves',
-    'Being present there gives them a vote. Ask them to open the meeting’s page.',
+    'you cannot untick somebody who checked in at an emergency meeting',
+    'It would take away their vote. Only they can check out.',
   ],
   NoVoteHere: [422, 'this person is not a member', 'Only members are recorded as present.'],
 });
@@ -66,18 +66,20 @@ interface AttendanceContext extends Act {
   readonly membership: Membership;
   /** The admissions of the person being marked. */
   readonly admissions: readonly Admission[];
+  /** Whether that person is present by their own check-in. */
+  readonly hasCheckedIn: boolean;
 }
 
 function whyCannotTakeAttendance({ session, membership, now }: AttendanceContext): Rejection | undefined {
   if (!holdsRole(membership, 'steward')) return communityRejections.StewardRequired();
   if (!session || now >= session.endsAt) return sessionRejections.NoSuchSession();
-  if (session.kind !== 'ordinary') return presenceRejections.OwnCheckInOnly();
   return now < session.beginsAt ? sessionRejections.SessionNotBegun({ beginsAt: session.beginsAt }) : undefined;
 }
 
 /**
  * Decides a steward's attendance marks. Marking someone who is already present (or absent) is not an error, since they
- * may just have checked in or out themselves.
+ * may just have checked in or out themselves. At an emergency session presence gives a vote, so a steward can take back
+ * a mark there, but never a member's own check-in.
  */
 export const attendanceDecider = decider<PresenceEvent, Presence>()({
   ...presence,
@@ -94,6 +96,8 @@ export const attendanceDecider = decider<PresenceEvent, Presence>()({
     MarkAbsent({ session, person }: MarkAbsent, state, context: AttendanceContext): Decision<PresenceEvent> {
       const fault = whyCannotTakeAttendance(context);
       if (fault) return refuse(fault);
+      if (context.session?.kind === 'emergency' && context.hasCheckedIn)
+        return refuse(presenceRejections.OwnCheckInOnly());
       return isPresent(state)
         ? accept({ type: 'MarkedAbsent', data: { session, person, by: context.actor } })
         : accept();

@@ -1,7 +1,10 @@
 // Works out which actions to offer a viewer on a session. The deciders still have the final say.
 import { isEligibleForNewRolls, type Admission, type EmergencyRule, type Rules } from '#community';
 import { after, type Instant, type Viewer } from '#kernel';
-import type { GovernanceTables } from '../proposals/queries.ts';
+import { isBasedOnOutdatedCharter } from '../proposals/charter-changes.rows.ts';
+import { singleMeasuresOf, type Measure } from '../proposals/measure.ts';
+import type { GovernanceTables, ProposalRow } from '../proposals/queries.ts';
+import { isForEmergency } from './limits.ts';
 import { presenceKey } from './presence.rows.ts';
 import { isPresent, type Presence } from './presence.ts';
 import { SESSION_KINDS, type AgendaItem, type SessionKind } from './session.events.ts';
@@ -26,6 +29,17 @@ export interface AllowedSessionActions {
 /** The kinds of session that the viewer may convene. */
 export const sessionKindsCallableBy = ({ roles }: Viewer, rules: Rules): readonly SessionKind[] =>
   SESSION_KINDS.filter((kind) => chairRolesFor(kind, { rules }).some((role) => roles.includes(role)));
+
+/** Whether an emergency session could decide this proposal once it is admitted. */
+export function isDecidableInEmergency(governance: GovernanceTables, row: ProposalRow): boolean {
+  const measure = row.measure as Measure;
+  return (
+    isForEmergency(measure) &&
+    (row.privacy ?? 'open') === 'open' &&
+    !isBasedOnOutdatedCharter(governance, row) &&
+    !singleMeasuresOf(measure).some((way) => way.kind === 'adopt-protocol' && governance.protocol.get(way.protocol))
+  );
+}
 
 /** What prevents a person from holding an emergency session. */
 export interface EmergencyObstacles {
@@ -109,7 +123,7 @@ export function sessionActionsFor(
   return {
     checkIn: isRunning && !isThere && isEligibleForNewRolls(admissions),
     checkOut: (isCalled || isOpen) && isThere,
-    attendance: leads && isRunning && kind === 'ordinary',
+    attendance: isRunning && viewer.roles.includes('steward'),
     open: leads && isCalled && isRunning && isClearToOpen(asked, row),
     note: leads && isOpen,
     vote: leads && isOpen && isRunning && kind === 'emergency' ? votableProposals(asked, row) : [],

@@ -1,6 +1,6 @@
 // Presence at a session, from check-in until check-out or the session's end. Each person has their own stream per
 // session, so check-ins do not contend.
-import { describeEvents, type Event, type Recorded } from '#kernel';
+import { describeEvents, type Event, type Fold, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
 
 export const presenceStream = (session: string, person: string): string => `presence-${session}-${person}`;
@@ -35,6 +35,13 @@ export const presence = {
   name: 'presence',
   initial: [] as Presence,
   evolve: (state: Presence, { position }: Recorded<PresenceEvent>): Presence => [...state, position],
+};
+
+/** Whether a person is present by their own check-in, rather than by a steward's mark. */
+export const ownCheckIn: Fold<PresenceEvent, boolean> = {
+  name: 'own-check-in',
+  initial: false,
+  evolve: (_, { type }) => type === 'CheckedIn',
 };
 
 /** Reads from the log who was at a session just after the event at `position`. */

@@ -231,15 +231,21 @@ export class SessionController {
 
   @Put(':session/attendance/:person')
   @ForLinkedPersons()
-  @Describes('Record a member as present', 'For stewards, at an ordinary session that has begun.')
-  @Rejects('StewardRequired', 'NoSuchSession', 'OwnCheckInOnly', 'SessionNotBegun', 'NoVoteHere', 'CameTooOften')
+  @Describes(
+    'Record a member as present',
+    'For stewards, at a session that has begun. At an emergency session, it puts the member on the roll of later votes.',
+  )
+  @Rejects('StewardRequired', 'NoSuchSession', 'SessionNotBegun', 'NoVoteHere', 'CameTooOften')
   markPresent(@Command(MarkPresent) command: MarkPresent, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 
   @Delete(':session/attendance/:person')
   @ForLinkedPersons()
-  @Describes('Remove somebody who was recorded as present by mistake', 'For stewards. The minutes will not list them.')
+  @Describes(
+    'Remove somebody who was recorded as present by mistake',
+    'For stewards. The minutes will not list them. At an emergency session, a member’s own check-in cannot be removed.',
+  )
   @Rejects('StewardRequired', 'NoSuchSession', 'OwnCheckInOnly', 'SessionNotBegun')
   markAbsent(@Command(MarkAbsent) command: MarkAbsent, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

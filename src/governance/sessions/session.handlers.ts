@@ -20,7 +20,7 @@ import { barrierOrderDecider } from './barrier-order.ts';
 import { barrierEndDecider } from './barrier.ts';
 import { emergencyVoteDecider } from './emergency-vote.ts';
 import { OrderBarrier, UpdateBarrier } from './mandate.commands.ts';
-import { presenceStream } from './presence.ts';
+import { ownCheckIn, presenceStream } from './presence.ts';
 import {
   CallOffSession,
   CheckIn,
@@ -47,6 +47,7 @@ const attendanceBinding = {
       session,
       membership: load(membership, memberStream(actor)),
       admissions: await loadAdmissions(session, person, load),
+      hasCheckedIn: load(ownCheckIn, presenceStream(id, person)),
     };
   },
 };

@@ -141,6 +141,16 @@ export const sessions = {
     save: 'Save the agenda',
   },
 
+  urgent: {
+    title: 'Is it urgent?',
+    means: message<{ time: string }>(
+      'An emergency meeting can decide it. Only those who come can vote, and their decision lasts at most {time} unless an ordinary vote ratifies it.',
+    ),
+    admitFirst: 'For that, admit it for discussion first.',
+    call: 'Call an emergency meeting',
+    called: 'An emergency meeting will decide',
+  },
+
   minutes: {
     title: 'Minutes',
     read: 'Read the minutes',
@@ -167,8 +177,10 @@ export const sessions = {
     why: 'Not everybody has to check in on a phone.',
     legend: 'Who is here?',
     hint: 'The minutes list everybody you tick. If somebody leaves early, keep their tick.',
+    emergencyHint:
+      'Tick only people who are really here: it gives them a vote, which they must still cast themselves. You cannot untick anybody who checked in.',
     save: 'Save the list',
-    notYours: 'Stewards can mark people as present while an ordinary meeting is under way.',
+    notYours: 'Stewards can mark people as present while a meeting is under way.',
   },
   hands: {
     offer: 'Decide it at a meeting',

@@ -77,7 +77,7 @@ export function ErrorSummary({
   readonly visit: Visit;
   readonly labels?: Readonly<Record<string, string>>;
   /** Replaces the rejection's default message, for pages that can be more specific. */
-  readonly text?: string;
+  readonly text?: string | undefined;
 }) {
   if (!visit.refused) return null;
   const problems = validationProblemsOf(visit);

@@ -200,7 +200,7 @@ describe('the count', () => {
   });
 });
 
-test('only a steward ticks people off, only members, and only at an ordinary session', () => {
+test('only a steward ticks people off, and only members', () => {
   const marks = (context: object) =>
     given(
       attendanceDecider,
@@ -210,5 +210,8 @@ test('only a steward ticks people off, only members, and only at an ordinary ses
   marks({}).then({ type: 'MarkedPresent', data: { session: 's', person: ILMARI, by: ZARA } });
   marks({ membership: member }).thenRefused('StewardRequired');
   marks({ admissions: [] }).thenRefused('NoVoteHere');
-  marks({ session: { ...SESSION, kind: 'emergency' } }).thenRefused('OwnCheckInOnly');
+  marks({ session: { ...SESSION, kind: 'emergency' } }).then({
+    type: 'MarkedPresent',
+    data: { session: 's', person: ILMARI, by: ZARA },
+  });
 });

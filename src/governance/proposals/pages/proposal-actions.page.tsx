@@ -10,9 +10,9 @@ import {
 } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { AdmitForm } from './admit.page.tsx';
 import { CallVoteForm, RivalsWarning } from './freeze.page.tsx';
 import type { ProposalProps } from './proposal.ts';
 import { isAboutReader } from './state.ts';
@@ -50,21 +50,6 @@ function WhoCanActNote(props: ProposalProps) {
     <section>
       <p>{sentences.join(' ')}</p>
     </section>
-  );
-}
-
-function AdmitForm({ visit, seen: { row, possible } }: ProposalProps) {
-  const { decisions } = visit.words;
-  if (!possible.admit) return null;
-  return (
-    <PostForm action={`/proposals/${row.key}/admission`} class="yours">
-      <input type="hidden" name="textRevision:number" value={row.textRevision} />
-      <p>{decisions.admitHint}</p>
-      <div class="acts">
-        <button class="btn">{decisions.admit}</button>
-        <a href={`/proposals/${row.key}/inadmissibility`}>{decisions.forms.decline.submit}</a>
-      </div>
-    </PostForm>
   );
 }
 
@@ -125,8 +110,8 @@ export function ProposalActions(props: ProposalProps) {
   if (visit.isPast) return null;
   return (
     <>
-      <AdmitForm {...props} />
       <RivalsWarning {...props} />
+      <AdmitForm {...props} />
       <CallVoteForm {...props} />
       {possible.rebase && (
         <Section class="yours" title={decisions.rewriting.moved.title}>

@@ -17,6 +17,7 @@ import { AmendmentsSection } from '../../deliberation/pages/amendment.page.tsx';
 import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import { BallotForm } from '../../voting/pages/ballot.tsx';
 import { CommentsSection } from '../../deliberation/pages/comments.tsx';
+import { explainUnopenedVote } from './admit.page.tsx';
 import { ProposalEffect } from './effect.page.tsx';
 import { writtenProseOf } from './effect.ts';
 import type { ProposalProps as Props } from './proposal.ts';
@@ -141,6 +142,7 @@ export function ProposalPage({ visit, seen }: Props) {
       )}
       <ErrorSummary
         visit={visit}
+        text={explainUnopenedVote({ visit, seen })}
         labels={{
           rank: decisions.yourVote,
           choice: decisions.yourVote,

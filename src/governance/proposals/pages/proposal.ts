@@ -48,6 +48,8 @@ interface ProposalPageData {
   readonly standing: VoteStanding | undefined;
   readonly steps: readonly Step[];
   readonly possible: AllowedProposalActions;
+  /** True if the reader can admit the proposal and open its vote in one tap. */
+  readonly opensOnAdmission: boolean;
   /** Conflicting votes under way. Empty unless the reader can call this one. */
   readonly rivals: readonly ProposalRow[];
   /** The members who sponsor the text while it waits to be admitted. */

@@ -1,7 +1,7 @@
 // Serves the proposals board, a proposal's page with its ballot and comments, and the ballot receipt.
 import { Controller } from '@nestjs/common';
 import { admissionsOf } from '#community';
-import { maySee } from '#kernel';
+import { derivedId, maySee } from '#kernel';
 import {
   listAmendments,
   amendmentsView,
@@ -22,7 +22,7 @@ import {
   type ProposalPage as Found,
   type InterimTally,
 } from '#governance';
-import { AdmitProposal, SubmitProposal } from '../proposal.commands.ts';
+import { SubmitProposal } from '../proposal.commands.ts';
 import { MakeComment } from '../../deliberation/comment.commands.ts';
 import {
   Acting,
@@ -45,6 +45,7 @@ import { listPollingLinks, renderPollingSections } from '../../polling/pages/on-
 import { awaitsInspection } from '../../polling/pages/roll/open-roll.ts';
 import { loadOfferedKeys, willBeSealed } from '../../privacy/pages/keys.ts';
 import { renderEarlyCloseOffer } from '../../sessions/pages/early-close.page.tsx';
+import { renderEmergencyOffer } from '../../sessions/pages/emergency-offer.page.tsx';
 import { renderWaysToDecide } from '../../sessions/pages/on-proposal.page.tsx';
 import { Histories } from '#history/record/pages/histories.ts';
 import { describeHoldLocation } from '#defence/response/pages/hold-words.ts';
@@ -52,6 +53,8 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import { Lookups } from '#web/today/lookups.ts';
 import type { Visit } from '#web/visit.ts';
 import { toCastBallot, FilledBallot } from '../../voting/pages/ballot.form.ts';
+import { listWaitingVotes } from '../../voting/pages/next-vote.tsx';
+import { canOpenOnAdmission, FilledAdmission, toAdmitProposal } from './admit.form.ts';
 import { buildProposalBoard, listAll, listDecided, listVotesIn } from './board.ts';
 import { AllPage, DecidedPage, OpenPage } from './board.page.tsx';
 import { CommentReader } from '../../deliberation/pages/comments.controller.ts';
@@ -123,6 +126,7 @@ export class ProposalPages {
       ...(after === undefined ? {} : { after }),
     });
     const effect = describeProposalEffect(visit, tables, row);
+    const opensOnAdmission = possible.admit && canOpenOnAdmission(visit, tables, row);
     const seen = {
       row,
       possible,
@@ -136,7 +140,8 @@ export class ProposalPages {
       },
       standing: describeVoteStanding(visit, tables, row, await this.loadRunningCount(visit, tables, row)),
       steps: [...listPastSteps(visit, row, moves), ...listUpcomingSteps(visit, row)],
-      rivals: possible.freeze ? findRivals(tables, row) : [],
+      opensOnAdmission,
+      rivals: possible.freeze || opensOnAdmission ? findRivals(tables, row) : [],
       keys: possible.freeze && willBeSealed(visit, row) ? await loadOfferedKeys(visit, row) : undefined,
       comments: rows,
       moreComments: next,
@@ -147,6 +152,7 @@ export class ProposalPages {
       rareLinks: await listPollingLinks(visit, row),
       procedures: [
         await renderProposalDisputes(visit, row),
+        await renderEmergencyOffer(visit, row, possible),
         await renderWaysToDecide(visit, row, possible),
         await renderPollingSections(visit, row, possible),
       ],
@@ -177,6 +183,7 @@ export class ProposalPages {
       entry === undefined || person === undefined
         ? undefined
         : buildReceiptStatement(this.log, visit.community?.community ?? '', entry, person);
+    const waiting = listWaitingVotes(visit, tables);
     return this.pages.show(visit, {
       title: visit.words.decisions.receipt.title,
       alone: true,
@@ -186,7 +193,8 @@ export class ProposalPages {
         ballot,
         statement,
         steps: listUpcomingSteps(visit, row),
-        earlyClose: await renderEarlyCloseOffer(visit, row),
+        waiting,
+        earlyClose: await renderEarlyCloseOffer(visit, row, waiting.length > 0 ? 'secondary' : 'primary'),
       }),
     });
   }
@@ -212,8 +220,14 @@ export class ProposalPages {
 
   @Form(':proposal/admission', 'proposal')
   @ForLinkedPersons()
-  admit(@Command(AdmitProposal) command: AdmitProposal, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, `/proposals/${command.proposal}`);
+  async admit(
+    @Command(FilledAdmission) filled: FilledAdmission,
+    @Visiting() visit: Visit,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    const admitted = await this.forms.carryOut(toAdmitProposal(filled), acting, `/proposals/${filled.proposal}`);
+    if (!filled.opensVote) return admitted;
+    return this.freeze(filled, visit, { ...acting, commandId: derivedId(acting.commandId, 'opens the vote') });
   }
 
   @Form(':proposal/freeze', 'proposal')

@@ -22,7 +22,7 @@ function AttendanceForm({ visit, seen: { row, members, present } }: Props) {
     <PostForm action={`/sessions/${row.key}/attendance`}>
       <fieldset class="field">
         <legend>{attendance.legend}</legend>
-        <p class="hint">{attendance.hint}</p>
+        <p class="hint">{row.kind === 'emergency' ? attendance.emergencyHint : attendance.hint}</p>
         {members.map(({ id, name }) => (
           <label class="tick-box option">
             <input type="checkbox" name={`present.${id}:boolean`} value="true" checked={isTicked(id)} />

@@ -4,14 +4,13 @@ import { maySee } from '#kernel';
 import {
   sessionKindsCallableBy,
   emergencyRuleOf,
-  isForEmergency,
+  isDecidableInEmergency,
   emergencyObstaclesFor,
   sessionActionsFor,
   protocolStatusView,
   sessionsView,
   type AgendaItem,
   type GovernanceTables,
-  type Measure,
   type ProposalRow,
   type ProposalState,
   type SessionKind,
@@ -62,7 +61,8 @@ export class CallingPages {
     const asked = visit.refused?.typed.get('kind') ?? visit.query['kind'];
     const kind: SessionKind = (asked ?? kinds[0]) === 'emergency' ? 'emergency' : 'ordinary';
     const limits = emergencyRuleOf({ rules });
-    const all = listUndecidedProposals(await visit.read(protocolStatusView), visit);
+    const governance = await visit.read(protocolStatusView);
+    const all = listUndecidedProposals(governance, visit);
     const calling = {
       kind,
       kinds,
@@ -70,7 +70,7 @@ export class CallingPages {
       proposals:
         kind === 'ordinary'
           ? all
-          : all.filter(({ state, measure }) => state === 'deliberation' && isForEmergency(measure as Measure)),
+          : all.filter((row) => row.state === 'deliberation' && isDecidableInEmergency(governance, row)),
       away:
         kind === 'ordinary' || !limits
           ? {}

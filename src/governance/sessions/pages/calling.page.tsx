@@ -146,11 +146,12 @@ function StartTimeField({
 function CallSessionForm({ visit, calling }: { readonly visit: Visit; readonly calling: CallSessionData }) {
   const { calling: words } = visit.words.sessions;
   const { kind, proposals } = calling;
+  const urgent = kind === 'emergency' ? proposals.find(({ key }) => key === visit.query['proposal']) : undefined;
   return (
     <PostForm action="/sessions" class="proposing">
       <input type="hidden" name="kind" value={kind} />
       <PublicNote visit={visit} when="decision" />
-      <Field visit={visit} name="title" label={words.title} required autocomplete="off" />
+      <Field visit={visit} name="title" label={words.title} value={urgent?.title} required autocomplete="off" />
       <StartTimeField visit={visit} calling={calling} />
       <Field visit={visit} name="endsAt" type="datetime-local" label={words.ends} hint={words.endsHint} />
       <Field visit={visit} name="place" label={words.place} hint={words.placeHint} required />

@@ -4,6 +4,7 @@ import { closableVotes, earlyCloseOutlookOf, protocolStatusView, type ProposalRo
 import type { Task } from '#personal/my-page';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
+import { buttonClass, type ButtonStyle } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -13,7 +14,7 @@ export const earlyCloseForm = commandForm(CloseEarly, {
   text: (words) => words.sessions.earlyClose.form,
 });
 
-export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow) {
+export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow, variant?: ButtonStyle['variant']) {
   const { viewer, say, now } = visit;
   const words = visit.words.sessions.earlyClose;
   const outlook =
@@ -24,11 +25,15 @@ export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow) {
   if (now < outlook.from) return <p>{words.from({ when: visit.formatDayAndTime(outlook.from) })}</p>;
   if (!viewer.roles.includes('steward')) return <p>{words.bySteward}</p>;
   return (
-    <PostForm action={`/proposals/${row.key}/early-close`} class="yours" id="early-close">
+    <PostForm
+      action={`/proposals/${row.key}/early-close`}
+      class={variant === 'secondary' ? undefined : 'yours'}
+      id="early-close"
+    >
       <h2>{words.complete}</h2>
       <p>{words.form.consequence}</p>
       <div class="acts">
-        <button class="btn">{words.form.submit}</button>
+        <button class={buttonClass({ variant })}>{words.form.submit}</button>
       </div>
     </PostForm>
   );

@@ -1,11 +1,12 @@
 // The page shown after voting. It confirms the ballot, offers a receipt that does not reveal the choice, and lists the
 // next steps.
 import type { ComponentChildren } from 'preact';
-import { isElectionVote, type ChooseOne, type OwnBallot, type ProposalRow } from '#governance';
+import { isElectionVote, type AwaitedBallot, type ChooseOne, type OwnBallot, type ProposalRow } from '#governance';
 import type { Statement } from '#history/proofs';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { DatedStepList, type Step } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
+import { NextVote } from './next-vote.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -13,6 +14,8 @@ interface Props {
   readonly ballot: OwnBallot | undefined;
   readonly statement: Statement | undefined;
   readonly steps: readonly Step[];
+  /** The other votes that wait for this voter, soonest deadline first. */
+  readonly waiting: readonly AwaitedBallot[];
   /** Tells the last person to vote that the vote may be ready to close early. */
   readonly earlyClose: ComponentChildren;
 }
@@ -88,7 +91,7 @@ function describeOwnChoice({ words: { decisions }, say }: Visit, row: ProposalRo
   });
 }
 
-export function ReceiptPage({ visit, row, ballot, statement, steps, earlyClose }: Props) {
+export function ReceiptPage({ visit, row, ballot, statement, steps, waiting, earlyClose }: Props) {
   const {
     words: { decisions },
     say,
@@ -114,10 +117,15 @@ export function ReceiptPage({ visit, row, ballot, statement, steps, earlyClose }
         <b>{receipt.title}</b>
       </h1>
       <p class="big">{describeOwnChoice(visit, row, ballot)}</p>
+      <NextVote visit={visit} waiting={waiting} />
       {earlyClose}
       <ReceiptSlip visit={visit} row={row} statement={statement} />
       <p>
-        <ButtonLink href={`/receipts/${statement.position}.json`} download={`receipt-${statement.position}.json`}>
+        <ButtonLink
+          variant={waiting.length > 0 ? 'secondary' : 'primary'}
+          href={`/receipts/${statement.position}.json`}
+          download={`receipt-${statement.position}.json`}
+        >
           {receipt.save}
         </ButtonLink>
       </p>

@@ -5,6 +5,7 @@ import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { fieldsOn } from '../../../web/form-fields.ts';
 
 let town: TestTown;
 let mara: Person;
@@ -134,6 +135,54 @@ describe('calling the vote', () => {
     await browsers.zara.send(`${at}/freeze`, { ...READ, 'sealed:boolean': 'true' });
     expect((await mara.reads(at, await town.head())).body.sealing.threshold).toBe(1);
   });
+});
+
+describe('admitting a proposal and opening its vote in one tap', () => {
+  const BOTH = { ...READ, 'opensVote:boolean': 'true' };
+  const stateOf = async (at: string) => (await mara.reads(at, await town.head())).body.state;
+
+  test.each(['open', 'secret', 'sealed'])(
+    'leads to the %s ballot, and counts once on a double tap',
+    async (privacy) => {
+      const at = await submitted(mara, { privacy });
+      const { html, text } = await browsers.zara.open(at);
+      expect(text).toMatch(/Admit and open the vote The vote opens at once .* Admit it for discussion/);
+      const tap = () => browsers.zara.send(`${at}/admission`, { ...fieldsOn(html, `${at}/admission`), ...BOTH });
+      expect(await Promise.all([tap(), tap()])).toMatchObject([{ location: at }, { location: at }]);
+      expect((await browsers.zara.open(at)).text).toContain('Cast my vote');
+    },
+  );
+
+  test('does neither for one’s own proposal, or for a text that has changed', async () => {
+    const at = await submitted(town.oren);
+    const own = await browsers.oren.send(`${at}/admission`, BOTH);
+    const changed = await browsers.zara.send(`${at}/admission`, { ...BOTH, 'textRevision:number': '2' });
+    expect([own.status, changed.status, await stateOf(at)]).toEqual([403, 409, 'submitted']);
+    expect(changed.text).not.toContain('is admitted, but');
+  });
+
+  test('is not offered for what would end before its vote, and says so if only the admission worked', async () => {
+    const measure = { kind: 'mandate-rally', purpose: 'Sandbags', place: 'The dyke', until: town.in({ days: 1 }) };
+    const at = await submitted(mara, { measure });
+    expect((await browsers.zara.open(at)).text).not.toContain('Admit and open the vote');
+    const { text } = await browsers.zara.send(`${at}/admission`, BOTH);
+    expect(text).toMatch(/The proposal is admitted, but its vote did not open\. .*end/);
+    expect(await stateOf(at)).toBe('deliberation');
+  });
+});
+
+test('a ballot leads to the waiting vote that closes soonest, until none is left', async () => {
+  await town.passes({ days: 10 });
+  const late = await admitted({ title: 'Late' });
+  await browsers.zara.send(`${late}/freeze`, { ...READ, lastDay: town.in({ days: 5 }).slice(0, 10) });
+  const [first, soon] = [await voting({ title: 'First' }), await voting({ title: 'Soon', privacy: 'secret' })];
+  const vote = async (at: string) =>
+    browsers.mara.open((await browsers.mara.send(`${at}/ballot`, { choice: 'yes' })).location ?? '');
+  const { text, html } = await vote(first);
+  expect(text).toContain('Your vote counts You voted yes. Two more votes are waiting for you. Next vote: Soon');
+  expect(html).toContain(`href="${soon}">Next vote`);
+  expect((await vote(soon)).text).toContain('One more vote is waiting for you. Next vote: Late');
+  expect((await vote(late)).text).not.toMatch(/Next vote|waiting for you/);
 });
 
 test('a visitor to an open vote is offered to sign in, and to come back', async () => {

@@ -6,6 +6,7 @@ import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, Browser } from '../../../support/plain-browser.ts';
+import { fieldsOn } from '../../../web/form-fields.ts';
 
 const EMERGENCY = {
   conveners: ['steward'],
@@ -237,6 +238,56 @@ describe('an emergency session', () => {
     const { text } = await chair.open(at);
     expect(text).toContain('It did not pass at this meeting.');
     expect(text).not.toContain('Put it to the vote');
+  });
+});
+
+describe('an urgent proposal', () => {
+  const OFFER = 'An emergency meeting can decide it.';
+  const textFor = async (reader: Browser | undefined, proposal: string) =>
+    (await (reader as Browser).open(`/proposals/${proposal}`)).text;
+  let lifeboat = '';
+  let at = '';
+
+  beforeAll(async () => {
+    await town.passes({ days: 3 });
+    const measure = { kind: 'mandate-rally', purpose: 'Rowers', place: 'The slip', until: town.in({ days: 5 }) };
+    lifeboat = await proposed('Man the lifeboat', measure);
+  });
+
+  test('tells members of the emergency route, which a resolution does not', async () => {
+    expect(await textFor(member, lifeboat)).toMatch(/at most 14 days .* Only a steward can call an emergency meeting/);
+    expect(await textFor(passer, lifeboat)).not.toContain(OFFER);
+    expect(await textFor(steward, bridge)).not.toContain(OFFER);
+  });
+
+  test('leads a steward to the call with itself ticked, and then to the meeting', async () => {
+    const chair = steward as Browser;
+    const form = `/sessions/new?kind=emergency&proposal=${lifeboat}`;
+    expect((await chair.open(`/proposals/${lifeboat}`)).html).toContain(`href="${form.replace('&', '&amp;')}"`);
+    const filled = fieldsOn((await chair.open(form)).html, '/sessions');
+    expect(filled).toMatchObject({ title: 'Man the lifeboat', [`proposals.${lifeboat}:boolean`]: 'true' });
+    at = (await chair.send('/sessions', { ...filled, place: 'The slip' })).location as string;
+    expect(await textFor(member, lifeboat)).toContain('An emergency meeting will decide Man the lifeboat');
+  });
+
+  test('is voted on by those ticked off, and a steward can take back a tick but not a check-in', async () => {
+    const { zara, oren, iva } = town;
+    const mark = (as: 'present' | 'before', { id }: Person) =>
+      (steward as Browser).send(`${at}/attendance`, { [`${as}.${id}:boolean`]: 'true' });
+    await town.passes({ minutes: 30 });
+    await zara.posts(`${at}/opening`);
+    await oren.puts(`${at}/presence`, {});
+    for (const one of [zara, iva]) expect((await mark('present', one)).location).toBe(at);
+    expect((await mark('before', iva)).location).toBe(at);
+    expect((await mark('before', oren)).text).toContain('It would take away their vote.');
+    await (steward as Browser).send(`${at}/votes`, { proposal: lifeboat });
+    await mark('present', iva);
+    const roll = await (steward as Browser).open(`/proposals/${lifeboat}/roll`);
+    expect(roll.text).toContain('2 members are entitled to vote.');
+    expect((await (steward as Browser).open(`/proposals/${lifeboat}/ballots`)).text).toContain('There are no ballots.');
+    const ballot = `/proposals/${lifeboat}/ballot`;
+    expect((await (steward as Browser).send(ballot, { choice: 'yes' })).status).toBe(303);
+    expect((await iva.puts(ballot, { choice: 'yes' })).status).toBe(403);
   });
 });
 

@@ -1,0 +1,38 @@
+// The form that admits a proposal, and can open its vote in the same tap.
+import { IsBoolean } from 'class-validator';
+import { expectedEnactmentTime, expiresBy, type GovernanceTables, type Measure, type ProposalRow } from '#governance';
+import { msOfDuration } from '#kernel';
+import { Optional } from '#validation';
+import type { Visit } from '#web/visit.ts';
+import { willBeSealed } from '../../privacy/pages/keys.ts';
+import { requiredTrustees } from '../../privacy/pages/on-proposal.page.tsx';
+import { isBasedOnOutdatedCharter } from '../charter-changes.rows.ts';
+import { AdmitProposal } from '../proposal.commands.ts';
+import { FilledFreeze } from './freeze.form.ts';
+
+/** The name of the button that also opens the vote. */
+export const OPENS_VOTE = 'opensVote:boolean';
+
+export class FilledAdmission extends FilledFreeze {
+  @Optional()
+  @IsBoolean()
+  readonly opensVote?: boolean;
+}
+
+export const toAdmitProposal = ({ proposal, textRevision }: FilledAdmission): AdmitProposal =>
+  Object.assign(new AdmitProposal(), { proposal, textRevision });
+
+/** Whether the vote could open as soon as the proposal is admitted, with nothing to wait for and nothing to choose. */
+export function canOpenOnAdmission(visit: Visit, tables: GovernanceTables, row: ProposalRow): boolean {
+  const { community, now } = visit;
+  if (!community) return false;
+  const { rules } = community;
+  const measure = row.measure as Measure;
+  return (
+    msOfDuration(rules.reading) === 0 &&
+    msOfDuration(rules.objections ?? {}) === 0 &&
+    !(willBeSealed(visit, row) && requiredTrustees(visit, row) > 0) &&
+    !isBasedOnOutdatedCharter(tables, row) &&
+    !expiresBy(measure, expectedEnactmentTime(measure, rules, now))
+  );
+}

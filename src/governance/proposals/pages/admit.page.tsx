@@ -1,0 +1,47 @@
+// The steward's choice on a submitted proposal: open its vote at once, admit it for discussion, or decline it.
+import { after } from '#kernel';
+import { refusalText } from '#web/frame/refused.tsx';
+import { PostForm } from '#web/kit/form.tsx';
+import { willBeSealed } from '../../privacy/pages/keys.ts';
+import { OPENS_VOTE } from './admit.form.ts';
+import type { ProposalProps } from './proposal.ts';
+
+export function AdmitForm({ visit, seen: { row, possible, opensOnAdmission } }: ProposalProps) {
+  const { community, now } = visit;
+  const { decisions } = visit.words;
+  const { calling } = decisions;
+  if (!possible.admit || !community) return null;
+  return (
+    <PostForm action={`/proposals/${row.key}/admission`} class="yours">
+      <input type="hidden" name="textRevision:number" value={row.textRevision} />
+      <p>{decisions.admitHint}</p>
+      {opensOnAdmission && (
+        <>
+          {willBeSealed(visit, row) && <input type="hidden" name="sealed:boolean" value="true" />}
+          <div class="acts">
+            <button class="btn wide" name={OPENS_VOTE} value="true">
+              {calling.admitAndOpen}
+            </button>
+            <p>
+              {calling.opensNow({ closes: visit.formatDeadline(after(now, community.rules.voting)) })} {calling.final}
+            </p>
+          </div>
+        </>
+      )}
+      <div class="acts">
+        <button class={opensOnAdmission ? 'btn line' : 'btn'}>
+          {opensOnAdmission ? calling.admitOnly : decisions.admit}
+        </button>
+        <a href={`/proposals/${row.key}/inadmissibility`}>{decisions.forms.decline.submit}</a>
+      </div>
+    </PostForm>
+  );
+}
+
+/** The message for a steward who has admitted the proposal, but whose call of its vote was refused. */
+export function explainUnopenedVote({ visit, seen: { row } }: ProposalProps): string | undefined {
+  const { refused, words } = visit;
+  return refused?.typed.has(OPENS_VOTE) && row.state === 'deliberation'
+    ? `${words.decisions.calling.notOpened} ${refusalText(visit, refused.rejection)}`
+    : undefined;
+}

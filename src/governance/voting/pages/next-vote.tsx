@@ -1,0 +1,27 @@
+// Leads from a ballot that was just cast to the next vote that waits for the voter.
+import { admissionsOf } from '#community';
+import { votesAwaitingBallot, type AwaitedBallot, type GovernanceTables } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import type { Visit } from '#web/visit.ts';
+
+/** The votes that wait for the reader's ballot, soonest deadline first. */
+export function listWaitingVotes({ viewer: { person }, people, now, isPast }: Visit, tables: GovernanceTables) {
+  if (person === undefined || isPast) return [];
+  return votesAwaitingBallot(tables, person, admissionsOf(people, person))
+    .filter(({ closesAt }) => closesAt > now)
+    .toSorted((a, b) => a.closesAt.localeCompare(b.closesAt));
+}
+
+export function NextVote({ visit, waiting }: { readonly visit: Visit; readonly waiting: readonly AwaitedBallot[] }) {
+  const { receipt } = visit.words.decisions;
+  const [next] = waiting;
+  if (!next) return null;
+  return (
+    <section class="yours next-vote">
+      <p>{receipt.waiting({ count: waiting.length })}</p>
+      <div class="acts">
+        <ButtonLink href={`/proposals/${next.proposal}`}>{receipt.nextVote({ title: next.title })}</ButtonLink>
+      </div>
+    </section>
+  );
+}
