@@ -5,21 +5,12 @@ import { createPushKeyPair } from '#personal/alerts/dispatch/web-push.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
+import { pushStandIn } from './push-stand-in.ts';
 
 const subscription = {
   endpoint: 'https://push.invalid/zara',
   keys: { p256dh: createPushKeyPair().getPublicKey('base64url'), auth: randomBytes(16).toString('base64url') },
 };
-
-/** Keeps the permission and the subscription in localStorage, as a browser keeps them between pages. */
-const STAND_IN = `
-  Object.defineProperty(Notification, 'permission', { get: () => localStorage.permission ?? 'default' });
-  Notification.requestPermission = async () => Notification.permission;
-  const endpoint = localStorage.endpoint ?? '${subscription.endpoint}';
-  const made = { endpoint, toJSON: () => ({ ...${JSON.stringify(subscription)}, endpoint }), unsubscribe: async () => delete localStorage.vapid };
-  PushManager.prototype.getSubscription = async () => (localStorage.vapid ? made : null);
-  PushManager.prototype.subscribe = async (options) => ((localStorage.vapid = options.applicationServerKey), made);
-`;
 
 const alert = { title: 'Alarm: Leak', body: 'Come.', language: 'en', path: '/incidents/a', tag: 'a', isUrgent: true };
 
@@ -62,7 +53,7 @@ inBrowser('alerts', (browser) => {
   test('are switched on with one tap on My page, which says when the browser blocks them, and are renewed when it changes them', async () => {
     const { service } = town;
     const page = await browser.page(PHONE);
-    await page.addInitScript(STAND_IN);
+    await page.addInitScript(pushStandIn(subscription));
     await signIn(page, service, town.zara.id);
     await page.goto(`${service.url}/my-page`);
     const button = page.getByRole('button', { name: 'Switch on alerts' });

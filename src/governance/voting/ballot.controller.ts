@@ -1,4 +1,4 @@
-// Routes for casting and withdrawing a ballot, closing a vote early, and listing ballots.
+// Routes for casting and withdrawing a ballot, reminding voters, closing a vote early, and listing ballots.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { toListOptions } from '#community';
 import type { Viewer } from '#kernel';
@@ -24,6 +24,7 @@ import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { assertMembersOnly, currentVoteKey, findVisibleProposal } from '../proposals/queries.ts';
 import { CloseEarly } from '../proposals/proposal.commands.ts';
 import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
+import { RemindVoters } from './reminder.commands.ts';
 
 const ballotRow = rowOf(protocolStatusView.tables.ballot, {
   choice: 'The choice in canonical form; null if the ballot is still sealed, spoiled or secret.',
@@ -70,6 +71,17 @@ export class BallotController {
     'NoBallot',
   )
   withdraw(@Command(WithdrawBallot) command: WithdrawBallot, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('reminders')
+  @ForLinkedPersons()
+  @Describes(
+    'Remind those who have not voted',
+    'For stewards and the proposer, once in 24 hours for each proposal. It goes by email and push message as a `vote-closes` notice, to those who get them, but not to webhooks. `RemindedRecently` says in `from` when the next is possible.',
+  )
+  @Rejects('NoSuchProposal', 'NotYoursToRemind', 'VotingNotOpen', 'RemindedRecently')
+  remind(@Command(RemindVoters) command: RemindVoters, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

@@ -8,13 +8,20 @@ import { earliestCloseTime } from './early-close.ts';
 /** How many people have yet to vote or, once all have, when the vote can be closed. */
 export type EarlyCloseOutlook = { readonly missing: number } | { readonly from: Instant };
 
+/** How many people on the roll of an open vote have voted neither online nor on paper. */
+export function countMissingBallots({ tally, onPaper }: GovernanceTables, row: ProposalRow): number {
+  const vote = currentVoteKey(row);
+  const { yes = 0, no = 0, abstain = 0, marked = 0 } = tally.get(vote) ?? {};
+  return Math.max(0, (row.rollSize ?? 0) - yes - no - abstain - marked - onPaper.count({ vote }));
+}
+
 /** Whether and when a vote can be closed early. Undefined if it is not open, or will run until its deadline. */
 export function earlyCloseOutlookOf(tables: GovernanceTables, row: ProposalRow): EarlyCloseOutlook | undefined {
   const { earlyClose, rollSize, closesAt, privacy } = row;
   const vote = currentVoteKey(row);
   const tally = earlyClose !== null && isVotingOpen(row) ? tables.tally.get(vote) : undefined;
   if (!tally || rollSize === null || closesAt === null) return undefined;
-  const missing = rollSize - tally.yes - tally.no - tally.abstain - tally.marked - tables.onPaper.count({ vote });
+  const missing = countMissingBallots(tables, row);
   if (missing > 0) return { missing };
   const papers = [...tables.onPaper.scan({ vote })].map(({ markedAt }) => ({ castAt: markedAt, choice: null }));
   const from = earliestCloseTime(earlyClose as EarlyClose, privacy === 'open', [

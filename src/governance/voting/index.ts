@@ -3,6 +3,7 @@ import { availabilityEvents } from './availability.ts';
 import { ballotEvents } from './ballot.ts';
 import { ballotCountInquiry, talliesAtPositionsInquiry } from './counting.ts';
 import { recountInquiry } from './recount.ts';
+import { reminderEvents } from './reminder.ts';
 import { rollTreeInquiry } from './roll-entry.ts';
 import { rollSealInquiry } from './roll-seal.ts';
 import { votingProcesses } from './voting.process.ts';
@@ -21,6 +22,7 @@ export * from './extensions.ts';
 export * from './on-roll.ts';
 export * from './outlook.ts';
 export * from './recount.ts';
+export * from './reminder.ts';
 export * from './result.ts';
 export * from './roll-entry.ts';
 export * from './roll-seal.ts';
@@ -32,7 +34,7 @@ export * from './voting.process.ts';
 export * from './voting.ts';
 
 export const votingRegistry: Registered = {
-  events: [ballotEvents, availabilityEvents],
+  events: [ballotEvents, availabilityEvents, reminderEvents],
   processes: [...votingProcesses],
   inquiries: [ballotCountInquiry, talliesAtPositionsInquiry, recountInquiry, rollSealInquiry, rollTreeInquiry],
 };

@@ -22,6 +22,8 @@ import { availability, AVAILABILITY_STREAM, availabilityDecider, outagesDuringVo
 import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
 import { ballotDecider, ballotStream } from './ballot.ts';
 import { earlyCloseDecider } from './early-close.ts';
+import { RemindVoters } from './reminder.commands.ts';
+import { reminderDecider, reminderStream } from './reminder.ts';
 import {
   countFromLog,
   countSealedBallots,
@@ -71,6 +73,15 @@ export class CloseEarlyHandler extends DeciderHandler(earlyCloseDecider, CloseEa
     const self = load(membership, memberStream(actor));
     return { membership: self, ballots: holdsRole(self, 'steward') ? await loadAllBallots(state, load) : undefined };
   },
+}) {}
+
+@CommandHandler(RemindVoters)
+export class RemindVotersHandler extends DeciderHandler(reminderDecider, RemindVoters, {
+  stream: (command) => reminderStream(command.proposal),
+  context: (command, load, { actor }) => ({
+    proposal: load(proposalFold, proposalStream(command.proposal)),
+    membership: load(membership, memberStream(actor)),
+  }),
 }) {}
 
 export const serviceCommands = [

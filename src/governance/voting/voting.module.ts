@@ -7,6 +7,7 @@ import { TallyOverTimeController } from './tally-over-time.controller.ts';
 import * as handlers from './voting.handlers.ts';
 import { CountPages } from './pages/count.controller.ts';
 import { ReceiptPages } from './pages/receipts.controller.ts';
+import { ReminderPages } from './pages/reminders.controller.ts';
 import { VoterPages } from './pages/voters.controller.ts';
 
 @Module(
@@ -14,7 +15,7 @@ import { VoterPages } from './pages/voters.controller.ts';
     registry: votingRegistry,
     handlers: [handlers],
     controllers: [BallotController, CheckingController, TallyOverTimeController],
-    pages: [CountPages, ReceiptPages, VoterPages],
+    pages: [CountPages, ReceiptPages, ReminderPages, VoterPages],
   }),
 )
 export class VotingModule {}

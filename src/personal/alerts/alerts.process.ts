@@ -2,7 +2,7 @@
 // votes.
 import { hash } from 'node:crypto';
 import type { CallEvent } from '#defence/calls-for-help';
-import type { ProposalEvent } from '#governance';
+import type { ProposalEvent, ReminderEvent } from '#governance';
 import type { GatheringEvent } from '#defence/gatherings';
 import type { IncidentEvent } from '#defence/incidents';
 import {
@@ -10,8 +10,10 @@ import {
   scheduleAlarmNotice,
   scheduleCallForHelpNotice,
   scheduleEnding,
+  scheduleReminder,
   scheduleVoteClosingNotice,
   noticeKey,
+  reminderNoticeKey,
   type PendingNotice,
 } from '../notices/index.ts';
 import { process, type NewObligation } from '#runtime';
@@ -27,9 +29,11 @@ function scheduleFirstRound(notice: NewObligation, { position }: { readonly posi
   return { ...notice, data: { ...owed, alert, notice: notice.key, round: 1 } };
 }
 
-export const alertingProcess = process<AlertEvent | CallEvent | GatheringEvent | IncidentEvent | ProposalEvent>()({
+export const alertingProcess = process<
+  AlertEvent | CallEvent | GatheringEvent | IncidentEvent | ProposalEvent | ReminderEvent
+>()({
   name: 'alerting',
-  version: 3,
+  version: 4,
   opens: {
     IncidentOpened: (event) => scheduleFirstRound(scheduleAlarmNotice(event), event),
     AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleFirstRound(scheduleAlarmNotice(event), event)),
@@ -41,6 +45,7 @@ export const alertingProcess = process<AlertEvent | CallEvent | GatheringEvent |
     VotingOpened: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     VotingExtended: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     OverrideVotingOpened: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
+    VotersReminded: (event) => scheduleFirstRound(scheduleReminder(event), event),
     AlertRoundTaken: ({ data: { owed, until } }) => ({
       key: owed.alert,
       due: until,
@@ -52,7 +57,7 @@ export const alertingProcess = process<AlertEvent | CallEvent | GatheringEvent |
     AlertSent: ({ data: { alert, isLast } }) => (isLast ? alert : []),
     IncidentClosed: alarmNoticeKeys,
     CallForHelpEnded: ({ data: { call } }) => noticeKey('call-for-help', call),
-    PollsClosed: ({ data: { proposal } }) => noticeKey('vote-closes', proposal),
+    PollsClosed: ({ data: { proposal } }) => [noticeKey('vote-closes', proposal), reminderNoticeKey(proposal)],
   },
   run: ({ data }) => ({ command: 'TakeAlertRound', body: { owed: data as AlertOwed } }),
 });

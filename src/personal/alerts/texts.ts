@@ -5,7 +5,7 @@ import { alertsEvents } from './event.texts.ts';
 export const alerts = {
   devices: {
     title: 'Alerts',
-    what: 'Get an alert on your phone when an alarm is raised at a place you look after, when somebody calls for help, and when a vote is about to close and you have not voted.',
+    what: 'Get an alert on your phone when an alarm is raised at a place you look after, when somebody calls for help, and to remind you of a vote in which you have not voted.',
     switchOn: 'Switch on alerts',
     on: 'Alerts are on for this device.',
     switchOffHere: 'Switch off alerts',

@@ -24,6 +24,7 @@ import { after, type Instant } from '#kernel';
 import type { AddressedNotice } from './addressed-notice.ts';
 import { addressAlarm, addressCallForHelp, addressEnding, isMember, type CalloutTables } from './callouts.ts';
 import { isBindingNotice, type PendingNotice } from './notice.ts';
+import { reminderSenderOf } from './reminder-notice.ts';
 
 /** The views that notices are built from, all as of the same log position. */
 export interface NoticeTables extends CalloutTables {
@@ -186,10 +187,11 @@ function addressSunset(subject: string, tables: NoticeTables, now: Instant): Add
 type ProposalRow = NonNullable<ReturnType<GovernanceTables['proposal']['get']>>;
 
 export function addressVote(
-  { kind, subject, since }: PendingNotice,
+  owed: PendingNotice,
   { governance, community }: Pick<NoticeTables, 'governance' | 'community'>,
   now: Instant,
 ): AddressedNotice | undefined {
+  const { kind, subject, since } = owed;
   const row = governance.proposal.get(subject);
   if (row?.opensAt && awaitsShowOfHands(row))
     return {
@@ -206,7 +208,8 @@ export function addressVote(
   if (reminded) return undefined;
   return {
     facts: { title: row.title, at: row.closesAt, path: `/proposals/${subject}` },
-    concerns: (person) => awaitsBallot(governance, row, person, admissionsOf(community, person)),
+    concerns: (person) =>
+      person !== reminderSenderOf(owed) && awaitsBallot(governance, row, person, admissionsOf(community, person)),
   };
 }
 

@@ -13,6 +13,8 @@ export * from './notice.ts';
 export * from './notices.process.ts';
 export * from './notices.queries.ts';
 export * from './notices.view.ts';
+export { recipientAddressOf } from './recipients.ts';
+export * from './reminder-notice.ts';
 export * from './requested-letters.ts';
 export * from './unsubscribing.ts';
 

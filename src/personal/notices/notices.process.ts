@@ -10,6 +10,7 @@ import type {
   MarkEvent,
   ObjectionEvent,
   ProposalEvent,
+  ReminderEvent,
   SessionEvent,
   UndertakingsEvent,
 } from '#governance';
@@ -18,6 +19,7 @@ import { INCIDENT_KINDS, type Alarm, type IncidentEvent } from '#defence/inciden
 import { instantOf, msOf, type Instant } from '#kernel';
 import { process, type NewObligation } from '#runtime';
 import type { Ending, NoticeEvent, NoticeKind, PendingNotice } from './notice.ts';
+import { reminderNoticeKey, scheduleReminder } from './reminder-notice.ts';
 
 const DAY = 86_400_000;
 
@@ -82,6 +84,7 @@ export const scheduleEnding = (
 const voteNoticeKeys = ({ data: { proposal } }: { readonly data: { readonly proposal: string } }): string[] => [
   noticeKey('vote-opens', proposal),
   noticeKey('vote-closes', proposal),
+  reminderNoticeKey(proposal),
 ];
 const freezeNoticeKey = ({ data: { proposal } }: { readonly data: { readonly proposal: string } }): string =>
   noticeKey('freeze', proposal);
@@ -146,11 +149,12 @@ export const noticesProcess = process<
   | PartyEvent
   | PersonEvent
   | ProposalEvent
+  | ReminderEvent
   | SessionEvent
   | UndertakingsEvent
 >()({
   name: 'telling',
-  version: 9,
+  version: 10,
   opens: {
     ContactEntered: (event) =>
       scheduleNotice(event, 'confirmation', event.data.person, {
@@ -167,6 +171,7 @@ export const noticesProcess = process<
     VotingOpened: scheduleVoteNotices,
     VotingExtended: scheduleVoteNotices,
     OverrideVotingOpened: scheduleVoteNotices,
+    VotersReminded: scheduleReminder,
     ProposalCertified: (event) => scheduleNotice(event, 'result', event.data.proposal),
     UnsealingBegan: (event) =>
       event.data.until === undefined

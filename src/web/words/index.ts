@@ -42,7 +42,9 @@ import { disputes } from '#governance/disputes/texts.ts';
 import { guardians } from '#governance/enactment/texts.ts';
 import { polling } from '#governance/polling/texts.ts';
 import { clauses, decisions, roll, turning } from '#governance/proposals/texts.ts';
+import { sharing } from '#governance/proposals/sharing.texts.ts';
 import { sessions } from '#governance/sessions/texts.ts';
+import { reminders } from '#governance/voting/texts.ts';
 import { caseFiles } from '#history/case-files/texts.ts';
 import { cases } from '#history/cases/texts.ts';
 import { proofs } from '#history/proofs/texts.ts';
@@ -73,6 +75,8 @@ const textsIn = translatable('', {
   today,
   search,
   decisions,
+  reminders,
+  sharing,
   sessions,
   materials,
   custody: {

@@ -15,6 +15,7 @@ export const voting: CastTour = {
     ProposalCertified: DECISION_READERS,
     BallotCast: MEMBERS,
     BallotWithdrawn: MEMBERS,
+    VotersReminded: MEMBERS,
   },
 
   async walk(town) {
@@ -35,6 +36,9 @@ async function casting(town: WatchedTown, path: string): Promise<void> {
   await does(iva, `PUT ${ballot}`, { choice: 'abstain' });
   await does(iva, `DELETE ${ballot}`);
   await refuses('NoBallot', iva, `DELETE ${ballot}`);
+  await does(zara, `POST ${path}/reminders`);
+  await refuses('RemindedRecently', iva, `POST ${path}/reminders`);
+  await refuses('NotYoursToRemind', merle, `POST ${path}/reminders`);
   const late = await town.member('Late');
   await refuses('NotOnRoll', late, `PUT ${ballot}`, { choice: 'no' });
   await does(late, 'POST /membership/resignation');

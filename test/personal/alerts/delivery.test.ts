@@ -393,6 +393,22 @@ test('a closing vote alerts people who have not voted, and the delivery list doe
   expect(await missed(proposal)).toMatchObject([{ kind: 'vote-closes', person: null, cause: 'Refused' }]);
 });
 
+test('a reminder alerts at once those who have not voted, but neither its sender nor a webhook', async () => {
+  const at = `/proposals/${await town.proposal('benches', [])}`;
+  await passes({ days: 3 });
+  await town.does(town.mara, `PUT ${at}/ballot`, { choice: 'yes' });
+  const zara = await browserOf(town.service, town.zara.id);
+  expect((await zara.open(`${at}/reminders`)).text).toMatch(/reaches 1 person\..* Kim Gets reminders/);
+  expect((await zara.send(`${at}/reminders`)).location).toBe(`${at}/reminders`);
+  await passes({});
+  expect([kims, zaras, maras].map(titlesOn)).toEqual([['You have not voted yet: benches'], [], []]);
+  expect(chat.ids()).toEqual([]);
+  // The automatic alert still follows.
+  await passes({ days: 6, hours: 1 });
+  expect(kims.shown()).toHaveLength(2);
+  await passes({ days: 1 });
+});
+
 test('an alarm and its end are also sent as letters, unless alarms are switched off', async () => {
   const directory = join(town.service.data, 'mail');
   const letters = () => readdirSync(directory).map((file) => readFileSync(join(directory, file), 'utf8'));

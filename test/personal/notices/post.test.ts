@@ -1,6 +1,7 @@
 // Letters on their way: a mailbox that is gone, one that is full, a server that is away for hours, a service that starts again.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { letterIdOf } from '#personal/notices';
+import { browserOf } from '../../support/plain-browser.ts';
 import { startTestService } from '../../support/service.ts';
 import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
@@ -106,6 +107,25 @@ describe('given a mail server', () => {
     expect(await mine()).toMatchObject({ state: 'in-use', cause: null });
     await town.passes({ days: 7 });
     expect(got(address).slice(-2)).toEqual(['vote-closes', 'result']);
+  });
+
+  test('when a steward sends a reminder, then she gets it unless she has turned it off, and the page knows which', async () => {
+    const reminders = `/proposals/${await town.proposal('benches', [])}/reminders`;
+    await town.passes({ days: 3 });
+    const [zara, before] = [await browserOf(town.service, town.zara.id), got(address).length];
+    const { text, html } = await zara.open(reminders);
+    expect(text).toMatch(/reaches 1 person\..* Mara Gets reminders/);
+    expect(html).not.toContain(address);
+    await zara.send(reminders);
+    await town.passes({ days: 1 });
+    expect(got(address).slice(before)).toEqual(['vote-closes']);
+
+    await mara.puts('/my-page/notices', { off: ['vote-closes'] });
+    expect((await zara.open(reminders)).text).toContain('Mara Tell them yourself');
+    expect(told(await town.zara.posts(reminders))).toBe('200 VotersReminded');
+    await town.passes({ days: 6 });
+    expect(got(address).slice(before)).toEqual(['vote-closes', 'result']);
+    await mara.puts('/my-page/notices', { off: [] });
   });
 
   test('when a session is called and then called off, then she is told of both, and calendars are updated', async () => {

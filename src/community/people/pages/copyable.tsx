@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { buttonClass, type ButtonStyle } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -6,10 +7,12 @@ interface Props extends Pick<ButtonStyle, 'variant'> {
   readonly text: string;
   /** The button's text. */
   readonly label: string;
+  /** Further buttons. */
+  readonly children?: ComponentChildren;
 }
 
 /** Text to paste elsewhere. Its button needs the page to list the script `copy-text`. */
-export const Copyable = ({ visit, text, label, variant }: Props) => (
+export const Copyable = ({ visit, text, label, variant, children }: Props) => (
   <div class="copyable">
     <code translate={false}>{text}</code>
     <button
@@ -21,5 +24,6 @@ export const Copyable = ({ visit, text, label, variant }: Props) => (
     >
       {label}
     </button>
+    {children}
   </div>
 );

@@ -23,7 +23,7 @@ import {
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { safeRedirectPath } from './account.ts';
+import { returnToQuery, safeRedirectPath } from './account.ts';
 import { AccountSignInPage, SignedOutPage, UnknownAccountPage } from './account.page.tsx';
 import { SignInMailer } from './sign-in-mailer.ts';
 import { describeDevice } from './device.ts';
@@ -66,13 +66,17 @@ export class SignInPages {
   ) {}
 
   @Page('sign-in')
-  async howTo(@Visiting() visit: Visit): Promise<Html> {
+  async howTo(@Visiting() visit: Visit, @Req() request?: FastifyRequest): Promise<Html> {
     const [isAsked, isPosted] = [visit.query['asked'] !== undefined, this.post.means !== 'file'];
     const main =
       this.issuer && !isAsked
         ? await this.renderAccountSignIn(visit, this.issuer, isPosted)
         : SignInOptionsPage({ visit, isAsked, isPosted });
-    return this.pages.show(visit, { title: visit.words.frame.signIn, main });
+    const page = this.pages.show(visit, { title: visit.words.frame.signIn, main });
+    const { to = '/' } = visit.query;
+    if (!request || this.issuer || returnToQuery(to) === '') return page;
+    // A link from another device cannot know which page this browser wanted, so the browser remembers it.
+    return page.withCookie(await this.pendingSignIns.toCookieHeader(request, { to }));
   }
 
   private async renderAccountSignIn(visit: Visit, of: OpenIdIssuer, isPosted: boolean): Promise<VNode> {
@@ -134,8 +138,9 @@ export class SignInPages {
         '/sign-in',
         await this.pendingSignIns.toCookieHeader(request, { to: '/founding', founds: true }),
       );
+    const pending = this.issuer ? undefined : await this.pendingSignIns.readFromCookie(request);
     return new SeeOther(
-      community?.status === 'in-force' ? safeRedirectPath(query['to']) : '/founding',
+      community?.status === 'in-force' ? safeRedirectPath(query['to'] ?? pending?.to) : '/founding',
       this.browsers.signInCookieHeader(request, ack.dataOf<SignedIn>('SignedIn')),
     );
   }

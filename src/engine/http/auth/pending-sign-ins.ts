@@ -1,4 +1,4 @@
-// A sign-in that is under way at the OpenID issuer. It is kept in an encrypted cookie, so any replica can finish it.
+// A sign-in that is under way, such as at the OpenID issuer. It is kept in an encrypted cookie, so any replica can finish it.
 import { hash } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { EncryptJWT, errors, jwtDecrypt } from 'jose';

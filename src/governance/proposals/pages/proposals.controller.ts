@@ -31,6 +31,7 @@ import {
   LogReader,
   notFound,
   parsePeriod,
+  PublicUrl,
   Secrets,
   SeeOther,
   type Html,
@@ -66,6 +67,9 @@ import { ProposalPage } from './proposal.page.tsx';
 import { ReceiptPage } from '../../voting/pages/receipt.page.tsx';
 import { explainProposalStatus, proposalStageOf, proposalTabOf, describeProposalState } from './state.ts';
 import { listUpcomingSteps, listPastSteps } from './timeline.ts';
+import { composeVoteMessage, SHARE_SCRIPTS, ShareSection } from './share.tsx';
+import { renderReminderOffer } from '../../voting/pages/reminders.page.tsx';
+import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { TurnoutPage } from './turnout.page.tsx';
 
 const proposalIdOf = ({ params }: Visit): string => params['proposal'] ?? '';
@@ -80,6 +84,7 @@ export class ProposalPages {
     private readonly pages: Pages,
     private readonly histories: Histories,
     private readonly lookups: Lookups,
+    private readonly site: PublicUrl,
   ) {}
 
   @Page('')
@@ -127,6 +132,7 @@ export class ProposalPages {
     });
     const effect = describeProposalEffect(visit, tables, row);
     const opensOnAdmission = possible.admit && canOpenOnAdmission(visit, tables, row);
+    const message = composeVoteMessage(visit, row, shareableOriginOf(visit.origin, this.site));
     const seen = {
       row,
       possible,
@@ -154,6 +160,8 @@ export class ProposalPages {
         await renderProposalDisputes(visit, row),
         await renderEmergencyOffer(visit, row, possible),
         await renderWaysToDecide(visit, row, possible),
+        renderReminderOffer(visit, tables, row),
+        ShareSection({ visit, message }),
         await renderPollingSections(visit, row, possible),
       ],
     };
@@ -161,7 +169,7 @@ export class ProposalPages {
       title: row.title,
       tab: proposalTabOf(row),
       alone: possible.vote,
-      ...(row.privacy === 'sealed' ? { scripts: ['ballot'] } : {}),
+      scripts: [...(row.privacy === 'sealed' ? ['ballot'] : []), ...(message ? SHARE_SCRIPTS : [])],
       marks: this.proposalTimelineMarks(visit, row),
       replay: await this.histories.loadReplayControls(visit, row.key),
       main: wasSubmitted ? ProposalPage({ visit, seen }) : IdeaPage({ visit, seen }),

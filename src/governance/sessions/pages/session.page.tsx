@@ -16,6 +16,7 @@ import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AgendaItemOnPage } from './agenda.ts';
 import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
+import { composeMeetingMessage, ShareSection } from '../../proposals/pages/share.tsx';
 import { PaperFoot, PaperHead, PrintButton } from './paper.tsx';
 
 interface SessionPageData {
@@ -344,6 +345,7 @@ export function SessionPage({ visit, seen }: Props) {
           )}
         </Section>
       </div>
+      <ShareSection visit={visit} message={composeMeetingMessage(visit, seen.row, address)} />
       {possible.callOff && !isPast && <CallOffForm visit={visit} seen={seen} />}
       <PaperFoot visit={visit} address={address} />
     </div>

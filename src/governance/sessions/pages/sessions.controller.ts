@@ -40,6 +40,7 @@ import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { loadKeyAndCheckpoint } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { SHARE_SCRIPTS } from '../../proposals/pages/share.tsx';
 import { loadAgendaItems } from './agenda.ts';
 import { SessionsPage } from './list.page.tsx';
 import { MinutesPage, type MinutesItem } from './minutes.page.tsx';
@@ -95,7 +96,7 @@ export class SessionPages {
     };
     return this.pages.show(visit, {
       title: row.title,
-      scripts: ['print'],
+      scripts: ['print', ...SHARE_SCRIPTS],
       marks: this.timelineMarksOf(visit, row),
       main: SessionPage({ visit, seen }),
     });

@@ -1,4 +1,5 @@
 // Lists either a vote's roll or its ballots.
+import type { ComponentChildren } from 'preact';
 import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import { SearchForm } from '#web/kit/find.tsx';
@@ -30,28 +31,24 @@ export function VoterLinks({ visit, row, but }: Props & { readonly but?: VoterLi
   );
 }
 
-export function VotersPage({
-  visit,
-  row,
-  list,
-  voters,
-}: Props & { readonly list: VoterList; readonly voters: Voters }) {
+interface NamesProps {
+  readonly visit: Visit;
+  readonly voters: Voters;
+  /** What to say if nobody is listed. */
+  readonly none: string;
+  /** Links to show under the list. */
+  readonly children?: ComponentChildren;
+}
+
+/** One page of names, with a search if there are more. */
+export function VoterNames({ visit, voters: { rows, next }, none, children }: NamesProps) {
   const words = visit.words.decisions.voters;
   const { search, after } = visit.query;
-  const { rows, next } = voters;
-  const size =
-    row.rollSize === null ? '' : words.size({ count: row.rollSize, formatted: visit.say.number(row.rollSize) });
   return (
-    <div class="slim voters">
-      <p class="when">
-        <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
-      </p>
-      <Headline detail={list === 'roll' ? `${size} ${words.fixed}` : `${words.named} ${words.others}`}>
-        <b>{words[list]}</b>
-      </Headline>
+    <>
       {(next || search || after) && <SearchForm visit={visit} label={words.search} />}
       {rows.length === 0 ? (
-        <p class="big">{search ? words.nobody : words.noBallots}</p>
+        <p class="big">{none}</p>
       ) : (
         <section>
           <List>
@@ -72,8 +69,32 @@ export function VotersPage({
           label={words.more}
           inline
         />
-        <VoterLinks visit={visit} row={row} but={list} />
+        {children}
       </p>
+    </>
+  );
+}
+
+export function VotersPage({
+  visit,
+  row,
+  list,
+  voters,
+}: Props & { readonly list: VoterList; readonly voters: Voters }) {
+  const words = visit.words.decisions.voters;
+  const size =
+    row.rollSize === null ? '' : words.size({ count: row.rollSize, formatted: visit.say.number(row.rollSize) });
+  return (
+    <div class="slim voters">
+      <p class="when">
+        <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
+      </p>
+      <Headline detail={list === 'roll' ? `${size} ${words.fixed}` : `${words.named} ${words.others}`}>
+        <b>{words[list]}</b>
+      </Headline>
+      <VoterNames visit={visit} voters={voters} none={visit.query['search'] ? words.nobody : words.noBallots}>
+        <VoterLinks visit={visit} row={row} but={list} />
+      </VoterNames>
     </div>
   );
 }

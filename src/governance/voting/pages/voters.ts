@@ -19,7 +19,7 @@ import type { Visit } from '#web/visit.ts';
 interface Voter {
   readonly person: string;
   readonly name: string;
-  /** On the roll, whether the person voted. In the list of ballots, how they voted. */
+  /** Whether the person voted, how they voted, or how they can be reminded. */
   readonly note: string | undefined;
 }
 
@@ -40,7 +40,7 @@ export const hasReadableBallots = ({ privacy, state, frozenAt, certificate, meet
   state !== 'frozen' &&
   (privacy === 'open' || (privacy === 'sealed' && certificate !== null));
 
-async function loadVotersPage(
+export async function loadVotersPage(
   visit: Visit,
   keep: (person: string) => boolean,
   noteOn: (person: string) => string | undefined,
@@ -56,10 +56,18 @@ async function loadVotersPage(
   return { rows: rows.map((person) => ({ person, name: visit.capitalisedName(person), note: noteOn(person) })), next };
 }
 
-/**
- * Loads a page of the people on a vote's roll.
- * @param then the community as it was when the vote was called. People who have left since are still on the roll.
- */
+/** @param then the community as it was when the vote was called. People who have left since are still on the roll. */
+const isListedOnRoll = (tables: GovernanceTables, row: ProposalRow, then: CommunityTables, person: string): boolean =>
+  isOnProposalRoll(row, person, admissionsOf(then, person)) && meetsPresenceRule(tables, row, person);
+
+/** Returns a test of whether a person is on the roll, and has voted neither online nor on paper. */
+export const hasYetToVote =
+  (tables: GovernanceTables, row: ProposalRow, then: CommunityTables) =>
+  (person: string): boolean =>
+    !ballotOf(tables, row, person) &&
+    !hasVotedOnPaper(tables, row, person) &&
+    isListedOnRoll(tables, row, then, person);
+
 export function loadRollPage(
   visit: Visit,
   tables: GovernanceTables,
@@ -69,7 +77,7 @@ export function loadRollPage(
   const { voters } = visit.words.decisions;
   return loadVotersPage(
     visit,
-    (person) => isOnProposalRoll(row, person, admissionsOf(then, person)) && meetsPresenceRule(tables, row, person),
+    (person) => isListedOnRoll(tables, row, then, person),
     (person) => (hasVotedOnPaper(tables, row, person) ? voters.onPaper : ballotOf(tables, row, person) && voters.voted),
   );
 }

@@ -2,7 +2,7 @@
 // alert.
 import { hash } from 'node:crypto';
 import { msOf } from '#kernel';
-import type { AddressedNotice } from '../../notices/index.ts';
+import { reminderSenderOf, type AddressedNotice } from '../../notices/index.ts';
 import type { AlertOwed, Delivery } from '../alert.ts';
 import { pushDevicesOf } from '../alerts.queries.ts';
 import type { AlertTables, Device } from '../alerts.view.ts';
@@ -22,11 +22,12 @@ const STEP = 200;
 
 /** Lists webhooks first, then people. Run this generator with `runInSteps`. */
 export function* findWaitingReceivers(
-  { alert, kind, since, round }: AlertOwed,
+  owed: AlertOwed,
   { persons, concerns = () => true, ends }: AddressedNotice,
   tables: AlertTables,
   webhooks: readonly WebhookTarget[],
 ): Generator<undefined, readonly Receiver[]> {
+  const { alert, kind, since, round } = owed;
   const waiting: Receiver[] = [];
   const addIfWaiting = (
     receiver: string,
@@ -37,7 +38,8 @@ export function* findWaitingReceivers(
   };
   const isWantedBy = ({ topics, takesEndings }: WebhookTarget): boolean =>
     topics.some((topic) => (ends ? takesEndings && ends.some((ended) => ended.kind === topic) : topic === kind));
-  for (const webhook of webhooks)
+  // A reminder that somebody sends is only for those who have not voted, and a chat has other readers too.
+  for (const webhook of reminderSenderOf(owed) === undefined ? webhooks : [])
     if (isWantedBy(webhook))
       addIfWaiting(hash('sha256', `${webhook.secret ?? ''} ${webhook.url}`).slice(0, 16), { webhook });
   let read = 0;

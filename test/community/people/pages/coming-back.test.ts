@@ -122,6 +122,17 @@ describe('browsers', () => {
     );
   });
 
+  test.each([
+    ['/members?status=left', '/members?status=left'],
+    ['//elsewhere.example/members', '/'],
+  ])('arrive with such a code at the page they asked for, if the page is ours: %s', async (wanted, reached) => {
+    const phone = new Browser(here.url, PHONE);
+    await phone.open(`/sign-in?to=${encodeURIComponent(wanted)}`);
+    const [link = ''] = /http[^"<]+\/sign-in\/[^"<]+/.exec((await zara.open('/my-page/next-device')).html) ?? [];
+    expect((await phone.send('/sign-in', fieldsOfLink(link))).location).toBe(reached);
+    await phone.send('/sign-out');
+  });
+
   test('can be signed out one by one, all except this one, or this one itself', async () => {
     const [one, two, three] = [
       await browserOf(here, town.oren.id),

@@ -115,6 +115,14 @@ describe('an ordinary session', () => {
     expect(calendar).toContain(`DTEND:${end.replace(/[-:]|\.\d+/g, '')}`);
   });
 
+  test('gives members a text for the chat, with its time, place and link', async () => {
+    const message = new RegExp(
+      `Meeting: Spring council .*\\d\\d:\\d\\d \\(\\w+ time\\) Main hall ${town.service.url}${at}`,
+    );
+    expect((await (member as Browser).open(at)).text).toMatch(message);
+    expect((await (passer as Browser).open(at)).text).not.toMatch(message);
+  });
+
   test('can have its agenda changed while there is time', async () => {
     const { html } = await (steward as Browser).open(`${at}/agenda/revision`);
     expect(html).toContain('- 5 % on the waste fee\n# 12 of last year</textarea>');

@@ -1,0 +1,71 @@
+// A ready message about a vote or a meeting, for the group's chat. Its times are absolute, because it is read later.
+import { Copyable } from '#community/people/pages/copyable.tsx';
+import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
+import { isVotingOpen, regenerateTitles, type ProposalRow, type SessionRow } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { cityOfTimeZone } from '#web/kit/locales.ts';
+import type { Visit } from '#web/visit.ts';
+
+/** A page that shows a message must list these scripts. Without them, the reader selects the text. */
+export const SHARE_SCRIPTS = ['share', 'copy-text'];
+
+export interface ChatMessage {
+  readonly lines: readonly string[];
+  readonly url: string;
+}
+
+const mayShare = ({ viewer, isPast }: Visit): boolean => viewer.member && !isPast;
+
+const withTimeZone = ({ words, say }: Visit, when: string): string =>
+  words.sharing.localTime({ when, place: cityOfTimeZone(say.timeZone) });
+
+/** Undefined unless the vote is open, and the reader may share it. */
+export function composeVoteMessage(visit: Visit, row: ProposalRow, origin: string): ChatMessage | undefined {
+  if (!mayShare(visit) || !isVotingOpen(row) || row.closesAt === null) return undefined;
+  // A chat may have readers who are not members, so the title is the one that visitors see.
+  const { title } = regenerateTitles(row, () => undefined, visit.say.language);
+  const until = withTimeZone(visit, visit.say.end.moment(row.closesAt));
+  return { lines: [visit.words.sharing.vote({ title, until })], url: `${origin}/proposals/${row.key}` };
+}
+
+/** Undefined unless people can still come to the meeting, and the reader may share it. */
+export function composeMeetingMessage(visit: Visit, row: SessionRow, url: string): ChatMessage | undefined {
+  const { state, kind, title, beginsAt, place } = row;
+  if (!mayShare(visit) || (state !== 'convened' && state !== 'open')) return undefined;
+  const heading = visit.words.sharing[kind === 'emergency' ? 'emergency' : 'meeting']({ title });
+  return { lines: [heading, withTimeZone(visit, visit.say.moment(beginsAt)), place], url };
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly message: ChatMessage | undefined;
+  /** Unfolds it, and gives it the page's main button. */
+  readonly isMain?: boolean;
+}
+
+export function ShareSection({ visit, message, isMain = false }: Props) {
+  if (!message) return null;
+  const { sharing, joining } = visit.words;
+  const { lines, url } = message;
+  const text = [...lines, url].join('\n');
+  return (
+    <section class="fold share no-print">
+      <details open={isMain}>
+        <summary>{sharing.title}</summary>
+        <LocalOnlyWarning visit={visit} url={url} />
+        <p>{sharing.how}</p>
+        <Copyable visit={visit} text={text} label={sharing.copy} variant="secondary">
+          <ButtonLink
+            variant={isMain ? 'primary' : 'secondary'}
+            href={`mailto:?body=${encodeURIComponent(text.toWellFormed())}`}
+            data-share={url}
+            data-text={text}
+            data-copied={joining.link.copied}
+          >
+            {sharing.send}
+          </ButtonLink>
+        </Copyable>
+      </details>
+    </section>
+  );
+}

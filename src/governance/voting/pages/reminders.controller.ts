@@ -1,0 +1,71 @@
+// Serves the page on which a steward or the proposer sees who has not voted, and reminds them.
+import { Controller } from '@nestjs/common';
+import { communityView } from '#community';
+import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
+import { assertMembersOnly, countMissingBallots, findLastReminder, protocolStatusView } from '#governance';
+import { Acting, Command, ForLinkedPersons, LogReader, Post, PublicUrl, SeeOther, Views, type Html } from '#http';
+import { alertsView } from '#personal/alerts';
+import { noticesView } from '#personal/notices';
+import { runInSteps } from '#runtime';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { composeVoteMessage, SHARE_SCRIPTS } from '../../proposals/pages/share.tsx';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
+import { RemindVoters } from '../reminder.commands.ts';
+import { mayRemind, RemindersPage } from './reminders.page.tsx';
+import { countReached, describeReach, reminderReach } from './reminders.ts';
+import { hasYetToVote, loadVotersPage } from './voters.ts';
+
+@Controller('proposals/:proposal')
+export class ReminderPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly log: LogReader,
+    private readonly pages: Pages,
+    private readonly post: Post,
+    private readonly site: PublicUrl,
+    private readonly views: Views,
+  ) {}
+
+  @Page('reminders')
+  async reminders(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { person } = visit.viewer;
+    if (person === undefined) return new SeeOther(visit.signInPath);
+    assertMembersOnly(visit.viewer);
+    const { row, href } = await loadProposalSubject(visit);
+    if (!mayRemind(visit, row) || row.frozenAt === null) {
+      if (visit.refused) throw visit.refused.rejection;
+      return new SeeOther(visit.to(`${href}/roll`));
+    }
+    const tables = await visit.read(protocolStatusView);
+    const then = await this.views.read(communityView, { asOf: row.frozenAt, waitFor: row.frozenAt });
+    const channels = {
+      alerts: await visit.read(alertsView),
+      emails: this.post.means === 'file' ? undefined : await visit.read(noticesView),
+    };
+    const [isAwaited, reaches] = [hasYetToVote(tables, row, then.tables), reminderReach(visit, tables, row, channels)];
+    const missing = countMissingBallots(tables, row);
+    const seen = {
+      row,
+      missing,
+      others: missing - Number(isAwaited(person)),
+      reached: await runInSteps(countReached(reaches, channels)),
+      voters: await loadVotersPage(visit, isAwaited, (one) => describeReach(visit, row, reaches, one)),
+      last: findLastReminder(this.log, row.key, visit.position),
+      message: composeVoteMessage(visit, row, shareableOriginOf(visit.origin, this.site)),
+    };
+    return this.pages.show(visit, {
+      title: visit.words.reminders.title,
+      scripts: SHARE_SCRIPTS,
+      main: RemindersPage({ visit, seen }),
+    });
+  }
+
+  @Form('reminders', 'reminders')
+  @ForLinkedPersons()
+  remind(@Command(RemindVoters) command: RemindVoters, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/proposals/${command.proposal}/reminders`);
+  }
+}

@@ -1,0 +1,58 @@
+// Works out whom a reminder to vote would reach, by the rules that the mailer and the dispatcher of alerts follow.
+import { admissionsOf } from '#community';
+import { isOnProposalRoll, mayVoteOnline, type GovernanceTables, type ProposalRow } from '#governance';
+import { pushDevicesOf, type AlertTables } from '#personal/alerts';
+import { addressVote, reminderNotice, recipientAddressOf, type NoticesTables } from '#personal/notices';
+import type { Visit } from '#web/visit.ts';
+
+/** Counting stops here, so that the page stays quick with a large roll. */
+export const MOST_COUNTED = 1_000;
+/** How many people to look up before yielding to other requests. */
+const STEP = 50;
+
+export interface Channels {
+  readonly alerts: AlertTables;
+  /** Undefined if the service cannot send email. */
+  readonly emails: NoticesTables | undefined;
+}
+
+type Reaches = (person: string) => boolean;
+
+/** Returns a test of whether a person would get a reminder that the reader sent now. */
+export function reminderReach(
+  { viewer, people, now }: Visit,
+  governance: GovernanceTables,
+  row: ProposalRow,
+  { alerts, emails }: Channels,
+): Reaches {
+  const notice = reminderNotice(row.key, viewer.person ?? '', now);
+  const about = addressVote(notice, { governance, community: people }, now);
+  return (person) => {
+    if (!about?.concerns?.(person)) return false;
+    if (pushDevicesOf(alerts, person).length > 0) return true;
+    const contact = emails?.contact.get(person);
+    return contact !== undefined && recipientAddressOf(contact, notice, about) !== undefined;
+  };
+}
+
+/** Counts up to `MOST_COUNTED`. Run this generator with `runInSteps`. */
+export function* countReached(reaches: Reaches, { alerts, emails }: Channels): Generator<void, number> {
+  const reached = new Set<string>();
+  let read = 0;
+  for (const rows of [alerts.subscriber.scan(), emails?.contact.scan({ state: 'in-use' }) ?? []])
+    for (const { key: person } of rows) {
+      if (reaches(person) && reached.add(person).size === MOST_COUNTED) return MOST_COUNTED;
+      if (++read % STEP === 0) yield;
+    }
+  return reached.size;
+}
+
+/** Says how somebody who has not voted can be reminded. It never tells an email address from an alert. */
+export function describeReach({ viewer, people, words }: Visit, row: ProposalRow, reaches: Reaches, person: string) {
+  const { notes } = words.reminders;
+  if (person === viewer.person) return notes.you;
+  if (reaches(person)) return notes.reachable;
+  const admissions = admissionsOf(people, person);
+  if (!isOnProposalRoll(row, person, admissions)) return notes.gone;
+  return mayVoteOnline(row.frozenAt ?? 0, admissions) ? notes.unreachable : notes.paperOnly;
+}

@@ -1,0 +1,34 @@
+// Texts for reminding people to vote.
+import { message } from '#messages';
+
+export const reminders = {
+  link: 'Remind those who have not voted',
+  title: 'Who has not voted',
+  missing: message<{ count: number; formatted: string }>(
+    '{count, plural, =0 {Everybody has voted} =1 {1 person has not voted} other {{formatted} people have not voted}}',
+  ),
+  closes: message<{ when: string }>('Voting closes: {when}.'),
+  delegated: 'Some of them may have a delegate who votes for them.',
+  reaches: message<{ count: number; formatted: string }>(
+    'A reminder by email or alert reaches {count, plural, =1 {1 person} other {{formatted} people}}.',
+  ),
+  reachesMany: message<{ formatted: string }>('A reminder by email or alert reaches at least {formatted} people.'),
+  reachesNobody: 'Emails and alerts reach none of them, so tell them yourself.',
+  tellOthers: 'Tell the others yourself.',
+  send: 'Send a reminder',
+  once: 'One can be sent each day.',
+  sent: message<{ name: string; when: string }>('{name} sent a reminder: {when}.'),
+  again: message<{ when: string }>('The next one is possible from {when}.'),
+  tooSoon: message<{ when: string }>('A reminder has been sent already. The next one is possible from {when}.'),
+  alerts: 'To get reminders on their phone, each member taps “Switch on alerts” on My page.',
+  notes: {
+    you: 'You',
+    reachable: 'Gets reminders',
+    unreachable: 'Tell them yourself',
+    paperOnly: 'Can vote only on paper',
+    gone: 'Can no longer vote',
+  },
+  nobodyFound: 'Nobody with that name has yet to vote.',
+  acts: { VotersReminded: 'Sent a reminder to vote' },
+  recordSentences: { VotersReminded: '{by} reminded those who had not voted on {proposal}.' },
+};

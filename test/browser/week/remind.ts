@@ -1,0 +1,84 @@
+// Reminding and sharing. The vote on the truck is open, only Iva has voted, and there is no mail.
+import { connect } from 'node:net';
+import { expect } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { until } from '../../support/until.ts';
+import { insteadOfConnecting, openReceivers } from '../../personal/alerts/receivers.ts';
+import { follow, openProposal, sees, submit, turnTo } from '../founders.ts';
+import { pushStandIn } from '../push-stand-in.ts';
+import { TRUCK, type Group } from './group.ts';
+
+const REMIND = 'Remind those who have not voted';
+
+const remindButton = (page: Page) => page.getByRole('button', { name: 'Send a reminder' });
+const waiting = (page: Page) => page.getByRole('main').getByRole('listitem').allInnerTexts();
+const unfoldShare = (page: Page) => page.getByRole('main').getByText('Share', { exact: true }).click();
+
+/** Returns what the phone's share sheet is given. */
+async function shared(page: Page): Promise<string> {
+  await page.evaluate('void (navigator.share = async ({ text }) => (window.shared = text))');
+  await page.getByRole('link', { name: 'Send it' }).click();
+  return page.evaluate<string>('window.shared');
+}
+
+async function shareWithoutAlerts({ mara }: Group): Promise<void> {
+  await openProposal(mara, TRUCK);
+  const vote = mara.url();
+  await follow(mara, REMIND);
+  await sees(mara, '3 people have not voted');
+  await sees(mara, 'Emails and alerts reach none of them');
+  expect(await remindButton(mara).count()).toBe(0);
+  const [text, link] = (await shared(mara)).split('\n');
+  expect(text).toMatch(new RegExp(`^Please vote on “${TRUCK}” by .*\\d\\d:\\d\\d`));
+  expect(link).toBe(vote);
+}
+
+/** Oren's phone is a receiver on loopback. He switches alerts off again, so that nothing calls out later. */
+async function remindByAlert({ zara, oren, mara }: Group): Promise<void> {
+  const receivers = await openReceivers();
+  const restore = insteadOfConnecting(() => connect(receivers.port, '127.0.0.1'));
+  try {
+    const phone = receivers.phone('oren');
+    const { endpoint, ...keys } = phone.subscription;
+    await oren.addInitScript(pushStandIn({ endpoint, keys }));
+    await oren.evaluate(`localStorage.permission = 'granted'`);
+    await turnTo(oren, 'My page');
+    await submit(oren, 'Switch on alerts');
+    await sees(oren, 'Alerts are on for this device.');
+
+    await mara.reload();
+    await sees(mara, 'reaches 1 person. Tell the others yourself.');
+    expect((await waiting(mara)).join(' ')).toMatch(/^Mara\s+You Oren\s+Gets reminders Zara\s+Tell them yourself$/);
+    await submit(mara, 'Send a reminder');
+    await until(() => phone.shown().length > 0);
+    expect(phone.shown()).toMatchObject([{ title: `You have not voted yet: ${TRUCK}` }]);
+
+    await openProposal(zara, TRUCK);
+    await follow(zara, REMIND);
+    await sees(zara, 'Mara sent a reminder: today');
+    expect(await remindButton(zara).count()).toBe(0);
+    await submit(oren, 'Switch off alerts');
+  } finally {
+    await receivers.close();
+    restore();
+  }
+}
+
+async function shareMeeting({ zara }: Group, day: string): Promise<void> {
+  await turnTo(zara, 'Decisions', 'Meetings');
+  await follow(zara, 'Call a meeting');
+  await zara.getByLabel('What is it called?').fill('Yard meeting');
+  await zara.getByLabel('When does it begin?').fill(`${day}T18:30`);
+  await zara.getByLabel('Where?').fill('The shed');
+  await submit(zara, 'Call the meeting');
+  await unfoldShare(zara);
+  const lines = (await shared(zara)).split('\n');
+  expect(lines).toEqual(['Meeting: Yard meeting', expect.stringContaining('18:30'), 'The shed', zara.url()]);
+}
+
+/** @param day a day within the next year, such as `2147-09-01`, for which a meeting is called */
+export async function remindAndShare(group: Group, day = '2147-09-01'): Promise<void> {
+  await shareWithoutAlerts(group);
+  await remindByAlert(group);
+  await shareMeeting(group, day);
+}
