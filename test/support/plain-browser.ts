@@ -56,6 +56,14 @@ export class Browser {
     return this.ask(path, { method: 'POST', headers, body });
   }
 
+  /** Sends a form whose last field is a file. */
+  upload(path: string, file: File, fields: Readonly<Record<string, string>> = {}): Promise<PageSeen> {
+    const body = new FormData();
+    for (const [name, value] of Object.entries({ 'idempotency-key': randomUUID(), ...fields })) body.set(name, value);
+    body.set('file', file);
+    return this.ask(path, { method: 'POST', headers: { 'sec-fetch-site': 'same-origin' }, body });
+  }
+
   private async ask(path: string, { headers, ...init }: RequestInit): Promise<PageSeen> {
     const own = {
       accept: 'text/html',

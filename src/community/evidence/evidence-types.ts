@@ -1,4 +1,5 @@
 // The media types accepted as evidence, and how each is served for download.
+import { encodeFileName } from '#kernel';
 
 type Types = Readonly<Record<string, readonly [usual: string, ...others: string[]]>>;
 
@@ -67,6 +68,10 @@ const extensionOf = (mediaType: string): string => KNOWN.find(([, types]) => typ
 
 export const EVIDENCE_TYPE_BY_EXTENSION = Object.fromEntries(KNOWN.map(([ending, [usual]]) => [ending, usual]));
 
+/** Prefers the file extension: some browsers have no media type for HEIC, and Windows reports CSV files as Excel. */
+export const evidenceTypeOf = (name: string, reported: string): string =>
+  KNOWN.find(([ending]) => name.toLowerCase().endsWith(`.${ending}`))?.[1][0] ?? reported;
+
 /**
  * Accepts any media type except URL-encoded forms. curl sends that type by default, and the server would parse such a
  * body as text, which would corrupt the file.
@@ -81,6 +86,10 @@ const LARGEST_PICTURE = 64 * 1024 * 1024;
 export const canStripMetadata = ({ mediaType, size }: { readonly mediaType: string; readonly size: number }): boolean =>
   size <= LARGEST_PICTURE && ['jpg', 'png', 'webp'].includes(extensionOf(mediaType));
 
+/** A download's name always ends as its media type says, so that a program cannot pass for a document. */
+const withEnding = (name: string, ending: string): string =>
+  name.toLowerCase().endsWith(`.${ending}`) ? name : `${name}.${ending}`;
+
 /**
  * The headers for serving evidence. It is always a download, so an uploaded file can never run as a page or script on
  * this origin.
@@ -88,10 +97,12 @@ export const canStripMetadata = ({ mediaType, size }: { readonly mediaType: stri
 export function downloadHeaders(
   hash: string,
   mediaType: string,
+  name?: string,
 ): { readonly type: string; readonly disposition: string } {
   const ending = extensionOf(mediaType);
+  const forPeople = name === undefined ? '' : `; filename*=UTF-8''${encodeFileName(withEnding(name, ending))}`;
   return {
     type: ending in SAFE_TYPES ? mediaType : 'application/octet-stream',
-    disposition: `attachment; filename="${hash}.${ending}"`,
+    disposition: `attachment; filename="${hash}.${ending}"${forPeople}`,
   };
 }

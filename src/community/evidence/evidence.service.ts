@@ -60,12 +60,12 @@ export class EvidenceFiles {
   }
 
   /**
-   * The file exactly as it was uploaded.
+   * The file exactly as it was uploaded, saved under `name` or else under its hash.
    * @throws Rejection EvidenceStoreUnavailable
    */
-  async downloadOriginal({ key: hash, mediaType }: FileOnRecord): Promise<StreamableFile> {
+  async downloadOriginal({ key: hash, mediaType }: FileOnRecord, name?: string): Promise<StreamableFile> {
     const { content, size } = await this.loadBlob(hash);
-    return new StreamableFile(content, { ...downloadHeaders(hash, mediaType), length: size });
+    return new StreamableFile(content, { ...downloadHeaders(hash, mediaType, name), length: size });
   }
 
   /**

@@ -4,6 +4,7 @@ export * from './clock.ts';
 export * from './decider.ts';
 export * from './defined.ts';
 export * from './event.ts';
+export * from './file-name.ts';
 export * from './ids.ts';
 export * from './local-time.ts';
 export * from './merkle.ts';

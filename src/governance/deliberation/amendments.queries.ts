@@ -71,8 +71,19 @@ export function findAmendmentWithDiff(
   const row = amendment.get(id);
   const before = row && revision.get(textKey(proposal, row.against));
   if (row?.proposal !== proposal || !before) return undefined;
-  const toComparable = ({ requires, measure, ...words }: typeof row | typeof before): Comparable => ({
-    ...words,
+  // Attachments are left out, because an amendment keeps them.
+  const toComparable = ({
+    title,
+    prose,
+    topic,
+    privacy,
+    requires,
+    measure,
+  }: typeof row | typeof before): Comparable => ({
+    title,
+    prose,
+    topic,
+    privacy,
     requires: requires as readonly string[],
     does: measure,
   });

@@ -3,11 +3,14 @@ import { featureModule } from '#http';
 import { provideTasks } from '#web/tasks.ts';
 import { AdmissionController } from './admission.controller.ts';
 import { AmendmentController } from './amendment.controller.ts';
+import { AttachmentController } from './attachment.controller.ts';
+import * as attachmentHandlers from './attachment.handlers.ts';
 import { CommentController } from './comment.controller.ts';
 import * as handlers from './deliberation.handlers.ts';
 import { deliberationRegistry } from './index.ts';
 import { ProtocolHistoryController, RevisionController } from './texts.controller.ts';
 import { AmendmentPages } from './pages/amendment.controller.ts';
+import { AttachmentPages } from './pages/attachments.controller.ts';
 import { commentForms } from './pages/comment.forms.tsx';
 import { CommentPages, CommentReader } from './pages/comments.controller.ts';
 import { sponsorshipTasks } from './pages/tasks.ts';
@@ -16,15 +19,16 @@ import { sponsorshipTasks } from './pages/tasks.ts';
 @Module(
   featureModule({
     registry: deliberationRegistry,
-    handlers: [handlers],
+    handlers: [handlers, attachmentHandlers],
     controllers: [
       RevisionController,
       ProtocolHistoryController,
       AdmissionController,
       CommentController,
       AmendmentController,
+      AttachmentController,
     ],
-    pages: [CommentPages, ...commentForms, AmendmentPages],
+    pages: [CommentPages, ...commentForms, AmendmentPages, AttachmentPages],
     providers: [CommentReader, provideTasks(sponsorshipTasks)],
   }),
 )

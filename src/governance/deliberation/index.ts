@@ -13,6 +13,8 @@ export * from './accept-amendment.ts';
 export * from './amendment.ts';
 export * from './amendments.queries.ts';
 export * from './amendments.view.ts';
+export * from './attachment.ts';
+export * from './attachments.queries.ts';
 export * from './comment.ts';
 export * from './comments.queries.ts';
 export * from './comments.view.ts';

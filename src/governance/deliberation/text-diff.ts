@@ -1,4 +1,4 @@
-// Compares two texts line by line: title, topic, requirements, privacy, prose, and the measure as canonical JSON.
+// Compares two texts line by line: title, topic, requirements, privacy, attachments, prose, and the measure as JSON.
 import { diffWordsWithSpace, formatPatch, structuredPatch, type StructuredPatch } from 'diff';
 import { canonicalJson } from '#kernel';
 
@@ -12,6 +12,7 @@ export interface Comparable {
   /** The proposals that must be enacted before this one. */
   readonly requires?: readonly string[];
   readonly privacy?: string | null;
+  readonly attachments?: readonly string[];
 }
 
 export interface Difference {
@@ -31,12 +32,13 @@ export type TextDiff = Difference & { readonly from: number; readonly to: number
  */
 const MAX_LINE_EDITS = 2_000;
 
-const toDiffLines = ({ title, topic, requires = [], privacy, prose, does }: Comparable): string[] =>
+const toDiffLines = ({ title, topic, requires = [], privacy, attachments = [], prose, does }: Comparable): string[] =>
   [
     title,
     ...(topic ? [`topic: ${topic}`] : []),
     ...requires.map((id) => `requires: ${id}`),
     ...(privacy ? [`privacy: ${privacy}`] : []),
+    ...attachments.map((id) => `attachment: ${id}`),
     '',
     prose,
     '',

@@ -70,7 +70,7 @@ export const differenceAnswer = {
   diff: {
     type: 'string',
     description:
-      'A unified diff of the title, topic, requirements, privacy, prose and measure (as JSON). Empty if nothing differs.',
+      'A unified diff of the title, topic, requirements, privacy, attachment ids, prose and measure (as JSON). Empty if nothing differs.',
   },
 };
 const diffAnswer = objectOf<TextDiff>({
@@ -85,9 +85,15 @@ const revisionRow = rowOf(textsView.tables.revision, {
   shown: { enum: ['community', 'public'], description: 'Who may read it.' },
   measure: { ...measure, description: 'What happens if the proposal passes.' },
   requires,
+  attachments: {
+    type: 'array',
+    items: { type: 'string', pattern: '^[0-9a-f]{64}$' },
+    description: 'Ids of the attached files. Only members can look them up.',
+  },
   textHash: {
     pattern: '^[0-9a-f]{64}$',
-    description: 'SHA-256 of the title, prose and measure (RFC 8785), as recorded when this revision is frozen.',
+    description:
+      'SHA-256 of the title, prose and measure, with any topic, requirements, privacy and attachments (RFC 8785), as recorded when this revision is frozen.',
   },
   amendment: {
     ...objectOf<{ readonly amendment: string; readonly author: string }>({

@@ -47,6 +47,7 @@ const toComparableRevision = ({
   topic,
   requires,
   privacy,
+  attachments,
   revision,
 }: RevisionRow): Comparable & { readonly revision: number } => ({
   title,
@@ -55,6 +56,7 @@ const toComparableRevision = ({
   topic,
   requires: requires as readonly string[],
   privacy,
+  attachments: attachments as readonly string[],
   revision,
 });
 

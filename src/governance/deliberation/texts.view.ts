@@ -26,9 +26,11 @@ const tables = {
       /** The ids of the proposals that must be enacted first. */
       requires: 'json',
       privacy: 'text?',
+      /** The ids of the attached files. */
+      attachments: 'json',
       /**
-       * The hash of the text, including topic, requirements and privacy. If this revision is frozen for a vote,
-       * `ProposalFrozen` records the same hash.
+       * The hash of the text, including topic, requirements, privacy and attachments. If this revision is frozen for a
+       * vote, `ProposalFrozen` records the same hash.
        */
       textHash: 'text',
       /** `{ amendment, author }`, if the revision came from an accepted amendment. */
@@ -42,6 +44,15 @@ const tables = {
   ),
   /** The current revision number, keyed by ProposalId. */
   present: temporal({ revision: 'integer' }),
+  /** Every file that a revision has had, keyed by the attachment's id. The name is encrypted. */
+  attachment: temporal({
+    proposal: 'text',
+    hash: 'text',
+    name: 'text',
+    size: 'integer',
+    mediaType: 'text',
+    attachedAt: 'instant',
+  }),
   /** Current and past protocol versions, keyed by `protocolTextKey`. */
   protocolText: temporal(
     {
@@ -107,6 +118,7 @@ function addRevision(
     topic,
     requires,
     privacy,
+    attachments: text.attachments ?? [],
     textHash,
     amendment: amendment ?? null,
     writtenAgainst,
@@ -138,12 +150,17 @@ function endProtocolVersion(
 
 export const textsView = view<CharterEvent | ProposalEvent>()({
   name: 'texts',
-  version: 6,
+  version: 7,
   tables,
   project: {
     ProposalDrafted: ({ data, time }, rows) => addRevision(rows, data, time, 'community'),
     ProposalRevised: ({ data, time }, rows) => addRevision(rows, data, time, data.admitted ? 'public' : 'community'),
     ProposalRebased: ({ data, time }, rows) => addRevision(rows, data, time, 'public'),
+    AttachmentAdded({ data: { attachment, ...data }, time }, rows) {
+      const file = { ...data, attachedAt: instantOf(time) };
+      if (rows.attachment.current(attachment)) rows.attachment.change(attachment, file);
+      else rows.attachment.open(attachment, file);
+    },
     ProposalAdmitted: ({ data }, rows) =>
       rows.revision.change(currentRevisionKey(rows, data.proposal), { shown: 'public' }),
     ProposalFrozen: ({ data, time }, rows) =>

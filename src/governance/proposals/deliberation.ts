@@ -4,7 +4,13 @@ import { communityRejections, holdsRole, isInForce, isMember } from '#community'
 import { checkBaseRevision, requireBaseRevision } from './basis.ts';
 import { charterChangeSince } from './charter-changes.ts';
 import { ballotTermsFor, canonicalInstant, decideFreeze, type FreezeContext } from './freezing.ts';
-import { measureConcerns, measureSubjectOf, type ProposedText, type SingleMeasure } from './measure.ts';
+import {
+  measureConcerns,
+  measureSubjectOf,
+  withAttachments,
+  type ProposedText,
+  type SingleMeasure,
+} from './measure.ts';
 import type {
   AdmitProposal,
   DraftProposal,
@@ -91,7 +97,7 @@ export const deliberationDecider = decider<ProposalEvent, Proposal>()({
         return refuse(proposalRejections.WrongPhase({ phase: status, needed: 'needs-rebase' }));
       if (status === 'deliberation' && !charterChangeSince(charter, before.measure, state.writtenAgainst))
         return refuse(proposalRejections.NoRebaseNeeded());
-      const text = toProposedText(command);
+      const text = withAttachments(toProposedText(command), before.attachments);
       if (measureSubjectOf(text.measure) !== measureSubjectOf(before.measure))
         return refuse(proposalRejections.AnotherMatter({ proposed: measureSubjectOf(before.measure) }));
       const { writtenAgainst } = command;

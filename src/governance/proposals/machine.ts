@@ -12,12 +12,16 @@ export const PROPOSAL_MACHINE: Readonly<Record<'absent' | ProposalState, Moves>>
   absent: { ProposalDrafted: 'draft' },
   draft: {
     ProposalRevised: 'draft',
+    AttachmentAdded: 'draft',
+    AttachmentRemoved: 'draft',
     ProposalSubmitted: 'submitted',
     ProposalWithdrawn: 'withdrawn',
     ProposalExpired: 'expired',
   },
   submitted: {
     ProposalRevised: 'submitted',
+    AttachmentAdded: 'submitted',
+    AttachmentRemoved: 'submitted',
     ProposalAdmitted: 'deliberation',
     ProposalFoundInadmissible: 'inadmissible',
     ProposalWithdrawn: 'withdrawn',
@@ -26,6 +30,8 @@ export const PROPOSAL_MACHINE: Readonly<Record<'absent' | ProposalState, Moves>>
   inadmissible: { ProposalAdmitted: 'deliberation', ProposalWithdrawn: 'withdrawn', ProposalExpired: 'expired' },
   deliberation: {
     ProposalRevised: 'deliberation',
+    AttachmentAdded: 'deliberation',
+    AttachmentRemoved: 'deliberation',
     ProposalRebased: 'deliberation',
     ProposalTakenOver: 'deliberation',
     RollCorrected: 'deliberation',

@@ -19,7 +19,7 @@ import {
   type CharterPart,
   type Transit,
 } from '#community';
-import type { Instant } from '#kernel';
+import { defined, type Instant } from '#kernel';
 
 /** A measure that can be proposed alone, or as one option in an election. */
 export type SingleMeasure =
@@ -114,17 +114,21 @@ export interface ProposedText<M extends Measure = Measure> {
   readonly requires?: readonly string[];
   /** The requested ballot privacy. Defaults to the charter's setting for this kind of vote. */
   readonly privacy?: Privacy;
+  /** The ids of the attached files, if any. Each id fixes a file's content. */
+  readonly attachments?: readonly string[];
 }
 
 /** Picks just the text's fields out of a larger object. The text's hash covers exactly these. */
-export const pickTextFields = ({ title, prose, measure, topic, requires, privacy }: ProposedText): ProposedText => ({
-  title,
-  prose,
-  measure,
-  ...(topic === undefined ? {} : { topic }),
-  ...(requires === undefined ? {} : { requires }),
-  ...(privacy === undefined ? {} : { privacy }),
-});
+export function pickTextFields(text: ProposedText): ProposedText {
+  const { title, prose, measure, topic, requires, privacy, attachments } = text;
+  return { title, prose, measure, ...defined({ topic, requires, privacy, attachments }) };
+}
+
+/** The text with exactly these attachments. An empty list is left out, so that it does not change the text's hash. */
+export function withAttachments(text: ProposedText, attachments: readonly string[] = []): ProposedText {
+  const { attachments: _, ...rest } = text;
+  return attachments.length === 0 ? rest : { ...rest, attachments };
+}
 
 export const isElection = (measure: Measure): measure is ChooseOne => measure.kind === 'choose-one';
 

@@ -10,6 +10,7 @@ import {
   type CharterPart,
   type VetoGround,
 } from '#community';
+import type { Encrypted } from '#runtime';
 import type { RollCorrections } from '../voting/on-roll.ts';
 import type { ProposedText } from './measure.ts';
 import type { FrozenTerms, MissedPeriod, Extension, Certificate } from '../voting/certificate.ts';
@@ -48,6 +49,21 @@ export type ProposalEvent =
         readonly amendment?: { readonly amendment: string; readonly author: string };
       }
     >
+  /** Tells members which file an id in the text's `attachments` stands for. It follows the revision that adds the id. */
+  | Event<
+      'AttachmentAdded',
+      {
+        readonly proposal: string;
+        readonly attachment: string;
+        /** The file's hash in the evidence store. */
+        readonly hash: string;
+        readonly name: Encrypted;
+        /** In bytes. */
+        readonly size: number;
+        readonly mediaType: string;
+      }
+    >
+  | Event<'AttachmentRemoved', { readonly proposal: string; readonly attachment: string }>
   | Event<'ProposalSubmitted', { readonly proposal: string }>
   /** Admitted by a steward, or by the service because enough members sponsor it. */
   | Event<'ProposalAdmitted', { readonly proposal: string; readonly by: string; readonly sponsors?: number }>
@@ -260,6 +276,8 @@ export const proposalEvents = describeEvents<ProposalEvent>({
     wire: 'governance.proposal-revised.v1',
     visibility: readersIfAdmitted,
   },
+  AttachmentAdded: { wire: 'governance.attachment-added.v1', visibility: 'community' },
+  AttachmentRemoved: { wire: 'governance.attachment-removed.v1', visibility: 'community' },
   ProposalSubmitted: { wire: 'governance.proposal-submitted.v1', visibility: 'community' },
   ProposalAdmitted: { wire: 'governance.proposal-admitted.v1', visibility: proposalReaders },
   ProposalFoundInadmissible: { wire: 'governance.proposal-found-inadmissible.v1', visibility: 'community' },

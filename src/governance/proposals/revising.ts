@@ -1,11 +1,11 @@
 // Revises a proposal's text before the freeze. Once the proposal is admitted, its subject cannot change.
 import { accept, contentHash, decider, refuse, type Act, type Decision } from '#kernel';
-import { communityRejections, isInForce, isMember } from '#community';
+import { communityRejections, isInForce, isMember, type Charter } from '#community';
 import { checkBaseRevision, requireBaseRevision } from './basis.ts';
 import { charterChangeSince } from './charter-changes.ts';
 import { toProposedText, type DeliberationContext } from './deliberation.ts';
 import { checkProposedText } from './text-checks.ts';
-import { measureSubjectOf, type ProposedText } from './measure.ts';
+import { measureSubjectOf, withAttachments, type ProposedText } from './measure.ts';
 import type { ReviseProposal } from './proposal.commands.ts';
 import type { ProposalEvent } from './proposal.events.ts';
 import { proposalFold, type ExistingProposal, type Proposal } from './proposal.ts';
@@ -16,6 +16,28 @@ import type { ProposalState } from './machine.ts';
 export const REVISABLE: readonly ProposalState[] = ['draft', 'submitted', 'deliberation'];
 
 type Context = DeliberationContext & Act;
+export type RevisingContext = Pick<Context, 'charter' | 'membership' | 'actor'>;
+
+/** Runs `decide` if the actor is the proposer and the text can still be revised; otherwise refuses. */
+export function withOwnRevisable(
+  state: Proposal,
+  { membership, actor }: RevisingContext,
+  decide: (present: ExistingProposal) => Decision<ProposalEvent>,
+): Decision<ProposalEvent> {
+  if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
+  if (state.proposer !== actor) return refuse(proposalRejections.NotTheProposer());
+  if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+  if (!REVISABLE.includes(state.status))
+    return refuse(proposalRejections.WrongPhase({ phase: state.status, needed: REVISABLE.join(', ') }));
+  return decide(state);
+}
+
+/** Refuses any change to an admitted text that another decision has overtaken. It needs a rebase first. */
+export function checkUpToDate({ status, text, writtenAgainst }: ExistingProposal, charter: Charter) {
+  if (!isInForce(charter)) return communityRejections.CommunityNotInForce();
+  const moved = status === 'deliberation' ? charterChangeSince(charter, text.measure, writtenAgainst) : undefined;
+  return moved && proposalRejections.NeedsRebase({ ...moved, writtenAgainst });
+}
 
 /**
  * Why `text` cannot replace the current text; undefined if it can. `from` is the charter revision that it claims to be
@@ -33,11 +55,12 @@ export function checkRevision(
   const { charter } = context;
   if (!isInForce(charter)) return communityRejections.CommunityNotInForce();
   const admitted = present.status === 'deliberation';
-  const moved = charterChangeSince(charter, present.text.measure, present.writtenAgainst);
-  if (admitted && moved) return proposalRejections.NeedsRebase({ ...moved, writtenAgainst: present.writtenAgainst });
+  const outdated = checkUpToDate(present, charter);
+  if (outdated) return outdated;
   const [before, after] = [measureSubjectOf(present.text.measure), measureSubjectOf(text.measure)];
   if (admitted && before !== after) return proposalRejections.AnotherMatter({ proposed: before });
-  if (contentHash(text) === contentHash(present.text)) return proposalRejections.TextUnchanged();
+  if (contentHash(withAttachments(text, present.text.attachments)) === contentHash(present.text))
+    return proposalRejections.TextUnchanged();
   // A revision that changes the subject must state its charter revision, just like a new draft.
   return (
     checkBaseRevision(text, from, charter) ??
@@ -47,11 +70,11 @@ export function checkRevision(
 }
 
 /**
- * Builds the event data for a proposal's next revision. The revision stays based on the same charter revision, unless
- * the proposer says they have read a newer one (`from`).
+ * Builds the event data for a proposal's next revision, which keeps its attachments. The revision stays based on the
+ * same charter revision, unless the proposer says they have read a newer one (`from`).
  */
 export const nextRevisionOf = (
-  { proposal: id, textRevision, writtenAgainst, status }: ExistingProposal,
+  { proposal: id, textRevision, writtenAgainst, status, text: before }: ExistingProposal,
   text: ProposedText,
   from = writtenAgainst,
 ) => ({
@@ -59,22 +82,19 @@ export const nextRevisionOf = (
   textRevision: textRevision + 1,
   writtenAgainst: from,
   admitted: status === 'deliberation',
-  ...text,
+  ...withAttachments(text, before.attachments),
 });
 
 export const revisionDecider = decider<ProposalEvent, Proposal>()({
   ...proposalFold,
   decide: {
     ReviseProposal(command: ReviseProposal, state, context: Context): Decision<ProposalEvent> {
-      if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
-      if (state.proposer !== context.actor) return refuse(proposalRejections.NotTheProposer());
-      if (!isMember(context.membership)) return refuse(proposalRejections.MembersOnly());
-      if (!REVISABLE.includes(state.status))
-        return refuse(proposalRejections.WrongPhase({ phase: state.status, needed: REVISABLE.join(', ') }));
-      const text = toProposedText(command);
-      const fault = checkRevision(state, text, context, command.writtenAgainst);
-      if (fault) return refuse(fault);
-      return accept({ type: 'ProposalRevised', data: nextRevisionOf(state, text, command.writtenAgainst) });
+      return withOwnRevisable(state, context, (present) => {
+        const text = toProposedText(command);
+        const fault = checkRevision(present, text, context, command.writtenAgainst);
+        if (fault) return refuse(fault);
+        return accept({ type: 'ProposalRevised', data: nextRevisionOf(present, text, command.writtenAgainst) });
+      });
     },
   },
 });

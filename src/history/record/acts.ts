@@ -28,6 +28,7 @@ const LESSER = [
   'PlaceRegistered',
   'AlarmJoined',
   'IncidentOpened',
+  'ProposalRevised',
   'ProposalContestable',
   'ProposalDisputable',
 ];

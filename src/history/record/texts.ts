@@ -84,6 +84,7 @@ export const record = {
       state: 'Status',
       text: 'Text',
       says: 'What it does',
+      files: 'Attached files',
       roll: 'Eligible voters',
       closes: 'Voting closes',
       result: 'Result',

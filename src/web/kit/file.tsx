@@ -7,10 +7,10 @@ import { Field } from './form.tsx';
 
 const KIB = 1024;
 
-/** Formats a size limit in kB or MB. It rounds down, so that a file of the displayed size always fits. */
+/** Formats a size in kB or MB. It rounds down, so that a file as large as a displayed limit always fits. */
 export function formatFileSize({ say }: Visit, bytes: number): string {
   const [unit, name] = bytes < KIB * KIB ? [KIB, 'kB'] : [KIB * KIB, 'MB'];
-  return `${say.number(Math.floor(bytes / unit))} ${name}`;
+  return `${say.number(Math.max(1, Math.floor(bytes / unit)))} ${name}`;
 }
 
 /** A file input whose file is submitted together with the form. `limit` is in bytes. */

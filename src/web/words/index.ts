@@ -38,6 +38,7 @@ import { incidents } from '#defence/incidents/texts.ts';
 import { network } from '#defence/network/texts.ts';
 import { response } from '#defence/response/texts.ts';
 import { siphoning } from '#defence/siphoning/texts.ts';
+import { attachments } from '#governance/deliberation/attachment.texts.ts';
 import { disputes } from '#governance/disputes/texts.ts';
 import { guardians } from '#governance/enactment/texts.ts';
 import { polling } from '#governance/polling/texts.ts';
@@ -77,6 +78,7 @@ const textsIn = translatable('', {
   decisions,
   reminders,
   sharing,
+  attachments,
   sessions,
   materials,
   custody: {

@@ -1,4 +1,4 @@
-// A tour of sponsoring, comments and amendments.
+// A tour of sponsoring, comments, amendments and attachments.
 import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
 import { DECISION_READERS, MEMBERS, STEWARDS_AND_AUDITORS } from '../../tours/sight.ts';
@@ -21,6 +21,8 @@ export const deliberation: CastTour = {
     AmendmentProposed: DECISION_READERS,
     AmendmentWithdrawn: DECISION_READERS,
     AmendmentRejected: DECISION_READERS,
+    AttachmentAdded: MEMBERS,
+    AttachmentRemoved: MEMBERS,
   },
 
   async walk(town) {
@@ -29,6 +31,7 @@ export const deliberation: CastTour = {
     await town.expectState(proposal, 'deliberation');
     await comments(town, `/proposals/${proposal}`);
     await amendments(town, `/proposals/${proposal}`);
+    await attachments(town, `/proposals/${proposal}/attachments`);
     await town.does(town.oren, `POST /proposals/${proposal}/withdrawal`);
   },
 };
@@ -104,4 +107,23 @@ async function amendments(town: WatchedTown, path: string): Promise<void> {
   await readsAll(oren, `${path}/amendments`, better, `${path}/revisions`);
   await refuses('AmendmentOutdated', oren, `POST ${better}/acceptance`);
   await refuses('NoSuchAmendment', oren, `POST ${path}/amendments/${randomUUID()}/acceptance`);
+}
+
+async function attachments(town: WatchedTown, path: string): Promise<void> {
+  const { oren, iva, merle, does, refuses, refusesEach, readsAll } = town;
+  const { hash } = (await town.uploads(oren, '/evidence', 'text/plain', 'Ferns: £850')).body;
+  const file = { hash, name: town.personal('Quote from the nursery.txt') };
+  await refuses('NotTheProposer', iva, `POST ${path}`, file);
+  await does(oren, `POST ${path}`, file);
+  await refusesEach(oren, `POST ${path}`, {
+    AttachedAlready: file,
+    EvidenceNotFiled: { ...file, hash: '0'.repeat(64) },
+  });
+  await refuses('MembersOnly', merle, `GET ${path}`);
+  const { rows } = await town.reads<{ rows: [{ key: string }] }>(iva, path);
+  const attachment = `${path}/${rows[0].key}`;
+  await readsAll(iva, path, attachment);
+  await refuses('NotFound', merle, `GET ${attachment}`);
+  await does(oren, `DELETE ${attachment}`);
+  await refuses('NoSuchAttachment', oren, `DELETE ${attachment}`);
 }

@@ -7,6 +7,7 @@ import {
   inadmissibilityDecider,
   preEnactmentDecider,
   annulmentDecider,
+  attachmentDecider,
   canvassDecider,
   concludeShowOfHandsDecider,
   enactmentConclusionDecider,
@@ -44,6 +45,7 @@ const HELD: Partial<Rules> = {
 /** Whoever is a guardian may put it to the vote of those present. */
 const URGENT = {
   ...text,
+  attachments: ['map'],
   measure: { kind: 'mandate-rally', purpose: 'Soup', place: 'The gate', until: after(NOON, { days: 3_000 }) },
 } as const;
 const EMERGENCY: EmergencyRule = {
@@ -98,6 +100,7 @@ const DECIDERS = [
   emergencyVoteDecider,
   deliberationDecider,
   revisionDecider,
+  attachmentDecider,
   inadmissibilityDecider,
   sponsoredAdmissionDecider,
   acceptAmendmentDecider,
@@ -166,6 +169,7 @@ function foundBy(chance: number, state: Proposal, actor: string, now: string) {
     membership: MEMBERS.get(actor),
     proposer: chance % 4 === 0 ? membership.initial : MEMBERS.get(ILMARI),
     isSponsored: false,
+    filing: { size: 1, mediaType: 'text/plain' },
     charter: chance % 11 === 0 ? MOVED : CHARTERS[chance % CHARTERS.length],
     unregistered: [],
     uncatalogued: [],
@@ -228,6 +232,8 @@ function eventsOf(
     ground: 'unlawful',
     reasons: 'So.',
     reason: 'So.',
+    hash: 'quote',
+    attachment: 'map',
     trusteeKeys: trusteesFor(chance),
     ...read,
     ...text,

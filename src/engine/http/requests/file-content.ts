@@ -10,6 +10,8 @@ import { UploadGate } from './upload-gate.ts';
 export interface FileContent {
   /** The Content-Type in lower case, without parameters. */
   readonly mediaType: string;
+  /** The file's name on the sender's device. Only a form gives one. */
+  readonly name?: string;
   /** The unread stream. The reader must enforce a size limit: `blobs.put(content, limit)`. */
   readonly content: Readable;
   /** Takes the upload out of the queue for memory. Only for a reader that keeps none of it there. */

@@ -57,11 +57,11 @@ function readUntilFile(request: FastifyRequest, payload: Readable): Promise<File
       if (isCut || length > limit) reject(edgeRejections.TooLarge({ limit }));
       else entries.push([name, value]);
     });
-    form.on('file', (_field, content, _name, _encoding, mediaType) => {
+    form.on('file', (_field, content, name, _encoding, mediaType) => {
       // If the upload breaks off, fail the file's stream too. The route may not be reading it yet.
       content.on('error', () => {});
       form.on('error', (error) => content.destroy(error as Error));
-      settle(fileIn(payload, mediaType, content));
+      settle({ ...fileIn(payload, mediaType, content), name });
     });
     form.on('finish', () => settle());
     form.on('error', () => reject(edgeRejections.UnsupportedMediaType()));

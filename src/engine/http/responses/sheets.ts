@@ -1,5 +1,6 @@
 // Exports a list as a spreadsheet, with all its pages.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { encodeFileName } from '#kernel';
 import type { Answer } from './answer.ts';
 import type { Schema } from '../openapi/api-schemas.ts';
 import { edgeRejections } from '../problems/rejections.ts';
@@ -86,13 +87,6 @@ async function fetchRemainingPages(
   }
   return rows;
 }
-
-/** RFC 8187 allows fewer characters than a URL does. A community's name may have any, such as the `'` that ends a part. */
-const encodeFileName = (name: string): string =>
-  encodeURIComponent(name.toWellFormed().replaceAll(/[\\/:*?"<>|]/g, '-')).replaceAll(
-    /['()]/g,
-    (mark) => `%${mark.charCodeAt(0).toString(16)}`,
-  );
 
 /** Sets the download headers and returns the body to send. */
 export function prepareSheetDownload(

@@ -105,6 +105,7 @@ function ProposalHeader(props: Props) {
       </Headline>
       {explanation !== '' && <UserText class="explanation">{explanation}</UserText>}
       {prose !== undefined && <UserText class="big">{prose}</UserText>}
+      {props.seen.attachments}
       <AdoptedFromNote visit={visit} origin={originOfMeasure(row.measure as Measure)} />
     </>
   );

@@ -44,6 +44,7 @@ interface ProposalPageData {
   /** A short label for the proposal's state. */
   readonly state: string;
   readonly explanation: string;
+  readonly attachments: ComponentChildren;
   readonly effect: Effect;
   readonly standing: VoteStanding | undefined;
   readonly steps: readonly Step[];

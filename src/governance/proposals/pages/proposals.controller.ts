@@ -58,6 +58,7 @@ import { listWaitingVotes } from '../../voting/pages/next-vote.tsx';
 import { canOpenOnAdmission, FilledAdmission, toAdmitProposal } from './admit.form.ts';
 import { buildProposalBoard, listAll, listDecided, listVotesIn } from './board.ts';
 import { AllPage, DecidedPage, OpenPage } from './board.page.tsx';
+import { renderAttachments } from '../../deliberation/pages/attachments.tsx';
 import { CommentReader } from '../../deliberation/pages/comments.controller.ts';
 import { describeProposalEffect, proposalHeadlineOf } from './effect.ts';
 import { FilledFreeze, toFreezeProposal } from './freeze.form.ts';
@@ -140,6 +141,7 @@ export class ProposalPages {
       stage: proposalStageOf(tables, row),
       state: describeProposalState(visit, row, tables),
       explanation: explainProposalStatus(visit, row, moves),
+      attachments: await renderAttachments(visit, row.key, possible.revise),
       effect: {
         ...effect,
         sentences: [...effect.sentences, ...(await describeHoldLocation(visit, row.measure as Measure))],

@@ -3,6 +3,7 @@ import type { Clause } from '#community';
 import { lotById, materialCustodyView } from '#custody';
 import {
   findVisibleProposal,
+  listAttachments,
   protocolStatusView,
   textsView,
   type Certificate,
@@ -11,6 +12,7 @@ import {
 } from '#governance';
 import { quantityOf } from '#kernel';
 import { parseSubjectCode } from '../index.ts';
+import { describeAttachment } from '#governance/deliberation/pages/attachments.tsx';
 import { writtenProseOf, describeMeasureEffects } from '#governance/proposals/pages/effect.ts';
 import { describeProposalState } from '#governance/proposals/pages/state.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -34,12 +36,14 @@ const loadProposalFacts: FactsOf = async (visit, id) => {
   const row = findVisibleProposal(tables, visit.viewer, id);
   if (!row) return undefined;
   const certificate = row.certificate as Certificate | null;
+  const files = listAttachments(await visit.read(textsView), visit, id);
   const { result } = visit.words.record.compare;
   return {
     title: row.title,
     state: describeProposalState(visit, row, tables),
     text: writtenProseOf(visit, row),
     says: describeMeasureEffects(visit, row.measure as Measure, tables).join(' '),
+    files: files.map((file) => describeAttachment(visit, file)).join(', '),
     roll: row.rollSize?.toString(),
     closes: formatOptionalTime(visit, row.closesAt),
     result: certificate && 'yes' in certificate ? result(certificate) : undefined,

@@ -47,6 +47,7 @@ export function IdeaPage({ visit, seen }: ProposalProps) {
       </Headline>
       <ErrorSummary visit={visit} labels={{ text: decisions.comment }} />
       {prose !== undefined && <UserText class="big">{prose}</UserText>}
+      {seen.attachments}
       <AdoptedFromNote visit={visit} origin={originOfMeasure(measure)} />
       {(!isOnlyWords(row) || seen.effect.requires.length > 0) && <ProposalEffect visit={visit} seen={seen} />}
       {stage === 'undecided' && wouldPublishDecisions(visit, measure) && (

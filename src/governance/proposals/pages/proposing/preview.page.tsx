@@ -1,5 +1,6 @@
 // Previews what a proposal would do, and whose recent transfers it would have refused. The proposer reads this before
 // submitting.
+import type { ComponentChildren } from 'preact';
 import { originOfMeasure } from '#chronicle/adoption';
 import type { Preview } from '#custody';
 import {
@@ -76,6 +77,7 @@ export interface ProposalPreviewProps {
   readonly says: readonly string[];
   /** The result of a dry run against recent transfers. Only for a protocol, and only shown to members. */
   readonly tried: Preview | undefined;
+  readonly attachments: ComponentChildren;
   readonly possible: AllowedProposalActions;
 }
 
@@ -96,7 +98,15 @@ function EndsTooSoonWarning({ visit, row }: Pick<ProposalPreviewProps, 'visit' |
   );
 }
 
-export function ProposalPreviewPage({ visit, row, headline, says, tried, possible }: ProposalPreviewProps) {
+export function ProposalPreviewPage({
+  visit,
+  row,
+  headline,
+  says,
+  tried,
+  attachments,
+  possible,
+}: ProposalPreviewProps) {
   const {
     words: { decisions },
   } = visit;
@@ -120,6 +130,7 @@ export function ProposalPreviewPage({ visit, row, headline, says, tried, possibl
           <p class="big">{text}</p>
         ))}
         <UserText class="soft">{row.prose}</UserText>
+        {attachments}
         <AdoptedFromNote visit={visit} origin={originOfMeasure(row.measure as Measure)} />
       </Section>
       {tried && <DryRunResults visit={visit} tried={tried} />}

@@ -6,6 +6,7 @@ import { proposalActionsFor, findVisibleProposal, protocolStatusView, type Measu
 import { DraftProposal } from '../../proposal.commands.ts';
 import { Acting, ForLinkedPersons, Inquiries, notFound, type Html, type SeeOther } from '#http';
 import { after } from '#kernel';
+import { renderAttachments } from '../../../deliberation/pages/attachments.tsx';
 import { proposalHeadlineOf, describeMeasureEffects } from '../effect.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -75,6 +76,7 @@ export class WritingPages {
         headline: proposalHeadlineOf(visit, tables, row),
         says: [...describeMeasureEffects(visit, measure, tables), ...(await describeHoldLocation(visit, measure))],
         tried,
+        attachments: await renderAttachments(visit, row.key, possible.revise),
         possible,
       }),
     });

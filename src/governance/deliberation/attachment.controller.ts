@@ -1,0 +1,115 @@
+// Routes for attaching files to a proposal, and for reading them.
+import { Controller, Delete, Get, Header, Post, Res, type StreamableFile } from '@nestjs/common';
+import type { FastifyReply } from 'fastify';
+import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
+import {
+  Acting,
+  answer,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  notFound,
+  PathId,
+  Reading,
+  Rejects,
+  rowOf,
+  Secrets,
+  Viewing,
+  Views,
+} from '#http';
+import type { Viewer } from '#kernel';
+import { proposalRejections } from '../proposals/rejections.ts';
+import { AttachFile, RemoveAttachment } from './attachment.commands.ts';
+import { findAttachment, listAttachments, maySeeAttachments } from './attachments.queries.ts';
+import { textsView } from './texts.view.ts';
+
+const attachmentRow = rowOf(
+  textsView.tables.attachment,
+  {
+    key: 'The attachment’s id, as the proposal’s revisions list it.',
+    proposal: { format: 'uuid' },
+    hash: 'The file’s SHA-256 hash, in hex.',
+    size: 'The file’s size in bytes.',
+    mediaType: 'The media type given when the file was first filed.',
+    attachedAt: 'When the file was attached.',
+  },
+  { name: { type: ['string', 'null'], description: 'The file’s name; null if whoever attached it has been erased.' } },
+);
+
+const REVISION_REJECTIONS = [
+  'NoSuchProposal',
+  'NotTheProposer',
+  'MembersOnly',
+  'CommunityNotInForce',
+  'WrongPhase',
+  'NeedsRebase',
+  'NoSuchAttachment',
+] as const;
+
+@Controller('proposals/:proposal/attachments')
+export class AttachmentController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly files: EvidenceFiles,
+    private readonly secrets: Secrets,
+    private readonly views: Views,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes(
+    'Attach a file to your proposal',
+    'Upload it as evidence first. This raises `textRevision`, and is possible while the text can be revised. ' +
+      'Revisions, amendments and rebases keep the files.',
+  )
+  @Rejects(...REVISION_REJECTIONS, 'EvidenceNotFiled', 'AttachedAlready', 'TooManyAttachments')
+  attach(@Command(AttachFile) command: AttachFile, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':attachment')
+  @ForLinkedPersons()
+  @Describes('Remove a file from your proposal', 'This raises `textRevision`. Earlier revisions keep the file.')
+  @Rejects(...REVISION_REJECTIONS)
+  remove(@Command(RemoveAttachment) command: RemoveAttachment, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('The files attached to a proposal’s current text', 'Members only, even if the proposal is public.')
+  @Answers(attachmentRow, 'page')
+  @Rejects('MembersOnly')
+  async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    if (!maySeeAttachments(viewer)) throw proposalRejections.MembersOnly();
+    const { position, tables } = await this.views.read(textsView, at);
+    if (!tables.present.get(proposal)) notFound('proposal', proposal);
+    return answer(position, { rows: listAttachments(tables, this.readerOf(viewer), proposal) });
+  }
+
+  @Get(':attachment')
+  @ForLinkedPersons()
+  @Describes('Download an attached file under its name', 'Members only. It may belong to an earlier revision.')
+  @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
+  @Rejects('EvidenceStoreUnavailable')
+  @Header('cache-control', 'private, no-cache')
+  @Header('vary', 'authorization')
+  async download(
+    @PathId('proposal') proposal: string,
+    @PathId('attachment', 'The attachment’s id.') id: string,
+    @Reading() at: Reading,
+    @Viewing() viewer: Viewer,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<StreamableFile> {
+    const { position, tables } = await this.views.read(textsView, at);
+    const file = findAttachment(tables, this.readerOf(viewer), proposal, id) ?? notFound('attachment', id);
+    void reply.header('biolithic-position', String(position));
+    return this.files.downloadOriginal({ ...file, key: file.hash }, file.name ?? undefined);
+  }
+
+  private readerOf(viewer: Viewer) {
+    return { viewer, open: (sealed: string) => this.secrets.open(sealed) };
+  }
+}

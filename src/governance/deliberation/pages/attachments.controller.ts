@@ -1,0 +1,83 @@
+// Serves the page of a proposal's attachments, and its forms.
+import { randomUUID } from 'node:crypto';
+import { Controller } from '@nestjs/common';
+import { evidenceRejections, evidenceTypeOf } from '#community';
+import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
+import {
+  findVisibleProposal,
+  listAttachments,
+  maySeeAttachments,
+  proposalActionsFor,
+  proposalRejections,
+  protocolStatusView,
+  textsView,
+} from '#governance';
+import {
+  Acting,
+  Command,
+  ForLinkedPersons,
+  notFound,
+  SentFile,
+  type FileContent,
+  type Html,
+  type SeeOther,
+} from '#http';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { FileForm, Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { toValidatedCommand } from '../../proposals/pages/proposing/sheets.ts';
+import { AttachFile, RemoveAttachment } from '../attachment.commands.ts';
+import { AttachmentsPage } from './attachments.page.tsx';
+
+@Controller('proposals/:proposal/attachments')
+export class AttachmentPages {
+  constructor(
+    private readonly evidence: EvidenceFiles,
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  async all(@Visiting() visit: Visit): Promise<Html> {
+    if (!maySeeAttachments(visit.viewer)) throw proposalRejections.MembersOnly();
+    const { proposal = '' } = visit.params;
+    const [tables, texts] = await Promise.all([visit.read(protocolStatusView), visit.read(textsView)]);
+    const row = findVisibleProposal(tables, visit.viewer, proposal) ?? notFound('proposal', proposal);
+    const mayChange = !visit.isPast && proposalActionsFor(tables, visit.viewer, row, [], visit.now).revise;
+    const files = listAttachments(texts, visit, proposal);
+    const replaces = visit.submittedField('replaces') ?? visit.query['replaces'];
+    const replaced = mayChange ? files.find(({ key }) => key === replaces) : undefined;
+    return this.pages.show(visit, {
+      title: visit.words.attachments.title,
+      alone: true,
+      main: AttachmentsPage({ visit, row, files, replaced, mayChange }),
+    });
+  }
+
+  @FileForm('', 'all')
+  @ForLinkedPersons()
+  async attach(
+    @Visiting() visit: Visit,
+    @SentFile() file: FileContent | undefined,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    if (!file?.name) throw evidenceRejections.EvidenceEmpty();
+    const { name } = file;
+    // The same content is filed only once, so the filing needs no idempotency key of the form's.
+    const { hash } = await this.evidence.fileEvidence(
+      { ...file, mediaType: evidenceTypeOf(name, file.mediaType) },
+      { ...acting, commandId: randomUUID() },
+      visit.viewer,
+    );
+    const replaces = visit.submittedField('replaces');
+    const command = await toValidatedCommand(AttachFile, { ...visit.params, hash, name, replaces });
+    return this.forms.choose(command, acting, `/proposals/${command.proposal}`);
+  }
+
+  @Form(':attachment/removal', 'all')
+  @ForLinkedPersons()
+  remove(@Command(RemoveAttachment) command: RemoveAttachment, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/proposals/${command.proposal}`);
+  }
+}

@@ -1,0 +1,91 @@
+// The page on which a proposer attaches, replaces and removes files.
+import { MOST_ATTACHMENTS, type Attachment, type ProposalRow } from '#governance';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { FileField } from '#web/kit/file.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { List } from '#web/kit/list.tsx';
+import type { Visit } from '#web/visit.ts';
+import { AttachmentItem, attachmentNameOf, attachmentsPath } from './attachments.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  readonly files: readonly Attachment[];
+  /** The file that the proposer has chosen to replace. */
+  readonly replaced: Attachment | undefined;
+  readonly mayChange: boolean;
+}
+
+function UploadForm({ visit, row, replaced }: Props) {
+  const words = visit.words.attachments;
+  return (
+    <PostForm action={attachmentsPath(row.key)} enctype="multipart/form-data" class="attached">
+      {replaced && <input type="hidden" name="replaces" value={replaced.key} />}
+      <FileField visit={visit} name="file" label={words.label} hint={words.hint} limit={visit.evidenceLimit} required />
+      <div class="acts">
+        <button class="btn">{words.submit}</button>
+      </div>
+    </PostForm>
+  );
+}
+
+function FileActions({ visit, file }: { readonly visit: Visit; readonly file: Attachment }) {
+  const words = visit.words.attachments;
+  const [at, name] = [attachmentsPath(file.proposal), attachmentNameOf(visit, file)];
+  return (
+    <div class="acts">
+      <a href={`${at}?replaces=${file.key}`} aria-label={words.replacing({ name })}>
+        {words.replace}
+      </a>
+      <ActionButton action={`${at}/${file.key}/removal`} variant="secondary" aria-label={words.removing({ name })}>
+        {words.remove}
+      </ActionButton>
+    </div>
+  );
+}
+
+function headlineOf({ visit, files, replaced, mayChange }: Props): string {
+  const words = visit.words.attachments;
+  if (!mayChange) return words.title;
+  if (replaced) return words.replacing({ name: attachmentNameOf(visit, replaced) });
+  if (files.length === 0) return words.attach;
+  return files.length < MOST_ATTACHMENTS ? words.another : words.title;
+}
+
+/** What a new revision would cost, or why the reader cannot make one. */
+function noteOf({ visit, row, mayChange }: Props): string | undefined {
+  const words = visit.words.attachments;
+  if (!mayChange) return words.notNow;
+  if (row.state === 'deliberation') return words.suggestionsLapse;
+  return row.sponsors > 0 ? words.supportEnds : undefined;
+}
+
+export function AttachmentsPage(props: Props) {
+  const { visit, row, files, replaced, mayChange } = props;
+  const words = visit.words.attachments;
+  const hasRoom = replaced !== undefined || files.length < MOST_ATTACHMENTS;
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
+      </p>
+      <Headline detail={noteOf(props)}>
+        <b>{headlineOf(props)}</b>
+      </Headline>
+      <ErrorSummary visit={visit} labels={{ name: words.label, replaces: words.replace }} />
+      {mayChange && (hasRoom ? <UploadForm {...props} /> : <p>{words.full({ most: MOST_ATTACHMENTS })}</p>)}
+      {files.length > 0 && !replaced && (
+        <section class="attached" aria-label={words.title}>
+          <List>
+            {files.map((file) => (
+              <AttachmentItem visit={visit} file={file}>
+                {mayChange && <FileActions visit={visit} file={file} />}
+              </AttachmentItem>
+            ))}
+          </List>
+        </section>
+      )}
+    </>
+  );
+}

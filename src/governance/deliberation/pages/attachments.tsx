@@ -1,0 +1,72 @@
+// Shows a proposal's attachments beside its text.
+import type { ComponentChildren } from 'preact';
+import { canStripMetadata } from '#community';
+import { currentAttachmentIds, listAttachments, maySeeAttachments, textsView, type Attachment } from '#governance';
+import { isolate } from '#messages';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { formatFileSize } from '#web/kit/file.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
+import type { Visit } from '#web/visit.ts';
+
+export const attachmentsPath = (proposal: string): string => `/proposals/${proposal}/attachments`;
+
+export const attachmentNameOf = ({ words }: Visit, { name }: Attachment): string =>
+  name === null ? words.attachments.unnamed : isolate(name);
+
+/** A file as a line of text. The time tells it from a replacement of the same name. */
+export const describeAttachment = (visit: Visit, file: Attachment): string =>
+  `${attachmentNameOf(visit, file)} (${visit.say.dayAndTime(file.attachedAt)})`;
+
+interface ItemProps {
+  readonly visit: Visit;
+  readonly file: Attachment;
+  readonly children?: ComponentChildren;
+}
+
+/** A photo opens without its GPS position. Any other file is downloaded under its name. */
+export const AttachmentItem = ({ visit, file, children }: ItemProps) => (
+  <ListItem
+    title={attachmentNameOf(visit, file)}
+    href={canStripMetadata(file) ? `/evidence/${file.hash}/picture` : `${attachmentsPath(file.proposal)}/${file.key}`}
+    detail={formatFileSize(visit, file.size)}
+  >
+    {children}
+  </ListItem>
+);
+
+/** The files of the current text, and the proposer's way to change them. Non-members learn only how many there are. */
+export async function renderAttachments(visit: Visit, proposal: string, mayRevise: boolean) {
+  const words = visit.words.attachments;
+  const texts = await visit.read(textsView);
+  if (!maySeeAttachments(visit.viewer)) {
+    const count = currentAttachmentIds(texts, proposal).length;
+    return count > 0 && <p class="soft attached">{words.forMembers({ count })}</p>;
+  }
+  const files = listAttachments(texts, visit, proposal);
+  const mayChange = mayRevise && !visit.isPast;
+  if (files.length === 0)
+    return (
+      mayChange && (
+        <p class="attached no-print">
+          <ButtonLink variant="secondary" href={attachmentsPath(proposal)}>
+            {words.attach}
+          </ButtonLink>
+        </p>
+      )
+    );
+  return (
+    <div class="attached" role="group" aria-labelledby="attached">
+      <h2 id="attached">{words.title}</h2>
+      <List>
+        {files.map((file) => (
+          <AttachmentItem visit={visit} file={file} />
+        ))}
+      </List>
+      {mayChange && (
+        <a class="no-print" href={attachmentsPath(proposal)}>
+          {words.change}
+        </a>
+      )}
+    </div>
+  );
+}
