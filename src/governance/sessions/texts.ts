@@ -146,7 +146,8 @@ export const sessions = {
     means: message<{ time: string }>(
       'An emergency meeting can decide it. Only those who come can vote, and their decision lasts at most {time} unless an ordinary vote ratifies it.',
     ),
-    admitFirst: 'For that, admit it for discussion first.',
+    admitFirst: 'A steward must admit it for discussion first.',
+    admitForIt: 'If it is urgent, admit it for discussion. An emergency meeting can then decide it.',
     call: 'Call an emergency meeting',
     called: 'An emergency meeting will decide',
   },

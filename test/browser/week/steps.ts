@@ -47,7 +47,7 @@ export async function openTwoVotes({ zara, oren, iva, passes }: Group): Promise<
   await iva.getByRole('button', { name: 'Cast my vote' }).waitFor();
 }
 
-/** Takes a little over an hour. Leaves the meeting's vote open with one ballot, too few to raise the barrier. */
+/** Takes under three hours. Only Mara votes, which is too few to raise the barrier. */
 export async function meetInAnEmergency({ zara, oren, mara, passes }: Group): Promise<void> {
   await open(oren, '/proposals/new?kind=raise-barrier');
   await oren.getByLabel('All materials').check();
@@ -59,7 +59,7 @@ export async function meetInAnEmergency({ zara, oren, mara, passes }: Group): Pr
   await submit(oren, 'Submit it');
 
   await zara.goto(oren.url());
-  await sees(zara, 'An emergency meeting can decide it.');
+  await sees(zara, 'An emergency meeting can then decide it.');
   await submit(zara, 'Admit it for discussion');
   await follow(zara, 'Call an emergency meeting');
   expect(await zara.getByRole('checkbox', { name: BARRIER }).isChecked()).toBe(true);
@@ -77,4 +77,5 @@ export async function meetInAnEmergency({ zara, oren, mara, passes }: Group): Pr
 
   await mara.goto(oren.url());
   await voteYes(mara);
+  await passes({ hours: 1, minutes: 30 });
 }

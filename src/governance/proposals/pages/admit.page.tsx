@@ -6,26 +6,25 @@ import { willBeSealed } from '../../privacy/pages/keys.ts';
 import { OPENS_VOTE } from './admit.form.ts';
 import type { ProposalProps } from './proposal.ts';
 
-export function AdmitForm({ visit, seen: { row, possible, opensOnAdmission } }: ProposalProps) {
+export function AdmitForm({ visit, seen: { row, possible, opensOnAdmission, suitsEmergency } }: ProposalProps) {
   const { community, now } = visit;
   const { decisions } = visit.words;
   const { calling } = decisions;
   if (!possible.admit || !community) return null;
   return (
-    <PostForm action={`/proposals/${row.key}/admission`} class="yours">
+    <PostForm action={`/proposals/${row.key}/admission`} class="yours admit">
       <input type="hidden" name="textRevision:number" value={row.textRevision} />
       <p>{decisions.admitHint}</p>
+      {suitsEmergency && <p>{visit.words.sessions.urgent.admitForIt}</p>}
       {opensOnAdmission && (
         <>
           {willBeSealed(visit, row) && <input type="hidden" name="sealed:boolean" value="true" />}
-          <div class="acts">
-            <button class="btn wide" name={OPENS_VOTE} value="true">
-              {calling.admitAndOpen}
-            </button>
-            <p>
-              {calling.opensNow({ closes: visit.formatDeadline(after(now, community.rules.voting)) })} {calling.final}
-            </p>
-          </div>
+          <button class="btn wide" name={OPENS_VOTE} value="true">
+            {calling.admitAndOpen}
+          </button>
+          <p>
+            {calling.opensNow({ closes: visit.formatDeadline(after(now, community.rules.voting)) })} {calling.final}
+          </p>
         </>
       )}
       <div class="acts">

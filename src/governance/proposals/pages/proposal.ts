@@ -51,6 +51,8 @@ interface ProposalPageData {
   readonly possible: AllowedProposalActions;
   /** True if the reader can admit the proposal and open its vote in one tap. */
   readonly opensOnAdmission: boolean;
+  /** True if the charter has emergency meetings, and one could decide the proposal before its vote is called. */
+  readonly suitsEmergency: boolean;
   /** Conflicting votes under way. Empty unless the reader can call this one. */
   readonly rivals: readonly ProposalRow[];
   /** The members who sponsor the text while it waits to be admitted. */

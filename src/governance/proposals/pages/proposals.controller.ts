@@ -46,7 +46,7 @@ import { listPollingLinks, renderPollingSections } from '../../polling/pages/on-
 import { awaitsInspection } from '../../polling/pages/roll/open-roll.ts';
 import { loadOfferedKeys, willBeSealed } from '../../privacy/pages/keys.ts';
 import { renderEarlyCloseOffer } from '../../sessions/pages/early-close.page.tsx';
-import { renderEmergencyOffer } from '../../sessions/pages/emergency-offer.page.tsx';
+import { renderEmergencyOffer, suitsEmergency } from '../../sessions/pages/emergency-offer.page.tsx';
 import { renderWaysToDecide } from '../../sessions/pages/on-proposal.page.tsx';
 import { Histories } from '#history/record/pages/histories.ts';
 import { describeHoldLocation } from '#defence/response/pages/hold-words.ts';
@@ -149,6 +149,7 @@ export class ProposalPages {
       standing: describeVoteStanding(visit, tables, row, await this.loadRunningCount(visit, tables, row)),
       steps: [...listPastSteps(visit, row, moves), ...listUpcomingSteps(visit, row)],
       opensOnAdmission,
+      suitsEmergency: suitsEmergency(visit, tables, row),
       rivals: possible.freeze || opensOnAdmission ? findRivals(tables, row) : [],
       keys: possible.freeze && willBeSealed(visit, row) ? await loadOfferedKeys(visit, row) : undefined,
       comments: rows,

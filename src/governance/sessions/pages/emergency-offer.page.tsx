@@ -26,14 +26,22 @@ const isCalledToDecide = (governance: GovernanceTables, session: SessionRow, row
   ) &&
   !wasDecidedAt(governance, session, row.key);
 
+export const suitsEmergency = ({ community }: Visit, governance: GovernanceTables, row: ProposalRow): boolean =>
+  ['submitted', 'deliberation'].includes(row.state) &&
+  community !== undefined &&
+  emergencyRuleOf(community) !== undefined &&
+  isDecidableInEmergency(governance, row);
+
+/** A steward who can admit the proposal is told in that form instead, before they open an ordinary vote. */
 export async function renderEmergencyOffer(visit: Visit, row: ProposalRow, possible: AllowedProposalActions) {
   const { community, viewer, say, isPast } = visit;
   const { sessions: words, clauses } = visit.words;
   const { urgent } = words;
   const limits = community && emergencyRuleOf(community);
-  if (!limits || isPast || !viewer.member || !(row.state === 'deliberation' || possible.admit)) return null;
-  const [governance, sessions] = [await visit.read(protocolStatusView), await visit.read(sessionsView)];
-  if (!isDecidableInEmergency(governance, row)) return null;
+  if (!limits || isPast || !viewer.member || possible.admit) return null;
+  const governance = await visit.read(protocolStatusView);
+  if (!suitsEmergency(visit, governance, row)) return null;
+  const sessions = await visit.read(sessionsView);
   const called = upcomingSessions(sessions).find((session) => isCalledToDecide(governance, session, row));
   if (called)
     return (
@@ -53,7 +61,7 @@ export async function renderEmergencyOffer(visit: Visit, row: ProposalRow, possi
         {urgent.means({ time: formatDuration(visit, limits.effect) })}{' '}
         {until !== undefined && until > visit.now && words.calling.until({ when: visit.formatDayAndTime(until) })}
       </p>
-      {possible.admit ? (
+      {row.state === 'submitted' ? (
         <p>{urgent.admitFirst}</p>
       ) : mayConvene ? (
         <div class="acts">

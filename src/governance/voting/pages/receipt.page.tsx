@@ -117,8 +117,8 @@ export function ReceiptPage({ visit, row, ballot, statement, steps, waiting, ear
         <b>{receipt.title}</b>
       </h1>
       <p class="big">{describeOwnChoice(visit, row, ballot)}</p>
-      <NextVote visit={visit} waiting={waiting} />
       {earlyClose}
+      <NextVote visit={visit} waiting={waiting} />
       <ReceiptSlip visit={visit} row={row} statement={statement} />
       <p>
         <ButtonLink

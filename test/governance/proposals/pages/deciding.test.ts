@@ -1,6 +1,7 @@
 // A proposal's way through its pages: admission, calling the vote, its roll, comments, and the protocol that comes of it.
 import { generateKeyPairSync } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { sealBallot } from '#governance';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
@@ -153,6 +154,17 @@ describe('admitting a proposal and opening its vote in one tap', () => {
     },
   );
 
+  test('comes after the warning of a conflicting vote', async () => {
+    const writtenAgainst = (await mara.reads('/community')).body.charterRevision;
+    const lasting = (days: number) => ({
+      measure: { kind: 'change-rules', rules: { voting: { days } } },
+      writtenAgainst,
+    });
+    await voting({ title: 'Slow votes', ...lasting(9) });
+    const { text } = await browsers.zara.open(await submitted(mara, lasting(2)));
+    expect(text).toMatch(/conflicts with a vote under way Slow votes .* Admit and open the vote/);
+  });
+
   test('does neither for one’s own proposal, or for a text that has changed', async () => {
     const at = await submitted(town.oren);
     const own = await browsers.oren.send(`${at}/admission`, BOTH);
@@ -175,13 +187,18 @@ test('a ballot leads to the waiting vote that closes soonest, until none is left
   await town.passes({ days: 10 });
   const late = await admitted({ title: 'Late' });
   await browsers.zara.send(`${late}/freeze`, { ...READ, lastDay: town.in({ days: 5 }).slice(0, 10) });
-  const [first, soon] = [await voting({ title: 'First' }), await voting({ title: 'Soon', privacy: 'secret' })];
-  const vote = async (at: string) =>
-    browsers.mara.open((await browsers.mara.send(`${at}/ballot`, { choice: 'yes' })).location ?? '');
+  const [first, soon] = [await voting({ title: 'First' }), await admitted({ title: 'Soon', privacy: 'sealed' })];
+  await browsers.zara.send(`${soon}/freeze`, { ...READ, 'sealed:boolean': 'true' });
+  const vote = async (at: string, choice = 'yes') =>
+    browsers.mara.open((await browsers.mara.send(`${at}/ballot`, { choice })).location ?? '');
   const { text, html } = await vote(first);
   expect(text).toContain('Your vote counts You voted yes. Two more votes are waiting for you. Next vote: Soon');
   expect(html).toContain(`href="${soon}">Next vote`);
-  expect((await vote(soon)).text).toContain('One more vote is waiting for you. Next vote: Late');
+  const [, parameters = ''] = /data-sealing="([^"]+)"/.exec((await browsers.mara.open(soon)).html) ?? [];
+  const { sealing, whose } = JSON.parse(parameters.replaceAll('&quot;', '"'));
+  expect((await vote(soon, await sealBallot(sealing, whose, 'no'))).text).toContain(
+    'One more vote is waiting for you. Next vote: Late',
+  );
   expect((await vote(late)).text).not.toMatch(/Next vote|waiting for you/);
 });
 

@@ -268,6 +268,14 @@ describe('an urgent proposal', () => {
     expect(await textFor(steward, bridge)).not.toContain(OFFER);
   });
 
+  test('waits for admission first, and with a reading period that opens no vote', async () => {
+    const measure = { kind: 'mandate-rally', purpose: 'Pumps', place: 'The cellar', until: town.in({ days: 50 }) };
+    const { id } = (await town.oren.posts('/proposals', { title: 'Pumps', prose: 'Now.', measure })).body;
+    await town.oren.posts(`/proposals/${id}/submission`);
+    expect(await textFor(member, id)).toContain('A steward must admit it for discussion first.');
+    expect(await textFor(steward, id)).toContain('An emergency meeting can then decide it. Admit it Decline it');
+  });
+
   test('leads a steward to the call with itself ticked, and then to the meeting', async () => {
     const chair = steward as Browser;
     const form = `/sessions/new?kind=emergency&proposal=${lifeboat}`;
