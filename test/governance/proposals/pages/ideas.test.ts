@@ -64,6 +64,17 @@ describe('an idea', () => {
     expect((await town.anybody.reads(`${at}/comments`)).body.rows).toEqual([]);
   });
 
+  test('keeps its title and words in the form of every kind of decision that it is offered', async () => {
+    const at = await share('Anything');
+    const links = [...(await mara.open(`${at}/submission`)).html.matchAll(/href="([^"]+\/measure\?[^"]+)"/g)];
+    expect(links.map(([, link]) => link)).toContain(`${at}/measure?kind=quota`);
+    for (const [, link = ''] of links)
+      expect([link, fieldsOn((await mara.open(link)).html, `${at}/measure`)]).toMatchObject([
+        link,
+        { title: 'Anything', prose: 'Ours is worn out.' },
+      ]);
+  });
+
   test('once submitted, asks a steward to admit it and other members to support each text', async () => {
     const at = await share('A new roof');
     const tasksOf = async (reader: Person) =>
