@@ -10,7 +10,13 @@ import { call } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 
 /** Parts of paths that are no ids. */
-const NAMED: Readonly<Record<string, string>> = { role: 'keeper', scope: 'all', medium: 'a1'.repeat(32), number: '1' };
+const NAMED: Readonly<Record<string, string>> = {
+  role: 'keeper',
+  scope: 'all',
+  medium: 'a1'.repeat(32),
+  attachment: 'a1'.repeat(32),
+  number: '1',
+};
 
 const AT_ONCE = 8;
 const REFUSED_AS = ['MalformedRequest', 'NotJson', 'ListTooLong', 'NestedTooDeeply'];
