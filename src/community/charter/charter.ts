@@ -6,10 +6,10 @@ import type { Encrypted } from '#runtime';
 import { barrierIdOf, applyBarrierEvent, barriersInForceAt, type Barrier } from './barrier.ts';
 import type { CharterEvent, FounderInvitation, CharterPart, TrackedPart } from './charter.events.ts';
 import { coversMaterial, quotasIn, type Binding, type Clause, type Quota } from './clause.ts';
+import { applyClauseSuspensionEvent, isSuspensionActive, type Suspension } from './clause-suspension.ts';
 import { applyHoldEvent, type Hold } from './hold.ts';
 import type { Order } from './order.ts';
 import { emergencyDecisionOf, applyRatification, type EmergencyState } from './ratification.ts';
-import type { PersonId } from '../people/person.ts';
 import { settingsChangedBy } from './rule-changes.ts';
 import type { Rules } from './rules.ts';
 
@@ -34,20 +34,6 @@ export interface ProtocolInForce {
   /** For each clause id, the charter revision that introduced its current wording. */
   readonly clausesFrom: Readonly<Record<string, number>>;
   readonly until?: Instant;
-}
-
-/** A current or past suspension of a clause whose protocol is still in force. */
-export interface Suspension {
-  readonly protocol: string;
-  readonly clause: string;
-  readonly until: Instant;
-  readonly over: boolean;
-  /** When the clause was first suspended. */
-  readonly since: Instant;
-  /** The guardians who have suspended this clause. Each may do so only once. */
-  readonly by: readonly PersonId[];
-  /** Set if a vote extended the suspension: the proposal's id, and the previous end time. */
-  readonly ratified?: { readonly by: string; readonly before: Instant };
 }
 
 /**
@@ -112,8 +98,6 @@ export const isInForce = (state: Charter): state is CharterInForce => state.stat
 export const findProtocolInForce = (state: Charter, protocol: string): ProtocolInForce | undefined =>
   state.status === 'absent' ? undefined : state.protocols.find((one) => one.protocol === protocol);
 
-const isSuspensionActive = ({ over, until }: Suspension, at: Instant): boolean => !over && at < until;
-
 /** The protocols in force, each with the clauses that are suspended at the given time. */
 export const protocolBindingsAt = (state: Charter, at: Instant): readonly Binding[] =>
   state.status === 'absent'
@@ -153,14 +137,6 @@ export const clausesChangedSince = (state: Charter, protocol: string, time: numb
   Object.entries(findProtocolInForce(state, protocol)?.clausesSince ?? {}).flatMap(([clause, since]) =>
     msOf(since) > time ? clause : [],
   );
-
-/** The clause's active suspension at the given time, if any. */
-export const suspensionOf = (
-  { suspensions }: Pick<CharterInForce, 'suspensions'>,
-  { protocol, clause }: Pick<Suspension, 'protocol' | 'clause'>,
-  at: Instant,
-): Suspension | undefined =>
-  suspensions.find((one) => one.protocol === protocol && one.clause === clause && isSuspensionActive(one, at));
 
 /**
  * The id of the proposal that last changed a part of the charter. Undefined if no proposal has, or if the part's last
@@ -279,43 +255,6 @@ const isTemporaryEmergencyChange = ({ emergencies }: FoundedCharter, event: Char
   event.type === 'BarrierRestored' ||
   (event.type === 'ProtocolEnded' && emergencies.some(({ proposal }) => proposal === event.data.proposal));
 
-function applySuspensionEvent(
-  state: FoundedCharter,
-  event: Recorded<Extract<CharterEvent, { type: 'ClauseSuspended' | 'SuspensionRatified' | 'SuspensionEnded' }>>,
-): FoundedCharter {
-  switch (event.type) {
-    case 'ClauseSuspended': {
-      const { protocol, clause, until, by } = event.data;
-      const isSameClause = (one: Suspension): boolean => one.protocol === protocol && one.clause === clause;
-      const { since = instantOf(event.time), by: others = [] } = state.suspensions.find(isSameClause) ?? {};
-      return {
-        ...state,
-        suspensions: [
-          ...state.suspensions.filter((one) => !isSameClause(one)),
-          { protocol, clause, until, over: false, since, by: [...others, by] },
-        ],
-      };
-    }
-    case 'SuspensionRatified': {
-      const { proposal, protocol, clause, until } = event.data;
-      const extendSuspension = (one: Suspension): Suspension =>
-        one.protocol === protocol && one.clause === clause
-          ? { ...one, until, ratified: { by: proposal, before: one.until } }
-          : one;
-      return recordEnactmentResult({ ...state, suspensions: state.suspensions.map(extendSuspension) }, proposal, {
-        charterRevision: state.revision,
-      });
-    }
-    case 'SuspensionEnded': {
-      const { protocol, clause, charterRevision } = event.data;
-      if (findProtocolInForce(state, protocol)?.charterRevision !== charterRevision) return state;
-      const endSuspension = (one: Suspension): Suspension =>
-        one.protocol === protocol && one.clause === clause ? { ...one, over: true } : one;
-      return { ...state, suspensions: state.suspensions.map(endSuspension) };
-    }
-  }
-}
-
 function applyCharterEvent(
   state: FoundedCharter,
   event: Recorded<Exclude<CharterEvent, { type: 'CommunityFounded' }>>,
@@ -365,9 +304,15 @@ function applyCharterEvent(
       return markPartChanged(removeProtocol(state, protocol), `protocol ${protocol}`, charterRevision);
     }
     case 'ClauseSuspended':
-    case 'SuspensionRatified':
+      return { ...state, suspensions: applyClauseSuspensionEvent(state.suspensions, event) };
+    case 'SuspensionRatified': {
+      const extended = { ...state, suspensions: applyClauseSuspensionEvent(state.suspensions, event) };
+      return recordEnactmentResult(extended, event.data.proposal, { charterRevision: state.revision });
+    }
     case 'SuspensionEnded':
-      return applySuspensionEvent(state, event);
+      return findProtocolInForce(state, event.data.protocol)?.charterRevision === event.data.charterRevision
+        ? { ...state, suspensions: applyClauseSuspensionEvent(state.suspensions, event) }
+        : state;
     case 'RulesChanged':
       return changeRules(state, event.data);
     case 'BarrierRaised':
@@ -398,20 +343,12 @@ function applyCharterEvent(
           }
         : kept;
     }
-    case 'EmergencyAnnulled': {
-      const { proposal, suspended } = event.data;
-      const undoExtension = (one: Suspension): Suspension => {
-        const { ratified: _, ...before } = one;
-        return one.protocol === suspended?.protocol && one.clause === suspended.clause
-          ? { ...before, until: suspended.until }
-          : one;
-      };
+    case 'EmergencyAnnulled':
       return {
         ...state,
-        emergencies: state.emergencies.filter((one) => one.proposal !== proposal),
-        suspensions: state.suspensions.map(undoExtension),
+        emergencies: state.emergencies.filter((one) => one.proposal !== event.data.proposal),
+        suspensions: applyClauseSuspensionEvent(state.suspensions, event),
       };
-    }
     case 'MeasureRefused':
       return recordEnactmentResult(state, event.data.proposal, {
         charterRevision: state.revision,

@@ -6,6 +6,7 @@ export * from './barrier.ts';
 export * from './catalogue.ts';
 export * from './charter.events.ts';
 export * from './charter.ts';
+export * from './clause-suspension.ts';
 export * from './clause.ts';
 export * from './conflicts.ts';
 export * from './decision-rule.ts';

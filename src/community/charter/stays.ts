@@ -1,6 +1,7 @@
 // Works out when a material must leave its custodian under the time limits in force.
 import { after, type Instant } from '#kernel';
-import { suspensionOf, type Charter } from './charter.ts';
+import type { Charter } from './charter.ts';
+import { suspensionOf } from './clause-suspension.ts';
 import { coversMaterial } from './clause.ts';
 
 /** A party has held a material since the given time. */
