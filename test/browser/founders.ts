@@ -69,6 +69,7 @@ export async function admit(browser: Pages, steward: Page, name: string): Promis
   await submit(steward, 'Invite one person');
   const page = await joins(browser, await linkOn(steward, 0), name, 'Join');
   await turnTo(steward, 'People');
+  await follow(steward, `Let ${name} in`);
   await submit(steward, `Let ${name} in`);
   return page;
 }

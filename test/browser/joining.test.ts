@@ -59,6 +59,7 @@ inBrowser('founding and joining', (browser) => {
 
     await zara.goto(`${here.url}/members`);
     expect(await barriers(zara)).toEqual([]);
+    await press(zara.getByRole('link', { name: 'Let Mara in' }));
     await press(zara.getByRole('button', { name: 'Let Mara in' }));
     await zara.getByRole('heading', { name: '4 people decide together.' }).waitFor();
     await mara.reload();

@@ -22,7 +22,14 @@ export const isAnew = ({ type, data }: Recorded): boolean =>
 /** Each of them once for a dispute. */
 const OF_DISPUTE = ['ArbitersDrawn', 'RulingExtended', 'DisputeRuled', 'DisputeLapsed', 'VoteRecounted'];
 /** Enactment, whatever was enacted: one of these for a proposal, at most. */
-const ENACTING = ['ProtocolEnacted', 'ProtocolRepealed', 'RulesChanged', 'ResolutionAdopted', 'MeasureOrdered'];
+const ENACTING = [
+  'ProtocolEnacted',
+  'ProtocolRepealed',
+  'RulesChanged',
+  'CharterTextChanged',
+  'ResolutionAdopted',
+  'MeasureOrdered',
+];
 
 /**
  * - Every event of a proposal is a move that the machine has from where the proposal is: so there is no second close, certificate, veto or enactment.

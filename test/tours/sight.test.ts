@@ -196,6 +196,7 @@ const EXAMPLES: readonly (
   { type: 'SuspensionRatified', data: { proposal, protocol: 'p', clause: 'c', charterRevision: 2, until: NOON } },
   { type: 'SuspensionEnded', data: { protocol: 'p', clause: 'c', charterRevision: 2 } },
   { type: 'RulesChanged', data: { proposal, rules: FOUNDING_RULES, charterRevision: 4 } },
+  { type: 'CharterTextChanged', data: { proposal, charterText: 'Ours.', charterRevision: 5 } },
   { type: 'ResolutionAdopted', data: { proposal, title: 't', prose: 'p' } },
   { type: 'MeasureOrdered', data: { proposal, order: { kind: 'recall-role', person: 'person', role: 'keeper' } } },
   {

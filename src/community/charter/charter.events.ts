@@ -42,7 +42,7 @@ export interface ProtocolOrigin {
 }
 
 /** A part of the charter that can change independently of the others. */
-export type CharterPart = 'rules' | `protocol ${string}` | `barrier ${string}`;
+export type CharterPart = 'text' | 'rules' | `protocol ${string}` | `barrier ${string}`;
 
 /** What the last change is recorded for: each part, and each setting of the rules. */
 export type TrackedPart = CharterPart | `setting ${string}`;
@@ -146,6 +146,11 @@ export type CharterEvent =
   | Event<'SuspensionEnded', { readonly protocol: string; readonly clause: string; readonly charterRevision: number }>
   /** `rules` is the complete new set of rules. */
   | Event<'RulesChanged', { readonly proposal: string; readonly rules: Rules; readonly charterRevision: number }>
+  /** `charterText` is the complete new text. */
+  | Event<
+      'CharterTextChanged',
+      { readonly proposal: string; readonly charterText: string; readonly charterRevision: number }
+    >
   | Event<'ResolutionAdopted', { readonly proposal: string; readonly title: string; readonly prose: string }>
   /**
    * A vote has decided something about a person or a party. The order is carried out later, on the stream of that
@@ -196,6 +201,7 @@ export const charterEvents = describeEvents<CharterEvent>({
   SuspensionRatified: { wire: 'community.suspension-ratified.v1', visibility: 'public' },
   SuspensionEnded: { wire: 'community.suspension-ended.v1', visibility: 'public' },
   RulesChanged: { wire: 'community.rules-changed.v1', visibility: 'public' },
+  CharterTextChanged: { wire: 'community.charter-text-changed.v1', visibility: 'public' },
   ResolutionAdopted: { wire: 'community.resolution-adopted.v1', visibility: proposalReaders },
   MeasureOrdered: { wire: 'community.measure-ordered.v1', visibility: proposalReaders },
   ...barrierEvents,

@@ -64,6 +64,7 @@ export type Charter =
       readonly name: string;
       readonly timeZone: string;
       readonly language: string;
+      readonly charterText: string;
       readonly rules: Rules;
       readonly firstFounder: string;
       readonly firstFounderName: Encrypted;
@@ -212,7 +213,7 @@ function findClauseStartDates(
 
 function evolve(state: Charter, event: Recorded<CharterEvent>): Charter {
   if (event.type === 'CommunityFounded') {
-    const { charterText: _, founderInvitations, ...founded } = event.data;
+    const { founderInvitations, ...founded } = event.data;
     return {
       status: 'forming',
       ...founded,
@@ -315,6 +316,10 @@ function applyCharterEvent(
         : state;
     case 'RulesChanged':
       return changeRules(state, event.data);
+    case 'CharterTextChanged': {
+      const { proposal, charterText, charterRevision } = event.data;
+      return { ...recordChangeByProposal(state, proposal, 'text', charterRevision), charterText };
+    }
     case 'BarrierRaised':
     case 'BarrierLifted':
     case 'BarrierRestored':

@@ -24,6 +24,8 @@ export const charterEvents = {
     ResolutionAdopted: 'The resolution {proposal} was adopted.',
     'RulesChanged proposal': '{proposal} changed the charter settings.',
     RulesChanged: 'A vote changed the [charter settings](/charter).',
+    'CharterTextChanged proposal': '{proposal} changed the charter’s text.',
+    CharterTextChanged: 'A vote changed the [charter’s text](/charter).',
     SunsetAnnounced: 'Members were reminded that the protocol {protocol} expires on {until}.',
   },
 };

@@ -4,6 +4,7 @@ import { charterEvents } from './charter.events.ts';
 
 export * from './barrier.ts';
 export * from './catalogue.ts';
+export * from './charter-text.ts';
 export * from './charter.events.ts';
 export * from './charter.ts';
 export * from './clause-suspension.ts';

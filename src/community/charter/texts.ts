@@ -8,6 +8,13 @@ export const charter = {
     'Members vote on proposals. A proposal can create a protocol: a rule that Biolithic enforces. The settings below say how votes work, and only a vote can change them.',
   changeIt: 'Change',
   propose: message<{ setting: string }>('Propose a change: {setting}'),
+  text: {
+    title: 'What we agree on',
+    willRead: message<{ text: string }>('The charter’s text becomes: “{text}”'),
+    replaces: message<{ text: string }>('It replaces: “{text}”'),
+    difference: 'The charter’s text',
+    overtaken: 'The charter’s text has changed. This is what your text would now do to it:',
+  },
   off: 'Not in use',
   groups: {
     deciding: 'How we decide',

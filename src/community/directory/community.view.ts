@@ -129,6 +129,8 @@ export const communityView = view<
     },
     RulesChanged: ({ data: { rules, charterRevision } }, rows) =>
       rows.community.change(SELF, { rules, charterRevision }),
+    CharterTextChanged: ({ data: { charterText, charterRevision } }, rows) =>
+      rows.community.change(SELF, { charterText, charterRevision }),
     ProtocolEnacted: updateCharterRevision,
     ProtocolRepealed: updateCharterRevision,
     ProtocolEnded: updateCharterRevision,

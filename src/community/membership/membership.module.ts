@@ -9,7 +9,7 @@ import { MembershipController, StrikingController, SuspensionOfMemberController 
 import { finder } from './pages/finder.ts';
 import { MemberStandingPages } from './pages/member.controller.ts';
 import { MemberPages } from './pages/members.controller.ts';
-import { membershipForms } from './pages/membership.forms.ts';
+import { membershipForms } from './pages/membership.forms.tsx';
 import { SuspensionPages } from './pages/suspension.controller.ts';
 
 @Module(

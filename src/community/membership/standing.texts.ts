@@ -24,6 +24,8 @@ export const standing = {
     resting: 'This role is paused during the suspension.',
     layDown: 'Step down',
     layDownOf: message<{ role: string }>('Step down: {role}'),
+    indispensable: 'You cannot step down yet, because the community would have too few people in this role.',
+    successor: 'Propose a successor',
     actsFor: message<{ party: string }>('Acts for {party}'),
     story: 'Membership',
     asked: 'Asked to join',

@@ -10,6 +10,13 @@ export const membership = {
       'Your membership and your roles end at once. The community looks after any lots you hold, and you keep what you own. Ballots you have cast still count. You can apply again later.',
     submit: 'End my membership',
   },
+  stepDown: {
+    title: 'Step down',
+    which: message<{ role: string }>('You will no longer be {role}.'),
+    fields: {},
+    consequence: 'The role ends at once, and only a vote can give it back to you. You stay a member.',
+    submit: 'Step down now',
+  },
   apply: {
     title: 'Apply again',
     fields: {},

@@ -159,6 +159,7 @@ export const joining = {
     },
     asKeeper: 'Also make them a keeper, who receives and hands over material',
     admit: message<{ name: string }>('Let {name} in'),
+    forGood: 'Once somebody is in, only a vote can expel them or take a role away.',
     another: message<{ name: string }>('This is not the same {name} who is already a member'),
     refuse: 'Refuse',
     reasons: 'Why not?',

@@ -164,6 +164,8 @@ function toCharterEvent(
         type: 'RulesChanged',
         data: { proposal, rules: applyRulesChange(state.rules, measure.rules), charterRevision },
       };
+    case 'change-charter-text':
+      return { type: 'CharterTextChanged', data: { proposal, charterText: measure.text, charterRevision } };
     case 'raise-barrier': {
       const { kind: _, until, ...barrier } = measure;
       return {

@@ -1,6 +1,6 @@
 // Decides a proposal's steps from draft to freeze: drafting, rebasing, submitting, admitting, withdrawing and freezing.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
-import { communityRejections, holdsRole, isInForce, isMember } from '#community';
+import { canonicalCharterText, communityRejections, holdsRole, isInForce, isMember } from '#community';
 import { checkBaseRevision, requireBaseRevision } from './basis.ts';
 import { charterChangeSince } from './charter-changes.ts';
 import { ballotTermsFor, canonicalInstant, decideFreeze, type FreezeContext } from './freezing.ts';
@@ -56,6 +56,10 @@ export function toProposedText({ title, prose, measure, topic, requires = [], pr
 }
 
 function toSingleMeasureText({ title, prose, measure }: Omit<StatedOption, 'option'>): ProposedText<SingleMeasure> {
+  if (measure.kind === 'change-charter-text') {
+    const [text, replaces] = [canonicalCharterText(measure.text), canonicalCharterText(measure.replaces)];
+    return { title, prose, measure: { kind: measure.kind, text, replaces } };
+  }
   // The JSON round trip drops undefined fields.
   const plain = JSON.parse(JSON.stringify(measure)) as SingleMeasure;
   return {

@@ -101,6 +101,20 @@ class ChangeRules {
   readonly rules!: StatedRules;
 }
 
+class ChangeCharterText {
+  @Doc('Replaces the charter’s text. The vote uses the same decision rule as a rule change.')
+  @Equals('change-charter-text')
+  readonly kind!: 'change-charter-text';
+
+  @Doc('The complete new text.')
+  @IsText(50_000)
+  readonly text!: string;
+
+  @Doc('The text in force: the community’s `charterText`. Voters see the difference from it.')
+  @IsText(50_000)
+  readonly replaces!: string;
+}
+
 class OnRole {
   @Doc('The member’s id.')
   @IsUUID()
@@ -180,6 +194,7 @@ class Resolution {
 export const SINGLE_MEASURES = {
   'repeal-protocol': RepealProtocol,
   'change-rules': ChangeRules,
+  'change-charter-text': ChangeCharterText,
   'grant-role': GrantRole,
   'recall-role': RecallRole,
   'expel-member': ExpelMember,

@@ -33,6 +33,8 @@ export type SingleMeasure =
     }
   | { readonly kind: 'repeal-protocol'; readonly protocol: string }
   | { readonly kind: 'change-rules'; readonly rules: RulesChange }
+  /** Carries the text that it `replaces`, so that the freeze fixes the difference that voters see. */
+  | { readonly kind: 'change-charter-text'; readonly text: string; readonly replaces: string }
   /** Grants a member a role, recalls a role, or expels a member. */
   | OrderOnPerson
   /** Registers a party, makes it an ally, or expels it. */
@@ -87,6 +89,7 @@ export const MEASURE_KINDS = Object.keys({
   'adopt-protocol': true,
   'repeal-protocol': true,
   'change-rules': true,
+  'change-charter-text': true,
   'grant-role': true,
   'recall-role': true,
   'expel-member': true,
@@ -158,7 +161,7 @@ export function decidedTextOf(
  * An expulsion needs the same majority as a rule change (two thirds: Robert's Rules of Order, section 63).
  */
 export const decisionClassOf = (measure: Measure): DecisionClass =>
-  singleMeasuresOf(measure).some(({ kind }) => kind === 'change-rules' || kind === 'expel-member')
+  singleMeasuresOf(measure).some(({ kind }) => ['change-rules', 'change-charter-text', 'expel-member'].includes(kind))
     ? 'charter'
     : 'ordinary';
 
@@ -192,6 +195,7 @@ export const decisionRuleFor = (measure: Measure, rules: Rules): DecisionRule =>
 export function charterPartOf(measure: SingleMeasure): CharterPart | undefined {
   if ('protocol' in measure) return `protocol ${measure.protocol}`;
   if ('barrier' in measure) return `barrier ${measure.barrier}`;
+  if (measure.kind === 'change-charter-text') return 'text';
   return measure.kind === 'change-rules' ? 'rules' : undefined;
 }
 

@@ -5,6 +5,7 @@ import {
   clausesChangedSince,
   findProtocolInForce,
   isBarrierLiftable,
+  isCharterText,
   areRulesEquivalent,
   type CharterInForce,
   type CharterPart,
@@ -31,6 +32,8 @@ function isMoot({ title, prose, measure }: ProposedText<SingleMeasure>, state: C
       return !isBarrierLiftable(state, measure.barrier, now);
     case 'change-rules':
       return areRulesEquivalent(applyRulesChange(state.rules, measure.rules), state.rules);
+    case 'change-charter-text':
+      return isCharterText(state, measure.text);
     default:
       return false;
   }

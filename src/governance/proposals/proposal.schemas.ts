@@ -129,7 +129,8 @@ export const proposalPage = rowOf(
       oneOf: [...Object.values(SINGLE_MEASURES), ChooseOne],
       description: 'What happens if the proposal passes.',
     },
-    touched: 'What changed after the freeze and prevented enactment, if anything: `rules` or `protocol <code>`.',
+    touched:
+      'What changed after the freeze and prevented enactment, if anything: `text`, `rules` or `protocol <code>`.',
     corrections: {
       ...objectOf<RollCorrections>({
         added: { type: 'array', items: { type: 'string' }, description: 'Ids of the people added to the roll.' },

@@ -44,7 +44,7 @@ export const proposalRejections = defineRejections({
   ],
   NeedsRebase: [
     409,
-    'another decision has changed the same protocol or charter setting',
+    'another decision has changed the same protocol or part of the charter',
     'The proposer needs to rewrite this proposal first.',
   ],
   NoSuchCharterRevision: [422, 'this revision of the charter does not exist yet', 'Base your text on the current one.'],
@@ -83,6 +83,12 @@ export const proposalRejections = defineRejections({
     'The service handles this automatically, so you do not need to do anything.',
   ],
   RulesUnchanged: [422, 'these settings are the same as the current ones', 'Change at least one of them.'],
+  CharterTextUnchanged: [422, 'this text is the same as the charter’s', 'Change at least one word.'],
+  CharterTextOutdated: [
+    409,
+    'the text that this would replace is not the charter’s current text',
+    'Read the charter, and start again from what it says now.',
+  ],
   NoLongerWithdrawable: [
     409,
     'this proposal can no longer be withdrawn',

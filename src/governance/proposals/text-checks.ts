@@ -7,6 +7,7 @@ import {
   findHoldToRepeat,
   findProtocolInForce,
   isBarrierLiftable,
+  isCharterText,
   membership as standing,
   party,
   areRulesEquivalent,
@@ -82,6 +83,8 @@ export const TEXT_REJECTIONS = [
   'NoSuchHold',
   'InvalidRules',
   'RulesUnchanged',
+  'CharterTextUnchanged',
+  'CharterTextOutdated',
   'NotAMember',
   'RoleHeldAlready',
   'RoleNotHeld',
@@ -155,6 +158,9 @@ function checkSingleMeasure(
       if (fault !== undefined) return communityRejections.InvalidRules({ fault });
       return areRulesEquivalent(rules, charter.rules) ? proposalRejections.RulesUnchanged() : undefined;
     }
+    case 'change-charter-text':
+      if (!isCharterText(charter, measure.replaces)) return proposalRejections.CharterTextOutdated();
+      return isCharterText(charter, measure.text) ? proposalRejections.CharterTextUnchanged() : undefined;
     case 'grant-role':
     case 'recall-role':
     case 'expel-member':

@@ -22,7 +22,8 @@ export const writing = {
       'grant-role': told('Give somebody a role', 'Give one member an office, such as steward or keeper.'),
       resolution: told('Adopt a resolution', 'Put an opinion or a plan on record. Nothing is enforced.'),
       'choose-one': told('Choose between options', 'Members tick or rank several options, and one wins.'),
-      'change-rules': told('Change how we decide', 'Voting times, majorities, meetings and other charter settings.'),
+      'change-rules': told('Change how we decide', 'The charter’s text, voting times, majorities and other settings.'),
+      'change-charter-text': told('Change the charter’s text', 'Members see the difference when they vote.'),
       'adopt-protocol': told(
         'Write a protocol for a material',
         'Who may receive it, how long it may stay, reports and shares.',
@@ -127,6 +128,7 @@ export const writing = {
       'ratify-emergency': message<{ title: string }>('Confirm “{title}”'),
       /** Titles are public, so this one does not name the place. */
       'repeat-hold': message('Repeat a hold'),
+      'change-charter-text': message('Change the charter’s text'),
       'ratify-suspension': message<{ title: string }>('Keep a rule of “{title}” suspended'),
     },
     measures: {
@@ -280,7 +282,7 @@ export const writing = {
       act: 'Save it',
       next: 'It then goes back to discussion and a vote.',
       notNow:
-        'Only its proposer can rewrite it, and only after another decision has changed the same protocol or charter setting.',
+        'Only its proposer can rewrite it, and only after another decision has changed the same protocol or part of the charter.',
     },
     sameMatter: 'You cannot change the subject here. For a different subject, make a new proposal.',
     moved: {

@@ -86,7 +86,7 @@ export const certificationProcess = process<ProposalEvent | TrusteeEvent | Unsea
 
 export const enactMeasureProcess = process<ProposalEvent | CharterEvent>()({
   name: 'enacting',
-  version: 6,
+  version: 7,
   opens: {
     ProposalCertified: (event) => (event.data.outcome === 'passed' ? immediateTask(event) : undefined),
     ProposalReleased: immediateTask,
@@ -98,6 +98,7 @@ export const enactMeasureProcess = process<ProposalEvent | CharterEvent>()({
     ProtocolEnacted: proposalIdOf,
     ProtocolRepealed: proposalIdOf,
     RulesChanged: proposalIdOf,
+    CharterTextChanged: proposalIdOf,
     ResolutionAdopted: proposalIdOf,
     MeasureOrdered: proposalIdOf,
     EnactmentRefused: proposalIdOf,
@@ -145,11 +146,12 @@ export const carryOutOrderProcess = process<ProposalEvent | CharterEvent | Membe
 
 export const concludeEnactmentProcess = process<ProposalEvent | CharterEvent | MembershipEvent | PartyEvent>()({
   name: 'concluding',
-  version: 7,
+  version: 8,
   opens: {
     ProtocolEnacted: immediateTask,
     ProtocolRepealed: immediateTask,
     RulesChanged: immediateTask,
+    CharterTextChanged: immediateTask,
     ResolutionAdopted: immediateTask,
     EnactmentRefused: immediateTask,
     // A barrier ordered by a guardian has no proposal to conclude.

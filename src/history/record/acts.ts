@@ -70,6 +70,7 @@ const SEQUENCES: readonly Sequence[] = [
       'ProtocolEnacted',
       'ProtocolRepealed',
       'RulesChanged',
+      'CharterTextChanged',
       'ResolutionAdopted',
       'SuspensionRatified',
       'BarrierRaised',

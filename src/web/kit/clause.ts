@@ -238,6 +238,11 @@ export function measureInWords(
           until: say.end.day(measure.until),
         }),
       ];
+    case 'change-charter-text':
+      return [
+        visit.words.charter.text.willRead({ text: measure.text }),
+        visit.words.charter.text.replaces({ text: measure.replaces }),
+      ];
     case 'repeat-hold':
       return [visit.words.holds.repeats];
     case 'ratify-emergency':

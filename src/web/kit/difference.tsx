@@ -25,3 +25,13 @@ export function TextDiff({ visit, from, to }: { readonly visit: Visit; readonly 
   });
   return dir ? <span dir={dir}>{passages}</span> : <>{passages}</>;
 }
+
+/** Explains the marks. Screen readers do not need it. */
+export function TextDiffKey({ visit }: { readonly visit: Visit }) {
+  const { lost, gained } = visit.words.decisions.amendments;
+  return (
+    <p class="soft" aria-hidden="true">
+      <del>{lost}</del> · <ins>{gained}</ins>
+    </p>
+  );
+}

@@ -18,6 +18,7 @@ export const charter: CastTour = {
     ProtocolEnded: EVERYBODY,
     SunsetAnnounced: EVERYBODY,
     RulesChanged: EVERYBODY,
+    CharterTextChanged: EVERYBODY,
     ResolutionAdopted: DECISION_READERS,
   },
 
@@ -76,11 +77,16 @@ export const charter: CastTour = {
   },
 
   async walk(town) {
-    const { anybody, mira, does, approves, readsAll } = town;
+    const { anybody, mira, does, refuses, approves, readsAll } = town;
     const before = await town.head();
+    const rewording = (replaces: string, text: string) => ({ kind: 'change-charter-text', replaces, text });
+    const draft = (measure: object) => ({ title: 'Our words', prose: 'They are clearer.', measure });
+    await refuses('CharterTextUnchanged', mira, 'POST /proposals', draft(rewording('Ours.', 'Ours.')));
+    await refuses('CharterTextOutdated', mira, 'POST /proposals', draft(rewording('Theirs.', 'All ours.')));
     const [resolution] = await approves(
       { kind: 'resolution' },
       { kind: 'change-rules', rules: { token: { days: 60 } } },
+      rewording('Ours.', 'All ours.'),
       { kind: 'adopt-protocol', protocol: 'for-a-while', clauses: [] },
       { kind: 'adopt-protocol', protocol: 'for-a-week', clauses: [], until: town.in({ days: 7 }) },
     );

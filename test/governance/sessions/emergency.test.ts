@@ -113,6 +113,7 @@ describe('an emergency', () => {
   });
 
   test.each<[string, Measure]>([
+    ['the charter’s text', { kind: 'change-charter-text', replaces: 'Ours.', text: 'All ours.' }],
     ['rules, its own limits among them', { kind: 'change-rules', rules: { emergency: LIMITS } }],
     ['a role that is granted', { kind: 'grant-role', person: ILMARI, role: 'guardian' }],
     ['a role that is recalled', { kind: 'recall-role', person: ILMARI, role: 'guardian' }],

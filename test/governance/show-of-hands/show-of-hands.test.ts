@@ -93,6 +93,9 @@ describe('calling a show of hands', () => {
 
   test('is not for changing the rules, nor for a secret vote', () => {
     call({}, { ...text, measure: { kind: 'change-rules', rules: { sponsors: 3 } } }).thenRefused('NotForShowOfHands');
+    call({}, { ...text, measure: { kind: 'change-charter-text', replaces: 'Ours.', text: 'All ours.' } }).thenRefused(
+      'NotForShowOfHands',
+    );
     const privacy = { usual: 'secret', persons: 'secret', allowed: [], trustees: 2, release: { days: 2 } } as const;
     call(ruled({ showOfHands: true, privacy })).thenRefused('NotForShowOfHands');
   });

@@ -25,11 +25,12 @@ interface GroupProps extends Props {
   readonly isOpen?: boolean;
 }
 
+const mayPropose = ({ viewer, isPast }: Visit): boolean => viewer.member && !isPast;
+
 /** Other pages link to a setting by its id. Browsers open the fold that holds it. */
 function SettingsFold({ visit, community, title, rules, isOpen }: GroupProps) {
   if (rules.length === 0) return null;
   const { charter } = visit.words;
-  const mayPropose = visit.viewer.member && !visit.isPast;
   return (
     <section class="fold">
       <details open={isOpen}>
@@ -40,7 +41,7 @@ function SettingsFold({ visit, community, title, rules, isOpen }: GroupProps) {
           <div class="setting" id={rule}>
             <h3>{charter.rules[rule]}</h3>
             <p>{describeCharterRule(visit, community.rules, rule)}</p>
-            {mayPropose && (
+            {mayPropose(visit) && (
               <a href={`/charter/rules/${rule}`} aria-label={charter.propose({ setting: charter.rules[rule] })}>
                 {charter.changeIt}
               </a>
@@ -63,8 +64,17 @@ export function CharterPage(props: Props) {
       <Headline detail={charter.explained}>
         {its} <b>{says}</b>
       </Headline>
-      <section>
+      <section class="setting" id="text">
+        <h2>{charter.text.title}</h2>
         <UserText class="big">{people.said({ text: community.charterText })}</UserText>
+        {mayPropose(visit) && (
+          <a
+            href="/proposals/new?kind=change-charter-text"
+            aria-label={charter.propose({ setting: charter.text.title })}
+          >
+            {charter.changeIt}
+          </a>
+        )}
       </section>
       {groups.map((group) => (
         <SettingsFold

@@ -1,5 +1,6 @@
 // The part of the members page where stewards admit or refuse applicants.
 import type { MemberShown } from '#community';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -24,25 +25,14 @@ function ApplicationItem({
   const name = visit.name(person);
   const isRefused = visit.refused !== undefined && visit.params['person'] === person;
   const typed = isRefused ? visit.refused?.typed.get('reasons') : undefined;
-  const hasNamesake = isRefused && visit.refused?.rejection.name === 'NamedAsRegistered';
   return (
     <li>
       <h3>{name}</h3>
       <p class="soft">{members.since({ when: appliedAt === null ? '' : visit.formatDayAndTime(appliedAt) })}</p>
       {isRefused && <ErrorSummary visit={visit} labels={{ reasons: members.reasons }} />}
-      <PostForm action={`/members/${person}/admission`}>
-        <label class="tick-box">
-          <input type="checkbox" name="roles[]" value="keeper" />
-          {members.asKeeper}
-        </label>
-        {hasNamesake && (
-          <label class="tick-box">
-            <input type="checkbox" name="member" value="new" required />
-            {members.another({ name })}
-          </label>
-        )}
-        <button class="btn">{members.admit({ name })}</button>
-      </PostForm>
+      <p class="acts">
+        <ButtonLink href={`/members/${person}/admission`}>{members.admit({ name })}</ButtonLink>
+      </p>
       <details open={typed !== undefined}>
         <summary>{members.refuse}</summary>
         <PostForm action={`/members/${person}/refusal`}>
@@ -78,6 +68,7 @@ function AdmitSeveralForm({ visit, applicants }: Props) {
             {visit.name(person)}
           </label>
         ))}
+        <p class="consequence">{visit.words.joining.members.forGood}</p>
         <div class="acts">
           <button class="btn">{several.admit}</button>
         </div>

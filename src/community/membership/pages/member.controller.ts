@@ -1,4 +1,4 @@
-// Serves a member's page, and the forms that change their roles and membership.
+// Serves a member's page, and the forms that confirm or stop striking them off.
 import { Controller } from '@nestjs/common';
 import {
   listAppointments,
@@ -10,7 +10,6 @@ import {
   readMemberSuspension,
 } from '#community';
 import { ConfirmStriking, StopStriking } from '../standing.commands.ts';
-import { LayDownRole } from '../office.commands.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Disclosures } from '../../people/disclosures.service.ts';
@@ -34,9 +33,7 @@ export class MemberStandingPages {
   @Page('members/:person')
   async one(@Visiting() visit: Visit): Promise<Html> {
     const { people, viewer, open, now, params } = visit;
-    // If the form to resign from a role is rejected, this page is shown again with no person in the URL. Default to the
-    // reader.
-    const id = params['person'] ?? viewer.person ?? '';
+    const id = params['person'] ?? '';
     if (viewer.person !== id) assertMembersOnly(viewer);
     const member = readMember(people, viewer, open, id) ?? notFound('member', id);
     const striking = readStrikingOff(people, viewer, id);
@@ -70,12 +67,5 @@ export class MemberStandingPages {
   @ForLinkedPersons()
   stop(@Command(StopStriking) command: StopStriking, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, memberPagePath(command));
-  }
-
-  /** The reader resigns from one of their own roles. */
-  @Form('roles/:role/resignation', 'one')
-  @ForLinkedPersons()
-  layDown(@Command(LayDownRole) command: LayDownRole, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, memberPagePath({ person: acting.actor }));
   }
 }

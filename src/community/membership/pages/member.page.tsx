@@ -1,6 +1,5 @@
 // A member's page: their status, roles and history, and the actions that the reader can take.
 import {
-  OFFICES,
   type AppointmentShown,
   type HolderShown,
   type MemberShown,
@@ -19,6 +18,7 @@ import { Section } from '#web/kit/section.tsx';
 import { DatedStepList } from '#web/kit/steps.tsx';
 import { describeRoles } from '#web/kit/roles.ts';
 import type { Visit } from '#web/visit.ts';
+import { capitalise, HeldRoleItem, inOrderOfOffice } from './held-role.tsx';
 
 interface MemberPageProps {
   readonly visit: Visit;
@@ -68,69 +68,15 @@ function StrikingSection({ visit, member: { person }, striking, possible }: Memb
   );
 }
 
-const capitalise = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
-
-function HeldRoleItem({
-  visit,
-  role: { role, person, grantedAt, until, proposal, resting },
-}: {
-  readonly visit: Visit;
-  readonly role: HolderShown;
-}) {
-  const {
-    words: {
-      standing: { member: words },
-      joining: { mine },
-      decisions: { proposing },
-    },
-    say,
-    isPast,
-    viewer,
-  } = visit;
-  const title = capitalise(mine.roles[role]);
-  const term = [
-    words.since({ day: say.day(grantedAt) }),
-    ...(until === null ? [] : [words.until({ day: say.end.day(until) })]),
-  ].join(', ');
-  const detail = (
-    <>
-      {proposing.roles[role][1]} {resting && words.resting}
-      <br />
-      {proposal === null ? (
-        capitalise(term)
-      ) : (
-        <>
-          <a href={visit.to(`/proposals/${proposal}`)}>{words.byVote}</a>, {term}
-        </>
-      )}
-    </>
-  );
-  return (
-    <ListItem title={<b>{title}</b>} detail={detail}>
-      {person === viewer.person && !isPast && !resting && (
-        <ActionButton
-          action={`/roles/${role}/resignation`}
-          variant="link"
-          aria-label={words.layDownOf({ role: title })}
-        >
-          {words.layDown}
-        </ActionButton>
-      )}
-    </ListItem>
-  );
-}
-
 function RolesAndParties({ visit, member, roles, parties }: MemberPageProps) {
   const { member: words } = visit.words.standing;
   if (!['member', 'suspended'].includes(member.status) || roles.length + parties.length === 0) return null;
   return (
     <Section title={words.does}>
       <List>
-        {roles
-          .toSorted((a, b) => OFFICES.indexOf(a.role) - OFFICES.indexOf(b.role))
-          .map((role) => (
-            <HeldRoleItem visit={visit} role={role} />
-          ))}
+        {inOrderOfOffice(roles).map((role) => (
+          <HeldRoleItem visit={visit} role={role} />
+        ))}
         {parties.map(({ party, name, until }) => (
           <ListItem
             title={words.actsFor({ party: name })}

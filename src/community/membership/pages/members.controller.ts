@@ -2,7 +2,7 @@
 import { Controller, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
-import { SELF } from '#community';
+import { availableMemberActions, SELF } from '#community';
 import { AdmitMember } from '../membership.commands.ts';
 import { RefuseApplication } from '../standing.commands.ts';
 import { MemberController } from '../membership.controller.ts';
@@ -14,6 +14,7 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
+import { AdmissionPage } from './admission.page.tsx';
 import { AdmitSeveral } from './members.commands.ts';
 import { loadFormerMembers, loadMembersOverview, loadPeopleSearchResults } from './members.ts';
 import { MembersOnlyNotice, MembersPage } from './members.page.tsx';
@@ -44,11 +45,27 @@ export class MemberPages {
     return renderPage(MembersPage({ visit, shown: await loadMembersOverview(visit) }));
   }
 
+  /** If there is nothing to ask, the list of members shows why, with the refusal if there was one. */
+  @Page('members/:person/admission')
+  async admission(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const {
+      people,
+      viewer,
+      isPast,
+      refused,
+      params: { person = '' },
+    } = visit;
+    if (isPast || !availableMemberActions(people, viewer, person, undefined).admit)
+      return refused ? this.members(visit) : new SeeOther(visit.to(PATH));
+    const title = visit.words.joining.members.admit({ name: visit.name(person) });
+    return this.pages.show(visit, { title, main: AdmissionPage({ visit, person }) });
+  }
+
   /**
    * Admits an applicant through the API's controller, which first checks whether a member imported from a register has
    * the same name.
    */
-  @Form('members/:person/admission', 'members')
+  @Form('members/:person/admission', 'admission')
   @ForLinkedPersons()
   async admit(
     @Command(AdmitMember) command: AdmitMember,

@@ -9,7 +9,7 @@ import {
   type RevisionRow,
 } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { TextDiff } from '#web/kit/difference.tsx';
+import { TextDiff, TextDiffKey } from '#web/kit/difference.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -140,9 +140,7 @@ function AmendmentChanges({ visit, tables, amendment, before }: AmendmentPagePro
         </>
       ))}
       {isMore && <p>{words.more}</p>}
-      <p class="soft" aria-hidden="true">
-        <del>{words.lost}</del> · <ins>{words.gained}</ins>
-      </p>
+      <TextDiffKey visit={visit} />
     </Section>
   );
 }

@@ -1,5 +1,6 @@
 // The section of a proposal's page that shows what it would change, or has changed.
 import type { RuleChange } from '#community/charter/pages/changes.ts';
+import { CharterTextChange } from '#community/charter/pages/text-change.tsx';
 import { hasNewText, HighlightedText } from '#web/kit/marked.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -7,16 +8,17 @@ import type { Visit } from '#web/visit.ts';
 import type { OptionShown } from './effect.ts';
 import type { ProposalProps } from './proposal.ts';
 
-function ElectionOptionList({ options }: { readonly options: readonly OptionShown[] }) {
+function ElectionOptionList({ visit, options }: { readonly visit: Visit; readonly options: readonly OptionShown[] }) {
   return (
     <ol class="news">
-      {options.map(({ title, prose, says }) => (
+      {options.map(({ title, prose, says, textChange }) => (
         <li>
           <b>{title}</b>
           {prose !== undefined && <UserText>{prose}</UserText>}
           {says.map((text) => (
             <span>{text}</span>
           ))}
+          {textChange && <CharterTextChange visit={visit} change={textChange} />}
         </li>
       ))}
     </ol>
@@ -50,7 +52,7 @@ function RuleChangeList({ visit, rules, isAhead }: RulesProps) {
 
 export function ProposalEffect({ visit, seen: { row, effect, stage } }: ProposalProps) {
   const { decisions } = visit.words;
-  const { sentences, rules, options, inForce, requires } = effect;
+  const { sentences, rules, textChange, options, inForce, requires } = effect;
   const isProtocol = row.kind === 'adopt-protocol';
   return (
     <Section title={stage === 'undecided' ? decisions.wouldChange : decisions.effect[stage]}>
@@ -62,7 +64,8 @@ export function ProposalEffect({ visit, seen: { row, effect, stage } }: Proposal
       {inForce !== undefined && sentences.some(hasNewText) && (
         <p class="soft">{decisions.markedNew({ title: inForce })}</p>
       )}
-      {options.length > 0 && <ElectionOptionList options={options} />}
+      {textChange && <CharterTextChange visit={visit} change={textChange} />}
+      {options.length > 0 && <ElectionOptionList visit={visit} options={options} />}
       {rules.length > 0 && (
         <RuleChangeList visit={visit} rules={rules} isAhead={stage === 'undecided' || stage === 'waiting'} />
       )}

@@ -10,6 +10,7 @@ import {
   type ProposalRow,
 } from '#governance';
 import { describeRuleChanges, type RuleChange } from '#community/charter/pages/changes.ts';
+import type { TextChange } from '#community/charter/pages/text-change.tsx';
 import { isolate } from '#messages';
 import { materialInWords, measureInWords } from '#web/kit/clause.ts';
 import { findRuleLink } from '#web/kit/rules.ts';
@@ -21,12 +22,14 @@ export interface OptionShown {
   /** The option's description. Undefined if it would only repeat the title. */
   readonly prose: string | undefined;
   readonly says: readonly string[];
+  readonly textChange?: TextChange;
 }
 
 export interface Effect {
   /** One sentence for each effect. Wording that differs from the protocol in force is marked. */
   readonly sentences: readonly string[];
   readonly rules: readonly RuleChange[];
+  readonly textChange?: TextChange;
   readonly options: readonly OptionShown[];
   /** The title of the protocol in force that the proposal would replace. */
   readonly inForce: string | undefined;
@@ -79,9 +82,14 @@ export function describeProposalEffect(visit: Visit, tables: GovernanceTables, r
     // Once an option has won, the others change nothing.
     const options = measure.options
       .filter(({ option }) => row.elected === null || row.state === 'needs-rebase' || option === row.elected)
-      .map((one) => describeOption(visit, one, tables));
+      .map((one): OptionShown => {
+        const shown = describeOption(visit, one, tables);
+        return one.measure.kind === 'change-charter-text' ? { ...shown, says: [], textChange: one.measure } : shown;
+      });
     return { sentences: [], rules: [], options, inForce: undefined, requires };
   }
+  if (measure.kind === 'change-charter-text')
+    return { sentences: [], rules: [], textChange: measure, options: [], inForce: undefined, requires };
   const isAhead = ['undecided', 'waiting'].includes(proposalStageOf(tables, row));
   const compared = measure.kind === 'adopt-protocol' && isAhead ? tables.protocol.get(measure.protocol) : undefined;
   const before = compared && { clauses: compared.clauses as readonly Clause[] };

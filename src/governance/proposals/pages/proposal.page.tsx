@@ -132,6 +132,8 @@ export function ProposalPage({ visit, seen }: Props) {
     words: { decisions },
     isPast,
   } = visit;
+  // Only the difference says what a new text of the charter is about, so it comes before the ballot.
+  const leadsWithEffect = seen.effect.textChange !== undefined;
   const waitingNote = { submitted: decisions.step.admission, deliberation: decisions.step.talked }[seen.row.state];
   return (
     <>
@@ -151,6 +153,7 @@ export function ProposalPage({ visit, seen }: Props) {
           lastDay: decisions.calling.lastDay,
         }}
       />
+      {leadsWithEffect && <ProposalEffect visit={visit} seen={seen} />}
       <div class="two asks">
         <div class="aside">
           {!isPast && <BallotForm visit={visit} row={seen.row} possible={seen.possible} />}
@@ -161,7 +164,7 @@ export function ProposalPage({ visit, seen }: Props) {
           {seen.possible.vote && <ProposalButtons visit={visit} seen={seen} />}
         </div>
         <div>
-          <ProposalEffect visit={visit} seen={seen} />
+          {!leadsWithEffect && <ProposalEffect visit={visit} seen={seen} />}
           <AmendmentsSection visit={visit} row={seen.row} amendments={seen.amendments} next={seen.moreAmendments} />
           <CommentsSection visit={visit} seen={seen} />
         </div>

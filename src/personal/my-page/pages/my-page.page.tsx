@@ -17,6 +17,7 @@ import { RecentActs } from './acts.page.tsx';
 import { EmailAddressForm, ConfirmEmailForm } from './contact.page.tsx';
 import { SignedInDevicesSection, type DevicesProps } from './devices.page.tsx';
 import type { MyPageData } from './my-page-data.ts';
+import { OwnRolesSection } from './roles.page.tsx';
 import { ProgressSteps, type Step } from '#community/people/pages/steps.tsx';
 
 interface MyPageProps extends DevicesProps {
@@ -275,6 +276,7 @@ export function MyPage({
               <ProgressSteps steps={steps} done={0} />
             </Section>
           )}
+          <OwnRolesSection visit={visit} />
           {visit.viewer.member && !visit.isPast && <AlertDevicesSection visit={visit} push={push} browsers={devices} />}
           <ContactSection
             visit={visit}

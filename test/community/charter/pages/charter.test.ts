@@ -1,4 +1,5 @@
 // The charter tells its rules in sentences, and a member proposes a change to any of them.
+import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { findRulesFault, FOUNDING_RULES } from '#community';
 import type { Duration } from '#kernel';
@@ -131,6 +132,74 @@ test('a wait after narrow results is promised only if voting lasts at least as l
   const told = (voting: Duration) => describeCharterRule(reader(), { ...FOUNDING_RULES, voting }, 'contest');
   expect(told({ days: 2 })).toBe('A close result waits 2 days, so that it can be disputed.');
   expect(told({ minutes: 2 })).toMatch(/^No result waits for disputes\. .* if voting lasts at least 2 days\.$/);
+});
+
+describe('the charter’s text', () => {
+  const FORM = '/proposals/new?kind=change-charter-text';
+  const inForce = async (query = ''): Promise<string> => (await town.iva.reads(`/community${query}`)).body.charterText;
+  const openForm = async () => ({ ...fieldsOn((await iva.open(FORM)).html, '/proposals'), prose: 'It is clearer.' });
+  const changeTo = async (text: string) =>
+    town.decides({ kind: 'change-charter-text', replaces: await inForce(), text });
+  const marksOn = async (path: string) =>
+    [...(await iva.open(path)).html.matchAll(/<\/span>([^<]*)<\/(del|ins)>/g)].map(([, words, how]) => [how, words]);
+
+  test('is offered for editing to members only, and must be changed to be proposed', async () => {
+    expect((await iva.open('/charter')).html).toContain(FORM);
+    expect((await new Browser(town.service.url).open('/charter')).html).not.toContain(FORM);
+    const { status, text } = await iva.send('/proposals', await openForm());
+    expect([status, text]).toEqual([422, expect.stringContaining('This text is the same as the charter’s.')]);
+  });
+
+  test('changes by a vote, while the past keeps the old one and the proposal keeps the difference', async () => {
+    await changeTo('We mend things.');
+    const before = await town.head();
+    const { page } = await changeTo('We lend things.');
+    expect([await inForce(), await inForce(`?asOf=${before}`)]).toEqual(['We lend things.', 'We mend things.']);
+    expect((await new Browser(town.service.url).open('/')).text).toContain('We lend things.');
+    expect((await iva.open('/record')).text).toContain('changed the charter’s text.');
+    expect((await iva.open(`/case-files/vote/${page.key}`)).text).toMatch(
+      /becomes: “We lend things\.”.*replaces: “We mend things\.”/,
+    );
+    expect(await marksOn(`/proposals/${page.key}`)).toEqual([
+      ['del', 'mend'],
+      ['ins', 'lend'],
+    ]);
+  });
+
+  test('is previewed without its unchanged start and end, if it is long', async () => {
+    const lines = ['First.', 'Second.', 'Third.', 'We mend.', 'Fifth.', 'Sixth.', 'Last.'];
+    await changeTo(lines.join('\n'));
+    const { location } = await iva.send('/proposals', {
+      ...(await openForm()),
+      text: lines.with(3, 'We lend.').join('\r\n'),
+    });
+    expect(await marksOn(location ?? '')).toEqual([
+      ['del', 'mend'],
+      ['ins', 'lend'],
+    ]);
+    expect((await iva.open(location ?? '')).text).toMatch(/\[…\] Second\..*Sixth\. \[…\]/);
+  });
+
+  test('is not overwritten from an older form, and an overtaken proposal is rewritten against the new text', async () => {
+    await changeTo('We sort glass.');
+    const form = { ...(await openForm()), text: 'We sort metal.' };
+    const path = (await iva.send('/proposals', form)).location?.replace('/preview', '') ?? '';
+    await town.iva.posts(`${path}/submission`);
+    await town.zara.posts(`${path}/admission`, { textRevision: 1 });
+    await changeTo('We sort paper.');
+    const late = await iva.send('/proposals', { ...form, 'idempotency-key': randomUUID() });
+    expect([late.status, fieldsOn(late.html, '/proposals')['text']]).toEqual([409, 'We sort metal.']);
+    const rebase = `${path}/rebase`;
+    expect(await marksOn(rebase)).toEqual([
+      ['del', 'paper'],
+      ['ins', 'metal'],
+    ]);
+    await iva.send(rebase, fieldsOn((await iva.open(rebase)).html, rebase));
+    expect(await marksOn(path)).toEqual([
+      ['del', 'paper'],
+      ['ins', 'metal'],
+    ]);
+  });
 });
 
 test('a rule that does not exist has no form', async () => {

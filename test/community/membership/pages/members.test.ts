@@ -112,15 +112,25 @@ test('a steward is not suspended by stewards', async () => {
   );
 });
 
-test('a role holder can resign, unless they are indispensable', async () => {
-  const own = `/members/${town.oren.id}`;
+test('a role holder steps down on My page after being asked, unless they are indispensable', async () => {
+  const [own, form] = [`/members/${town.oren.id}`, '/roles/steward/resignation'];
+  expect((await oren.open('/my-page')).html).toContain(`href="${form}"`);
+  expect((await oren.open(form)).text).toMatch(/no longer be a steward\..*only a vote can give it back/);
   expect((await oren.open(own)).text).toContain('A steward');
-  expect(await oren.send('/roles/steward/resignation')).toMatchObject({ status: 303, location: own });
+  expect(await oren.send(form)).toMatchObject({ status: 303, location: '/my-page' });
   expect((await oren.open(own)).text).toContain('Oren is a member.');
-  await (await browserOf(here, town.iva.id)).send('/roles/steward/resignation');
-  const refused = await zara.send('/roles/steward/resignation');
+  await (await browserOf(here, town.iva.id)).send(form);
+  const { text, html } = await zara.open('/my-page');
+  expect(text).toMatch(/You cannot step down yet.*Propose a successor/);
+  expect(html).not.toContain(form);
+  const refused = await zara.send(form);
   expect([refused.status, refused.text]).toEqual([
     409,
     expect.stringContaining('too few people in a role the community needs'),
   ]);
+});
+
+test('nobody is asked to step down from a role that they do not hold, or that does not exist', async () => {
+  expect((await hers.open('/roles/guardian/resignation')).status).toBe(422);
+  expect((await hers.open('/roles/member/resignation')).status).toBe(404);
 });

@@ -62,9 +62,11 @@ describe('a link for one person', () => {
     expect((await new Browser(here.url).send(path, { name: 'Late', code })).status).toBe(409);
     const { html, text } = await zara.open('/members');
     expect(text).toContain('One more wants to join.');
-    const admission = /action="(\/members\/[^"]+\/admission)"/.exec(html)?.[1] ?? '';
+    const admission = /href="(\/members\/[^"]+\/admission)"/.exec(html)?.[1] ?? '';
     expect((await mara.open('/members')).text).not.toContain('Zara');
     expect((await mara.send(admission)).status).toBe(403);
+    expect((await mara.open(admission)).location).toBe('/members');
+    expect((await zara.open(admission)).text).toContain('only a vote can expel them or take a role away');
     expect(await zara.send(admission, { 'roles[]': 'keeper' })).toMatchObject({ status: 303, location: '/members' });
     expect((await mara.open('/members')).text).toContain('Zara');
   });

@@ -51,6 +51,20 @@ function barrierInput(sheet: Sheet): Input<MeasureOfKind<'raise-barrier'>> {
   });
 }
 
+/** The text is always proposed in place of the one in force. `writtenAgainst` catches a form that was opened earlier. */
+function charterTextInput(sheet: Sheet): Input<MeasureOfKind<'change-charter-text'>> {
+  const { community, words } = sheet.visit;
+  const text = textInput(sheet, { label: words.charter.text.title, publicWhen: 'enacted' }, 50_000, 8);
+  const group = groupInput<MeasureOfKind<'change-charter-text'>>(sheet, { text });
+  return {
+    ...group,
+    read(at, before) {
+      const measure = group.read(at, before);
+      return measure && { ...measure, replaces: community?.charterText ?? '' };
+    },
+  };
+}
+
 export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<SingleMeasure> {
   const { measures: words } = sheet.words;
   const until = lastDayInput(sheet, { label: words.lastDay });
@@ -85,6 +99,7 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
     'repeal-protocol': inputWithSubject('repeal-protocol'),
     // Rule changes are written on the charter's page. This form leaves them unchanged.
     'change-rules': () => groupInput(sheet, {}),
+    'change-charter-text': () => charterTextInput(sheet),
     'grant-role': inputWithSubject('grant-role', officeAndTermInputs(sheet, standing)),
     'recall-role': inputWithSubject('recall-role'),
     'expel-member': inputWithSubject('expel-member'),

@@ -11,6 +11,7 @@ import {
   type ProposalRow,
 } from '#governance';
 import { AdoptedFromNote } from '#chronicle/adoption/pages/origin.tsx';
+import { CharterTextChange } from '#community/charter/pages/text-change.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -111,6 +112,7 @@ export function ProposalPreviewPage({
     words: { decisions },
   } = visit;
   const at = `/proposals/${row.key}`;
+  const measure = row.measure as Measure;
   return (
     <>
       <a class="back" href={visit.to(headline === undefined ? '/proposals' : at)}>
@@ -126,12 +128,14 @@ export function ProposalPreviewPage({
         )}
       </h1>
       <Section title={decisions.wouldChange}>
-        {(row.kind === 'resolution' ? [decisions.proposing.unenforced] : says).map((text) => (
-          <p class="big">{text}</p>
-        ))}
+        {measure.kind === 'change-charter-text' ? (
+          <CharterTextChange visit={visit} change={measure} />
+        ) : (
+          (row.kind === 'resolution' ? [decisions.proposing.unenforced] : says).map((text) => <p class="big">{text}</p>)
+        )}
         <UserText class="soft">{row.prose}</UserText>
         {attachments}
-        <AdoptedFromNote visit={visit} origin={originOfMeasure(row.measure as Measure)} />
+        <AdoptedFromNote visit={visit} origin={originOfMeasure(measure)} />
       </Section>
       {tried && <DryRunResults visit={visit} tried={tried} />}
       {!tried && row.kind === 'adopt-protocol' && <p class="big">{decisions.tried.membersOnly}</p>}

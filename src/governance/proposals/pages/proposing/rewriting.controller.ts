@@ -1,7 +1,7 @@
 // Serves the pages for rewriting a proposal: its proposer revises or rebases it, and others suggest amendments.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import type { Clause } from '#community';
+import { canonicalCharterText, type Clause } from '#community';
 import {
   measureSubjectOf,
   proposalActionsFor,
@@ -187,5 +187,9 @@ function rebaseContextOf(
     },
     own: does.kind === 'adopt-protocol' ? does.clauses : [],
     rules: describeRuleChanges(visit, does),
+    textChange:
+      does.kind === 'change-charter-text'
+        ? { text: does.text, replaces: canonicalCharterText(visit.community?.charterText ?? '') }
+        : undefined,
   };
 }

@@ -3,6 +3,7 @@
 import type { Clause } from '#community';
 import type { Measure, ProposalRow } from '#governance';
 import type { RuleChange } from '#community/charter/pages/changes.ts';
+import { CharterTextChange, type TextChange } from '#community/charter/pages/text-change.tsx';
 import { describeMeasureEffects } from '../effect.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { ConcurrentEditGuard, SavedValue } from '#web/kit/editing.tsx';
@@ -117,10 +118,12 @@ export interface RebaseContext {
   /** The proposal's own clauses, for comparison. */
   readonly own: readonly Clause[];
   readonly rules: readonly RuleChange[];
+  /** The proposed text of the charter, against the one now in force. */
+  readonly textChange: TextChange | undefined;
 }
 
 /** Shows what has come into force since the proposal was written, and marks the parts that the proposal lacks. */
-function ChangesSinceWritten({ visit, inForce, own, rules }: RebaseContext & { readonly visit: Visit }) {
+function ChangesSinceWritten({ visit, inForce, own, rules, textChange }: RebaseContext & { readonly visit: Visit }) {
   const {
     words: {
       decisions: {
@@ -138,8 +141,9 @@ function ChangesSinceWritten({ visit, inForce, own, rules }: RebaseContext & { r
           {words.inForce({ day: say.day(inForce.since) })} <a href={inForce.to}>{inForce.title}</a>
         </p>
       ) : (
-        rules.length === 0 && <p>{words.gone}</p>
+        rules.length === 0 && <p>{textChange ? visit.words.charter.text.overtaken : words.gone}</p>
       )}
+      {textChange && <CharterTextChange visit={visit} change={textChange} />}
       {inForce?.clauses.map((clause) => (
         <p class="big">
           <HighlightedText

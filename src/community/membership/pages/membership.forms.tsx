@@ -1,7 +1,8 @@
-// Forms for your own membership, for correcting a name, and for reporting that a member is gone.
+// Forms for your own membership and roles, for correcting a name, and for reporting that a member is gone.
 import { ApplyAnew, LeaveCommunity, MoveStriking } from '../standing.commands.ts';
 import { CorrectName } from '../../people/naming.commands.ts';
-import { readPersonName } from '#community';
+import { LayDownRole } from '../office.commands.ts';
+import { OFFICES, readPersonName } from '#community';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
@@ -17,6 +18,22 @@ const resignationForm = commandForm(LeaveCommunity, {
   path: 'membership/resignation',
   subject: myPageSubject,
   text: (words) => words.membership.resign,
+});
+
+function loadOwnRoleSubject(visit: Visit) {
+  const {
+    words,
+    params: { role: asked = '' },
+  } = visit;
+  const role = OFFICES.find((one) => one === asked) ?? notFound('role', asked);
+  const which = words.membership.stepDown.which({ role: words.joining.mine.roles[role] });
+  return { ...myPageSubject(visit), details: <p class="big">{which}</p> };
+}
+
+const steppingDownForm = commandForm(LayDownRole, {
+  path: 'roles/:role/resignation',
+  subject: loadOwnRoleSubject,
+  text: (words) => words.membership.stepDown,
 });
 
 const applicationForm = commandForm(ApplyAnew, {
@@ -41,4 +58,4 @@ const strikingForm = commandForm(MoveStriking, {
   next: ({ person }) => `/members/${person}`,
 });
 
-export const membershipForms = [resignationForm, applicationForm, nameForm, strikingForm];
+export const membershipForms = [resignationForm, steppingDownForm, applicationForm, nameForm, strikingForm];
