@@ -25,6 +25,7 @@ import {
   intakeRegistry,
   ledgerRegistry,
   limitsRegistry,
+  loansRegistry,
   lotsRegistry,
   movementsRegistry,
   namesRegistry,
@@ -124,6 +125,7 @@ export const features: readonly Registered[] = [
   noticesRegistry,
   myPageRegistry,
   accessKeysRegistry,
+  loansRegistry,
 ];
 
 export const catalogue = new EventCatalogue(features.flatMap((feature) => feature.events ?? []));

@@ -30,6 +30,7 @@ import { LotsModule } from '#custody/lots/lots.module.ts';
 import { MovementsModule } from '#custody/movements/movements.module.ts';
 import { NamesModule } from '#custody/names/names.module.ts';
 import { RunsModule } from '#custody/runs/runs.module.ts';
+import { LoansModule } from '#custody/loans/loans.module.ts';
 import { SalesModule } from '#custody/sales/sales.module.ts';
 import { TicketsModule } from '#custody/tickets/tickets.module.ts';
 import { TrustModule } from '#custody/trust/trust.module.ts';
@@ -97,6 +98,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   LedgerModule,
   NamesModule,
   SalesModule,
+  LoansModule,
   CharterModule,
   DirectoryModule,
   PeopleModule,

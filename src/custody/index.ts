@@ -9,6 +9,7 @@ export * from './holds/index.ts';
 export * from './intake/index.ts';
 export * from './ledger/index.ts';
 export * from './limits/index.ts';
+export * from './loans/index.ts';
 export * from './lots/index.ts';
 export * from './movements/index.ts';
 export * from './names/index.ts';

@@ -2,7 +2,7 @@
 // The seed decides both what they do and how they interleave.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { lotFold, lotStream, totalMassOfFlows, type HeldLot } from '#custody';
+import { isEmpty, lotFold, lotStream, totalMassOfFlows, type HeldLot } from '#custody';
 import { checkCustody } from '#custody/ledger';
 import { add, isNegative, isPositive, msOf, subtract, type Quantity, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
@@ -146,6 +146,13 @@ test.each(['owner', 'custodian'] as const)(
     expect(gainful.filter(([first]) => first!.position > enactedAt)).toEqual([]);
   },
 );
+
+test('the list of loans has every borrowed lot that is not empty, and no other', async () => {
+  const { rows } = await town.reads<{ rows: { key: string; accepted: boolean }[] }>(town.kim, '/loans?limit=500');
+  const borrowed = [...lots.values()].filter((lot) => lot.loan && !isEmpty(lot)).map(({ lot }) => lot);
+  expect(rows.flatMap(({ key, accepted }) => (accepted ? key : [])).toSorted()).toEqual(borrowed.toSorted());
+  expect(answers).toContainEqual(expect.objectContaining({ act: 'getBack', status: 200 }));
+});
 
 test('views rebuilt from the log equal the live ones', async () => {
   expect(await differingViews(town.service.data)).toEqual([]);

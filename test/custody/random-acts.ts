@@ -45,6 +45,7 @@ export function randomActs(
     lotThat((one) => one.place === place),
     lotThat((one) => one.custodian === dealer),
   ];
+  const lent = lotThat((one) => one.loan !== undefined);
   const when = pick([
     {},
     {},
@@ -65,6 +66,7 @@ export function randomActs(
     to: pick([community, loom, mara.id, meridian, meridian]),
     passes: pick(['custody', 'ownership-and-custody']),
   };
+  const loan = { until: town.in({ days: 3 }).slice(0, 10) };
   const load = { quantity: kg(pick([40, 800.25])), provenance: 'Quay', confirmed: true, ...when };
   const [run, box, boxOffer] = [recent('RunRecorded'), recent('ContainerRegistered'), recent('ContainerOffered')];
   const [counted, proposed] = [recent('LotCounted'), recent('RunCorrectionProposed')];
@@ -110,6 +112,9 @@ export function randomActs(
     offerPart: on('offers', { ...terms, quantity: amount() }),
     sell: on('handovers', { ...terms, to: dealer, ...pick([{}, { quantity: amount() }]) }),
     comeBack: [kim, `POST /lots/${sold.lot}/handovers`, { ...terms, to: community, place, ...when }],
+    lend: on('offers', { ...terms, passes: 'custody', loan, ...pick([{}, { quantity: amount() }]) }),
+    lendToDealer: on('handovers', { to: dealer, passes: 'custody', loan, quantity: amount() }),
+    getBack: [kim, `POST /loans/${lent.lot}/return`, pick([{}, { quantity: amount() }])],
     buyHeld: [kim, `POST /lots/${lot.lot}/offers`, { to: lot.custodian, passes: 'ownership-and-custody' }],
     accept: answer('acceptance', when),
     weigh: answer('acceptance', { arrived: amount(), ...pick([{}, { refused: kg(2), reason: 'Wet' }]) }),

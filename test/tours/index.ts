@@ -27,6 +27,7 @@ import { lots } from '../custody/lots/tour.ts';
 import { movements } from '../custody/movements/tour.ts';
 import { names } from '../custody/names/tour.ts';
 import { runs } from '../custody/runs/tour.ts';
+import { loans } from '../custody/loans/tour.ts';
 import { sales } from '../custody/sales/tour.ts';
 import { tickets } from '../custody/tickets/tour.ts';
 import { trust } from '../custody/trust/tour.ts';
@@ -96,6 +97,7 @@ export const YARD_TOURS: Readonly<Record<string, YardTour>> = {
   corrections,
   handovers,
   sales,
+  loans,
   tickets,
   heaps,
   counts,

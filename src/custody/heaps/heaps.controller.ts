@@ -38,7 +38,7 @@ export class HeapsController {
     'Merge other lots into this one',
     'For their holder. Material, owner and chain-of-custody model must match. Time limits run from the oldest lot.',
   )
-  @Rejects(...HOLDER_REJECTIONS, 'LotsDoNotMix', 'NotInLotThen')
+  @Rejects(...HOLDER_REJECTIONS, 'LotsDoNotMix', 'LotIsOnLoan', 'NotInLotThen')
   merge(@Command(MergeLots) command: MergeLots, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -78,7 +78,8 @@ export const TRANSFER_COLUMNS = {
   explanation: 'The giver’s answer to the difference, if any.',
   explainedBy: 'Id of the person who gave that answer.',
   explainedAt: 'When that answer was given.',
-  enteredBy: 'Id of the keeper who recorded the handover for somebody without an account, if one did.',
+  enteredBy:
+    'Id of the keeper who recorded the handover for somebody without an account, or as the return of a loan, if one did.',
   enteredFor: {
     type: 'array',
     items: id,

@@ -18,6 +18,7 @@ export const materialsEvents = {
     LotRegistered: '{custodian} took in {what} as lot {lot}.',
     'LotRegistered cause=made': '{custodian} made {what} as lot {lot}.',
     CustodyOffered: '{from} offered {what} (lot {lot}) to {to}.',
+    'CustodyOffered loan': '{from} offered to lend {what} (lot {lot}) to {to}.',
     TransferConfirmed: '{by} confirmed the [handover](/transfers/{transfer}) of lot {lot} to {to}.',
     OfferAccepted: '{to} [accepted](/transfers/{transfer}) {what} (lot {lot}) from {from}.',
     'OfferAccepted entered':

@@ -4,7 +4,7 @@ import { ArrayMaxSize, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID, Matches } 
 import { AMOUNT, UNITS, type Unit } from '#kernel';
 import { CUSTODY_MODELS, METHODS, PASSES, type CustodyModel, type Method, type Passes } from './lot.events.ts';
 import { MATERIAL_CODE } from './material.commands.ts';
-import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
+import { Doc, IsDay, IsInstant, IsText, Nested, Optional } from '#validation';
 
 /**
  * The format of a purpose code. It must not look like a party id, or an offer could name a party as its purpose and use
@@ -20,6 +20,13 @@ export class StatedQuantity {
   @Doc('UN/CEFACT code of the unit: kilogram, tonne, gram, litre, cubic metre or piece.')
   @IsIn(UNITS)
   readonly unit!: Unit;
+}
+
+export class LoanTerms {
+  @Doc('The last day of the loan, in the community’s time zone, such as `2147-03-21`. Required for outside parties.')
+  @Optional()
+  @IsDay()
+  readonly until?: string;
 }
 
 export class RegisterLot {
@@ -103,6 +110,11 @@ export class OfferCustody {
   @Optional()
   @Nested(() => StatedQuantity)
   readonly quantity?: StatedQuantity;
+
+  @Doc('Makes the offer a loan, whose return a keeper can record. Only custody may pass.')
+  @Optional()
+  @Nested(() => LoanTerms)
+  readonly loan?: LoanTerms;
 
   @Doc('When the load left, if it is being recorded later.')
   @Optional()

@@ -154,6 +154,7 @@ export class LotController {
     'CannotHold',
   )
   @Rejects('FacilityNotInUse', 'FacilityDoesNotTake', 'LotOnHold')
+  @Rejects('NotALoan', 'LotIsOnLoan', 'ReturnDayNeeded', 'ReturnDayHasPassed')
   @Rejects(
     'NoSuchRequest',
     'RequestIsForAnother',

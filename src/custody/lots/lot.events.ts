@@ -94,8 +94,18 @@ export interface Arrival {
   readonly difference?: 'tolerated' | 'open';
 }
 
+/** The terms on which a lot is lent. `location` and `place` say where it lay before, and goes back to. */
+export interface Loan {
+  readonly lender: PartyId;
+  /** The end of the day on which it is due back. */
+  readonly returnBy?: Instant;
+  readonly location: string;
+  readonly place?: string;
+}
+
 /**
- * Marks a handover that a keeper recorded for outside parties with no representative. Those parties did not confirm it.
+ * Marks a handover that a keeper recorded for others, who did not confirm it: outside parties with no representative,
+ * or the two sides of a loan that came back.
  */
 export interface KeeperEntry {
   /** The keeper's id. */
@@ -107,6 +117,8 @@ export interface KeeperEntry {
 
 interface AcceptanceFields extends TransferEnds {
   readonly entered?: KeeperEntry;
+  /** Set if the lot is on loan after this handover. */
+  readonly loan?: Loan;
   /** The lot's new location. Left out if it does not move. */
   readonly location?: string;
   readonly place?: string;
@@ -158,6 +170,7 @@ export type LotEvent =
       'CustodyOffered',
       TransferEnds & {
         readonly entered?: KeeperEntry;
+        readonly loan?: Loan;
         readonly towards?: RequestId;
         readonly expiresAt?: Instant;
         readonly occurredAt?: Instant;

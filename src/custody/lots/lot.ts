@@ -4,7 +4,7 @@ import { defined, instantOf, type Fold, type Instant, type Quantity, type Record
 import type { CountEvent } from '../counts/count.events.ts';
 import { updateCountDifferences, type CountDifference, type LastCount } from '../movements/late-entry.ts';
 import type { MovementEvent } from '../movements/movement.events.ts';
-import type { CustodyModel, KeeperEntry, LotEvent, LotId, Passes, RequestId, TransferId } from './lot.events.ts';
+import type { CustodyModel, KeeperEntry, Loan, LotEvent, LotId, Passes, RequestId, TransferId } from './lot.events.ts';
 
 export interface OfferEnds {
   readonly transfer: TransferId;
@@ -28,6 +28,8 @@ export interface OpenOffer extends OfferEnds {
   readonly entered?: KeeperEntry;
   /** When the lot left, if the offer was recorded later. */
   readonly occurredAt?: Instant;
+  /** Set if the offer is to lend the lot. */
+  readonly loan?: Loan;
 }
 
 /** A registered lot. It always has exactly one owner and one custodian. */
@@ -56,6 +58,7 @@ export interface HeldLot {
   /** The clauses whose time limit the lot has exceeded. */
   readonly overdue?: readonly Denial[];
   readonly offer?: OpenOffer;
+  readonly loan?: Loan;
   /** The last offer that lapsed because a protocol came into force. */
   readonly forbidden?: OpenOffer;
   /**
@@ -126,8 +129,8 @@ function lotCreatedBy(event: Recorded<AnyLotEvent>): HeldLot | undefined {
   } as const;
   if (event.type === 'LotRegistered')
     return { ...held, lot: event.data.lot, heldSince: event.position, heldFrom: instantOf(event.time) };
-  const { part, heldSince = event.position, heldFrom, overdueBy } = event.data;
-  return { ...held, lot: part, heldSince, heldFrom, ...defined({ overdue: overdueBy }) };
+  const { part, heldSince = event.position, heldFrom, overdueBy, loan } = event.data;
+  return { ...held, lot: part, heldSince, heldFrom, ...defined({ overdue: overdueBy, loan }) };
 }
 
 /** Sets the quantity. A lot that becomes empty stops being overdue. */
@@ -164,8 +167,8 @@ function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
 function applyTransferEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
   switch (event.type) {
     case 'CustodyOffered': {
-      const { transfer, from, owner, to, passes, request, purpose, expiresAt, entered, occurredAt } = event.data;
-      const terms = defined({ request, purpose, expiresAt, entered, occurredAt });
+      const { transfer, from, owner, to, passes, request, purpose, expiresAt, entered, occurredAt, loan } = event.data;
+      const terms = defined({ request, purpose, expiresAt, entered, occurredAt, loan });
       return {
         ...lot,
         offer: { transfer, from, owner, to, passes, ...terms, offeredBy: event.actor, confirmedBy: [] },
@@ -176,11 +179,11 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
       return offer ? { ...lot, offer: { ...offer, confirmedBy: [...offer.confirmedBy, event.data.by] } } : lot;
     }
     case 'OfferAccepted': {
-      const { to, passes, request, transfer, reserved, location, place } = event.data;
-      const { offer: _settled, trust: _over, overdue: _handedOver, movedUnder: _free, place: before, ...held } = lot;
+      const { to, passes, request, transfer, reserved, location, place, loan } = event.data;
+      const { offer: _settled, trust: _over, overdue: _late, movedUnder: _free, loan: _, place: before, ...held } = lot;
       return {
         ...held,
-        ...defined({ location, place: location === undefined ? before : place }),
+        ...defined({ location, place: location === undefined ? before : place, loan }),
         ...(reserved ? { drawn: { ...held.drawn, [transfer]: instantOf(event.time) } } : {}),
         ...(to === held.custodian ? {} : { custodian: to, heldSince: event.position, heldFrom: instantOf(event.time) }),
         owner: passes === 'ownership-and-custody' ? to : held.owner,

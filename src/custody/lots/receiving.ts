@@ -6,6 +6,7 @@ import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import type { ReserveTaking } from '../limits/account.commands.ts';
 import { accountRejections } from '../limits/account.events.ts';
 import { EMPTY_ACCOUNT_SUMMARY, asUnusedQuotas } from '../limits/account.ts';
+import { loanAfterHandover } from '../loans/loan.ts';
 import { occurredAtField } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
 import { isOutside, type Holder } from './holder.ts';
@@ -135,10 +136,13 @@ function newStayFields(
   const withRecipient = 'party' in recipient && isKnownParty(recipient.party) ? recipient.party.name : lot.location;
   const elsewhere =
     lot.place !== undefined && isOutside(recipient) && lot.custodian !== recipient.id ? withRecipient : undefined;
+  // A borrowed lot goes back to where it was lent from, unless the lender says otherwise.
+  const home = location === undefined && lot.loan?.lender === recipient.id ? lot.loan : undefined;
+  const where = defined({ location: home?.location ?? location ?? elsewhere, place: home?.place });
   // Buying a lot that you hold already does not restart its time limit.
   const since = lot.custodian === recipient.id ? lot.heldFrom : now;
   return {
-    ...(place ? placeFieldsOf(place) : defined({ location: location ?? elsewhere })),
+    ...(place ? placeFieldsOf(place) : where),
     ...occurredAtField(occurredAt, now),
     ...defined({
       overdue: lot.overdue && (true as const),
@@ -171,7 +175,7 @@ export function completeHandover(handover: Handover, context: HandoverContext): 
   const data = {
     ...transferFieldsOf(lot, offer),
     ...newStayFields(lot, terms, context),
-    ...defined({ reserved, arrival, entered }),
+    ...defined({ reserved, arrival, entered, loan: loanAfterHandover(lot, offer) }),
   };
   const events: AnyLotEvent[] = [...before, { type: 'OfferAccepted', data }];
   if (missing === undefined) return accept(...events);

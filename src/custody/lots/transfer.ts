@@ -24,6 +24,7 @@ import {
   isPartyBarred,
   type TransferCheck,
 } from '../enforcement/check-transfer.ts';
+import { isDueToTrustee, loanOfferedBy, whyLotCannotBeLent } from '../loans/loan.ts';
 import { actsFor, canHold, isInNameOf, isOutside, isReclaimingOwnLot, whyHolderCannotTake } from './holder.ts';
 import type { LapseForbiddenOffer } from '../enforcement/grandfathering.commands.ts';
 import type { AcceptOffer, DeclineOffer, LapseOffer, OfferCustody, WithdrawOffer } from './lot.commands.ts';
@@ -103,7 +104,8 @@ function whyLotCannotBeOffered(
   if (isEmpty(lot) && !quantity) return movementRejections.LotIsEmpty({ lot: lot.lot });
   if (lot.trust && !lot.trust.ended) return rejections.HeldInTrust({ for: lot.trust.for });
   if (lot.offer) return rejections.AlreadyOffered({ transfer: lot.offer.transfer });
-  if (to === lot.custodian && !isSoldToItsHolder(passes, context)) return rejections.OfferedToItsHolder();
+  if (to === lot.custodian && !isSoldToItsHolder(passes, context) && !isDueToTrustee(lot))
+    return rejections.OfferedToItsHolder();
   if (!canHold(recipient) && !isReclaimingOwnLot(recipient, lot)) return rejections.CannotHold({ party: to });
   return whyHolderCannotTake(recipient, lot.material) ?? whyCannotAnswerRequest(lot, context);
 }
@@ -130,7 +132,7 @@ export function decideAuthorisedOffer(
   context: OfferContext,
   transfer: string,
 ): Decision<AnyLotEvent> {
-  const rejection = whyLotCannotBeOffered(lot, terms, context);
+  const rejection = whyLotCannotBeOffered(lot, terms, context) ?? whyLotCannotBeLent(lot, terms, context);
   if (rejection) return refuse(rejection);
   const { to, passes, purpose } = terms;
   const { charter, now } = context;
@@ -164,7 +166,12 @@ export function decideAuthorisedOffer(
     passes,
     ...defined({ request, purpose }),
   });
-  const data = { ...transferFields, ...defined({ towards, expiresAt }), ...occurredAtField(terms.occurredAt, now) };
+  const loan = loanOfferedBy(lot, terms, charter);
+  const data = {
+    ...transferFields,
+    ...defined({ towards, expiresAt, loan }),
+    ...occurredAtField(terms.occurredAt, now),
+  };
   const onHold = rejectionIfOnHold(offered, context);
   return onHold ? refuse(onHold) : accept<AnyLotEvent>(...movement.events, { type: 'CustodyOffered', data });
 }

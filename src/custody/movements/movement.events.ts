@@ -2,7 +2,14 @@
 // every log position.
 import type { Denial, PartyId } from '#community';
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
-import { lotStream, membersAnd, touchesLotStream, type CustodyModel, type LotId } from '../lots/lot.events.ts';
+import {
+  lotStream,
+  membersAnd,
+  touchesLotStream,
+  type CustodyModel,
+  type Loan,
+  type LotId,
+} from '../lots/lot.events.ts';
 
 /** The stream for one command that changes several lots. */
 export const movementStream = (movement: string): string => `movement-${movement}`;
@@ -48,6 +55,8 @@ export type LotSplit = Event<
       readonly model: CustodyModel;
       readonly location: string;
       readonly place?: string;
+      /** A part of a borrowed lot is borrowed too. */
+      readonly loan?: Loan;
     }
 >;
 

@@ -19,6 +19,7 @@ import {
   type Quantity,
 } from '#kernel';
 import { activeHoldsOnLot, rejectionIfOnHold } from '../holds/on-hold.ts';
+import { loanRejections } from '../loans/rejections.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
 import { custodyRejections } from '../lots/rejections.ts';
@@ -139,13 +140,15 @@ export class Movement {
     if (!isPositive(amount)) throw custodyRejections.NothingThere();
     assertWholePieces(amount);
     const { model, location, place } = lot;
+    // A lender who keeps the lot in trust has not borrowed what it splits off.
+    const loan = lot.loan?.lender === lot.custodian ? undefined : lot.loan;
     const parted = {
       part,
       quantity: amount,
       left: subtract(lot.quantity, amount),
       model,
       location,
-      ...defined({ place }),
+      ...defined({ place, loan }),
     };
     this.add({ type: 'LotSplit', data: { ...this.lotFields(lot), ...this.inheritedRestrictions(lot), ...parted } });
     return this.lot(part);
@@ -154,6 +157,7 @@ export class Movement {
   /** Merges a lot into the heap `into`, which keeps its id. The heap may be empty, so that its label can be reused. */
   merge(id: LotId, into: LotId, inCount?: InCount): void {
     const [lot, heap] = [this.requireNonEmptyLot(id), this.requireUnmergedLot(into)];
+    if (lot.loan ?? heap.loan) throw loanRejections.LotIsOnLoan({ lot: lot.loan ? id : into });
     const mixes =
       id !== into &&
       mergeKeyOf(lot) === mergeKeyOf(heap) &&

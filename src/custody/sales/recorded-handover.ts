@@ -15,7 +15,7 @@ import { requireAllowedPlace, type Destination } from '../heaps/destination.ts';
 import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lots/holder.ts';
 import type { OnOffer } from '../lots/lot.commands.ts';
 import type { KeeperEntry, Passes } from '../lots/lot.events.ts';
-import { lotFold, type AnyLotEvent, type Lot } from '../lots/lot.ts';
+import { lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
 import {
   completeHandover,
   buildOnwardTransferChecks,
@@ -26,6 +26,7 @@ import {
   loadAnswerContext,
   type AnswerContext,
   type OfferContext,
+  type OfferTerms,
   type TransferContext,
 } from '../lots/transfer.context.ts';
 import {
@@ -156,45 +157,63 @@ export function completeRecordedHandover(
   return completeHandover({ ...open, terms, asked, before: [confirmed], entered }, context);
 }
 
-type HandoverContext = OfferContext & { readonly destination: Destination | undefined };
+export type HandoverContext = OfferContext & { readonly destination: Destination | undefined };
+
+interface Sides {
+  /** The parties that did not confirm the handover. */
+  readonly absent: readonly Holder[];
+  /** The membership of the person whose roles count for the recipient. */
+  readonly taker: Membership;
+}
+
+/** Offers and accepts a lot in one step. Assumes that the actor may record this. */
+export function recordBothSides(
+  lot: HeldLot,
+  offered: OfferTerms,
+  { absent, taker }: Sides,
+  context: HandoverContext,
+): Decision<AnyLotEvent> {
+  const { to, passes, purpose, occurredAt } = offered;
+  const { charter, actor, recipient, destination } = context;
+  const place = destination && requireAllowedPlace(recipient, destination);
+  const transfer = context.newId();
+  const offering = refuseIfPacked(lot) ?? decideAuthorisedOffer(lot, offered, context, transfer);
+  if (!offering.accepted) return offering;
+
+  const entered: KeeperEntry | undefined =
+    absent.length > 0 ? { by: actor, for: [...new Set(absent.map(({ id }) => id))] } : undefined;
+  const waiting = entered && { entered: { ...entered, ...defined({ place: place && placeFieldsOf(place).place }) } };
+  const movement = new Movement(context, [lot]);
+  for (const event of offering.events)
+    movement.add(event.type === 'CustodyOffered' ? { ...event, data: { ...event.data, ...waiting } } : event);
+  const open = findOpenOffer(movement.lot(movement.events.at(-1)?.data.lot ?? lot.lot), transfer);
+  if (!isOpenOffer(open)) return refuse(open);
+
+  const { asked, by } = checkRecordedHandover(open, taker, [], context);
+  const forbidden = withoutTwoPersonClauses(charter, by);
+  if (forbidden) {
+    // A refused handover splits nothing off, so the record names the original lot.
+    const record = offerDeniedEvent({ ...lot, quantity: open.lot.quantity }, offered, forbidden, context);
+    return refuse(toRejection(forbidden, context.commandId), record);
+  }
+  if (by) return accept(...movement.events);
+  const terms = { transfer, ...defined({ occurredAt }) };
+  const unoffered = { source: lot.lot, to, passes, ...defined({ purpose }) };
+  return completeHandover(
+    { ...open, terms, asked, before: movement.events, entered, unoffered },
+    { ...context, place },
+  );
+}
 
 export const recordHandoverDecider = decider<AnyLotEvent, Lot>()({
   ...lotFold,
   decide: {
     RecordHandover(command: RecordHandover, state: Lot, context: HandoverContext): Decision<AnyLotEvent> {
       if (state.status === 'absent') return refuse(custodyRejections.NoSuchLot());
-      const { to, passes, purpose, occurredAt } = command;
-      const { charter, actor, recipient, destination, now } = context;
-      const unfit = whyKeeperCannotRecord(passes, context);
+      const unfit = whyKeeperCannotRecord(command.passes, context);
       if (unfit) return refuse(unfit);
-      const place = destination && requireAllowedPlace(recipient, destination);
-      const transfer = context.newId();
-      const offering = refuseIfPacked(state) ?? decideAuthorisedOffer(state, command, context, transfer);
-      if (!offering.accepted) return offering;
-
-      const absent = consentingParties(passes, context).filter((side) => isUnrepresented(side, now));
-      const entered: KeeperEntry = { by: actor, for: [...new Set(absent.map(({ id }) => id))] };
-      const waiting = { ...entered, ...defined({ place: place && placeFieldsOf(place).place }) };
-      const movement = new Movement(context, [state]);
-      for (const event of offering.events)
-        movement.add(event.type === 'CustodyOffered' ? { ...event, data: { ...event.data, entered: waiting } } : event);
-      const open = findOpenOffer(movement.lot(movement.events.at(-1)?.data.lot ?? state.lot), transfer);
-      if (!isOpenOffer(open)) return refuse(open);
-
-      const { asked, by } = checkRecordedHandover(open, context.membership, [], context);
-      const forbidden = withoutTwoPersonClauses(charter, by);
-      if (forbidden) {
-        // A refused handover splits nothing off, so the record names the original lot.
-        const record = offerDeniedEvent({ ...state, quantity: open.lot.quantity }, command, forbidden, context);
-        return refuse(toRejection(forbidden, context.commandId), record);
-      }
-      if (by) return accept(...movement.events);
-      const terms = { transfer, ...defined({ occurredAt }) };
-      const unoffered = { source: state.lot, to, passes, ...defined({ purpose }) };
-      return completeHandover(
-        { ...open, terms, asked, before: movement.events, entered, unoffered },
-        { ...context, place },
-      );
+      const absent = consentingParties(command.passes, context).filter((side) => isUnrepresented(side, context.now));
+      return recordBothSides(state, command, { absent, taker: context.membership }, context);
     },
   },
 });

@@ -1,7 +1,7 @@
 // Commands with which a keeper records a handover for somebody without an account.
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { Doc, IsInstant, Nested, Optional } from '#validation';
-import { OnOffer, PURPOSE, StatedQuantity } from '../lots/lot.commands.ts';
+import { LoanTerms, OnOffer, PURPOSE, StatedQuantity } from '../lots/lot.commands.ts';
 import { PASSES, type Passes } from '../lots/lot.events.ts';
 
 export class RecordHandover {
@@ -30,6 +30,11 @@ export class RecordHandover {
   @Optional()
   @IsUUID()
   readonly place?: string;
+
+  @Doc('Makes the handover a loan. Only custody may pass.')
+  @Optional()
+  @Nested(() => LoanTerms)
+  readonly loan?: LoanTerms;
 
   @Doc('When it changed hands, if it is being recorded later.')
   @Optional()

@@ -34,6 +34,7 @@ export class SaleController {
   )
   @Rejects('NotEnoughInLot', 'NotInLotThen', 'NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree', 'NotHappenedYet')
   @Rejects('NoSuchPlace', 'PlaceIsInOtherHands')
+  @Rejects('NotALoan', 'LotIsOnLoan', 'ReturnDayNeeded', 'ReturnDayHasPassed')
   record(@Command(RecordHandover) command: RecordHandover, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

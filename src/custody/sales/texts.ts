@@ -35,6 +35,7 @@ export const sales = {
     act: 'Record that they took it',
   },
   wentTo: message<{ receiver: string }>('It went to {receiver}.'),
+  cameBack: message<{ giver: string }>('It came back from {giver}.'),
   entered: message<{ keeper: string | undefined; absent: string }>(
     'Entered by {hasKeeper, select, true {{keeper}} other {a keeper}}, not confirmed by {absent}.',
   ),

@@ -4,6 +4,7 @@ import {
   ArrayMaxSize,
   IsArray,
   IsIn,
+  isISO8601,
   IsISO8601,
   IsObject,
   IsString,
@@ -54,6 +55,20 @@ export const IsInstant = (): PropertyDecorator =>
         validate: isSortableInstant,
         defaultMessage: () => '$property must lie in the years 0 to 9999 in UTC',
       },
+    }),
+  );
+
+const DAY = /^[12]\d{3}-\d\d-\d\d$/;
+
+const isRealDay = (text: unknown): boolean => typeof text === 'string' && isISO8601(text, { strict: true });
+
+/** A real calendar date, such as `2147-03-21`. */
+export const IsDay = (): PropertyDecorator =>
+  combineDecorators(
+    Matches(DAY, { message: '$property must be a day such as 2147-03-21' }),
+    ValidateBy({
+      name: 'isDay',
+      validator: { validate: isRealDay, defaultMessage: () => '$property must be a real day' },
     }),
   );
 

@@ -4,7 +4,7 @@ import { liveView } from '#chronicle/live';
 import { neighboursView } from '#chronicle/neighbours';
 import { storiesView } from '#chronicle/stories';
 import { communityView } from '#community';
-import { holdsView, materialCustodyView } from '#custody';
+import { holdsView, loansView, materialCustodyView } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { defenceLogView } from '#defence/defence-log';
 import { gatheringsView } from '#defence/gatherings';
@@ -103,6 +103,7 @@ const SPECS = {
     isFor: isKnown,
     content: [lots],
   },
+  loans: { section: 'materials', path: '/loans', isFor: isKnown, content: [any(loansView, 'loan')] },
   places: {
     section: 'materials',
     path: '/places',

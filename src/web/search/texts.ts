@@ -34,6 +34,7 @@ const vocabulary = {
     charter: 'quorum majority settings',
     stock: 'materials lots inventory',
     handovers: 'sale sell offers delivery transfers',
+    loans: 'lend lent borrow borrowed return overdue',
     books: 'ledger balance movements',
     overview: 'defence alarm danger',
     incidents: 'theft stolen sabotage',

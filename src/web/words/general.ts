@@ -24,6 +24,7 @@ export const frame = {
     charter: 'Charter',
     stock: 'Stock',
     handovers: 'Handovers',
+    loans: 'Loans',
     places: 'Places',
     facilities: 'Facilities',
     books: 'Books',

@@ -29,6 +29,7 @@ import { materials } from '#custody/lots/texts.ts';
 import { lateEntries } from '#custody/movements/texts.ts';
 import { names } from '#custody/names/texts.ts';
 import { runs } from '#custody/runs/texts.ts';
+import { loans } from '#custody/loans/texts.ts';
 import { sales } from '#custody/sales/texts.ts';
 import { tickets } from '#custody/tickets/texts.ts';
 import { callsForHelp } from '#defence/calls-for-help/texts.ts';
@@ -86,6 +87,7 @@ const textsIn = translatable('', {
     corrections,
     handovers,
     sales,
+    loans,
     tickets,
     heaps,
     counts,

@@ -13,7 +13,7 @@ import type { Visit } from '#web/visit.ts';
 import { ChosenRecipient } from '../../lots/pages/inline-registration.ts';
 
 export class FilledOffer extends IntersectionType(
-  OmitType(OfferCustody, ['to', 'quantity', 'occurredAt', 'moreToCome'] as const),
+  OmitType(OfferCustody, ['to', 'quantity', 'occurredAt', 'moreToCome', 'loan'] as const),
   ChosenRecipient,
 ) {
   @Optional()

@@ -14,6 +14,7 @@ import { NEW_FACILITY } from './inline-registration.ts';
 import { offersPathOf, OwnershipField, type Props } from './answers.page.tsx';
 import { MoreToComeField, type NextLoad } from '../../handovers/pages/requested-loads.tsx';
 import { partyRelativeToReader, partyAsObject } from './naming.ts';
+import type { Recipients } from './recipients.ts';
 
 /** Shows an open offer that someone other than the reader has to answer. */
 function PendingOffer({ visit, row, acts: { may, offer, missing } }: Props) {
@@ -69,12 +70,39 @@ function InTrustNotice({ visit, row, acts: { may } }: Props) {
   );
 }
 
-function RecipientField({ visit, acts: { recipients } }: Pick<Props, 'visit' | 'acts'>) {
+interface RecipientProps {
+  readonly visit: Visit;
+  readonly recipients: Recipients | undefined;
+}
+
+/** Narrows the list of recipients, if there are too many members to list. */
+export function MemberSearch({ visit, recipients, action }: RecipientProps & { readonly action: string }) {
+  const { offer: words } = visit.words.materials;
+  if (!recipients?.areMany) return null;
+  return (
+    <form class="seek" action={action}>
+      <div class="field">
+        <label for="member">{words.name}</label>
+        <span class="hint" id="member-hint">
+          {words.nameHint}
+        </span>
+        <input class="f" id="member" name="member" value={visit.query['member']} aria-describedby="member-hint" />
+      </div>
+      <button class="btn line">{words.find}</button>
+    </form>
+  );
+}
+
+export function RecipientField({
+  visit,
+  recipients,
+  mayAddFacility = true,
+}: RecipientProps & { readonly mayAddFacility?: boolean }) {
   const { offer: words } = visit.words.materials;
   const chosen = visit.refused?.typed.get('to');
   const kinds = registrablePartyKinds(visit.viewer.roles);
   const others = [
-    ...(kinds.includes('facility') ? [[NEW_FACILITY, words.newFacility]] : []),
+    ...(mayAddFacility && kinds.includes('facility') ? [[NEW_FACILITY, words.newFacility]] : []),
     ...(kinds.includes('external') ? [[NEW_OPTION, words.newParty]] : []),
   ];
   return (
@@ -130,18 +158,7 @@ export function OfferLotForm({ visit, row, acts, request, wanted }: Props & Part
   return (
     <Section title={words.title}>
       <p class="soft">{words.as(partyRelativeToReader(visit, may.offer.as))}</p>
-      {!request && recipients?.areMany && (
-        <form class="seek" action={`/lots/${row.key}/handover`}>
-          <div class="field">
-            <label for="member">{words.name}</label>
-            <span class="hint" id="member-hint">
-              {words.nameHint}
-            </span>
-            <input class="f" id="member" name="member" value={visit.query['member']} aria-describedby="member-hint" />
-          </div>
-          <button class="btn line">{words.find}</button>
-        </form>
-      )}
+      {!request && <MemberSearch visit={visit} recipients={recipients} action={`/lots/${row.key}/handover`} />}
       <PostForm action={`/lots/${row.key}/handover`} onBehalfOf={onBehalfOf(visit, may.offer.as)}>
         {request ? (
           <>
@@ -149,7 +166,7 @@ export function OfferLotForm({ visit, row, acts, request, wanted }: Props & Part
             <input type="hidden" name="request" value={request.key} />
           </>
         ) : (
-          <RecipientField visit={visit} acts={acts} />
+          <RecipientField visit={visit} recipients={recipients} />
         )}
         <input type="hidden" name="unit" value={held.unit} />
         <LoadAmountField

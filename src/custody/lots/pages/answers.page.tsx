@@ -18,7 +18,7 @@ export interface Props {
 export const offersPathOf = (row: Pick<LotRow, 'key'>, transfer?: string): string =>
   `/lots/${row.key}/offers${transfer === undefined ? '' : `/${transfer}`}`;
 
-const ActionPanel = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+export const ActionPanel = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
   <div class="yours deed">
     <h2>{title}</h2>
     {children}
@@ -97,7 +97,9 @@ function ConfirmOfferForm({ visit, row, acts: { may, offer } }: Props) {
     <ActionPanel title={words.title}>
       <p>
         {words.text({ giver: visit.name(offer.offeredBy), receiver: partyAsObject(visit, offer.to) })}
-        {offer.enteredBy !== null && ` ${visit.words.custody.sales.completes}`}
+        {offer.enteredBy !== null &&
+          [offer.from, offer.to].some((side) => hasNoAccount(visit, side)) &&
+          ` ${visit.words.custody.sales.completes}`}
       </p>
       <PostForm action={`${offersPathOf(row, offer.key)}/confirmation`}>
         <div class="acts">
@@ -207,13 +209,13 @@ export function AnswerRequestForm({
 }
 
 /** The offers and requests that await the reader's answer, shown at the top of the page. */
-export function PendingAnswers(props: Props) {
+export function PendingAnswers({ hasOwnAnswer, ...props }: Props & { readonly hasOwnAnswer: boolean }) {
   const {
     acts: { requests },
   } = props;
   return (
     <>
-      <AnswerOfferForm {...props} />
+      {!hasOwnAnswer && <AnswerOfferForm {...props} />}
       <ConfirmOfferForm {...props} />
       <CollectionForm {...props} />
       {requests

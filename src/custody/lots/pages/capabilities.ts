@@ -6,6 +6,7 @@ import { buildLotHoldNotice } from '#defence/response/pages/on-lot.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { LotParts } from './custody-pages.ts';
 import { salesParts } from '../../sales/pages/stock-parts.tsx';
+import { loansParts } from '../../loans/pages/stock-parts.tsx';
 import { intakeParts } from '../../intake/pages/stock-parts.ts';
 import { correctionsParts } from '../../corrections/pages/stock-parts.ts';
 import { handoversParts } from '../../handovers/pages/stock-parts.ts';
@@ -18,6 +19,7 @@ import { namesParts } from '../../names/pages/stock-parts.ts';
 import { reportsParts } from '../../limits/pages/stock-parts.tsx';
 
 const ALL = [
+  loansParts,
   salesParts,
   intakeParts,
   correctionsParts,
@@ -39,6 +41,7 @@ export async function custodyTasks(visit: Visit): Promise<Task[]> {
 
 /** Sub-features whose actions are hidden while a lot is on hold, because they would be rejected. */
 const STOPPED_BY_HOLD = [
+  loansParts,
   salesParts,
   intakeParts,
   correctionsParts,

@@ -9,6 +9,8 @@ export interface Link {
   readonly text: string;
   /** The first such link is the main button of a lot's page. The others go under More. */
   readonly isMain?: boolean;
+  /** Shown as a second button, beside the main one. */
+  readonly isBeside?: boolean;
 }
 
 export interface LotParts {
@@ -16,6 +18,10 @@ export interface LotParts {
   readonly acts?: readonly Link[];
   /** An important message, shown directly under the heading. */
   readonly notice?: VNode | undefined;
+  /** True if the notice has the page's main button, so that all links go under More. */
+  readonly hasMainButton?: boolean;
+  /** True if the notice lets the reader answer the open offer, in place of the usual form. */
+  readonly answersOffer?: boolean;
   readonly section?: VNode | undefined;
   /** True if the lot combines several loads. The first load's source is then not shown as the lot's source. */
   readonly isMixed?: boolean;

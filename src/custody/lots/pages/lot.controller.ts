@@ -12,6 +12,10 @@ import {
   type CustodyTables,
   type LotRow,
 } from '#custody';
+import { RecordLoanReturn } from '../../loans/loan.commands.ts';
+import { FilledLoanReturn } from '../../loans/pages/loan.form.ts';
+import { handedOverLotPath, loadRequestedLot } from '../../sales/pages/sale.controller.ts';
+import { parseLoadFields } from '../../sales/pages/sale.form.ts';
 import { RecordAcceptance } from '../../sales/sale.commands.ts';
 import {
   votesAwaitingBallot,
@@ -23,7 +27,7 @@ import {
   type Measure,
 } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, PublicUrl, SeeOther, Views, type Html } from '#http';
-import { instantOf, maySee } from '#kernel';
+import { defined, instantOf, maySee } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
@@ -107,6 +111,18 @@ export class LotPages {
   @ForLinkedPersons()
   collected(@Command(RecordAcceptance) command: RecordAcceptance, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+  }
+
+  @Form(':lot/loan/return', 'lot')
+  @ForLinkedPersons()
+  async takeBack(
+    @Command(FilledLoanReturn) filled: FilledLoanReturn,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const load = parseLoadFields(visit, await loadRequestedLot(visit), filled);
+    const command = Object.assign(new RecordLoanReturn(), load, defined({ place: filled.place }));
+    return this.forms.carryOut(command, acting, handedOverLotPath);
   }
 
   @Form(':lot/requests', 'lot')

@@ -163,12 +163,13 @@ function LeaveByNotice({ visit, row: { leaveBy, overdue } }: { readonly visit: V
 function LotHeadlineActions({ seen: { visit, row, parts, acts } }: { readonly seen: LotPageProps }) {
   const links: Link[] = visit.isPast ? [] : parts.flatMap((part) => part.acts ?? []);
   const handOver = { href: `/lots/${row.key}/handover`, text: visit.words.materials.offer.title, isMain: true };
-  const all = [
+  const all: Link[] = [
     ...links.filter(({ isMain }) => isMain),
     ...(row.amount !== '0' && acts?.may.offer.may ? [handOver] : []),
     ...links.filter(({ isMain }) => !isMain),
   ];
-  const main = all.find(({ isMain }) => isMain);
+  const buttons = parts.some(({ hasMainButton }) => hasMainButton) ? [] : all;
+  const [main, second] = [buttons.find(({ isMain }) => isMain), buttons.find(({ isBeside }) => isBeside)];
   // Answering a request comes first, and has its own button.
   const isAsked = acts?.may.offer.may && acts.requests.some(({ state }) => state === 'open');
   return (
@@ -178,9 +179,14 @@ function LotHeadlineActions({ seen: { visit, row, parts, acts } }: { readonly se
           {main.text}
         </ButtonLink>
       )}
+      {second && (
+        <ButtonLink href={second.href} variant="secondary">
+          {second.text}
+        </ButtonLink>
+      )}
       <More visit={visit}>
         {all
-          .filter((link) => link !== main)
+          .filter((link) => link !== main && link !== second)
           .map(({ href, text }) => (
             <a href={href}>{text}</a>
           ))}
@@ -206,9 +212,16 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
       <Headline detail={origin} actions={<LotHeadlineActions seen={seen} />}>
         <Phrase of={lotHeadingOf(visit, tables, row)} />
       </Headline>
-      <RefusalNotice visit={visit} refusal={refusal} />
+      <RefusalNotice visit={visit} refusal={refusal} labels={{ amount: visit.words.custody.loans.back.amount }} />
       {parts.map(({ notice }) => notice)}
-      {acts && <PendingAnswers visit={visit} row={row} acts={acts} />}
+      {acts && (
+        <PendingAnswers
+          visit={visit}
+          row={row}
+          acts={acts}
+          hasOwnAnswer={parts.some(({ answersOffer }) => answersOffer)}
+        />
+      )}
       <div class="lead">
         {isFilled && chain.length > 1 && (
           <CustodyTimeline

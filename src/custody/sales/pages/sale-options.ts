@@ -19,7 +19,7 @@ export const isKeeper = ({ viewer }: Visit): boolean => viewer.roles.includes('k
 export const isCommunityOrFacility = ({ community, people }: Visit, party: string): boolean =>
   party === community?.community || people.party.get(party)?.kind === 'facility';
 
-const isLotAvailable = ({ isPast }: Visit, { amount, transfer, container, inTrustFor }: LotRow): boolean =>
+export const isLotAvailable = ({ isPast }: Visit, { amount, transfer, container, inTrustFor }: LotRow): boolean =>
   !isPast && amount !== '0' && transfer === null && container === null && inTrustFor === null;
 
 export interface Buyers {

@@ -20,13 +20,13 @@ import { listBuyers, isKeeper, isRecordedOnBehalf, mayRecordReturn } from './sal
 import { FilledReturn, FilledSale, parseLoadFields } from './sale.form.ts';
 import { ReturnPage, SalePage } from './sale.page.tsx';
 
-async function loadRequestedLot(visit: Visit): Promise<LotRow> {
+export async function loadRequestedLot(visit: Visit): Promise<LotRow> {
   if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
   const id = visit.params['lot'] ?? '';
   return lotById(await visit.read(materialCustodyView), visit.viewer, id) ?? notFound('lot', id);
 }
 
-async function loadSalePageData(visit: Visit) {
+export async function loadSalePageData(visit: Visit) {
   const row = await loadRequestedLot(visit);
   const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
   const refusal = explainRuleRefusal(visit, governance, await visit.read(mandatesView));
@@ -34,7 +34,7 @@ async function loadSalePageData(visit: Visit) {
 }
 
 /** Call this before registering a new buyer, whose name would otherwise become public even though the sale fails. */
-async function refuseIfOnHold(visit: Visit, row: LotRow): Promise<void> {
+export async function refuseIfOnHold(visit: Visit, row: LotRow): Promise<void> {
   const hold = findActiveHoldOnLot(await visit.read(holdsView), row, visit.now);
   if (!hold) return;
   const { key, location, by, until } = hold;
@@ -42,7 +42,8 @@ async function refuseIfOnHold(visit: Visit, row: LotRow): Promise<void> {
 }
 
 /** Uses the lot id from the event, because selling part of a lot creates a new one. */
-const handedOverLotPath = (done: Acknowledgement): string => `/lots/${done.dataOf<LotEvent>('CustodyOffered').lot}`;
+export const handedOverLotPath = (done: Acknowledgement): string =>
+  `/lots/${done.dataOf<LotEvent>('CustodyOffered').lot}`;
 
 @Controller('lots/:lot')
 export class SalePages {

@@ -15,7 +15,7 @@ import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { isCommunityOrFacility, isRecordedOnBehalf, mayRecordReturn, type Buyers } from './sale-options.ts';
 import { LoadAmountField } from '../../lots/pages/acts.page.tsx';
 
-interface SaleFormProps {
+export interface SaleFormProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly row: LotRow;
@@ -28,7 +28,7 @@ interface FrameProps extends SaleFormProps {
   readonly children: ComponentChildren;
 }
 
-function SaleFormLayout({ visit, tables, row, refusal, title, labels, children }: FrameProps) {
+export function SaleFormLayout({ visit, tables, row, refusal, title, labels, children }: FrameProps) {
   const { amount, when } = visit.words.custody.sales;
   return (
     <div class="handover">
@@ -54,7 +54,12 @@ function LoadFields({ visit, row }: SaleFormProps) {
   );
 }
 
-function SubmitWithNote({ visit, row, text, note }: SaleFormProps & { readonly text: string; readonly note: string }) {
+export function SubmitWithNote({
+  visit,
+  row,
+  text,
+  note,
+}: SaleFormProps & { readonly text: string; readonly note: string }) {
   return (
     <>
       <p class="consequence">{note}</p>

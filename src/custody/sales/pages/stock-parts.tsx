@@ -12,7 +12,9 @@ function describeSaleNotice(visit: Visit, lot: LotRow, tables: CustodyTables): s
   const [latest] = listTransfers(tables, visit.viewer, { lot: lot.key, limit: 1 }).rows;
   const entered = describeRecordedOnBehalf(visit, latest);
   if (entered && latest?.state === 'offered') return sales.waits({ receiver: partyAsObject(visit, latest.to) });
-  return latest?.state === 'accepted' ? entered : undefined;
+  if (!entered || latest?.state !== 'accepted') return undefined;
+  const isBack = latest.to === latest.owner && latest.from !== latest.to;
+  return isBack ? `${sales.cameBack({ giver: partyAsObject(visit, latest.from) })} ${entered}` : entered;
 }
 
 export const salesParts: StockParts = {

@@ -21,6 +21,61 @@ const actionIn = (html: string, end: string): string =>
   new RegExp(`action="([^"]+/${end})"`).exec(html)?.[1] ?? `no form ${end}`;
 const lotOf = async (material: string) => `/lots/${await town.lot(material, 100)}`;
 
+describe('a loan', () => {
+  const inDays = (days: number) => town.in({ days }).slice(0, 10);
+  const ladders = async () => {
+    const terms = { quantity: { amount: '10', unit: 'H87' }, method: 'counted' };
+    return `/lots/${await town.lot(await town.material('Ladders'), 10, terms)}`;
+  };
+
+  test('to a member is accepted with one tap, and given back with another', async () => {
+    const lot = await ladders();
+    expect((await kim.open(lot)).html).toContain(`<a class="btn line" href="${lot}/loan">Lend</a>`);
+    expect((await mara.open(lot)).html).not.toContain(`${lot}/loan`);
+    const lent = (await kim.send(`${lot}/loan`, { to: town.mara.id, amount: '2', until: inDays(30) })).location ?? '';
+    expect((await kim.open('/loans')).text).toMatch(
+      /2 pieces of ladders Offered to Mara as a loan until .*, and not yet/,
+    );
+    await mara.send(actionIn((await mara.open(lent)).html, 'acceptance'), { location: 'With the borrower' });
+    expect((await mara.open('/loans')).text).toMatch(
+      /You have borrowed 2 pieces of ladders Lent to you by all of us, until/,
+    );
+    expect((await mara.open('/')).text).not.toContain('Give back');
+    const rana = await browserOf(town.service, town.rana.id);
+    expect((await rana.open('/loans')).text).toContain('Nothing is on loan.');
+
+    expect((await mara.open(lent)).text).toContain('I have given it back');
+    await mara.send(`${lent}/offers`, { to: town.community, passes: 'custody' });
+    expect((await kim.open(lent)).text).toMatch(/^(?!.*Record the return).*Check and accept/);
+    await kim.send(actionIn((await kim.open(lent)).html, 'refusal').replace('refusal', 'acceptance'));
+    expect((await kim.open('/loans')).text).toContain('Nothing is on loan.');
+  });
+
+  test('to a new outside party needs a real day before the party is registered, and can come back in parts', async () => {
+    const lot = await ladders();
+    const terms = { to: ':new', newParty: 'Roofers', amount: '3' };
+    const dayless = await kim.send(`${lot}/loan`, terms);
+    expect(dayless.text).toContain('needs a day for the return');
+    expect(dayless.html).toContain('value="Roofers"');
+    expect((await kim.send(`${lot}/loan`, { ...terms, until: '2147-02-30' })).text).toContain('Choose a day.');
+    expect((await kim.open('/parties')).text).not.toContain('Roofers');
+
+    const lent = (await kim.send(`${lot}/loan`, { ...terms, until: inDays(30) })).location ?? '';
+    expect((await kim.open(lent)).text).toMatch(/Lent to Roofers by all of us.*Record the return/);
+    expect(await kim.send(`${lent}/loan/return`, { amount: '4' })).toMatchObject({
+      status: 422,
+      html: expect.stringContaining('value="4"'),
+    });
+    const back = (await kim.send(`${lent}/loan/return`, { amount: '1' })).location ?? '';
+    expect((await kim.open(back)).text).toContain(
+      'It came back from Roofers. Entered by Kim, not confirmed by Roofers.',
+    );
+    expect((await kim.open('/loans')).text).toContain('2 pieces of ladders Lent to Roofers');
+    await kim.send(`${lent}/loan/return`);
+    expect((await lee.send(`${lent}/loan/return`)).text).toContain('This lot is not on loan');
+  });
+});
+
 describe('a sale', () => {
   test('to a new buyer takes one form, and the material can come back to a new place', async () => {
     const lot = await lotOf(await town.material());

@@ -1,0 +1,7 @@
+import type { Registered } from '#runtime';
+import { loansView } from './loans.view.ts';
+
+export * from './loans.queries.ts';
+export { loansView };
+
+export const loansRegistry: Registered = { views: [loansView] };

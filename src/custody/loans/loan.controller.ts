@@ -1,0 +1,70 @@
+// API routes for listing loans and recording their return. A lot is lent by an offer or a handover with `loan`.
+import { Controller, Get, Post } from '@nestjs/common';
+import { Names, namesSchema } from '#community/directory/names.service.ts';
+import {
+  Acting,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  Paging,
+  Reading,
+  Rejects,
+  rowOf,
+  Viewing,
+  Views,
+} from '#http';
+import type { Viewer } from '#kernel';
+import { RecordLoanReturn } from './loan.commands.ts';
+import { listLoans } from './loans.queries.ts';
+import { loansView } from './loans.view.ts';
+
+const NAMED = ['lender', 'borrower', 'owner'] as const;
+
+const loanRow = rowOf(
+  loansView.tables.loan,
+  {
+    key: { format: 'uuid', description: 'The lot’s id.' },
+    lender: 'Id of the party that lent the lot, and gets it back.',
+    borrower: 'Id of the party that has to give it back.',
+    owner: 'The owner’s id.',
+    returnBy: 'The end of the day on which it is due back, if one was set. After that it is overdue.',
+    accepted: 'False while the borrower has yet to accept the offer.',
+  },
+  { names: namesSchema(NAMED) },
+);
+
+@Controller('loans')
+export class LoanController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly names: Names,
+  ) {}
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('What is on loan, oldest first', 'Members see every loan. Others see those that they are a party to.')
+  @Answers(loanRow, 'page')
+  async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(loansView, at);
+    return this.names.answerPage(position, viewer, NAMED, listLoans(tables, viewer, { after: cursor, limit }));
+  }
+
+  @Post(':lot/return')
+  @ForLinkedPersons()
+  @Describes(
+    'Record that a loan came back',
+    'For keepers. The lot goes back to its lender in one step, and the transfer’s `enteredFor` names who did not confirm it. ' +
+      'Every clause applies. Under a two-person clause the lot stays on offer until the second person confirms.',
+  )
+  @Rejects('NoSuchLot', 'OnlyKeepersRecordReturns', 'NotOnLoan', 'LenderMustAccept', 'InAnotherName', 'CannotHold')
+  @Rejects('AlreadyOffered', 'HeldInTrust', 'LotIsEmpty', 'LotIsPacked', 'LotOnHold')
+  @Rejects('DeniedByProtocol', 'DeniedByBarrier', 'TakingNotReserved', 'FacilityNotInUse', 'FacilityDoesNotTake')
+  @Rejects('NotEnoughInLot', 'NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree', 'NoSuchPlace', 'PlaceIsInOtherHands')
+  record(@Command(RecordLoanReturn) command: RecordLoanReturn, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+}

@@ -1,0 +1,14 @@
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { LoanController } from './loan.controller.ts';
+import * as handlers from './loan.handlers.ts';
+import { LoanPages } from './pages/loan.controller.ts';
+
+@Module(
+  featureModule({
+    handlers: [handlers],
+    controllers: [LoanController],
+    pages: [LoanPages],
+  }),
+)
+export class LoansModule {}

@@ -1,0 +1,45 @@
+// The form for lending all or part of a lot.
+import { dayOf, quantityOf } from '#kernel';
+import { Field, PostForm } from '#web/kit/form.tsx';
+import { onBehalfOf, type LotActionData } from '../../lots/pages/acts.ts';
+import { LoadAmountField, MemberSearch, RecipientField } from '../../lots/pages/acts.page.tsx';
+import type { Recipients } from '../../lots/pages/recipients.ts';
+import { SaleFormLayout, SubmitWithNote, type SaleFormProps } from '../../sales/pages/sale.page.tsx';
+
+/** Members first, since they borrow most. The owner cannot borrow. */
+function listBorrowers({ visit, row }: SaleFormProps, { groups, areMany }: Recipients): Recipients {
+  const isMembers = ({ label }: { readonly label: string }) => label === visit.words.materials.offer.members;
+  return {
+    areMany,
+    groups: [...groups.filter(isMembers), ...groups.filter((group) => !isMembers(group))]
+      .map((group) => ({ ...group, recipients: group.recipients.filter(({ id }) => id !== row.owner) }))
+      .filter(({ recipients }) => recipients.length > 0),
+  };
+}
+
+export function LendPage(seen: SaleFormProps & { readonly acts: LotActionData | undefined }) {
+  const { visit, row, acts } = seen;
+  const { lend: words } = visit.words.custody.loans;
+  const action = `/lots/${row.key}/loan`;
+  const recipients = acts?.recipients && listBorrowers(seen, acts.recipients);
+  return (
+    <SaleFormLayout {...seen} title={words.title} labels={{ amount: words.amount, until: words.until }}>
+      <MemberSearch visit={visit} recipients={recipients} action={action} />
+      {recipients && (
+        <PostForm action={action} onBehalfOf={onBehalfOf(visit, row.custodian)}>
+          <RecipientField visit={visit} recipients={recipients} mayAddFacility={false} />
+          <LoadAmountField visit={visit} label={words.amount} held={quantityOf(row)} />
+          <Field
+            visit={visit}
+            name="until"
+            type="date"
+            label={words.until}
+            hint={words.untilHint}
+            min={dayOf(visit.say.now, visit.say.timeZone)}
+          />
+          <SubmitWithNote {...seen} text={words.act} note={words.note} />
+        </PostForm>
+      )}
+    </SaleFormLayout>
+  );
+}

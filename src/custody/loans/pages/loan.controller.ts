@@ -1,0 +1,80 @@
+// Routes for the Loans tab, for lending a lot and for recording its return.
+import { Controller } from '@nestjs/common';
+import { loansView, materialCustodyView } from '#custody';
+import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { dayOf, defined } from '#kernel';
+import { Forms } from '#web/forms.ts';
+import { NEW_OPTION } from '#web/kit/form.tsx';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { OfferCustody } from '../../lots/lot.commands.ts';
+import { loadLotActions } from '../../lots/pages/acts.ts';
+import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
+import { isRecordedOnBehalf } from '../../sales/pages/sale-options.ts';
+import {
+  handedOverLotPath,
+  loadRequestedLot,
+  loadSalePageData,
+  refuseIfOnHold,
+} from '../../sales/pages/sale.controller.ts';
+import { parseLoadFields } from '../../sales/pages/sale.form.ts';
+import { RecordHandover } from '../../sales/sale.commands.ts';
+import { loanRejections } from '../rejections.ts';
+import { LendPage } from './lend.page.tsx';
+import { FilledLoan } from './loan.form.ts';
+import { LoansPage } from './loans.page.tsx';
+
+/** Call this before registering a new borrower, whose name would otherwise become public even though the loan fails. */
+function refuseUnlessDayIsAhead({ say }: Visit, until: string | undefined): void {
+  if (until === undefined) throw loanRejections.ReturnDayNeeded();
+  if (until < dayOf(say.now, say.timeZone)) throw loanRejections.ReturnDayHasPassed();
+}
+
+@Controller()
+export class LoanPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly adding: InlineRegistration,
+  ) {}
+
+  @Page('loans')
+  async list(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const [loans, custody] = [await visit.read(loansView), await visit.read(materialCustodyView)];
+    return this.pages.show(visit, { title: visit.words.frame.tabs.loans, main: LoansPage({ visit, loans, custody }) });
+  }
+
+  @Page('lots/:lot/loan')
+  async lending(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const seen = await loadSalePageData(visit);
+    const { key } = seen.row;
+    const acts = await loadLotActions(visit, seen.tables, seen.governance, key);
+    const mayLend = acts?.may.offer.may && !(await visit.read(loansView)).loan.get(key);
+    if (!mayLend && !visit.refused) return new SeeOther(visit.to(`/lots/${key}`));
+    const { title } = visit.words.custody.loans.lend;
+    return this.pages.show(visit, { title, alone: true, main: LendPage({ ...seen, acts }) });
+  }
+
+  /** A borrower with an account gets an offer, and accepts it themselves. */
+  @Form('lots/:lot/loan', 'lending')
+  @ForLinkedPersons()
+  async lend(
+    @Command(FilledLoan) filled: FilledLoan,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const { until } = filled;
+    const row = await loadRequestedLot(visit);
+    const load = parseLoadFields(visit, row, filled);
+    if (filled.to === NEW_OPTION) {
+      refuseUnlessDayIsAhead(visit, until);
+      await refuseIfOnHold(visit, row);
+    }
+    const to = await this.adding.resolveRecipient(visit, acting, filled);
+    const command = isRecordedOnBehalf(visit, filled.to, to) ? new RecordHandover() : new OfferCustody();
+    Object.assign(command, load, { to, passes: 'custody', loan: defined({ until }) });
+    return this.forms.carryOut(command, acting, handedOverLotPath);
+  }
+}

@@ -1,0 +1,32 @@
+// Rejections for lending a lot, and for recording its return.
+import { defineRejections } from '#kernel';
+
+export const loanRejections = defineRejections({
+  NotALoan: [
+    422,
+    'a loan leaves a lot with its owner, so it cannot pass ownership or go to the owner',
+    'Hand it over instead.',
+  ],
+  LotIsOnLoan: [
+    409,
+    'this lot is on loan, so it cannot be lent again or mixed with another',
+    'It has to go back to its lender first.',
+  ],
+  ReturnDayNeeded: [
+    422,
+    'a loan to an outside party needs a day for the return',
+    'Choose the day when it is due back.',
+  ],
+  ReturnDayHasPassed: [422, 'the day for the return has passed', 'Choose today or a later day.'],
+  NotOnLoan: [409, 'this lot is not on loan', 'It may be back already. Reload to see where things stand.'],
+  OnlyKeepersRecordReturns: [
+    403,
+    'only a keeper can record that a loan came back',
+    'Ask a keeper, or have the borrower give it back on the lot’s page.',
+  ],
+  LenderMustAccept: [
+    409,
+    'this lender has to confirm the return themselves',
+    'The borrower gives it back on the lot’s page, and the lender accepts it.',
+  ],
+});

@@ -1,0 +1,66 @@
+// Decides on a keeper's word that a loan came back. It is recorded as a handover to the lender that the borrower did
+// not confirm.
+import { holdsRole, memberStream, membership, type Membership } from '#community';
+import { decider, defined, refuse, type Act, type Decision } from '#kernel';
+import type { Load } from '#runtime';
+import { loadDestination } from '../heaps/destination.ts';
+import { actsFor, isInNameOf, isOutside, isUnrepresented, type Holder } from '../lots/holder.ts';
+import { lotFold, type AnyLotEvent, type Lot } from '../lots/lot.ts';
+import { custodyRejections } from '../lots/rejections.ts';
+import { loadHolderIfAny, loadOfferContext } from '../lots/transfer.context.ts';
+import { recordBothSides, type HandoverContext } from '../sales/recorded-handover.ts';
+import type { RecordLoanReturn } from './loan.commands.ts';
+import { loanRejections as rejections } from './rejections.ts';
+
+interface ReturnContext extends HandoverContext {
+  /** The lot's holder, or the person for whom it is held in trust. */
+  readonly borrower: Holder;
+  /** The lender's membership, if the lender is a member. */
+  readonly lendingMember: Membership | undefined;
+}
+
+export function loadReturnContext(
+  { quantity, place }: RecordLoanReturn,
+  load: Load,
+  act: Act,
+  lot: Lot,
+): Omit<ReturnContext, keyof Act> {
+  const held = lot.status === 'held' ? lot : undefined;
+  // Without a loan the command is refused, whoever is loaded as the recipient.
+  const to = held?.loan?.lender ?? act.actor;
+  const offer = loadOfferContext(
+    lot,
+    { to, passes: 'custody', transfer: act.newId(), ...defined({ quantity }) },
+    load,
+    act,
+  );
+  const home = place ?? held?.loan?.place;
+  return {
+    ...offer,
+    destination: home === undefined ? undefined : loadDestination(home, load),
+    borrower: held?.trust ? loadHolderIfAny(held.trust.for, offer.charter, load) : offer.custodian,
+    lendingMember: offer.recipient.kind === 'member' ? load(membership, memberStream(to)) : undefined,
+  };
+}
+
+export const returnDecider = decider<AnyLotEvent, Lot>()({
+  ...lotFold,
+  decide: {
+    RecordLoanReturn({ quantity }: RecordLoanReturn, lot: Lot, context: ReturnContext): Decision<AnyLotEvent> {
+      const { borrower, recipient: lender, lendingMember, membership: keeper, now } = context;
+      if (lot.status === 'absent') return refuse(custodyRejections.NoSuchLot());
+      if (!holdsRole(keeper, 'keeper')) return refuse(rejections.OnlyKeepersRecordReturns());
+      if (!lot.loan) return refuse(rejections.NotOnLoan());
+      if (!isInNameOf(context, lender)) return refuse(custodyRejections.InAnotherName());
+      const absent = [borrower, lender].filter(
+        (side) => !actsFor(side, { act: context, membership: keeper }, 'transfers'),
+      );
+      // Nobody clears their own debt, and an outside lender with an account answers for itself.
+      const couldAccept = absent.includes(lender) && !isUnrepresented(lender, now);
+      if (couldAccept && (isOutside(lender) || !absent.includes(borrower)))
+        return refuse(rejections.LenderMustAccept());
+      const terms = { to: lender.id, passes: 'custody', ...defined({ quantity }) } as const;
+      return recordBothSides(lot, terms, { absent, taker: lendingMember ?? keeper }, context);
+    },
+  },
+});

@@ -1,0 +1,58 @@
+// Texts for lending a lot and getting it back.
+import { message, sentence } from '#messages';
+
+export const loans = {
+  lend: {
+    title: 'Lend',
+    amount: 'How much?',
+    until: 'When is it due back?',
+    untilHint: 'Optional for members. An outside party needs a day.',
+    note: 'The owner stays the same. The borrower accepts it on their Today page. For an outside party without an account, a keeper records it.',
+    act: 'Lend it',
+  },
+  /** The lot's location while a member has it. It stays in the record, so it cannot name them. */
+  location: 'With the borrower',
+  terms: message<{ lender: string; borrower: string; day: string | undefined }>(
+    'Lent to {borrower} by {lender}{hasDay, select, true {, until {day}} other {}}.',
+  ),
+  offered: message<{ borrower: string; day: string | undefined }>(
+    'Offered to {borrower} as a loan{hasDay, select, true { until {day}} other {}}, and not yet accepted.',
+  ),
+  accept: {
+    title: 'Are you borrowing it?',
+    terms: message<{ lender: string; day: string | undefined }>(
+      'It is a loan from {lender}{hasDay, select, true {, and is due back on {day}} other {}}.',
+    ),
+    act: 'Yes, I have it',
+  },
+  giveBack: {
+    title: message<{ isOverdue: boolean }>('{isOverdue, select, true {It is overdue} other {You have borrowed it}}'),
+    note: 'When you have brought it back, say so here, or tell a keeper.',
+    act: 'I have given it back',
+  },
+  back: {
+    title: message<{ isOverdue: boolean }>('{isOverdue, select, true {It is overdue} other {It is on loan}}'),
+    otherwise: 'Only a part is back, or it goes elsewhere',
+    amount: 'How much is back?',
+    samePlace: 'Where it was before',
+  },
+  overdue: 'Overdue',
+  tasks: {
+    giveBack: message<{ goods: string; day: string; isOverdue: boolean }>(
+      '{isOverdue, select, true {Overdue: give back {goods}, due on {day}} other {Give back {goods} by {day}}}',
+    ),
+    getBack: message<{ goods: string; borrower: string; day: string }>(
+      'Overdue: {goods}, lent to {borrower} until {day}',
+    ),
+    act: 'See the loan',
+  },
+  list: {
+    heading: sentence<{ count: number }>(
+      '{count, plural, =0 {Nothing is on loan.} =1 {<b>One lot</b> is on loan.} other {<b><capital><spelled>{count}</spelled></capital> lots</b> are on loan.}}',
+    ),
+    how: 'Open a lot to give it back, or to record its return.',
+    yours: 'You have borrowed',
+    others: 'Lent out',
+    more: 'More loans',
+  },
+};
