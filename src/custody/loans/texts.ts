@@ -26,17 +26,25 @@ export const loans = {
     act: 'Yes, I have it',
   },
   giveBack: {
-    title: message<{ isOverdue: boolean }>('{isOverdue, select, true {It is overdue} other {You have borrowed it}}'),
+    title: 'You have borrowed it',
     note: 'When you have brought it back, say so here, or tell a keeper.',
     act: 'I have given it back',
   },
+  givenBack: 'Its return has yet to be confirmed.',
+  acceptBack: {
+    title: 'Is it back?',
+    text: message<{ borrower: string }>('{borrower} has given it back. Accepting puts it where it was before.'),
+    act: 'Yes, it is back',
+  },
   back: {
-    title: message<{ isOverdue: boolean }>('{isOverdue, select, true {It is overdue} other {It is on loan}}'),
+    title: 'It is on loan',
     otherwise: 'Only a part is back, or it goes elsewhere',
     amount: 'How much is back?',
     samePlace: 'Where it was before',
+    thisWay: 'Record it this way',
   },
   overdue: 'Overdue',
+  isOverdue: 'It is overdue',
   tasks: {
     giveBack: message<{ goods: string; day: string; isOverdue: boolean }>(
       '{isOverdue, select, true {Overdue: give back {goods}, due on {day}} other {Give back {goods} by {day}}}',
@@ -44,7 +52,7 @@ export const loans = {
     getBack: message<{ goods: string; borrower: string; day: string }>(
       'Overdue: {goods}, lent to {borrower} until {day}',
     ),
-    act: 'See the loan',
+    act: 'Open',
   },
   list: {
     heading: sentence<{ count: number }>(

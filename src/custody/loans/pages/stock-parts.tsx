@@ -13,14 +13,25 @@ import { dimensionOf, quantityOf } from '#kernel';
 import { isOutsider } from '../../lots/pages/community-stock.ts';
 import type { LotParts, StockParts } from '../../lots/pages/custody-pages.ts';
 import { isKeeper, isLotAvailable } from '../../sales/pages/sale-options.ts';
-import { AcceptLoanForm, GiveBackForm, LoanNotice, RecordReturnForm, type LoanOnLot } from './on-lot.page.tsx';
+import {
+  AcceptLoanForm,
+  AcceptReturnForm,
+  GiveBackForm,
+  LoanNotice,
+  RecordReturnForm,
+  type LoanOnLot,
+} from './on-lot.page.tsx';
 import { loanTasks } from './tasks.ts';
 
-/** A loan that still needs a second person keeps the usual form, which says so. */
+/** An offer that is packed, passes ownership or still needs a second person keeps the usual form. */
 async function mayAcceptInOneTap({ visit, tables, row, loan }: LoanOnLot): Promise<boolean> {
   const { viewer, people, now } = visit;
   const offer = tables.transfer.get(row.transfer ?? '');
-  if (!offer || loan.borrower !== viewer.person) return false;
+  if (offer?.passes !== 'custody' || row.container !== null) return false;
+  const isForReader = loan.accepted
+    ? offer.to === loan.lender && viewerActsFor(visit, offer.to, 'transfers')
+    : offer.to === viewer.person;
+  if (!isForReader) return false;
   const asking = { people, now, governance: await visit.read(protocolStatusView) };
   return missingConfirmationRoles(asking, { ...offer, madeOf: row.madeOf }, viewer.person).length === 0;
 }
@@ -37,8 +48,11 @@ async function showLoan(seen: LoanOnLot): Promise<LotParts> {
   const { visit, row, loan } = seen;
   const notice = <LoanNotice {...seen} />;
   if (visit.isPast || findActiveHoldOnLot(await visit.read(holdsView), row, visit.now)) return { notice };
-  if (!loan.accepted)
-    return (await mayAcceptInOneTap(seen)) ? { notice: <AcceptLoanForm {...seen} />, answersOffer: true } : { notice };
+  if (await mayAcceptInOneTap(seen))
+    return {
+      notice: loan.accepted ? <AcceptReturnForm {...seen} /> : <AcceptLoanForm {...seen} />,
+      answersOffer: true,
+    };
   if (mayRecordLoanReturn(seen)) return { notice: <RecordReturnForm {...seen} />, hasMainButton: true };
   if (isLotAvailable(visit, row) && viewerActsFor(visit, row.custodian, 'transfers'))
     return { notice: <GiveBackForm {...seen} />, hasMainButton: true };

@@ -13,7 +13,7 @@ function describeSaleNotice(visit: Visit, lot: LotRow, tables: CustodyTables): s
   const entered = describeRecordedOnBehalf(visit, latest);
   if (entered && latest?.state === 'offered') return sales.waits({ receiver: partyAsObject(visit, latest.to) });
   if (!entered || latest?.state !== 'accepted') return undefined;
-  const isBack = latest.to === latest.owner && latest.from !== latest.to;
+  const isBack = latest.to === latest.owner && (latest.enteredFor as readonly string[]).includes(latest.from);
   return isBack ? `${sales.cameBack({ giver: partyAsObject(visit, latest.from) })} ${entered}` : entered;
 }
 

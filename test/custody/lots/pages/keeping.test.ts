@@ -46,8 +46,9 @@ describe('a loan', () => {
 
     expect((await mara.open(lent)).text).toContain('I have given it back');
     await mara.send(`${lent}/offers`, { to: town.community, passes: 'custody' });
-    expect((await kim.open(lent)).text).toMatch(/^(?!.*Record the return).*Check and accept/);
-    await kim.send(actionIn((await kim.open(lent)).html, 'refusal').replace('refusal', 'acceptance'));
+    expect((await mara.open(lent)).text).toContain('Its return has yet to be confirmed.');
+    expect((await kim.open(lent)).text).toMatch(/^(?!.*Record the return).*Mara has given it back/);
+    await kim.send(actionIn((await kim.open(lent)).html, 'acceptance'));
     expect((await kim.open('/loans')).text).toContain('Nothing is on loan.');
   });
 
@@ -71,7 +72,7 @@ describe('a loan', () => {
       'It came back from Roofers. Entered by Kim, not confirmed by Roofers.',
     );
     expect((await kim.open('/loans')).text).toContain('2 pieces of ladders Lent to Roofers');
-    await kim.send(`${lent}/loan/return`);
+    await kim.send(`${lent}/loan/return`, { amount: '', place: '' });
     expect((await lee.send(`${lent}/loan/return`)).text).toContain('This lot is not on loan');
   });
 });
