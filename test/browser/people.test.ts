@@ -89,7 +89,7 @@ inBrowser('people', (browser) => {
     const { log } = here.service.stores;
     await until(() => log.readStream(noticeStream(noticeKey('relinking', mara.id))).length > 0);
     await fresh.locator(`body[data-position="${log.head().position}"]`).waitFor();
-    await fresh.getByRole('heading', { name: 'Two stewards have recognised you.' }).waitFor();
+    await fresh.getByRole('heading', { name: 'You have been recognised.' }).waitFor();
     await isSound(fresh);
   });
 

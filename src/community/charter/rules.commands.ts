@@ -13,55 +13,11 @@ import {
 } from 'class-validator';
 import { Doc, Nested, Optional } from '#validation';
 import { VETO_GROUNDS, type VetoGround } from './enactment-rules.ts';
-import { MAX_DENOMINATOR, TIE_RULES, type TieRule } from './decision-rule.ts';
 import { OFFICES, type Office } from '../membership/membership.ts';
 import { MOST_REQUIRED_TRUSTEES, PRIVACIES, USUAL_PRIVACY, type Privacy } from './privacy.ts';
+import { StatedDecisionRule, StatedDuration, StatedFraction } from './rule-values.commands.ts';
 import { MOST_SPONSORS } from './rules.ts';
 import { StatedPublicity } from './publicity.commands.ts';
-
-export class StatedFraction {
-  @Doc('The numerator.')
-  @IsInt()
-  @Min(0)
-  @Max(MAX_DENOMINATOR)
-  readonly n!: number;
-
-  @Doc('The denominator.')
-  @IsInt()
-  @Min(1)
-  @Max(MAX_DENOMINATOR)
-  readonly d!: number;
-}
-
-export class StatedThreshold extends StatedFraction {
-  @Doc('Whether the share must exceed the fraction, rather than just reach it.')
-  @IsBoolean()
-  readonly strict!: boolean;
-
-  @Doc('What happens if yes and no are tied. Applies only to a threshold of at least one half.')
-  @Optional()
-  @IsIn(TIE_RULES)
-  readonly tie?: TieRule;
-}
-
-export class StatedDecisionRule {
-  @Doc('The share of the roll that must vote yes or no for the vote to count.')
-  @Nested(() => StatedFraction)
-  readonly quorum!: StatedFraction;
-
-  @Doc('The share of the roll that must cast a ballot, including abstentions.')
-  @Optional()
-  @Nested(() => StatedFraction)
-  readonly turnout?: StatedFraction;
-
-  @Doc('The share of yes and no ballots that must be yes.')
-  @Nested(() => StatedThreshold)
-  readonly threshold!: StatedThreshold;
-
-  @Doc('The share of the whole roll that must vote yes.')
-  @Nested(() => StatedFraction)
-  readonly floor!: StatedFraction;
-}
 
 /** A decision rule for each class of proposal. */
 export class StatedDecisionRules {
@@ -74,37 +30,6 @@ export class StatedDecisionRules {
   @Optional()
   @Nested(() => StatedDecisionRule)
   readonly charter?: StatedDecisionRule;
-}
-
-/** A length of time. The days, hours, minutes and seconds are added together. */
-export class StatedDuration {
-  @Doc('Days, added to the other units.')
-  @Optional()
-  @IsInt()
-  @Min(0)
-  @Max(366)
-  readonly days?: number;
-
-  @Doc('Hours, added to the other units.')
-  @Optional()
-  @IsInt()
-  @Min(0)
-  @Max(10_000)
-  readonly hours?: number;
-
-  @Doc('Minutes, added to the other units.')
-  @Optional()
-  @IsInt()
-  @Min(0)
-  @Max(1_000_000)
-  readonly minutes?: number;
-
-  @Doc('Seconds, added to the other units.')
-  @Optional()
-  @IsInt()
-  @Min(0)
-  @Max(100_000_000)
-  readonly seconds?: number;
 }
 
 /** A period for each class of proposal. An omitted class is unchanged. */
@@ -358,6 +283,14 @@ export class StatedRules {
   @Optional()
   @Nested(() => StatedDuration)
   readonly token?: StatedDuration;
+
+  @Doc(
+    'The wait before a new sign-in replaces a lost one: 1 to 90 days. Once it is set, a member confirms if there is no ' +
+      'second steward, and the new sign-in cannot change earlier ballots. Unset, the wait is 7 days.',
+  )
+  @Optional()
+  @Nested(() => StatedDuration)
+  readonly recovery?: StatedDuration;
 
   @Doc('How many members besides the reporter it takes to confirm a sabotage report.')
   @Optional()

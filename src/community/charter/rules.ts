@@ -66,6 +66,11 @@ export interface Rules extends EnactmentRules {
   readonly invitation: Duration;
   /** How long an access token is valid. */
   readonly token: Duration;
+  /**
+   * The wait before a new sign-in replaces a lost one. Setting it also lets a member confirm where there is no second
+   * steward, and keeps the new sign-in from changing earlier ballots. Read the wait with `recoveryWaitOf`.
+   */
+  readonly recovery?: Duration;
   /** The number of members, besides the reporter, needed to confirm a sabotage report. */
   readonly corroborations: number;
   /**
@@ -108,6 +113,9 @@ export interface Rules extends EnactmentRules {
 
 /** The default for `largeDifference`. 500 kg is about one pallet load. */
 export const USUAL_LARGE_DIFFERENCE = 500;
+
+/** The wait before a new sign-in replaces a lost one. It is a week if the charter does not say. */
+export const recoveryWaitOf = (rules: Pick<Rules, 'recovery'> | undefined): Duration => rules?.recovery ?? { days: 7 };
 
 type RoleMinimum = Readonly<Partial<Record<Office, number>>>;
 
@@ -271,6 +279,7 @@ type DurationRuleName = keyof Omit<
   | 'canvass'
   | 'objections'
   | 'outage'
+  | 'recovery'
   | 'roleMinimum'
   | 'delegation'
   | 'emergency'
@@ -319,6 +328,8 @@ export function findRulesFault(rules: Rules, before?: Rules): string | undefined
   const outage = msOfDuration(rules.outage ?? {});
   if (outage !== 0 && !(outage >= SHORTEST_OUTAGE && outage <= 90 * DAY))
     return 'an outage lasts between 10 minutes and 90 days';
+  const recovery = msOfDuration(recoveryWaitOf(rules));
+  if (!(recovery >= DAY && recovery <= LONGEST_WAIT)) return `recovery lasts between 1 and ${LONGEST_WAIT / DAY} days`;
   if (!Number.isSafeInteger(rules.corroborations) || rules.corroborations < 1 || rules.corroborations > 100) {
     return 'between 1 and 100 members corroborate a report';
   }

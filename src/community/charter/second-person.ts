@@ -1,8 +1,8 @@
 // Decides when a change to the stock records needs a second person, and who that can be.
 import { compare, inBaseUnit, isNegative, negated, type Quantity } from '#kernel';
 import type { Load } from '#runtime';
-import { holdsRole, membership, memberStream, type Office } from '../membership/membership.ts';
-import { officeDecider, officeStream } from '../membership/office.ts';
+import type { Office } from '../membership/membership.ts';
+import { loadRoleHolders } from '../membership/office.ts';
 import type { Charter } from './charter.ts';
 import { USUAL_LARGE_DIFFERENCE } from './rules.ts';
 
@@ -37,6 +37,4 @@ export const isOnlyEligibleConfirmer = ({
 }): boolean => seconds.includes(actor);
 
 export const loadEligibleConfirmers = (first: string, load: Load): readonly string[] =>
-  eligibleConfirmers(first, (role) =>
-    load(officeDecider, officeStream(role)).filter((person) => holdsRole(load(membership, memberStream(person)), role)),
-  );
+  eligibleConfirmers(first, (role) => loadRoleHolders(role, load));

@@ -111,7 +111,7 @@ export const communityTables = {
       /** Identities that have claimed to be the person. */
       claimedBy: 'json',
       /**
-       * The identity that a second steward (`confirmedBy`) has confirmed as the person's. It takes over at
+       * The identity that a second person (`confirmedBy`) has confirmed as the person's. It takes over at
        * `effectiveAt`.
        */
       identity: 'text?',
@@ -126,6 +126,8 @@ export const communityTables = {
     },
     [['letterHash']],
   ),
+  /** Keyed by person: when a new sign-in took over. Ballots cast before then cannot be changed. */
+  ballotsFixed: temporal({ at: 'instant' }),
   /** Proposals to strike off a member that await a second steward, keyed by person. */
   striking: temporal({ movedBy: 'text', because: 'text' }),
   /**

@@ -87,7 +87,7 @@ export const communityView = view<
   RegisterEvent | CharterEvent | InvitationEvent | MembershipEvent | PartyEvent | PersonEvent | PersonErased
 >()({
   name: 'community',
-  version: 16,
+  version: 17,
   tables: communityTables,
   project: {
     CommunityFounded({ data, time, actor }, rows) {
@@ -381,7 +381,12 @@ export const communityView = view<
       rows.relinking.change(person, { identity, confirmedBy: by[1] ?? null, effectiveAt });
     },
     RelinkingStopped: ({ data }, rows) => rows.relinking.close(data.person),
-    IdentityReplaced: ({ data }, rows) => rows.relinking.close(data.person),
+    IdentityReplaced({ data: { person, fixesBallots }, time }, rows) {
+      rows.relinking.close(person);
+      if (!fixesBallots) return;
+      if (rows.ballotsFixed.current(person)) rows.ballotsFixed.change(person, { at: instantOf(time) });
+      else rows.ballotsFixed.open(person, { at: instantOf(time) });
+    },
 
     ...partyProjection,
   },

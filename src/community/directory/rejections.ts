@@ -120,6 +120,11 @@ export const communityRejections = defineRejections({
     'The three days to confirm it may have passed, or a steward may have changed it. Reload to see where things stand.',
   ],
   AnotherSteward: [403, 'you started this, so you cannot also confirm it', 'Ask another steward.'],
+  AnotherMember: [
+    403,
+    'you started this, so you cannot also confirm it',
+    'There is no second steward, so ask another member.',
+  ],
   RelinkingNotValid: [
     403,
     'this code is wrong, has been used or has expired',

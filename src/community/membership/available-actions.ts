@@ -3,7 +3,7 @@
 import type { Viewer, Instant } from '#kernel';
 import type { CommunityTables } from '../directory/community.queries.ts';
 import type { MembershipState, Office } from './membership.ts';
-import type { MotionShown, RelinkingShown, StrikingShown, SuspensionShown } from './standing.queries.ts';
+import type { MotionShown, StrikingShown, SuspensionShown } from './standing.queries.ts';
 import { BY_VOTE_ONLY } from './suspending.ts';
 
 export interface AvailableMemberActions {
@@ -80,27 +80,5 @@ export function availableSuspensionActions(
       (lot?.judges.includes(actor) ?? false) &&
       !opinions.some(({ judge }) => judge === actor),
     appeal: state === 'suspended' && isInTime && actor === person,
-  };
-}
-
-export interface AvailableRelinkingActions {
-  /** Show the person's relinking link again. */
-  readonly show: boolean;
-  /** Confirm which of the claiming identities is the person. */
-  readonly confirm: boolean;
-  readonly stop: boolean;
-}
-
-export function availableRelinkingActions(
-  { person: actor, roles }: Viewer,
-  { person, movedBy, expiresAt, claimedBy, identity }: RelinkingShown,
-  now: Instant,
-): AvailableRelinkingActions {
-  const isSteward = roles.includes('steward');
-  const isOpen = identity === null && now < expiresAt;
-  return {
-    show: isSteward && isOpen && movedBy === actor,
-    confirm: isSteward && isOpen && movedBy !== actor && person !== actor && claimedBy.length > 0,
-    stop: isSteward || person === actor,
   };
 }

@@ -45,6 +45,10 @@ export const officeDecider = decider<OfficeEvent, OfficeRegister>()({
   },
 });
 
+/** The people who hold a role and are not suspended. */
+export const loadRoleHolders = (role: Office, load: Load): readonly PersonId[] =>
+  load(officeDecider, officeStream(role)).filter((person) => holdsRole(load(membership, memberStream(person)), role));
+
 /** Finds the roles that would have fewer holders than the charter requires if this person lost them. */
 export function findIndispensableRoles(roles: readonly string[], person: PersonId, load: Load): Office[] {
   const self = load(charter, CHARTER_STREAM);

@@ -103,7 +103,7 @@ export interface AwaitedSuspension {
 }
 
 /** Returns the first `limit` rows that match. Rows that do not match do not count towards the limit. */
-function takeMatching<R>(rows: Iterable<R>, limit: number, matches: (row: R) => boolean): R[] {
+export function takeMatching<R>(rows: Iterable<R>, limit: number, matches: (row: R) => boolean): R[] {
   const waiting: R[] = [];
   for (const row of rows) if (matches(row) && waiting.push(row) === limit) break;
   return waiting;
@@ -173,7 +173,7 @@ export interface RelinkingShown {
 
 type RelinkingRow = NonNullable<ReturnType<CommunityTables['relinking']['get']>>;
 
-const toRelinkingShown = ({
+export const toRelinkingShown = ({
   key: person,
   movedBy,
   movedAt,
@@ -203,26 +203,6 @@ export function findRelinkingClaimedBy({ relinking }: CommunityTables, identity:
   for (const row of relinking.scan())
     if ((row.claimedBy as readonly string[]).includes(identity)) return toRelinkingShown(row);
   return undefined;
-}
-
-/**
- * Lists the people whose new identity this steward can confirm. A steward cannot confirm their own relinking, or one
- * that they started.
- */
-export function listRelinkingsAwaiting(
-  { relinking }: CommunityTables,
-  { person, roles }: Somebody,
-  now: Instant,
-  limit: number,
-): string[] {
-  if (!roles.includes('steward')) return [];
-  const awaitsThisSteward = ({ key, movedBy, expiresAt, claimedBy, identity }: RelinkingRow): boolean =>
-    identity === null &&
-    expiresAt > now &&
-    movedBy !== person &&
-    key !== person &&
-    (claimedBy as readonly string[]).length > 0;
-  return takeMatching(relinking.scan(), limit, awaitsThisSteward).map(({ key }) => key);
 }
 
 /** Lists the people whose striking off this steward can confirm, because another steward has proposed it. */

@@ -83,6 +83,8 @@ export const standing = {
       '{count, plural, =0 {to be let back in.} =1 {has lost every device.} other {have lost every device.}}',
     ),
     how: 'If somebody cannot sign in, open their page under Members and look under More.',
+    howForMembers:
+      'If somebody cannot sign in, a steward lets them back in. If it is the only steward, whoever runs the service gives them a sign-in link.',
     moved: message<{ steward: string; name: string }>('{steward} has a link for {name} to sign in again.'),
     unclaimed: message<{ name: string; day: string }>('{name} has not opened it yet. It works until {day}.'),
     recognise: message<{ name: string }>('Have you met {name}, or spoken to them?'),
@@ -90,7 +92,36 @@ export const standing = {
     compareSeveral:
       'Several devices have opened the link. Ask them to read out the number that theirs shows, and confirm only that one:',
     confirm: message<{ number: string }>('I recognise them: {number}'),
-    own: 'Another steward has to recognise them, too.',
+    expired: message<{ name: string }>('The link for {name} has expired.'),
+    renew: 'Make a new link',
+    /** Who has to confirm, and what to do if they cannot. */
+    second: {
+      stewards: 'Another steward has to recognise them, too.',
+      members:
+        'There is no second steward, so another member has to recognise them, too. Everybody is asked on Today once the link has been opened.',
+      only: message<{ steward: string }>('Only {steward} can confirm this, because there is no other steward.'),
+      vanished: message<{ steward: string }>('Has {steward} vanished?'),
+      recallHow: message<{ steward: string }>(
+        'You need not wait. The members can vote to take the role of steward away from {steward}. Then any other member can confirm.',
+      ),
+      recall: message<{ steward: string }>('Propose to recall {steward}'),
+      electHow: 'The members can elect another steward, who can then confirm.',
+      elect: 'Propose another steward',
+      support: message<{ count: number }>(
+        'A steward cannot admit their own proposal. So ask {count, plural, =1 {a member} other {<spelled>{count}</spelled> members}} to support yours, or let a member propose it. If the link expires before the vote ends, make a new one.',
+      ),
+      nobody: 'Nobody can confirm this, because there is no second steward.',
+      operator: 'Whoever runs the service can give them a sign-in link at once.',
+    },
+    /** On every member's Today, during the wait. */
+    announced: {
+      title: message<{ name: string }>('{name} is being let back in'),
+      vouched: message<{ names: string; name: string; when: string }>(
+        '{names} have recognised {name} on a new device. From {when}, it replaces the old ones.',
+      ),
+      tell: message<{ name: string }>('If that is wrong, tell {name} or a steward before then. Either can stop it.'),
+      yours: 'If that is wrong, you can stop it until then.',
+    },
     confirmed: message<{ names: string; name: string; when: string }>(
       '{names} have recognised {name}, who can use the new device {when}. Until then {name}, or any steward, can stop it.',
     ),
@@ -106,24 +137,35 @@ export const standing = {
       subject: message<{ name: string }>('Come back to {name}'),
       how: 'Make sure that it is really them. Let them scan this with their new device, or send the link.',
       next: 'What happens next',
-      steps: [
-        ['They open the link', 'Their new device then shows a number.'],
-        ['Another steward recognises them', 'By meeting or calling them, and comparing that number.'],
-        ['A week later they can sign in', 'They keep their name, roles and votes. Their lost devices are signed out.'],
-      ] as readonly (readonly [string, string])[],
+      opens: ['They open the link', 'Their new device then shows a number.'] as readonly [string, string],
+      recognises: pair<{ isAnyMember: boolean }>(
+        'Another {isAnyMember, select, true {member} other {steward}} recognises them',
+        'By meeting or calling them, and comparing that number.',
+      ),
+      signsIn: pair<{ time: string }>(
+        'They can sign in after {time}',
+        'They keep their name, roles and votes. Their lost devices are signed out.',
+      ),
+      signsInAtOnce: ['They can sign in at once', 'They have no old devices that could object.'] as readonly [
+        string,
+        string,
+      ],
     },
 
     /** What the person sees on the new device. */
     back: {
       title: pair<{ name: string }>('Come back', 'to {name}.'),
       how: 'A steward has given you this link because you have lost your devices. Use it on the device you will use from now on.',
-      again: 'Did you open the link here before, and has a week passed? Then leave this empty.',
+      again: 'Did you open the link here before, and is the wait over? Then leave this empty.',
       accountFirst: 'Sign in first, with the account that you use from now on.',
       act: 'This is me',
       waits: ['Now another steward', 'has to recognise you.'] as readonly [string, string],
+      waitsForMember: ['Now another member', 'has to recognise you.'] as readonly [string, string],
+      noSecond:
+        'There is no second steward at the moment. Ask whoever runs the service for a sign-in link, or wait until one is elected.',
       tell: 'Meet or call one, and tell them this number:',
-      later: 'A week after that, open this page again to sign in.',
-      recognised: pair<{ when: string }>('Two stewards have recognised you.', 'You can sign in from {when}.'),
+      later: message<{ time: string }>('Then wait {time}, and open this page again to sign in.'),
+      recognised: pair<{ when: string }>('You have been recognised.', 'You can sign in from {when}.'),
       come: 'Open this page again then, on this device.',
       over: ['This request was stopped,', 'or has expired.'] as readonly [string, string],
       ask: 'Ask a steward for a new link.',

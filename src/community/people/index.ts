@@ -26,6 +26,7 @@ export * from './linking.ts';
 export * from './naming.ts';
 export * from './person.ts';
 export * from './relinking-code.ts';
+export * from './relinking.queries.ts';
 export * from './relinking.schemas.ts';
 export * from './relinking.ts';
 export * from './sign-in.ts';

@@ -4,6 +4,7 @@ import { DeciderHandler } from '#http';
 import { SIGN_IN_KEY } from '#kernel';
 import { handles, type StreamsOf } from '#runtime';
 import { membership, memberStream } from '../membership/membership.ts';
+import { loadRoleHolders } from '../membership/office.ts';
 import { party, partyStream } from '../parties/party.ts';
 import { loadImportEntry } from '../register/imported-member.ts';
 import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from './contact.commands.ts';
@@ -123,7 +124,10 @@ const relinkingStreams: StreamsOf<typeof relinkingDecider> = {
         : command instanceof ConfirmRelinking
           ? command.identity
           : undefined;
+    const self = loadCharter(load);
     return {
+      rules: self.status === 'absent' ? undefined : self.rules,
+      stewards: command instanceof ConfirmRelinking ? loadRoleHolders('steward', load) : [],
       officer: loadActorMembership(load, act),
       standing: load(membership, memberStream(command.person)),
       other: other === undefined ? person.initial : load(person, personStream(other)),

@@ -76,10 +76,12 @@ export interface Person {
   readonly relinking?: Relinking;
   /** The log position at which the person last ended their tokens. Those minted before it no longer work. */
   readonly tokensEndedAt?: number;
+  /** The log position at which a new sign-in took over. Ballots cast before it cannot be changed. */
+  readonly ballotsFixedAt?: number;
   readonly isErased?: true;
 }
 
-/** A relinking in progress. One steward starts it, and another confirms it. */
+/** A relinking in progress. One steward starts it, and a second person confirms it. */
 interface Relinking {
   readonly relinking: string;
   readonly by: PersonId;
@@ -141,6 +143,7 @@ function applyRelinkingEvent(state: Person, event: Recorded<Exclude<PersonEvent,
         ...rest,
         identity: event.data.identity,
         former: relinkedIdentitiesOf(state),
+        ...(event.data.fixesBallots ? { ballotsFixedAt: event.position } : {}),
       };
     default:
       return state;

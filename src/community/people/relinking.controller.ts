@@ -115,9 +115,10 @@ export class RelinkingController {
   @ForLinkedPersons()
   @Describes(
     'Confirm a person’s new identity',
-    'A second steward does this after recognising the person. It takes effect after a week, unless the person or a steward stops it.',
+    'A second steward does this after recognising the person. If there is none and the charter sets `recovery`, another member does. ' +
+      'It takes effect after that wait, or else seven days, unless the person or a steward stops it.',
   )
-  @Rejects('StewardRequired', 'NoRelinking', 'AnotherSteward')
+  @Rejects('StewardRequired', 'NoRelinking', 'AnotherSteward', 'AnotherMember')
   confirm(@Command(ConfirmRelinking) command: ConfirmRelinking, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

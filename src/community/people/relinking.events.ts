@@ -28,9 +28,12 @@ export type RelinkingEvent =
   | Event<'RelinkingStopped', { readonly person: PersonId; readonly by: PersonId }>
   /**
    * From now on, only this identity signs in as the person. `entered` is set when an imported member gets their first
-   * identity.
+   * identity. `fixesBallots` is set if the person's ballots so far can no longer be changed.
    */
-  | Event<'IdentityReplaced', { readonly person: PersonId; readonly identity: string; readonly entered?: Entered }>;
+  | Event<
+      'IdentityReplaced',
+      { readonly person: PersonId; readonly identity: string; readonly entered?: Entered; readonly fixesBallots?: true }
+    >;
 
 /** The log position and time, in ms, at which a person was imported from a register. */
 export interface Entered {

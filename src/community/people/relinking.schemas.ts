@@ -9,6 +9,6 @@ export const RELINKING_COLUMNS = {
   movedAt: 'When the relinking was started.',
   expiresAt: 'The deadline for claiming and confirming it.',
   identity: 'The confirmed identity; null until confirmation.',
-  confirmedBy: 'Id of the steward who confirmed it; null until then.',
+  confirmedBy: 'Id of the steward or member who confirmed it; null until then.',
   effectiveAt: 'When the new identity takes over; null until confirmation.',
 };

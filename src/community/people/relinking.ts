@@ -1,12 +1,13 @@
-// Relinking gives a new sign-in identity to a person who has lost theirs. Two stewards must agree. The person, and
-// everybody else who could object, is then notified and has a week to stop it. The person keeps their id, so they keep
-// their roles and everything they own.
+// Relinking gives a new sign-in identity to a person who has lost theirs. A steward starts it, and a second person
+// confirms it. The person and the members are then told, and it can be stopped until the charter's wait is over. The
+// person keeps their id, so they keep their roles and everything they own.
 import { accept, after, decider, isUuid, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { commandToRun, process } from '#runtime';
+import { recoveryWaitOf, type Rules } from '../charter/rules.ts';
 import { hashSecretCode } from './invitation.ts';
 import { normaliseLetterCode } from './letter-code.ts';
 import type { AdmitRegistered } from '../membership/membership.commands.ts';
-import { holdsRole, isBarred, type Membership, type MembershipEvent } from '../membership/membership.ts';
+import { holdsRole, isBarred, isMember, type Membership, type MembershipEvent } from '../membership/membership.ts';
 import type { PersonErased } from './erasure.events.ts';
 import { isIdentityOf, isLinked, person, type Person, type PersonEvent, type PersonId } from './person.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
@@ -20,17 +21,15 @@ import type {
 } from './relinking.commands.ts';
 import { personIdOf } from '../membership/person-id.ts';
 
-/** The time allowed for the person to claim the relinking and for a second steward to confirm it. */
+/** The time allowed for the person to claim the relinking and for a second person to confirm it. */
 const TIME_TO_CONFIRM = { days: 7 };
 /** The time allowed if the code is sent by letter, which has to be printed, delivered and opened. */
 const TIME_TO_CONFIRM_BY_LETTER = { days: 42 };
-/**
- * How long a confirmed relinking can still be stopped. Any steward can stop it, and so can the person if they still
- * have their old identity.
- */
-const TIME_TO_STOP = { days: 7 };
 
 export interface RelinkingContext {
+  readonly rules: Pick<Rules, 'recovery'> | undefined;
+  /** For a confirmation, the stewards who are not suspended. */
+  readonly stewards: readonly PersonId[];
   /** The membership of the person who sends the command. */
   readonly officer: Membership;
   /** The membership of the person being relinked. */
@@ -50,6 +49,27 @@ type Context = RelinkingContext & Act;
 /** Stewards cannot start or confirm their own relinking. */
 const mayHandleRelinking = ({ officer, actor }: Context, of: PersonId): boolean =>
   holdsRole(officer, 'steward') && actor !== of;
+
+/** Who can confirm a relinking. */
+export interface Confirmers {
+  /** The stewards other than the one who started it and the person concerned. */
+  readonly stewards: readonly PersonId[];
+  /** Whether any other member can, because there is no such steward. */
+  readonly isAnyMember: boolean;
+}
+
+/** A first identity takes effect without a wait in which to stop it, so it always takes a second steward. */
+export function confirmersOf(
+  {
+    person: of,
+    movedBy,
+    isFirst,
+  }: { readonly person: PersonId; readonly movedBy: PersonId; readonly isFirst: boolean },
+  { rules, stewards }: Pick<RelinkingContext, 'rules' | 'stewards'>,
+): Confirmers {
+  const others = stewards.filter((one) => one !== of && one !== movedBy);
+  return { stewards: others, isAnyMember: others.length === 0 && !isFirst && rules?.recovery !== undefined };
+}
 
 export const relinkingDecider = decider<PersonEvent, Person>()({
   ...person,
@@ -98,13 +118,16 @@ export const relinkingDecider = decider<PersonEvent, Person>()({
     },
 
     ConfirmRelinking({ person: of, identity }: ConfirmRelinking, state, context: Context): Decision<PersonEvent> {
-      const { actor, now, other } = context;
-      if (!mayHandleRelinking(context, of)) return refuse(rejections.StewardRequired());
+      const { actor, now, other, officer, rules } = context;
       const moved = state.relinking;
+      const isFirst = !isLinked(state);
+      const isAnyMember = moved && confirmersOf({ person: of, movedBy: moved.by, isFirst }, context).isAnyMember;
+      const standsIn = isAnyMember && isMember(officer) && actor !== of;
+      if (!standsIn && !mayHandleRelinking(context, of)) return refuse(rejections.StewardRequired());
       if (!moved || moved.confirmed || now >= moved.expiresAt || other.claims?.relinking !== moved.relinking)
         return refuse(rejections.NoRelinking());
-      if (moved.by === actor) return refuse(rejections.AnotherSteward());
-      // An imported member's first identity takes effect at once. The waiting week exists so that the holder of the old
+      if (moved.by === actor) return refuse(isAnyMember ? rejections.AnotherMember() : rejections.AnotherSteward());
+      // An imported member's first identity takes effect at once. The wait exists so that the holder of the old
       // identity can object, and they have no old identity.
       return accept({
         type: 'RelinkingConfirmed',
@@ -112,7 +135,7 @@ export const relinkingDecider = decider<PersonEvent, Person>()({
           person: of,
           identity,
           by: [moved.by, actor],
-          effectiveAt: isLinked(state) ? after(now, TIME_TO_STOP) : now,
+          effectiveAt: isFirst ? now : after(now, recoveryWaitOf(rules)),
         },
       });
     },
@@ -129,13 +152,13 @@ export const relinkingDecider = decider<PersonEvent, Person>()({
         : refuse(rejections.NoRelinking());
     },
 
-    ReplaceIdentity({ person: of }: ReplaceIdentity, state, { actor, now, entered }: Context): Decision<PersonEvent> {
+    ReplaceIdentity({ person: of }: ReplaceIdentity, state, context: Context): Decision<PersonEvent> {
+      const { actor, now, entered, rules } = context;
       const confirmed = state.relinking?.confirmed;
       if (!confirmed || actor !== SYSTEM_ACTOR || now < confirmed.effectiveAt) return refuse(rejections.NoRelinking());
-      return accept({
-        type: 'IdentityReplaced',
-        data: { person: of, identity: confirmed.identity, ...(isLinked(state) || !entered ? {} : { entered }) },
-      });
+      const data = { person: of, identity: confirmed.identity };
+      if (!isLinked(state)) return accept({ type: 'IdentityReplaced', data: entered ? { ...data, entered } : data });
+      return accept({ type: 'IdentityReplaced', data: rules?.recovery ? { ...data, fixesBallots: true } : data });
     },
   },
 });

@@ -15,11 +15,11 @@ export const signIn = {
     'Nothing there? Check your spam folder. If you never confirmed this address here, try another way to sign in.',
   noPost: 'This service cannot send email yet, so none will reach you. Try another way to sign in.',
   otherwise: 'Other ways to sign in',
-  ways: [
-    'Are you signed in on another device? Open My page there to get a code that you can scan with this one.',
-    'Otherwise ask a steward: two of them can let you back in, which takes a week. Whoever runs the service can give you a link at once.',
-    'Not a member yet? Then you need an invitation.',
-  ] as readonly string[],
+  otherDevice: 'Are you signed in on another device? Open My page there to get a code that you can scan with this one.',
+  lostAll: message<{ time: string }>(
+    'Otherwise ask a steward to let you back in. That takes a second person, and a wait of {time}. If you are the only steward, ask whoever runs the service: they can give anybody a link at once.',
+  ),
+  notAMember: 'Not a member yet? Then you need an invitation.',
   broken: 'This link is not complete',
   another: 'Open it again from the original message, or ask for a new one.',
   getAnother: 'Get a new link',
@@ -259,8 +259,8 @@ export const joining = {
     appeal: 'Appeal',
     statement: 'What is your response?',
     relinked: 'Somebody claims to be you',
-    relinkedFrom: message<{ when: string }>(
-      'Two stewards have recognised you on another device. From {when}, only that device will work, and this one will be signed out.',
+    relinkedFrom: message<{ names: string; when: string }>(
+      '{names} have recognised you on another device. From {when}, only that device will work, and this one will be signed out.',
     ),
     notMe: 'That was not me. Stop it',
     gone: 'Are you still there?',
@@ -285,7 +285,7 @@ export const joining = {
     endOthers: 'Sign out on all other devices',
     leaveDevice: 'Leaving this device?',
     onlyWayIn:
-      'This is your only way in. If you sign out, two stewards or whoever runs the service will have to let you back in. Sign in on another device first. To try things as a second person, use a private window.',
+      'This is your only way in. If you sign out, a steward or whoever runs the service will have to let you back in. Sign in on another device first. To try things as a second person, use a private window.',
     nextDevice: 'Sign in on another device',
     scan: ['Scan this', 'with your other device.'],
     scanHow: message<{ time: string }>('It signs you in on that device. It works once, until {time}.'),

@@ -75,6 +75,7 @@ export class ClaimController {
     'OnRollAlready',
     'HasVotedOnPaper',
     'ClaimIsSettled',
+    'BallotFixed',
     'InvalidChoice',
   )
   cast(@Command(CastProvisionalBallot) command: CastProvisionalBallot, @Acting() acting: Acting) {

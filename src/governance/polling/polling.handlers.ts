@@ -30,7 +30,7 @@ import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeM
 import { isStillOnRoll, wasOnRollAtFreeze } from './polling.context.ts';
 import { pollingStream } from './polling.events.ts';
 import { officersOf, polling, pollingDecider } from './polling.ts';
-import { provisionalBallotDecider, provisionalBallotFold } from './provisional.ts';
+import { provisionalBallotDecider, provisionalBallotFold, type Provisional } from './provisional.ts';
 
 const pollingStreams: StreamsOf<typeof pollingDecider> = {
   stream: (command) => pollingStream(command.proposal),
@@ -83,13 +83,14 @@ export class StrikeMarkHandler extends DeciderHandler(paperMarkDecider, StrikeMa
 @CommandHandler(CastProvisionalBallot)
 export class CastProvisionalBallotHandler extends DeciderHandler(provisionalBallotDecider, CastProvisionalBallot, {
   stream: (command, { actor }) => ballotStream(command.proposal, actor),
-  context: async (command, load, { actor, commandId }) => {
+  context: async (command, load, { actor, commandId }, before: Provisional) => {
     const of = load(proposalFold, proposalStream(command.proposal));
     const stream = ballotStream(command.proposal, actor);
     const context = {
       proposal: of,
       isOnRoll: await wasOnRollAtFreeze(of, actor, load),
       ballot: load(ballotDecider, stream),
+      ballotsFixedAt: before && load(person, personStream(actor)).ballotsFixedAt,
     };
     if (of.status === 'absent') return { ...context, conceal: String };
     const finding = claimOutcomeOf(load(claims, claimsStream(command.proposal)), of.round, actor);

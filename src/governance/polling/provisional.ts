@@ -14,7 +14,7 @@ import {
 } from '#kernel';
 import type { Encrypted } from '#runtime';
 import { isConcealed } from '../privacy/secrecy.ts';
-import { ballotRejections, hasBallotIn, votingNotOpenRejection, type Ballot } from '../voting/ballot.ts';
+import { ballotRejections, hasBallotIn, isFixed, votingNotOpenRejection, type Ballot } from '../voting/ballot.ts';
 import { canonicalChoice, allowedChoicesFor } from '../voting/choice.ts';
 import { currentElectionOf, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
 import type { CastProvisionalBallot } from './claim.commands.ts';
@@ -56,14 +56,16 @@ const provisionalRejections = defineRejections({
 });
 
 /** A person's latest provisional ballot. */
-export type Provisional = { readonly round: number; readonly choice: string } | undefined;
+export type Provisional = { readonly round: number; readonly choice: string; readonly position: number } | undefined;
 
 export const provisionalBallotFold: Fold<ProvisionalEvent, Provisional> = {
   name: 'provisional-ballot',
   initial: undefined,
   evolve: (state: Provisional, event: Recorded<ProvisionalEvent>): Provisional =>
     // Ignore the paper marks and ordinary ballots that share this stream.
-    event.type === 'ProvisionalBallotCast' ? { round: event.data.round, choice: event.data.choice } : state,
+    event.type === 'ProvisionalBallotCast'
+      ? { round: event.data.round, choice: event.data.choice, position: event.position }
+      : state,
 };
 
 interface Context {
@@ -79,17 +81,16 @@ interface Context {
   /** The polling station at which the person was marked as having voted on paper. */
   readonly votedAt?: string | undefined;
   readonly conceal: (choice: string) => string;
+  /** The log position at which the voter's new sign-in took over. */
+  readonly ballotsFixedAt?: number | undefined;
 }
 
 export const provisionalBallotDecider = decider<ProvisionalEvent, Provisional>()({
   ...provisionalBallotFold,
   decide: {
     /** Replaces any earlier provisional ballot. */
-    CastProvisionalBallot(
-      command: CastProvisionalBallot,
-      _,
-      { proposal, isOnRoll, ballot, votedAt, finding, conceal, actor, now, onBehalfOf, rehearsed }: Context & Act,
-    ): Decision<ProvisionalEvent> {
+    CastProvisionalBallot(command: CastProvisionalBallot, before, context: Context & Act): Decision<ProvisionalEvent> {
+      const { proposal, isOnRoll, ballot, votedAt, finding, conceal, actor, now, onBehalfOf, rehearsed } = context;
       if (onBehalfOf !== undefined) return refuse(ballotRejections.VotesInOwnName());
       if (proposal.status === 'absent' || !VOTING_STATES.includes(proposal.status) || !proposal.frozen)
         return refuse(votingNotOpenRejection(proposal));
@@ -101,6 +102,8 @@ export const provisionalBallotDecider = decider<ProvisionalEvent, Provisional>()
       if (votedAt !== undefined) return refuse(ballotRejections.HasVotedOnPaper({ station: votedAt }));
       if (isOnRoll || hasBallotIn(ballot, round)) return refuse(provisionalRejections.OnRollAlready());
       if (finding === 'rejected') return refuse(claimRejections.ClaimIsSettled());
+      if (before?.round === round && isFixed(before, context.ballotsFixedAt))
+        return refuse(ballotRejections.BallotFixed());
       const election = currentElectionOf(proposal);
       const choice = canonicalChoice(election, command.choice);
       if (choice === undefined)

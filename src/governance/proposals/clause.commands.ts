@@ -28,7 +28,7 @@ import type {
   TwoPerson,
   Untouchable,
 } from '#community';
-import { StatedDuration, StatedFraction } from '#community/charter/rules.commands.ts';
+import { StatedDuration, StatedFraction } from '#community/charter/rule-values.commands.ts';
 import { AMOUNT, isUuid, msOfDuration, ROLES, type Duration, type Quantity, type Role } from '#kernel';
 import { Doc, IsText, ListOf, Nested, Optional } from '#validation';
 

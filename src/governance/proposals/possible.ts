@@ -1,5 +1,5 @@
 // Works out which actions to offer a viewer on a proposal. The deciders still have the final say.
-import type { Admission } from '#community';
+import { isBallotFixed, type Admission } from '#community';
 import { maySee, msOf, type Instant, type Viewer } from '#kernel';
 import { isBasedOnOutdatedCharter } from './charter-changes.rows.ts';
 import { isVotingOpen, ownBallotOf, type GovernanceTables, type OwnBallot, type ProposalRow } from './queries.ts';
@@ -51,6 +51,7 @@ export function proposalActionsFor(
   row: ProposalRow,
   admissions: readonly Admission[],
   now: Instant,
+  ballotsFixedAt?: Instant,
 ): AllowedProposalActions {
   const { person, member, roles, parties } = viewer;
   if (person === undefined || !maySee(viewer, ['community', { person }])) return NO_ACTIONS;
@@ -61,7 +62,10 @@ export function proposalActionsFor(
   const isInDeliberation = row.state === 'deliberation';
   const needsRebase = row.state === 'needs-rebase' || (isInDeliberation && isBasedOnOutdatedCharter(tables, row));
   return {
-    vote: isVotingOpen(row) && (awaitsBallot(tables, row, person, admissions) || ballot.castAt !== null),
+    vote:
+      isVotingOpen(row) &&
+      (awaitsBallot(tables, row, person, admissions) || ballot.castAt !== null) &&
+      !isBallotFixed(ballot.castAt, ballotsFixedAt),
     ballot,
     comment: member && !CLOSED_TO_COMMENTS.includes(row.state),
     submit: isProposer && row.state === 'draft',

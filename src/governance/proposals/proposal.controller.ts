@@ -1,6 +1,6 @@
 // Routes for taking a proposal from draft to freeze, and for reading proposals.
 import { Controller, Get, Post } from '@nestjs/common';
-import { admissionsOf, communityView, readCommunity, toListOptions } from '#community';
+import { admissionsOf, ballotsFixedAtOf, communityView, readCommunity, toListOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -189,6 +189,7 @@ export class ProposalController {
       row,
       admissions,
       momentOf(at, this.log, this.clock),
+      ballotsFixedAtOf(people, viewer.person),
     );
     const named = await this.names.createNameAdder(position, viewer, PROPOSAL_NAME_FIELDS);
     // An anonymous visitor can take no actions, so their response does not change as time passes.

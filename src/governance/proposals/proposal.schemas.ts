@@ -24,7 +24,7 @@ import { SINGLE_MEASURES } from './measure.commands.ts';
 import { MEASURE_KINDS, type Measure } from './measure.ts';
 import { protocolStatusView } from './protocol-status.view.ts';
 import type { VetoShown } from './protocol-status.tables.ts';
-import { StatedFraction } from '#community/charter/rules.commands.ts';
+import { StatedFraction } from '#community/charter/rule-values.commands.ts';
 import { Doc, DocsFrom, IsText, Optional } from '#validation';
 import type { EarlyClose, FrozenDelegation, FrozenEmergency, EnactmentDelays } from '../voting/certificate.ts';
 import { PROPOSAL_STATES, type ProposalState } from './machine.ts';

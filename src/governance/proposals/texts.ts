@@ -203,6 +203,8 @@ export const decisions = {
   statusQuo: 'Everything stays as it is',
   needsScript:
     'This ballot is encrypted in your browser before it is sent. That takes scripts, HTTPS and a browser from the last two years. Without them, vote from the command line: biolithic ballot.',
+  fixed: 'You voted before your new sign-in took effect. That ballot stands, and cannot be changed or withdrawn.',
+  fixedReceipt: 'See your receipt',
   whyNot: {
     'no-member': 'Members vote on this.',
     'too-late-a-member': 'You joined after this vote was called. You can take part in later votes.',

@@ -53,6 +53,7 @@ export class BallotController {
     'NotSealed',
     'SameChoice',
     'BallotCastTooOften',
+    'BallotFixed',
   )
   cast(@Command(CastBallot) command: CastBallot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -69,6 +70,7 @@ export class BallotController {
     'HasVotedOnPaper',
     'VotesInOwnName',
     'NoBallot',
+    'BallotFixed',
   )
   withdraw(@Command(WithdrawBallot) command: WithdrawBallot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

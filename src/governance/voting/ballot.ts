@@ -97,6 +97,11 @@ export const ballotRejections = defineRejections({
     'you have reached the limit of 1,000 ballots in this vote',
     'Your last one stands unless you withdraw it.',
   ],
+  BallotFixed: [
+    409,
+    'your ballot was cast before your new sign-in took effect, so it cannot be changed or withdrawn',
+    'It still counts. You can take part in every vote in which you have no ballot yet.',
+  ],
   NoBallot: [409, 'you have no ballot on record in this vote', 'There is nothing to withdraw.'],
 });
 
@@ -114,6 +119,7 @@ export type Ballot =
       readonly round: number;
       readonly choice: string;
       readonly revision: number;
+      readonly position: number;
       readonly casts: number;
     };
 
@@ -126,6 +132,8 @@ interface VotingContext {
   readonly presence?: Presence | undefined;
   /** Encrypts the choice if the vote is secret. */
   readonly conceal?: ((choice: string) => string) | undefined;
+  /** The log position at which the voter's new sign-in took over. Ballots cast before it cannot be changed. */
+  readonly ballotsFixedAt?: number | undefined;
 }
 
 type Context = VotingContext & Act;
@@ -162,6 +170,10 @@ const ballotInRound = (state: Ballot, round: number) =>
 
 const countCastsInRound = ({ round: last, casts = 0 }: Ballot, round: number): number => (last === round ? casts : 0);
 
+/** Whether a ballot is older than its voter's new sign-in. Whoever takes over an account must not undo its votes. */
+export const isFixed = (ballot: { readonly position: number } | undefined, ballotsFixedAt = 0): boolean =>
+  ballot !== undefined && ballot.position < ballotsFixedAt;
+
 /** Whether the voter has a ballot in this round. */
 export const hasBallotIn = (state: Ballot, round: number): boolean => ballotInRound(state, round) !== undefined;
 
@@ -183,6 +195,8 @@ export const ballotDecider = decider<BallotEvent, Ballot>()({
       if (rejection) return refuse(rejection);
       const voted = context.proposal as ExistingProposal;
       const { round } = voted;
+      const before = ballotInRound(state, round);
+      if (isFixed(before, context.ballotsFixedAt)) return refuse(ballotRejections.BallotFixed());
       if (countCastsInRound(state, round) >= MAX_CASTS)
         return refuse(ballotRejections.BallotCastTooOften({ most: MAX_CASTS }));
       const { sealing } = voted.frozen ?? {};
@@ -195,7 +209,6 @@ export const ballotDecider = decider<BallotEvent, Ballot>()({
         return refuse(ballotRejections.InvalidChoice({ choice: submitted, ...allowedChoicesFor(election) }));
       const { conceal } = context;
       const data = { proposal, round, voter: context.actor, choice: conceal ? conceal(choice) : choice };
-      const before = ballotInRound(state, round);
       if (!before) return accept({ type: 'BallotCast', data });
       // Refuse a repeat of the same choice. This never triggers in a secret vote, where each ballot is encrypted
       // differently. That is intended: the refusal would reveal the earlier choice.
@@ -209,6 +222,7 @@ export const ballotDecider = decider<BallotEvent, Ballot>()({
       const { round } = context.proposal as ExistingProposal;
       const before = ballotInRound(state, round);
       if (!before) return refuse(ballotRejections.NoBallot());
+      if (isFixed(before, context.ballotsFixedAt)) return refuse(ballotRejections.BallotFixed());
       return accept({
         type: 'BallotWithdrawn',
         data: { proposal, round, voter: context.actor, choice: before.choice },
@@ -221,7 +235,7 @@ export const ballotDecider = decider<BallotEvent, Ballot>()({
     const { round, choice } = event.data;
     const casts = countCastsInRound(state, round);
     return event.type === 'BallotCast'
-      ? { status: 'cast', round, choice, revision: event.revision, casts: casts + 1 }
+      ? { status: 'cast', round, choice, revision: event.revision, position: event.position, casts: casts + 1 }
       : { status: 'absent', round, casts };
   },
 });

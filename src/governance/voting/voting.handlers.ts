@@ -1,6 +1,6 @@
 // Command handlers for ballots, and for opening, closing and counting a vote.
 import { CommandHandler } from '@nestjs/cqrs';
-import { charter, CHARTER_STREAM, holdsRole, membership, memberStream } from '#community';
+import { charter, CHARTER_STREAM, holdsRole, membership, memberStream, person, personStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
@@ -20,7 +20,7 @@ import { presence, presenceStream } from '../sessions/presence.ts';
 import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
 import { availability, AVAILABILITY_STREAM, availabilityDecider, outagesDuringVote } from './availability.ts';
 import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
-import { ballotDecider, ballotStream } from './ballot.ts';
+import { ballotDecider, ballotStream, type Ballot } from './ballot.ts';
 import { earlyCloseDecider } from './early-close.ts';
 import { RemindVoters } from './reminder.commands.ts';
 import { reminderDecider, reminderStream } from './reminder.ts';
@@ -39,7 +39,7 @@ import { votingDecider } from './voting.ts';
 /** Each voter has their own stream, so voters never wait for each other. */
 const ballotBinding = {
   stream: (command: CastBallot | WithdrawBallot, { actor }: Act) => ballotStream(command.proposal, actor),
-  context: (command: CastBallot | WithdrawBallot, load: Load, { actor, commandId }: Act) => {
+  context: (command: CastBallot | WithdrawBallot, load: Load, { actor, commandId }: Act, ballot: Ballot) => {
     const of = load(proposalFold, proposalStream(command.proposal));
     return {
       proposal: of,
@@ -53,6 +53,7 @@ const ballotBinding = {
           ? undefined
           : stationMarkedAt(load(paperMarkFold, ballotStream(command.proposal, actor)), of.round),
       conceal: secretVoteConcealer(of, load, commandId),
+      ballotsFixedAt: ballot.status === 'cast' ? load(person, personStream(actor)).ballotsFixedAt : undefined,
     };
   },
 };

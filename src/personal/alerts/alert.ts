@@ -17,7 +17,7 @@ import { ENDINGS, type PendingNotice } from '../notices/index.ts';
 import type { RecordDeliveries, TakeAlertRound } from './alert.commands.ts';
 import { TOPICS } from './webhook-option/index.ts';
 
-export const ALERT_KINDS = [...TOPICS, ...ENDINGS] as const;
+export const ALERT_KINDS = [...TOPICS, ...ENDINGS, 'relinking'] as const;
 export type AlertKind = (typeof ALERT_KINDS)[number];
 
 export interface AlertOwed extends PendingNotice {

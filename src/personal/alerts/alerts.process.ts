@@ -1,12 +1,16 @@
-// Schedules alerts for the notices that are too urgent for email: alarms and calls for help, their endings, and closing
-// votes.
+// Schedules alerts for the notices that are too urgent for email: alarms and calls for help, their endings, closing
+// votes, and relinkings.
 import { hash } from 'node:crypto';
+import type { PersonEvent } from '#community';
 import type { CallEvent } from '#defence/calls-for-help';
 import type { ProposalEvent, ReminderEvent } from '#governance';
 import type { GatheringEvent } from '#defence/gatherings';
 import type { IncidentEvent } from '#defence/incidents';
+import { msOf } from '#kernel';
 import {
   alarmNoticeKeys,
+  relinkingNoticeKey,
+  scheduleRelinkingNotice,
   scheduleAlarmNotice,
   scheduleCallForHelpNotice,
   scheduleEnding,
@@ -30,7 +34,7 @@ function scheduleFirstRound(notice: NewObligation, { position }: { readonly posi
 }
 
 export const alertingProcess = process<
-  AlertEvent | CallEvent | GatheringEvent | IncidentEvent | ProposalEvent | ReminderEvent
+  AlertEvent | CallEvent | GatheringEvent | IncidentEvent | PersonEvent | ProposalEvent | ReminderEvent
 >()({
   name: 'alerting',
   version: 4,
@@ -46,6 +50,9 @@ export const alertingProcess = process<
     VotingExtended: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     OverrideVotingOpened: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     VotersReminded: (event) => scheduleFirstRound(scheduleReminder(event), event),
+    // A first identity takes effect at once, and has no old devices to warn.
+    RelinkingConfirmed: (event) =>
+      msOf(event.data.effectiveAt) > event.time ? scheduleFirstRound(scheduleRelinkingNotice(event), event) : undefined,
     AlertRoundTaken: ({ data: { owed, until } }) => ({
       key: owed.alert,
       due: until,
@@ -55,6 +62,8 @@ export const alertingProcess = process<
   discharges: {
     AlertRoundTaken: ({ data: { owed } }) => (owed.round === 1 ? owed.notice : []),
     AlertSent: ({ data: { alert, isLast } }) => (isLast ? alert : []),
+    RelinkingStopped: relinkingNoticeKey,
+    IdentityReplaced: relinkingNoticeKey,
     IncidentClosed: alarmNoticeKeys,
     CallForHelpEnded: ({ data: { call } }) => noticeKey('call-for-help', call),
     PollsClosed: ({ data: { proposal } }) => [noticeKey('vote-closes', proposal), reminderNoticeKey(proposal)],

@@ -25,7 +25,10 @@ export const reach = objectOf<Reach>({
 
 export const undeliveredAlert = objectOf<Undelivered>({
   kind: { type: 'string', enum: ALERT_KINDS, description: 'The kind of alert.' },
-  subject: { type: 'string', description: 'Id of the incident, call for help, gathering or proposal.' },
+  subject: {
+    type: 'string',
+    description: 'Id of the incident, call for help, gathering, proposal or relinked person.',
+  },
   title: {
     type: 'string',
     description: 'The place of an alarm, or the title of a call for help or a gathering. May be empty.',

@@ -38,6 +38,7 @@ export const alerts = {
       'vote-closes': 'A vote closes soon',
       'incident-closed': 'End of an incident',
       'gathering-cancelled': 'Cancelled gathering',
+      relinking: 'Warning of a new sign-in',
       'call-ended': 'End of a call for help',
     },
     device: 'A member’s device',

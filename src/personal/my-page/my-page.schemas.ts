@@ -273,7 +273,8 @@ export const page = objectOf<MyPage & { readonly contact: ContactShown; readonly
       },
       relinkings: {
         ...listOf(text()),
-        description: 'For stewards: ids of people whose new identity needs confirming.',
+        description:
+          'For stewards, or for members if there is no second steward: ids of people whose new identity needs confirming.',
       },
       strikings: {
         ...listOf(text()),

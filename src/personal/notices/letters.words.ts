@@ -55,7 +55,7 @@ export const letterWordsIn = translatable('letters', {
     ),
     relinking: pair<{ title: string; at: string }>(
       'Somebody claims to be you: {title}',
-      'Two stewards of {title} have recognised you on a new device or account. From {at}, it replaces your current sign-in. If that was not you, stop it on your page, or ask any steward to.',
+      'A steward of {title} and a second person have recognised you on a new device or account. From {at}, it replaces your current sign-in. If that was not you, stop it on your page, or ask any steward to.',
     ),
     striking: pair<{ title: string; at: string }>(
       'Are you still there? {title}',

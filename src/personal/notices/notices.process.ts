@@ -129,7 +129,15 @@ const sessionNoticeKeys = ({ data: { session } }: { readonly data: { readonly se
 const confirmationNoticeKey = ({ data: { person } }: { readonly data: { readonly person: string } }): string =>
   noticeKey('confirmation', person);
 
-const relinkingNoticeKey = ({ data: { person } }: { readonly data: { readonly person: string } }): string =>
+/** Goes to the person's existing address and devices, so that they find out if somebody is stealing their identity. */
+export const scheduleRelinkingNotice = (
+  event: Happened & Extract<PersonEvent, { type: 'RelinkingConfirmed' }>,
+): NewObligation =>
+  scheduleNotice(event, 'relinking', event.data.person, {
+    persons: [event.data.person],
+    facts: { until: event.data.effectiveAt },
+  });
+export const relinkingNoticeKey = ({ data: { person } }: { readonly data: { readonly person: string } }): string =>
   noticeKey('relinking', person);
 
 export const noticesProcess = process<
@@ -253,12 +261,7 @@ export const noticesProcess = process<
       event.data.judges.length === 0
         ? undefined
         : scheduleNotice(event, 'judge', event.data.person, { persons: event.data.judges }),
-    // Sent to the person's existing address, so that they find out if somebody is stealing their identity.
-    RelinkingConfirmed: (event) =>
-      scheduleNotice(event, 'relinking', event.data.person, {
-        persons: [event.data.person],
-        facts: { until: event.data.effectiveAt },
-      }),
+    RelinkingConfirmed: scheduleRelinkingNotice,
     StrikingConfirmed: (event) =>
       scheduleNotice(event, 'striking', event.data.person, {
         persons: [event.data.person],

@@ -1,5 +1,6 @@
 // A member's Today.
 import type { ComponentChildren } from 'preact';
+import { renderAnnouncedRelinkings, renderOwnRelinking } from '#community/people/pages/announcement.page.tsx';
 import { ButtonLink } from '../kit/button-link.tsx';
 import { ErrorSummary } from '../kit/form.tsx';
 import { Headline } from '../kit/headline.tsx';
@@ -35,19 +36,23 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
   const sentence =
     describeFounding(visit) ??
     (checklist && toDos.length === 0 && today.guide.headline({ community: visit.community?.name ?? '' }));
-  const isIdle = !sentence && visit.viewer.member && toDos.length === 0;
   // Comments on the reader's own ideas and proposals must not be pushed off a phone's screen by hints.
   const isNewsFirst = news.some(({ subject }) => notes.has(subject));
   const newsSection = renderEntries(visit, today.news.title, news);
+  const ownRelinking = renderOwnRelinking(visit);
+  const count = toDos.length + (ownRelinking ? 1 : 0);
+  const isIdle = !sentence && visit.viewer.member && count === 0;
   return (
     <>
       <Headline actions={isIdle && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>}>
-        {sentence ? <Phrase of={sentence} /> : <Greeting visit={visit} count={toDos.length} />}
+        {sentence ? <Phrase of={sentence} /> : <Greeting visit={visit} count={count} />}
       </Headline>
       <ErrorSummary visit={visit} labels={{}} />
       <Columns
         main={[
+          ownRelinking,
           toDos.length > 0 && <ToDoList visit={visit} toDos={toDos} notes={notes} />,
+          ...renderAnnouncedRelinkings(visit),
           unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />,
           isNewsFirst && newsSection,
           renderWelcome(visit),

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { mayRequestMaterial } from '#custody/handovers/pages/ask-link.tsx';
 import { ownFacilityLinks } from '#custody/runs/pages/facilities/own-facility-links.ts';
+import { renderOwnRelinking } from '#community/people/pages/announcement.page.tsx';
 import { ButtonLink } from '../kit/button-link.tsx';
 import { Headline } from '../kit/headline.tsx';
 import { Phrase } from '../kit/phrase.tsx';
@@ -64,6 +65,7 @@ export function Outside({ visit, toDos, own }: Props) {
       </Headline>
       <Columns
         main={[
+          !visit.isPast && renderOwnRelinking(visit),
           toDos.length > 0 && <ToDoList visit={visit} toDos={toDos} />,
           renderEntries(visit, today.asked({ parties }), requestEntries(visit, own)),
         ]}

@@ -61,6 +61,8 @@ const standing = (roles: readonly ('member' | 'steward')[]) =>
     data: { person: 'x', roles, as: 'admitted' },
   } satisfies MembershipEvent);
 const context: RelinkingContext = {
+  rules: {},
+  stewards: [ZARA, OREN],
   officer: standing(['member', 'steward']),
   standing: standing(['member']),
   other: person.initial,

@@ -107,6 +107,12 @@ describe('a provisional ballot', () => {
     casts({ finding: 'rejected' }, [provisionally('yes')], 'no').thenRefused('ClaimIsSettled');
   });
 
+  test('cannot be replaced by a new sign-in that took effect after it was cast', () => {
+    // The ballot is at position 1.
+    casts({ ballotsFixedAt: 2 }, [provisionally('yes')], 'no').thenRefused('BallotFixed');
+    casts({ ballotsFixedAt: 2 }).then(provisionally('yes'));
+  });
+
   test('is accepted only if there is a canvass to decide on it', () => {
     casts({ proposal: folded(proposalFold, ...open({ canvass: undefined })) }).thenRefused('NoProvisionalBallots');
     casts({ proposal: folded(proposalFold, ...counting) }).thenRefused('VotingNotOpen', { phase: 'canvass' });

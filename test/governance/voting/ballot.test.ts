@@ -66,6 +66,24 @@ describe('a ballot', () => {
       .thenRefused('SameChoice');
   });
 
+  test('cannot be changed or withdrawn by a new sign-in that took effect after it was cast', () => {
+    const old = given(ballotDecider, { ...cast(ILMARI, 'yes'), position: 8 }, { ...onRoll, ballotsFixedAt: 9 });
+    old.when(...vote('no')).thenRefused('BallotFixed');
+    // The refusal must not tell the new sign-in what the ballot says.
+    old.when(...vote('yes')).thenRefused('BallotFixed');
+    old.when(...withdraw).thenRefused('BallotFixed');
+  });
+
+  test('can be cast by a new sign-in where none stands, and then changed', () => {
+    const relinked = { ...onRoll, ballotsFixedAt: 9 };
+    given(ballotDecider, cast(ILMARI, 'yes'), withdrawn(ILMARI, 'yes'), relinked)
+      .when(...vote('no'))
+      .then(cast(ILMARI, 'no'));
+    given(ballotDecider, { ...cast(ILMARI, 'yes'), position: 10 }, relinked)
+      .when(...vote('no'))
+      .then(cast(ILMARI, 'no', 0));
+  });
+
   test('can be withdrawn, and cast again', () => {
     given(ballotDecider, cast(ILMARI, 'yes'), onRoll)
       .when(...withdraw)

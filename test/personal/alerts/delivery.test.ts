@@ -409,6 +409,16 @@ test('a reminder alerts at once those who have not voted, but neither its sender
   await passes({ days: 1 });
 });
 
+test('the old devices of somebody who is being let back in are warned, and nobody else', async () => {
+  const path = `/persons/${town.mara.id}/relinking`;
+  const { code } = (await town.does(town.zara, `POST ${path}`)).body;
+  const { person: identity } = (await town.anybody.posts(`${path}/claim`, { code })).body;
+  await does(town.oren, `POST ${path}/confirmation`, { identity });
+  expect(maras.shown()).toMatchObject([{ title: expect.stringContaining('Somebody claims to be you'), path: '/' }]);
+  expect([kims.shown(), zaras.shown(), chat.ids()]).toEqual([[], [], []]);
+  await does(town.mara, `DELETE ${path}`);
+});
+
 test('an alarm and its end are also sent as letters, unless alarms are switched off', async () => {
   const directory = join(town.service.data, 'mail');
   const letters = () => readdirSync(directory).map((file) => readFileSync(join(directory, file), 'utf8'));

@@ -9,7 +9,7 @@ export const RULE_GROUPS = {
   deciding: ['sponsors', 'reading', 'voting', 'decision', 'earlyClose', 'showOfHands', 'emergency'],
   ballots: ['privacy', 'canvass', 'delegation', 'objections', 'lateSwing', 'outage'],
   aftermath: ['contest', 'disputes', 'timelock', 'veto'],
-  members: ['admission', 'membershipBeforeFreeze', 'roleMinimum', 'invitation', 'token'],
+  members: ['admission', 'membershipBeforeFreeze', 'roleMinimum', 'invitation', 'token', 'recovery'],
   yard: ['largeDifference', 'corroborations', 'holds'],
   chronicle: ['privateDecisions', 'publicity'],
 } as const satisfies Record<string, readonly (keyof Rules)[]>;

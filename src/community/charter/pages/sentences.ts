@@ -3,6 +3,7 @@ import {
   minimumHoldersOf,
   NOTHING_PUBLIC,
   OFFICES,
+  recoveryWaitOf,
   requiredSponsors,
   USUAL_LARGE_DIFFERENCE,
   USUAL_PRIVACY,
@@ -133,6 +134,8 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
   },
   invitation: ({ invitation }, says) => says.invitation({ time: says.span(invitation) }),
   token: ({ token }, says) => says.token({ time: says.span(token) }),
+  recovery: (rules, says) =>
+    says.recovery({ time: says.span(recoveryWaitOf(rules)), isSet: rules.recovery !== undefined }),
   corroborations: ({ corroborations }, says) => says.corroborations({ count: corroborations }),
   holds: ({ holds = false }, says) => says.holds({ isOn: holds }),
   privateDecisions: ({ privateDecisions = false }, says) => says.privateDecisions({ isOn: privateDecisions }),

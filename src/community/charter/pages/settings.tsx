@@ -101,6 +101,7 @@ export const SETTINGS = {
   'roleMinimum.auditor': holderCountInput,
   invitation: input.periodInput(MINUTE, YEAR),
   token: input.periodInput(MINUTE, YEAR),
+  recovery: input.periodInput({ days: 1 }, QUARTER),
   corroborations: input.wholeNumberInput(1, 100),
   holds: input.onOffInput,
   privateDecisions: input.onOffInput,

@@ -2,6 +2,7 @@
 import {
   FOUNDING_RULES,
   NOTHING_PUBLIC,
+  recoveryWaitOf,
   requiredSponsors,
   USUAL_LARGE_DIFFERENCE,
   USUAL_PRIVACY,
@@ -33,4 +34,5 @@ export const withSuggestedRules = (rules: Rules): Rules => ({
   largeDifference: USUAL_LARGE_DIFFERENCE,
   ...rules,
   sponsors: requiredSponsors(rules),
+  recovery: recoveryWaitOf(rules),
 });

@@ -1,12 +1,17 @@
-// Restores access for a member who has lost all their devices. One steward issues a link, a second confirms who the
-// person is, and a week later the new device takes over.
+// Restores access for a member who has lost all their devices. One steward issues a link, a second person confirms who
+// they are, and after the charter's wait the new device takes over.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import {
+  listAnnouncedRelinkings,
   listLostDeviceRelinkings,
+  listRelinkingsAwaiting,
+  relinkingOf,
   INVITATION_KEY,
   recoveryLinkPath,
   availableMemberActions,
+  availableRelinkingActions,
+  type RelinkingShown,
   type SignInEvent,
 } from '#community';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, StopRelinking } from '../relinking.commands.ts';
@@ -50,6 +55,25 @@ import { RelinkingLinkPage, RelinkingsPage, RecoverAccessPage, StartRelinkingPag
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
 const PATH = '/relinkings';
+const MOST = 200;
+
+/** The relinkings that the reader may see as an officer, as the person concerned, or because they can confirm them. */
+function listConfidentialRelinkings({ people, viewer, now }: Visit): readonly RelinkingShown[] {
+  const rows = listLostDeviceRelinkings(people, viewer, MOST);
+  if (viewer.person === undefined || viewer.roles.includes('steward')) return rows;
+  return withRelinkingsOf(
+    people,
+    rows,
+    listRelinkingsAwaiting(people, { ...viewer, person: viewer.person }, now, MOST),
+  );
+}
+
+const withRelinkingsOf = (people: Visit['people'], rows: readonly RelinkingShown[], persons: readonly string[]) => [
+  ...rows,
+  ...persons
+    .filter((one) => !rows.some(({ person }) => person === one))
+    .flatMap((one) => relinkingOf(people, one) ?? []),
+];
 
 /**
  * Returns the id of the member whose identity the steward has just confirmed (from `?confirmed=`), if that member
@@ -83,13 +107,15 @@ export class RelinkingPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { people, viewer, words } = visit;
     if (viewer.person === undefined) assertMembersOnly(viewer);
-    const rows = listLostDeviceRelinkings(people, viewer, 200);
+    const confidential = listConfidentialRelinkings(visit);
+    const announced = listAnnouncedRelinkings(people, viewer, MOST).map(({ person }) => person);
+    const rows = withRelinkingsOf(people, confidential, announced);
     const answers = listAwaitingRecognition(visit, { ...viewer, person: viewer.person as string });
     const told = [...answers.waiting, ...answers.own];
     await this.disclosures.record(
       viewer,
       'relinking',
-      [...rows, ...told].map(({ person }) => person),
+      [...confidential, ...told].map(({ person }) => person),
     );
     const confirmed = findJustConfirmedMember(visit);
     if ((told.length > 0 || confirmed !== undefined) && visit.query['lost'] === undefined) {
@@ -105,9 +131,10 @@ export class RelinkingPages {
   /** Shows the recovery link to the steward who started the relinking. Any other steward can start one. */
   @Page('persons/:person/relinking')
   async link(@Visiting() visit: Visit): Promise<Html> {
-    const { viewer, params, people, words } = visit;
+    const { viewer, params, people, words, now } = visit;
     const person = params['person'] ?? '';
-    const isOpen = people.relinking.get(person)?.identity === null && viewer.roles.includes('steward');
+    const relinking = relinkingOf(people, person);
+    const isOpen = relinking !== null && availableRelinkingActions(people, viewer, relinking, now).show;
     const path = isOpen
       ? recoveryLinkPath(this.log, this.secrets.key(INVITATION_KEY), person, viewer.person as string)
       : undefined;
@@ -154,7 +181,7 @@ export class RelinkingPages {
     // The relinking is complete, and the reader is signed in as this member.
     if (viewer.person !== undefined && viewer.person === params['person']) return new SeeOther('/');
     const claimed = viewer.person === undefined ? undefined : findPendingClaim(people, viewer.person, visit.now);
-    // Somebody who entered the code from a printed letter has not lost a device, and need not wait a week. Send them to
+    // Somebody who entered the code from a printed letter has not lost a device, and need not wait. Send them to
     // the page for letters.
     if (claimed && typeof people.relinking.get(claimed.person)?.letter === 'string') return new SeeOther('/letter');
     const main = RecoverAccessPage({

@@ -1,5 +1,5 @@
 // The form that a member submits from a new device after losing all their others. At first it carries the recovery
-// link's code. Once stewards have confirmed the device, it needs no code.
+// link's code. Once the device has been confirmed, it needs no code.
 import { IsString, IsUUID, Length } from 'class-validator';
 import { Optional, WithoutSpaces } from '#validation';
 

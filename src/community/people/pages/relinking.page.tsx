@@ -1,14 +1,16 @@
 // Pages for restoring access to a member who has lost all their devices. The member asks for access from a new device,
-// and stewards confirm who they are.
-import { availableRelinkingActions, type RelinkingShown } from '#community';
+// and two people confirm who they are.
+import { availableRelinkingActions, awaitsFirstIdentity, findConfirmers, type RelinkingShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { WhoConfirms } from './confirmers.page.tsx';
 import { deviceNumberOf } from './device-number.ts';
 import { SignInWithAccountFirst } from './joining.page.tsx';
 import { ShareableLink } from './link.tsx';
+import { describeRecoveryWait } from './recovery-wait.ts';
 import { ProgressSteps } from './steps.tsx';
 
 function ConfirmIdentityForm({
@@ -47,13 +49,22 @@ function RelinkingSection({ visit, row }: { readonly visit: Visit; readonly row:
     isPast,
   } = visit;
   const { person, movedBy, confirmedBy, effectiveAt, claimedBy, expiresAt } = row;
-  const possible = availableRelinkingActions(viewer, row, now);
+  const possible = availableRelinkingActions(visit.people, viewer, row, now);
   const name = visit.name(person);
   const isAsked = possible.confirm && !isPast;
+  const isExpired = effectiveAt === null && expiresAt <= now;
+  const isOpen = effectiveAt === null && !isExpired;
+  // Whoever can confirm need not be told who else could.
+  const waitsForOthers =
+    isOpen &&
+    !isPast &&
+    viewer.member &&
+    !isAsked &&
+    !findConfirmers(visit.people, row).stewards.includes(viewer.person ?? '');
   return (
     <Section class={isAsked ? 'yours' : undefined} title={name}>
       {effectiveAt === null ? (
-        <p>{words.moved({ steward: visit.name(movedBy), name })}</p>
+        <p>{isExpired ? words.expired({ name }) : words.moved({ steward: visit.name(movedBy), name })}</p>
       ) : (
         <p>
           {words.confirmed({
@@ -63,14 +74,18 @@ function RelinkingSection({ visit, row }: { readonly visit: Visit; readonly row:
           })}
         </p>
       )}
-      {effectiveAt === null && claimedBy.length === 0 && (
-        <p>{words.unclaimed({ name, day: say.end.day(expiresAt) })}</p>
-      )}
+      {isOpen && claimedBy.length === 0 && <p>{words.unclaimed({ name, day: say.end.day(expiresAt) })}</p>}
       {isAsked && <ConfirmIdentityForm visit={visit} row={row} />}
+      {waitsForOthers && <WhoConfirms visit={visit} of={row} />}
       {possible.show && (
         <p>
-          {words.own} <a href={`/persons/${person}/relinking`}>{words.showLink}</a>
+          <a href={`/persons/${person}/relinking`}>{words.showLink}</a>
         </p>
+      )}
+      {possible.renew && !isPast && (
+        <div class="acts">
+          <ActionButton action={`/persons/${person}/relinking`}>{words.renew}</ActionButton>
+        </div>
       )}
       {possible.stop && !isPast && (
         <ActionButton action={`/persons/${person}/relinking/end`} variant="link" aria-label={words.stopFor({ name })}>
@@ -86,7 +101,9 @@ export function RelinkingsPage({ visit, rows }: { readonly visit: Visit; readonl
   const [who, what] = words.headline({ count: rows.length });
   return (
     <div class="slim">
-      <Headline detail={rows.length === 0 && visit.viewer.roles.includes('steward') && words.how}>
+      <Headline
+        detail={rows.length === 0 && (visit.viewer.roles.includes('steward') ? words.how : words.howForMembers)}
+      >
         <b>{who}</b> {what}
       </Headline>
       <ErrorSummary visit={visit} />
@@ -94,6 +111,22 @@ export function RelinkingsPage({ visit, rows }: { readonly visit: Visit; readonl
         <RelinkingSection visit={visit} row={row} />
       ))}
     </div>
+  );
+}
+
+/** The steps of a relinking that the reader starts. */
+function NextSteps({ visit, person, done }: { readonly visit: Visit; readonly person: string; readonly done: number }) {
+  const { link: words } = visit.words.standing.relinking;
+  const of = { person, movedBy: visit.viewer.person ?? '' };
+  const { stewards, isAnyMember } = findConfirmers(visit.people, of);
+  const signsIn = awaitsFirstIdentity(visit.people, person)
+    ? words.signsInAtOnce
+    : words.signsIn({ time: describeRecoveryWait(visit) });
+  return (
+    <Section title={words.next}>
+      <ProgressSteps steps={[words.opens, words.recognises({ isAnyMember }), signsIn]} done={done} />
+      {stewards.length < 2 && <WhoConfirms visit={visit} of={of} />}
+    </Section>
   );
 }
 
@@ -115,9 +148,7 @@ export function StartRelinkingPage({ visit, person }: { readonly visit: Visit; r
       >
         {give} <b>{back}</b>
       </Headline>
-      <Section title={words.next}>
-        <ProgressSteps steps={words.steps} done={-1} />
-      </Section>
+      <NextSteps visit={visit} person={person} done={-1} />
     </div>
   );
 }
@@ -157,28 +188,23 @@ export function RelinkingLinkPage({
           subject={words.subject({ name: visit.community?.name ?? '' })}
         />
       </section>
-      <h2>{words.next}</h2>
-      <ProgressSteps steps={words.steps} done={0} />
+      <NextSteps visit={visit} person={person} done={0} />
     </div>
   );
 }
 
 /**
- * Tells the member, on their new device, whether they are waiting for a second steward or for the objection period to
+ * Tells the member, on their new device, whether they are waiting for a second person or for the objection period to
  * end.
  */
-function PendingClaimNotice({
-  visit,
-  claimed: { effectiveAt, identity },
-}: {
-  readonly visit: Visit;
-  readonly claimed: RelinkingShown;
-}) {
+function PendingClaimNotice({ visit, claimed }: { readonly visit: Visit; readonly claimed: RelinkingShown }) {
   const { back: words } = visit.words.standing.relinking;
+  const { effectiveAt, identity } = claimed;
+  const { stewards, isAnyMember } = findConfirmers(visit.people, claimed);
+  const waits = isAnyMember ? words.waitsForMember : words.waits;
   const own = visit.viewer.person ?? '';
   if (identity !== null && identity !== own) return <ClaimEndedNotice visit={visit} />;
-  const [who, what] =
-    effectiveAt === null ? words.waits : words.recognised({ when: visit.formatDayAndTime(effectiveAt) });
+  const [who, what] = effectiveAt === null ? waits : words.recognised({ when: visit.formatDayAndTime(effectiveAt) });
   return (
     <div class="slim" data-live="page">
       <Headline>
@@ -190,7 +216,10 @@ function PendingClaimNotice({
             <p>{words.tell}</p>
             <p class="told">{deviceNumberOf(own)}</p>
           </section>
-          <p>{words.later}</p>
+          {stewards.length === 0 && !isAnyMember && <p>{words.noSecond}</p>}
+          {!awaitsFirstIdentity(visit.people, claimed.person) && (
+            <p>{words.later({ time: describeRecoveryWait(visit) })}</p>
+          )}
         </>
       ) : (
         <p class="big">{words.come}</p>

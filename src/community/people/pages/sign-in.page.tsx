@@ -4,6 +4,7 @@ import { ErrorSummary, PostForm, Field } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 import { returnToQuery, safeRedirectPath } from './account.ts';
+import { describeRecoveryWait } from './recovery-wait.ts';
 
 interface HowProps {
   readonly visit: Visit;
@@ -63,7 +64,10 @@ export function SignInOptionsPage({ visit, isAsked, isPosted }: HowProps) {
       {isAsked && <p>{signIn.nothingCame}</p>}
       <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
       {(!isAsked || isReturned) && <SignInByEmailForm visit={visit} />}
-      <OtherWaysToSignIn visit={visit} ways={signIn.ways} />
+      <OtherWaysToSignIn
+        visit={visit}
+        ways={[signIn.otherDevice, signIn.lostAll({ time: describeRecoveryWait(visit) }), signIn.notAMember]}
+      />
     </div>
   );
 }

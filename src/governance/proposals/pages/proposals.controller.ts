@@ -1,7 +1,7 @@
 // Serves the proposals board, a proposal's page with its ballot and comments, and the ballot receipt.
 import { Controller } from '@nestjs/common';
-import { admissionsOf } from '#community';
 import { derivedId, maySee } from '#kernel';
+import { admissionsOf, ballotsFixedAtOf } from '#community';
 import {
   listAmendments,
   amendmentsView,
@@ -122,6 +122,7 @@ export class ProposalPages {
       row,
       person === undefined ? [] : admissionsOf(visit.people, person),
       visit.now,
+      ballotsFixedAtOf(visit.people, person),
     );
     const { rows, next } = await this.comments.loadPage(visit, row.key);
     const moves = readProposalTimeline(this.log, row.key, visit.position);

@@ -12,6 +12,7 @@ import {
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import { isOwnBallotFixed } from './fixed-ballot.ts';
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;
 const CHOICE_FILLS = {
@@ -159,6 +160,15 @@ export function BallotForm({ visit, row, possible }: Props) {
         <div class="acts">
           <ButtonLink href={visit.signInPath}>{decisions.signInToVote}</ButtonLink>
         </div>
+      </section>
+    );
+  if (isVotingOpen(row) && isOwnBallotFixed(visit, ballot))
+    return (
+      <section>
+        <p>{decisions.fixed}</p>
+        <p>
+          <a href={`/proposals/${row.key}/receipt`}>{decisions.fixedReceipt}</a>
+        </p>
       </section>
     );
   if (!vote) {

@@ -7,6 +7,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { DatedStepList, type Step } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
 import { NextVote } from './next-vote.tsx';
+import { isOwnBallotFixed } from './fixed-ballot.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -131,7 +132,7 @@ export function ReceiptPage({ visit, row, ballot, statement, steps, waiting, ear
       </p>
       <p class="soft">
         {receipt.proves}
-        {isOpen && (
+        {isOpen && !isOwnBallotFixed(visit, ballot) && (
           <>
             {' '}
             {receipt.change({ until: visit.formatDeadline(row.closesAt ?? say.now.toString()) })}{' '}

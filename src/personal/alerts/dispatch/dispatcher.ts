@@ -32,6 +32,7 @@ import { alertsView } from '../alerts.view.ts';
 import { buildPushMessage, buildWebhookPayload } from './messages.ts';
 import { RESPONSE_TIMEOUT_MS } from './http-post.ts';
 import { findWaitingReceivers, type Receiver } from './receivers.ts';
+import { addressRelinking } from './relinking.ts';
 import { PUSH_KEY, WebPush } from './web-push.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 import { sendWebhook } from './webhook.ts';
@@ -127,6 +128,7 @@ export class Dispatcher {
   private async address(owed: AlertOwed, read: ReadView): Promise<AddressedNotice | undefined> {
     const now = instantOf(this.parts.clock.now());
     const community = await read(communityView);
+    if (owed.kind === 'relinking') return addressRelinking(owed, community);
     if (owed.kind === 'vote-closes')
       return addressVote(owed, { community, governance: await read(protocolStatusView) }, now);
     const [incidents, responses, calls, gatherings] = await Promise.all([

@@ -38,7 +38,8 @@ export function buildPushMessage(
   };
 }
 
-const WEBHOOK_TYPES: Readonly<Record<AlertKind, string>> = {
+/** A relinking goes only to the person's own devices. */
+const WEBHOOK_TYPES: Readonly<Partial<Record<AlertKind, string>>> = {
   alarm: 'alarm.raised',
   'call-for-help': 'call_for_help.opened',
   'vote-closes': 'vote.closing',

@@ -14,6 +14,7 @@ const PATHS = {
   'incident-closed': '/incidents',
   'gathering-cancelled': '/gatherings',
   'call-ended': '/calls-for-help',
+  relinking: '/members',
 };
 
 function describeMiss(visit: Visit, { person, webhook, cause, status, at }: Undelivered) {

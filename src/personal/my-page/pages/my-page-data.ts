@@ -3,7 +3,6 @@ import {
   listActsOfPerson,
   readMember,
   readOwnSuspension,
-  relinkingOf,
   type ActShown,
   type ActsTables,
   type CommunityTables,
@@ -11,7 +10,6 @@ import {
   type MemberShown,
   type DecryptText,
   type OwnSuspension,
-  type RelinkingShown,
   type Somebody,
 } from '#community';
 import { delegationsOf, type DelegationShown, type DelegationTables } from '#governance';
@@ -23,7 +21,6 @@ const RECENT_ACTS_SHOWN = 3;
 export interface MyPageData {
   readonly member: MemberShown | undefined;
   readonly suspension: OwnSuspension | null;
-  readonly relinking: RelinkingShown | null;
   readonly parties: readonly MyParty[];
   readonly delegations: readonly DelegationShown[];
   readonly acts: readonly ActShown[];
@@ -49,7 +46,6 @@ export function loadMyPageData(
   return {
     member: readMember(tables.community, viewer, open, person),
     suspension: readOwnSuspension(tables.community, person),
-    relinking: relinkingOf(tables.community, person),
     parties: listRepresentedParties(tables, viewer),
     delegations: delegationsOf(tables.delegations, person, { limit: 100 }).rows,
     acts: listActsOfPerson(tables.acts, person, { limit: 10 * RECENT_ACTS_SHOWN })

@@ -3,6 +3,7 @@ import type { MemberShown } from '#community';
 import { findVisibleProposal, type GovernanceTables } from '#governance';
 import type { ContactShown } from '../../notices/index.ts';
 import { AlertDevicesSection, type PushFacts } from '../../alerts/pages/devices.tsx';
+import { renderOwnRelinking } from '#community/people/pages/announcement.page.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -77,7 +78,7 @@ function MembershipHeadline({
  */
 function DecisionsAboutReader({
   visit,
-  mine: { member, suspension, relinking },
+  mine: { member, suspension },
 }: {
   readonly visit: Visit;
   readonly mine: MyPageData;
@@ -112,14 +113,7 @@ function DecisionsAboutReader({
           </ButtonLink>
         </p>
       )}
-      {relinking?.effectiveAt && (
-        <Section class="yours" title={mine.relinked}>
-          <p>{mine.relinkedFrom({ when: visit.formatDayAndTime(relinking.effectiveAt) })}</p>
-          <ActionButton action="/my-page/relinking/end" values={{ person }} wide>
-            {mine.notMe}
-          </ActionButton>
-        </Section>
-      )}
+      {renderOwnRelinking(visit, '/my-page/relinking/end')}
       {member?.endsAt && (
         <Section class="yours" title={mine.gone}>
           <p>{mine.goneFrom({ when: visit.formatDeadline(member.endsAt) })}</p>

@@ -16,7 +16,7 @@ import { fieldsOn } from '../../../web/form-fields.ts';
 import { reader } from '../../../web/reader.ts';
 
 const RULES = Object.keys(wordsIn('en').charter.rules);
-const UNSET_BY_DEFAULT = ['emergency', 'veto', 'delegation', 'roleMinimum'];
+const UNSET_BY_DEFAULT = ['emergency', 'veto', 'delegation', 'roleMinimum', 'recovery'];
 
 let town: TestTown;
 let iva: Browser;
@@ -116,6 +116,7 @@ test('a steward is warned before calling a vote that conflicts with one under wa
 test.each([
   ['voting', { 'rules.voting': '91' }, 'Enter 90 or less.'],
   ['voting', { 'rules.voting': 'a week' }, 'Enter a whole number.'],
+  ['recovery', { 'rules.recovery': '23', 'rules.recovery-unit': 'hours' }, 'Enter 24 or more.'],
   ['decision', { 'rules.decision.ordinary.threshold': '1/3' }, 'Enter 50% or more'],
   ['decision', { 'rules.decision.ordinary.quorum': '4/3' }, 'Enter a share, such as 1/3 or 40%.'],
   ['privacy', { 'rules.privacy.usual': 'secret' }, 'Turn those settings off first'],

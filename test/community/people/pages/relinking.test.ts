@@ -53,9 +53,23 @@ test('another steward recognises her by that number, but the one who gave the li
   expect(text).toContain(`I recognise them: ${number}`);
   const identity = /name="identity" value="([^"]+)"/.exec(html)?.[1] ?? '';
   await oren.send(`/persons/${mara.id}/relinking/confirmation`, { identity });
-  expect((await fresh.open(back)).text).toContain('Two stewards have recognised you.');
+  expect((await fresh.open(back)).text).toContain('You have been recognised.');
   // Not before the week is over.
   expect((await fresh.send(back)).status).toBe(403);
+});
+
+test('meanwhile every member sees it on Today, and her old device can stop it', async () => {
+  const nora = await browserOf(town.service, (await town.member('Nora')).id);
+  const { text, html } = await nora.open('/');
+  expect(text).toMatch(/Mara is being let back in Zara and Oren have recognised Mara .* tell Mara or a steward/);
+  const [{ identity }] = (await town.zara.reads('/relinkings')).body.rows;
+  for (const seen of [html, (await nora.open('/relinkings')).html]) {
+    expect(seen).not.toContain(identity);
+    expect(seen).not.toContain('/relinking/end');
+  }
+  expect((await new Browser(town.service.url).open('/')).text).not.toContain('let back in');
+  for (const who of [lost, zara]) expect((await who.open('/')).html).toContain(`/persons/${mara.id}/relinking/end`);
+  expect((await lost.open('/')).text).toContain('That was not me. Stop it');
 });
 
 test('a week later her new device is signed in as her, and the lost one is signed out', async () => {
@@ -79,4 +93,16 @@ test('a device that nobody has recognised in time is no longer told to wait', as
   await town.passes({ days: 7 });
   expect((await phone.open(`/return/${id}`)).text).toContain('Come back to');
   expect((await oren.open(`/members/${id}`)).html).not.toContain(toLost);
+  expect((await zara.open('/relinkings')).text).toContain('The link for Nils has expired. Make a new link');
+  expect((await zara.open(`/persons/${id}/relinking`)).text).toContain('Make a link for them');
+});
+
+test('without the charter’s setting, a steward who has no second one is told what else to do', async () => {
+  await town.does(town.iva, 'POST /roles/steward/resignation');
+  await town.passes({});
+  const { text, html } = await zara.open(`/persons/${town.oren.id}/relinking`);
+  expect(text).toContain('Nobody can confirm this, because there is no second steward. Whoever runs the service can');
+  expect(html).toContain('kind=grant-role&amp;role=steward');
+  // A recall would leave nobody who may confirm.
+  expect((await zara.open(`/persons/${mara.id}/relinking`)).html).not.toContain('recall-role');
 });

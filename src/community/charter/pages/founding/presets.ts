@@ -22,6 +22,7 @@ export const PRESETS = [
       ...FOUNDING_RULES,
       reading: {},
       voting: { days: 3 },
+      recovery: { days: 1 },
       earlyClose: true,
       showOfHands: true,
       holds: true,
@@ -32,6 +33,6 @@ export const PRESETS = [
   {
     name: 'town',
     settings,
-    rules: { ...FOUNDING_RULES, canvass: { days: 2 }, holds: true, emergency: USUAL_EMERGENCY },
+    rules: { ...FOUNDING_RULES, canvass: { days: 2 }, recovery: { days: 7 }, holds: true, emergency: USUAL_EMERGENCY },
   },
 ] as const satisfies readonly RulesForm[];

@@ -18,6 +18,7 @@ export function ClaimText({ visit, claim }: Pick<Props, 'visit'> & { readonly cl
   return (
     <>
       <p>{provisional.state[claim.state]}</p>
+      {claim.isFixed && claim.state !== 'rejected' && <p>{visit.words.decisions.fixed}</p>}
       {claim.findings.map(({ steward, finding, reason }) => (
         <UserText class="soft">
           {visit.words.standing.claims.found({

@@ -12,12 +12,18 @@ import {
   type FindingShown,
   type ProposalRow,
 } from '#governance';
+import { isOwnBallotFixed } from '#governance/voting/pages/fixed-ballot.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface OwnClaim {
   readonly mayCast: boolean;
   /** The reader's claim, if they made one. Its grounds and the stewards' reasons are still encrypted. */
-  readonly claim?: { readonly state: ClaimState; readonly grounds: string; readonly findings: readonly FindingShown[] };
+  readonly claim?: {
+    readonly state: ClaimState;
+    readonly grounds: string;
+    readonly findings: readonly FindingShown[];
+    readonly isFixed: boolean;
+  };
 }
 
 export const provisionalPath = (proposal: string): string => `/proposals/${proposal}/provisional-ballot`;
@@ -31,9 +37,13 @@ export async function loadOwnProvisionalClaim(visit: Visit, row: ProposalRow): P
     state: claimStateIn(row, found),
     grounds: found.grounds,
     findings: found.findings as readonly FindingShown[],
+    isFixed: isVotingOpen(row) && isOwnBallotFixed(visit, found),
   };
   const { standing } = ownBallotOf(votes, row, person, admissionsOf(visit.people, person));
   const isOffRoll = ['no-member', 'too-late-a-member', 'struck-off'].includes(standing);
   const isTaken = isVotingOpen(row) && row.canvass !== null && row.sealing === null;
-  return { mayCast: !visit.isPast && isTaken && isOffRoll && claim?.state !== 'rejected', ...(claim && { claim }) };
+  return {
+    mayCast: !visit.isPast && isTaken && isOffRoll && claim?.state !== 'rejected' && !claim?.isFixed,
+    ...(claim && { claim }),
+  };
 }
