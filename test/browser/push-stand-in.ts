@@ -1,6 +1,6 @@
 // A browser's push subscription without a push service, since a real subscription would call out.
 
-export interface PushSubscriptionJson {
+interface PushSubscriptionJson {
   readonly endpoint: string;
   readonly keys: { readonly p256dh: string; readonly auth: string };
 }

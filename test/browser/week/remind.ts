@@ -2,6 +2,7 @@
 import { connect } from 'node:net';
 import { expect } from '@jest/globals';
 import type { Page } from 'playwright-core';
+import { after } from '#kernel';
 import { until } from '../../support/until.ts';
 import { insteadOfConnecting, openReceivers } from '../../personal/alerts/receivers.ts';
 import { follow, openProposal, sees, submit, turnTo } from '../founders.ts';
@@ -22,11 +23,10 @@ async function shared(page: Page): Promise<string> {
 }
 
 async function shareWithoutAlerts({ mara }: Group): Promise<void> {
-  await openProposal(mara, TRUCK);
   const vote = mara.url();
   await follow(mara, REMIND);
   await sees(mara, '3 people have not voted');
-  await sees(mara, 'Emails and alerts reach none of them');
+  await sees(mara, 'Emails and alerts reach none of them. Tell Oren and Zara yourself.');
   expect(await remindButton(mara).count()).toBe(0);
   const [text, link] = (await shared(mara)).split('\n');
   expect(text).toMatch(new RegExp(`^Please vote on “${TRUCK}” by .*\\d\\d:\\d\\d`));
@@ -42,12 +42,12 @@ async function remindByAlert({ zara, oren, mara }: Group): Promise<void> {
     const { endpoint, ...keys } = phone.subscription;
     await oren.addInitScript(pushStandIn({ endpoint, keys }));
     await oren.evaluate(`localStorage.permission = 'granted'`);
-    await turnTo(oren, 'My page');
+    await turnTo(oren, 'Oren');
     await submit(oren, 'Switch on alerts');
     await sees(oren, 'Alerts are on for this device.');
 
     await mara.reload();
-    await sees(mara, 'reaches 1 person. Tell the others yourself.');
+    await sees(mara, 'reaches 1 person. Tell Zara yourself.');
     expect((await waiting(mara)).join(' ')).toMatch(/^Mara\s+You Oren\s+Gets reminders Zara\s+Tell them yourself$/);
     await submit(mara, 'Send a reminder');
     await until(() => phone.shown().length > 0);
@@ -64,6 +64,13 @@ async function remindByAlert({ zara, oren, mara }: Group): Promise<void> {
   }
 }
 
+/** A day that is still to come, whatever the clock says. */
+async function weekAfterVote(page: Page): Promise<string> {
+  const response = await page.request.get(page.url(), { headers: { accept: 'application/json' } });
+  const { closesAt } = (await response.json()) as { closesAt: string };
+  return after(closesAt, { days: 7 }).slice(0, 'yyyy-mm-dd'.length);
+}
+
 async function shareMeeting({ zara }: Group, day: string): Promise<void> {
   await turnTo(zara, 'Decisions', 'Meetings');
   await follow(zara, 'Call a meeting');
@@ -76,8 +83,10 @@ async function shareMeeting({ zara }: Group, day: string): Promise<void> {
   expect(lines).toEqual(['Meeting: Yard meeting', expect.stringContaining('18:30'), 'The shed', zara.url()]);
 }
 
-/** @param day a day within the next year, such as `2147-09-01`, for which a meeting is called */
-export async function remindAndShare(group: Group, day = '2147-09-01'): Promise<void> {
+/** Leaves the vote open, and a meeting called for a week after it closes. */
+export async function remindAndShare(group: Group): Promise<void> {
+  await openProposal(group.mara, TRUCK);
+  const day = await weekAfterVote(group.mara);
   await shareWithoutAlerts(group);
   await remindByAlert(group);
   await shareMeeting(group, day);

@@ -15,7 +15,7 @@ import { composeVoteMessage, SHARE_SCRIPTS } from '../../proposals/pages/share.t
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { RemindVoters } from '../reminder.commands.ts';
 import { mayRemind, RemindersPage } from './reminders.page.tsx';
-import { countReached, describeReach, reminderReach } from './reminders.ts';
+import { countReached, mustBeTold, reachOf, reminderReach } from './reminders.ts';
 import { hasYetToVote, loadVotersPage } from './voters.ts';
 
 @Controller('proposals/:proposal')
@@ -47,12 +47,15 @@ export class ReminderPages {
     };
     const [isAwaited, reaches] = [hasYetToVote(tables, row, then.tables), reminderReach(visit, tables, row, channels)];
     const missing = countMissingBallots(tables, row);
+    const reach = (one: string) => reachOf(visit, row, reaches, one);
+    const voters = await loadVotersPage(visit, isAwaited, (one) => visit.words.reminders.notes[reach(one)]);
     const seen = {
       row,
       missing,
       others: missing - Number(isAwaited(person)),
       reached: await runInSteps(countReached(reaches, channels)),
-      voters: await loadVotersPage(visit, isAwaited, (one) => describeReach(visit, row, reaches, one)),
+      voters,
+      toTell: voters.rows.filter((one) => mustBeTold(reach(one.person))).map(({ name }) => name),
       last: findLastReminder(this.log, row.key, visit.position),
       message: composeVoteMessage(visit, row, shareableOriginOf(visit.origin, this.site)),
     };

@@ -26,6 +26,8 @@ interface RemindersPageData {
   /** How many of those a reminder would reach. */
   readonly reached: number;
   readonly voters: Voters;
+  /** The names of those in `voters` who can vote, but whom no reminder reaches. */
+  readonly toTell: readonly string[];
   readonly last: Reminder | undefined;
   readonly message: ChatMessage | undefined;
 }
@@ -42,7 +44,7 @@ export const mayRemind = ({ viewer }: Visit, row: ProposalRow): boolean =>
 export function renderReminderOffer(visit: Visit, tables: GovernanceTables, row: ProposalRow) {
   if (visit.isPast || !mayRemind(visit, row) || countMissingBallots(tables, row) === 0) return null;
   return (
-    <p class="acts no-print">
+    <p class="acts remind no-print">
       <ButtonLink variant="secondary" href={`/proposals/${row.key}/reminders`}>
         {visit.words.reminders.link}
       </ButtonLink>
@@ -55,12 +57,21 @@ const isTooSoon = ({ visit, seen: { last } }: Props): boolean =>
 
 const canSend = (props: Props): boolean => !props.visit.isPast && props.seen.reached > 0 && !isTooSoon(props);
 
-function describeReached({ visit: { words, say }, seen: { reached, others } }: Props): string {
-  const { reaches, reachesMany, reachesNobody, tellOthers } = words.reminders;
+const mustTellSome = ({ seen: { reached, others } }: Props): boolean => reached < Math.min(others, MOST_COUNTED);
+
+function describeReached({ visit: { words, say }, seen: { reached } }: Props): string {
+  const { reaches, reachesMany, reachesNobody } = words.reminders;
   const formatted = say.number(reached);
   if (reached === 0) return reachesNobody;
-  if (reached === MOST_COUNTED) return reachesMany({ formatted });
-  return `${reaches({ count: reached, formatted })} ${reached < others ? tellOthers : ''}`;
+  return reached === MOST_COUNTED ? reachesMany({ formatted }) : reaches({ count: reached, formatted });
+}
+
+/** Names the people whom no reminder reaches, if everybody who has not voted fits on this page. */
+function describeOthers(props: Props): string {
+  const { words, say } = props.visit;
+  const { missing, voters, toTell } = props.seen;
+  if (voters.rows.length < missing) return mustTellSome(props) ? words.reminders.tellMany : '';
+  return toTell.length > 0 ? words.reminders.tellThese({ names: say.list(toTell) }) : '';
 }
 
 function ReminderSection(props: Props) {
@@ -78,13 +89,13 @@ function ReminderSection(props: Props) {
           {comesAgain && words.again({ when: visit.formatDayAndTime(next) })}
         </p>
       )}
-      {others > 0 && <p>{describeReached(props)}</p>}
+      {others > 0 && <p>{`${describeReached(props)} ${describeOthers(props)}`}</p>}
       {canSend(props) && (
         <>
-          <ActionButton action={`/proposals/${row.key}/reminders`} wide>
+          <p class="soft">{words.once}</p>
+          <ActionButton class="acts" action={`/proposals/${row.key}/reminders`} wide>
             {words.send}
           </ActionButton>
-          <p class="soft">{words.once}</p>
         </>
       )}
     </section>
@@ -93,14 +104,13 @@ function ReminderSection(props: Props) {
 
 export function RemindersPage(props: Props) {
   const { visit } = props;
-  const { row, missing, others, reached, voters, last, message } = props.seen;
+  const { row, missing, others, voters, last, message } = props.seen;
   const words = visit.words.reminders;
   const closes = words.closes({ when: visit.formatDeadline(row.closesAt ?? visit.now) });
   const tooSoon = last &&
     visit.refused?.rejection.name === 'RemindedRecently' && {
       text: words.tooSoon({ when: visit.formatDayAndTime(nextReminderFrom(last.at)) }),
     };
-  const mustTellSome = reached < Math.min(others, MOST_COUNTED);
   return (
     <div class="slim voters">
       <p class="when">
@@ -111,9 +121,9 @@ export function RemindersPage(props: Props) {
       </Headline>
       <ErrorSummary visit={visit} {...tooSoon} />
       <ReminderSection {...props} />
-      {others > 0 && <ShareSection visit={visit} message={message} isMain={mustTellSome && !canSend(props)} />}
+      {others > 0 && <ShareSection visit={visit} message={message} isMain={mustTellSome(props) && !canSend(props)} />}
       {missing > 0 && <VoterNames visit={visit} voters={voters} none={words.nobodyFound} />}
-      {mustTellSome && <p class="soft">{words.alerts}</p>}
+      {mustTellSome(props) && <p class="soft">{words.alerts}</p>}
     </div>
   );
 }

@@ -10,12 +10,13 @@ export const MOST_COUNTED = 1_000;
 /** How many people to look up before yielding to other requests. */
 const STEP = 50;
 
-export interface Channels {
+interface Channels {
   readonly alerts: AlertTables;
   /** Undefined if the service cannot send email. */
   readonly emails: NoticesTables | undefined;
 }
 
+type Reach = 'you' | 'reachable' | 'unreachable' | 'paperOnly' | 'gone';
 type Reaches = (person: string) => boolean;
 
 /** Returns a test of whether a person would get a reminder that the reader sent now. */
@@ -47,12 +48,14 @@ export function* countReached(reaches: Reaches, { alerts, emails }: Channels): G
   return reached.size;
 }
 
-/** Says how somebody who has not voted can be reminded. It never tells an email address from an alert. */
-export function describeReach({ viewer, people, words }: Visit, row: ProposalRow, reaches: Reaches, person: string) {
-  const { notes } = words.reminders;
-  if (person === viewer.person) return notes.you;
-  if (reaches(person)) return notes.reachable;
+/** How somebody who has not voted can be reminded. It never tells an email address from an alert. */
+export function reachOf({ viewer, people }: Visit, row: ProposalRow, reaches: Reaches, person: string): Reach {
+  if (person === viewer.person) return 'you';
+  if (reaches(person)) return 'reachable';
   const admissions = admissionsOf(people, person);
-  if (!isOnProposalRoll(row, person, admissions)) return notes.gone;
-  return mayVoteOnline(row.frozenAt ?? 0, admissions) ? notes.unreachable : notes.paperOnly;
+  if (!isOnProposalRoll(row, person, admissions)) return 'gone';
+  const votesOnline = !people.member.get(person)?.onPaper && mayVoteOnline(row.frozenAt ?? 0, admissions);
+  return votesOnline ? 'unreachable' : 'paperOnly';
 }
+
+export const mustBeTold = (reach: Reach): boolean => reach === 'unreachable' || reach === 'paperOnly';

@@ -129,11 +129,14 @@ describe('at the table', () => {
   });
 
   test('a mark waits for the second officer', async () => {
+    const awaited = () => read(at.zara, `${ferry}/reminders`);
+    expect(await awaited()).toMatch(/7 people have not voted.* Pia Lind Can vote only on paper/);
     await at.asta.send(`${hall(ferry)}/voters/${pia}`, { 'assisted:boolean': 'true' });
     expect(await read(at.asta, hall(ferry))).toContain('Pia Lind You marked them. Waiting for a second officer.');
     expect(await read(at.bela, hall(ferry))).toMatch(/Waiting for you .* Pia Lind Marked by Asta Confirm the mark/);
     await at.bela.send(`${hall(ferry)}/voters/${pia}`);
     expect(await found('4711')).toMatch(/Voters marked: 1 .* Pia Lind Voted here/);
+    expect(await awaited()).toMatch(/6 people have not voted(?!.*Pia Lind)/);
     expect(await read(at.bela, hall(ferry))).not.toContain('Waiting for you');
   });
 
