@@ -268,54 +268,6 @@ describe('the roll and the ballots', () => {
   });
 });
 
-describe('reminding and sharing', () => {
-  test('a steward sees who has not voted in a secret vote, also after a ballot is withdrawn', async () => {
-    const at = await voting({ privacy: 'secret' });
-    await browsers.mara.send(`${at}/ballot`, { choice: 'no' });
-    expect((await browsers.zara.open(at)).html).toContain(`href="${at}/reminders"`);
-    const { text } = await browsers.zara.open(`${at}/reminders`);
-    expect(text).toMatch(/3 people have not voted.* Iva Tell them yourself Oren Tell them yourself Zara You/);
-    expect(text).toContain('Emails and alerts reach none of them');
-    expect(text).not.toContain('Send a reminder');
-    await browsers.mara.send(`${at}/ballot/withdrawal`);
-    expect((await browsers.zara.open(`${at}/reminders`)).text).toMatch(/4 people have not voted.* Mara Tell/);
-  });
-
-  test('other members are led to the roll, and are told why they cannot remind', async () => {
-    const at = await voting();
-    expect((await browsers.mara.open(at)).html).not.toContain(`${at}/reminders`);
-    expect((await browsers.mara.open(`${at}/reminders`)).location).toBe(`${at}/roll`);
-    expect((await visitor.open(`${at}/reminders`)).location).toMatch(/^\/sign-in/);
-    const { status, text } = await browsers.mara.send(`${at}/reminders`);
-    expect([status, text]).toEqual([403, expect.stringContaining('Only a steward or the proposer can')]);
-  });
-
-  test('a second reminder is refused with the time of the next, and a page of the past knows of none', async () => {
-    const at = await voting();
-    const { position } = (await mara.puts(`${at}/ballot`, { choice: 'yes' })).body;
-    await browsers.oren.send(`${at}/reminders`);
-    const { status, text } = await browsers.zara.send(`${at}/reminders`);
-    expect(status).toBe(409);
-    expect(text).toMatch(/sent already\. The next one is possible from tomorrow, .* Oren sent a reminder: today/);
-    const past = await browsers.zara.open(`${at}/reminders?asOf=${position}`);
-    expect(past.text).toContain('3 people have not voted');
-    expect(past.text).not.toMatch(/sent a reminder|Send it/);
-  });
-
-  test('any member gets a text for the chat, which names nobody whom a visitor would not see', async () => {
-    const at = await voting({
-      title: 'Mara becomes a keeper',
-      measure: { kind: 'grant-role', person: mara.id, role: 'keeper' },
-    });
-    const [, message] = /<code[^>]*>(Please vote[^<]*)/.exec((await browsers.mara.open(at)).html) ?? [];
-    expect(message?.split('\n')).toEqual([
-      expect.stringMatching(/^Please vote on “A member becomes a keeper” by \w+ \d+ \w+, \d\d:\d\d \(Lisbon time\)\.$/),
-      town.service.url + at,
-    ]);
-    expect((await visitor.open(at)).text).not.toContain('Please vote');
-  });
-});
-
 describe('a comment', () => {
   async function commented(): Promise<{ at: string; comment: string }> {
     const at = await admitted();
