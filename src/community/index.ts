@@ -8,3 +8,4 @@ export * from './parties/index.ts';
 export * from './people/index.ts';
 export * from './register/index.ts';
 export * from './sheets/index.ts';
+export * from './wordings/index.ts';

@@ -7,6 +7,7 @@ export const incidentsEvents = {
     IncidentLocated: 'Said where an incident is',
     IncidentNoteAdded: 'Added a note to an incident',
     IncidentClosed: 'Closed an incident',
+    ClosingNoteCorrected: 'Corrected an incident’s closing note',
     AlarmPlanSaved: 'Saved an alarm plan',
     EmergencyNumberSet: 'Set the emergency number',
   },
@@ -20,6 +21,7 @@ export const incidentsEvents = {
     IncidentNoteAdded: '{by} added a note to the incident {incident}.',
     'IncidentClosed outcome=false-alarm': '{by} closed the incident {incident} as a false alarm.',
     IncidentClosed: '{by} closed the incident {incident}.',
+    ClosingNoteCorrected: '{by} corrected the closing note of the incident {incident}.',
     AlarmPlanSaved: '{by} saved the alarm plan for {site}.',
   },
 };

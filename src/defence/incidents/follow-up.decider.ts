@@ -1,14 +1,20 @@
-// Deciders for an incident after the alarm: adding notes and photos, and closing it.
-import { evidenceRejections, holdsRole, isMember, type Membership } from '#community';
+// Deciders for an incident after the alarm: adding notes and photos, closing it, and correcting the closing note.
+import { checkCorrection, evidenceRejections, holdsRole, isMember, isSameText, type Membership } from '#community';
 import { accept, decider, defined, refuse, type Act, type Decision } from '#kernel';
-import type { AddIncidentNote, CloseFalseAlarm, CloseIncident } from './incident.commands.ts';
-import { sceneOf, type IncidentEvent } from './incident.events.ts';
+import type {
+  AddIncidentNote,
+  CloseFalseAlarm,
+  CloseIncident,
+  CorrectClosingNote,
+  CorrectFalseAlarmReason,
+} from './incident.commands.ts';
+import { sceneOf, type ClosingNote, type IncidentEvent, type Outcome } from './incident.events.ts';
 import { incidentFold, type Incident, type KnownIncident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
 
 type MemberContext = Act & { readonly membership: Membership };
 type ClosingContext = MemberContext & { readonly parts: readonly KnownIncident[] };
-type ClosingDetails = Omit<Extract<IncidentEvent, { type: 'IncidentClosed' }>['data'], 'incident' | 'scene' | 'by'>;
+type ClosingDetails = ClosingNote & { readonly outcome: Outcome };
 
 export const incidentNoteDecider = decider<IncidentEvent, Incident>()({
   ...incidentFold,
@@ -27,23 +33,47 @@ export const incidentNoteDecider = decider<IncidentEvent, Incident>()({
   },
 });
 
-function decideClosing(
-  state: Incident,
-  { membership, actor, parts }: ClosingContext,
-  ending: ClosingDetails,
-): Decision<IncidentEvent> {
+/** @param all an incident and its parts */
+function mayClose(all: readonly KnownIncident[], outcome: Outcome, { membership, actor }: MemberContext): boolean {
+  const isOfficer = (['keeper', 'steward', 'guardian'] as const).some((role) => holdsRole(membership, role));
+  // A member who tapped by mistake can close their own false alarm, unless somebody else has raised the alarm too.
+  const isOwnFalseAlarm =
+    outcome === 'false-alarm' && all.flatMap(({ raisers }) => raisers).every((person) => person === actor);
+  return isOfficer || all.some(({ contacts }) => contacts.includes(actor)) || isOwnFalseAlarm;
+}
+
+function decideClosing(state: Incident, context: ClosingContext, ending: ClosingDetails): Decision<IncidentEvent> {
+  const { membership, actor, parts } = context;
   if (!isMember(membership) || state.status === 'absent') return refuse(incidentRejections.NoSuchIncident());
   if (state.status !== 'open') return refuse(incidentRejections.IncidentOver());
   if (state.partOf !== undefined) return refuse(incidentRejections.PartOfAnotherIncident({ incident: state.partOf }));
   const all = [state, ...parts];
-  const isOfficer = (['keeper', 'steward', 'guardian'] as const).some((role) => holdsRole(membership, role));
-  // A member who tapped by mistake can close their own false alarm, unless somebody else has raised the alarm too.
-  const isOwnFalseAlarm =
-    ending.outcome === 'false-alarm' && all.flatMap(({ raisers }) => raisers).every((person) => person === actor);
-  if (!isOfficer && !all.some(({ contacts }) => contacts.includes(actor)) && !isOwnFalseAlarm)
-    return refuse(incidentRejections.MayNotCloseIncident());
+  if (!mayClose(all, ending.outcome, context)) return refuse(incidentRejections.MayNotCloseIncident());
   const data = { scene: sceneOf(state, state.kind), by: actor, ...ending };
   return accept(...all.map(({ incident }): IncidentEvent => ({ type: 'IncidentClosed', data: { incident, ...data } })));
+}
+
+const isSameNote = (one: ClosingNote, other: ClosingNote): boolean =>
+  (['cause', 'lost', 'change'] as const).every((part) => isSameText(one[part], other[part]));
+
+/** An incident's parts were closed with the same note, so they are corrected with it. */
+function decideCorrection(
+  state: Incident,
+  context: ClosingContext,
+  { outcome, ...note }: ClosingDetails,
+): Decision<IncidentEvent> {
+  const { membership, actor: by, parts } = context;
+  if (!isMember(membership) || state.status === 'absent') return refuse(incidentRejections.NoSuchIncident());
+  const { closing, status, partOf } = state;
+  if (!closing || status !== outcome || partOf !== undefined) return refuse(incidentRejections.NoSuchClosingNote());
+  const all = [state, ...parts];
+  if (closing.by !== by && !mayClose(all, outcome, context))
+    return refuse(incidentRejections.MayNotCorrectClosingNote());
+  const fault = checkCorrection(closing, isSameNote(note, closing.note));
+  if (fault) return refuse(fault);
+  return accept(
+    ...all.map(({ incident }): IncidentEvent => ({ type: 'ClosingNoteCorrected', data: { incident, by, ...note } })),
+  );
 }
 
 export const closeIncidentDecider = decider<IncidentEvent, Incident>()({
@@ -53,5 +83,9 @@ export const closeIncidentDecider = decider<IncidentEvent, Incident>()({
       decideClosing(state, act, { outcome: 'closed', cause, ...defined({ lost, change }) }),
     CloseFalseAlarm: ({ reason }: CloseFalseAlarm, state: Incident, act: ClosingContext) =>
       decideClosing(state, act, { outcome: 'false-alarm', cause: reason }),
+    CorrectClosingNote: ({ cause, lost, change }: CorrectClosingNote, state: Incident, act: ClosingContext) =>
+      decideCorrection(state, act, { outcome: 'closed', cause, ...defined({ lost, change }) }),
+    CorrectFalseAlarmReason: ({ reason }: CorrectFalseAlarmReason, state: Incident, act: ClosingContext) =>
+      decideCorrection(state, act, { outcome: 'false-alarm', cause: reason }),
   },
 });

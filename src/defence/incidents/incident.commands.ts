@@ -88,6 +88,10 @@ export class CloseFalseAlarm extends OnIncident {
   readonly reason!: string;
 }
 
+export class CorrectClosingNote extends CloseIncident {}
+
+export class CorrectFalseAlarmReason extends CloseFalseAlarm {}
+
 export class SaveAlarmPlan {
   @Doc('Id of the place or facility.')
   @IsUUID()

@@ -85,14 +85,14 @@ export const incidentStreamForCommand = ({ incident }: { readonly incident: stri
   incidentStream(incident);
 
 /**
- * Loads the context for closing or locating an incident, with the incidents that are part of it. The scene's stream
- * must be loaded too, because both events are also written to it.
+ * Loads the context for locating or closing an incident, or for correcting its closing note, with the incidents that
+ * are part of it. The scene's stream must be loaded too, because locating and closing also write to it.
  */
 export function loadIncidentContext(_: object, load: Load, act: Act, state: Incident) {
   if (state.status === 'absent') return { ...loadMembership(load, act), parts: [] };
   load(sceneFold, sceneStream(sceneOf(state, state.kind)));
   const parts = state.joinedBy
     .map((id) => load(incidentFold, incidentStream(id)))
-    .filter((part): part is KnownIncident => part.status === 'open' && part.partOf === state.incident);
+    .filter((part): part is KnownIncident => part.status === state.status && part.partOf === state.incident);
   return { ...loadMembership(load, act), parts };
 }

@@ -11,7 +11,7 @@ export type AlarmKind = (typeof ALARM_KINDS)[number];
 export type IncidentKind = (typeof INCIDENT_KINDS)[number];
 
 export const OUTCOMES = ['closed', 'false-alarm'] as const;
-type Outcome = (typeof OUTCOMES)[number];
+export type Outcome = (typeof OUTCOMES)[number];
 
 /** Where an alarm was raised. All three fields are omitted if the alarm has no location. */
 export interface Site {
@@ -50,6 +50,13 @@ export interface Alarm extends Site {
   readonly sabotage?: string;
 }
 
+export interface ClosingNote {
+  /** For a false alarm, why it was false. */
+  readonly cause: string;
+  readonly lost?: string;
+  readonly change?: string;
+}
+
 export type IncidentEvent =
   | Event<'IncidentOpened', Alarm>
   /**
@@ -77,19 +84,17 @@ export type IncidentEvent =
         readonly evidence: readonly string[];
       }
     >
-  /** For a false alarm, `cause` explains why it was false. */
   | Event<
       'IncidentClosed',
-      {
+      ClosingNote & {
         readonly incident: string;
         readonly scene: string;
         readonly by: string;
         readonly outcome: Outcome;
-        readonly cause: string;
-        readonly lost?: string;
-        readonly change?: string;
       }
-    >;
+    >
+  /** Replaces the whole closing note. The incident stays closed, and nobody is alerted. */
+  | Event<'ClosingNoteCorrected', ClosingNote & { readonly incident: string; readonly by: string }>;
 
 export const incidentEvents = describeEvents<IncidentEvent>({
   IncidentOpened: {
@@ -115,5 +120,10 @@ export const incidentEvents = describeEvents<IncidentEvent>({
     wire: 'incidents.incident-closed.v1',
     visibility: 'community',
     touches: ({ incident, scene }) => [incidentStream(incident), sceneStream(scene)],
+  },
+  ClosingNoteCorrected: {
+    wire: 'incidents.closing-note-corrected.v1',
+    visibility: 'community',
+    touches: ({ incident }) => [incidentStream(incident)],
   },
 });

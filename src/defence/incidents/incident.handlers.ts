@@ -10,6 +10,8 @@ import {
   AddIncidentNote,
   CloseFalseAlarm,
   CloseIncident,
+  CorrectClosingNote,
+  CorrectFalseAlarmReason,
   LocateIncident,
   RaiseAlarm,
   SaveAlarmPlan,
@@ -61,6 +63,18 @@ export class CloseIncidentHandler extends DeciderHandler(closeIncidentDecider, C
 
 @CommandHandler(CloseFalseAlarm)
 export class CloseFalseAlarmHandler extends DeciderHandler(closeIncidentDecider, CloseFalseAlarm, {
+  stream: incidentStreamForCommand,
+  context: loadIncidentContext,
+}) {}
+
+@CommandHandler(CorrectClosingNote)
+export class CorrectClosingNoteHandler extends DeciderHandler(closeIncidentDecider, CorrectClosingNote, {
+  stream: incidentStreamForCommand,
+  context: loadIncidentContext,
+}) {}
+
+@CommandHandler(CorrectFalseAlarmReason)
+export class CorrectFalseAlarmReasonHandler extends DeciderHandler(closeIncidentDecider, CorrectFalseAlarmReason, {
   stream: incidentStreamForCommand,
   context: loadIncidentContext,
 }) {}

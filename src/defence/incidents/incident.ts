@@ -1,7 +1,14 @@
 // The state of an incident, folded from its events, and who is alerted by its alarms.
-import type { CommunityTables } from '#community';
+import type { CommunityTables, Correctable } from '#community';
 import { defined, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
-import { OUTCOMES, type Alarm, type IncidentEvent, type IncidentKind, type Site } from './incident.events.ts';
+import {
+  OUTCOMES,
+  type Alarm,
+  type ClosingNote,
+  type IncidentEvent,
+  type IncidentKind,
+  type Site,
+} from './incident.events.ts';
 
 export const INCIDENT_STATES = ['open', ...OUTCOMES] as const;
 export type IncidentState = (typeof INCIDENT_STATES)[number];
@@ -25,6 +32,8 @@ export interface KnownIncident extends Site {
   readonly partOf?: string | undefined;
   /** The incidents that have become part of this one, including any that were moved away again. */
   readonly joinedBy: readonly string[];
+  /** Who closed it, and the present wording of the note. Undefined while it is open. */
+  readonly closing?: Correctable & { readonly by: string; readonly note: ClosingNote };
 }
 
 export type Incident = { readonly status: 'absent' } | KnownIncident;
@@ -70,7 +79,11 @@ function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>):
     case 'IncidentLocated':
       return relocate(state, data);
     case 'IncidentClosed':
-      return { ...state, status: data.outcome };
+      return { ...state, status: data.outcome, closing: { by: data.by, note: data, corrections: 0 } };
+    case 'ClosingNoteCorrected': {
+      const { closing } = state;
+      return closing ? { ...state, closing: { ...closing, note: data, corrections: closing.corrections + 1 } } : state;
+    }
     default:
       return state;
   }

@@ -1,6 +1,7 @@
 // Routes for alarms, incidents, alarm plans and the emergency number.
-import { Controller, Get, Post } from '@nestjs/common';
+import { Controller, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
+import { listWordings, NOT_CORRECTED } from '#community';
 import {
   Acting,
   answer,
@@ -26,6 +27,8 @@ import {
   AddIncidentNote,
   CloseFalseAlarm,
   CloseIncident,
+  CorrectClosingNote,
+  CorrectFalseAlarmReason,
   LocateIncident,
   RaiseAlarm,
   SaveAlarmPlan,
@@ -52,6 +55,7 @@ class IncidentListing extends Paging {
 }
 
 const NOT_CLOSED = ['NoSuchIncident', 'IncidentOver', 'PartOfAnotherIncident', 'MayNotCloseIncident'];
+const NOTE_KEPT = ['NoSuchIncident', 'NoSuchClosingNote', 'MayNotCorrectClosingNote', ...NOT_CORRECTED];
 
 @Controller('incidents')
 export class IncidentsController {
@@ -116,6 +120,26 @@ export class IncidentsController {
   )
   @Rejects(...NOT_CLOSED)
   dismiss(@Command(CloseFalseAlarm) command: CloseFalseAlarm, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put(':incident/closure')
+  @ForLinkedPersons()
+  @Describes(
+    'Correct an incident’s closing note',
+    'For the member who closed it, and those who could have. It replaces the whole note, and earlier wordings are ' +
+      'kept. The incident stays closed, and nobody is alerted.',
+  )
+  @Rejects(...NOTE_KEPT)
+  correctNote(@Command(CorrectClosingNote) command: CorrectClosingNote, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put(':incident/false-alarm')
+  @ForLinkedPersons()
+  @Describes('Correct why it was a false alarm', 'For the member who closed it, and those who could have.')
+  @Rejects(...NOTE_KEPT)
+  correctReason(@Command(CorrectFalseAlarmReason) command: CorrectFalseAlarmReason, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 
@@ -185,6 +209,7 @@ export class IncidentsController {
     const { position, tables } = await this.views.read(incidentsView, at);
     const row = incidentById(tables, viewer, id) ?? notFound('incident', id);
     const notes = listIncidentNotes(tables, row, (sealed) => this.secrets.open(sealed));
-    return answer(position, { ...row, alarms: listIncidentAlarms(tables, row), notes });
+    const wordings = listWordings(tables.wording, id);
+    return answer(position, { ...row, alarms: listIncidentAlarms(tables, row), notes, wordings });
   }
 }

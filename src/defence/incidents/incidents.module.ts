@@ -7,7 +7,7 @@ import { IncidentsController } from './incidents.controller.ts';
 import { incidentsRegistry } from './index.ts';
 import { finder } from './pages/finder.ts';
 import { AlarmPages } from './pages/alarm.controller.ts';
-import { closureForm, emergencyNumberForm, falseAlarmForm, planForm } from './pages/incident.forms.ts';
+import { closureForm, correctionForms, emergencyNumberForm, falseAlarmForm, planForm } from './pages/incident.forms.ts';
 import { IncidentPages } from './pages/incidents.controller.ts';
 import { LocationPages } from './pages/location.controller.ts';
 import { incidentsTasks } from './pages/tasks.ts';
@@ -19,7 +19,16 @@ import { IncidentScreen } from './pages/incident-screen.ts';
     registry: incidentsRegistry,
     handlers: [handlers],
     controllers: [IncidentsController],
-    pages: [AlarmPages, IncidentPages, LocationPages, closureForm, falseAlarmForm, planForm, emergencyNumberForm],
+    pages: [
+      AlarmPages,
+      IncidentPages,
+      LocationPages,
+      closureForm,
+      falseAlarmForm,
+      ...correctionForms,
+      planForm,
+      emergencyNumberForm,
+    ],
     providers: [IncidentScreen, provideFinder(finder), provideTasks(incidentsTasks)],
   }),
 )

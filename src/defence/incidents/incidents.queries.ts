@@ -18,6 +18,7 @@ export type IncidentRow = RowIn<'incident'> & {
 };
 export type AlarmRow = RowIn<'alarm'> & { readonly kind: IncidentKind; readonly contacts: readonly string[] };
 export type NoteRow = RowIn<'note'> & { readonly evidence: readonly string[] };
+export type ClosingWording = RowIn<'wording'>;
 export type PlanRow = RowIn<'plan'> & { readonly contacts: readonly string[] };
 
 export const maySeeIncidents = (viewer: Viewer): boolean => maySee(viewer, ['community']);

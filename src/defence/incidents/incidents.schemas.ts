@@ -1,4 +1,5 @@
 // Response schemas for incidents and alarm plans.
+import { wordingsOf } from '#community/wordings/wordings.schemas.ts';
 import { objectOf, rowOf, uuids, withProperties } from '#http';
 import { INCIDENT_KINDS } from './incident.events.ts';
 import { INCIDENT_STATES } from './incident.ts';
@@ -50,6 +51,11 @@ const noteRow = rowOf(incidentsView.tables.note, {
 export const incidentInFull = withProperties(incidentRow, {
   alarms: { type: 'array', items: alarmRow, description: 'Its alarms, oldest first.' },
   notes: { type: 'array', items: noteRow, description: 'Words and photos that members added, oldest first.' },
+  wordings: wordingsOf(incidentsView.tables.wording, {
+    cause: 'What the closing note gave as the cause, or as the reason for a false alarm.',
+    lost: 'The material that was lost, if any was recorded.',
+    change: 'What to change, if anything was recorded.',
+  }),
 });
 
 export const planRow = rowOf(incidentsView.tables.plan, {

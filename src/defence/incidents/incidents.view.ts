@@ -1,4 +1,5 @@
 // The view of incidents with their alarms and notes, plus alarm plans and the emergency number.
+import { wordingColumns, wordingsTable } from '#community';
 import { instantOf, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import { sceneOf, type IncidentEvent, type IncidentKind } from './incident.events.ts';
@@ -46,6 +47,8 @@ const tables = {
   ),
   /** Members' notes on incidents, keyed by log position. The text is encrypted. */
   note: temporal({ incident: 'text', by: 'text', text: 'text?', evidence: 'json', at: 'instant' }, [['incident']]),
+  /** Every wording of each incident's closing note. */
+  wording: wordingsTable({ cause: 'text', lost: 'text?', change: 'text?' }),
   /** Alarm plans, keyed by place or facility id. `call` and `phone` are encrypted. */
   plan: temporal({ contacts: 'json', firstStep: 'text?', call: 'text?', phone: 'text?' }),
   /** The public emergency number. This table has at most one row. */
@@ -64,9 +67,17 @@ function addAlarm({ type, data, position, time }: AlarmEvent, rows: RowsOf<typeo
   rows.alarm.open(String(position), { ...row, at: instantOf(time) });
 }
 
+type NoteEvent = Recorded<Extract<IncidentEvent, { type: 'IncidentClosed' | 'ClosingNoteCorrected' }>>;
+
+function writeClosingNote({ data, time }: NoteEvent, rows: RowsOf<typeof tables>): void {
+  const { incident, by, cause, lost = null, change = null } = data;
+  rows.incident.change(incident, { cause, lost, change });
+  rows.wording.add({ ...wordingColumns(incident, by, time), cause, lost, change });
+}
+
 export const incidentsView = view<IncidentEvent | PlanEvent>()({
   name: 'incidents',
-  version: 3,
+  version: 4,
   tables,
   project: {
     IncidentOpened(event, rows) {
@@ -88,8 +99,12 @@ export const incidentsView = view<IncidentEvent | PlanEvent>()({
     ) => rows.incident.change(incident, { scene, place, facility, location, partOf }),
     IncidentNoteAdded: ({ data: { incident, by, text = null, evidence }, position, time }, rows) =>
       rows.note.open(String(position), { incident, by, text, evidence, at: instantOf(time) }),
-    IncidentClosed: ({ data: { incident, by, outcome, cause, lost = null, change = null }, time }, rows) =>
-      rows.incident.change(incident, { state: outcome, closedAt: instantOf(time), closedBy: by, cause, lost, change }),
+    IncidentClosed(event, rows) {
+      const { incident, by, outcome } = event.data;
+      rows.incident.change(incident, { state: outcome, closedAt: instantOf(event.time), closedBy: by });
+      writeClosingNote(event, rows);
+    },
+    ClosingNoteCorrected: writeClosingNote,
     AlarmPlanSaved({ data }, rows) {
       const { site, contacts, firstStep = null, call = null, phone = null } = data;
       if (rows.plan.current(site)) rows.plan.close(site);

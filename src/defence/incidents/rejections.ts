@@ -28,6 +28,16 @@ export const incidentRejections = defineRejections({
     'only keepers, stewards, guardians and the place’s contacts can close an incident',
     'Add a note with what you know, and ask one of them.',
   ],
+  NoSuchClosingNote: [
+    409,
+    'this incident has no such closing note',
+    'It is still open, was closed in another way, or has joined another incident. Its page shows which.',
+  ],
+  MayNotCorrectClosingNote: [
+    403,
+    'only the people who could have closed this incident can correct its closing note',
+    'Add a note with what you know, and ask a keeper or a steward.',
+  ],
   MayNotPrepareAlarms: [
     403,
     'only keepers and stewards can change alarm plans and the emergency number',

@@ -120,6 +120,11 @@ export const incidents = {
     consequence: `This closes the incident. It stays on record as a false alarm. ${afterClosing}`,
     submit: 'Close as a false alarm',
   },
+  correct: {
+    title: 'Correct the closing note',
+    consequence: 'The incident stays closed, and nobody is alerted. Members can still read the earlier wording.',
+    submit: 'Save the correction',
+  },
   outcome: {
     title: 'How it ended',
     by: message<{ name: string; when: string }>('Closed by {name} on {when}.'),

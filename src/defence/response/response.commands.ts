@@ -39,6 +39,12 @@ class OnTask extends OnIncident {
   readonly task!: string;
 }
 
+export class CorrectIncidentTask extends OnTask {
+  @Doc('What needs doing.')
+  @IsText(200)
+  readonly title!: string;
+}
+
 class WithNextReport extends OnTask {
   @Doc('In how many minutes you will report. If you do not, the task opens again.')
   @IsInt()

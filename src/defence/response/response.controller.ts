@@ -1,5 +1,6 @@
 // Routes for who is coming to an incident, and for its countdown and tasks.
-import { Controller, Get, Post } from '@nestjs/common';
+import { Controller, Get, Post, Put } from '@nestjs/common';
+import { listWordings, NOT_CORRECTED } from '#community';
 import {
   Acting,
   answer,
@@ -20,6 +21,7 @@ import type { Viewer } from '#kernel';
 import { incidentById, incidentsView } from '../incidents/index.ts';
 import {
   AddIncidentTask,
+  CorrectIncidentTask,
   FinishIncidentTask,
   GiveBackIncidentTask,
   ReportOnIncidentTask,
@@ -84,6 +86,14 @@ export class ResponseController {
     return this.commands.run(command, acting);
   }
 
+  @Put('tasks/:task')
+  @ForLinkedPersons()
+  @Describes('Correct a task', 'For members. It keeps its status and the person who has it. Earlier wordings are kept.')
+  @Rejects('MayNotRespond', 'NoSuchTask', ...NOT_CORRECTED)
+  correct(@Command(CorrectIncidentTask) command: CorrectIncidentTask, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
   @Post('tasks/:task/taking')
   @ForLinkedPersons()
   @Describes('Take an open task', 'For members. The task opens again unless you report or finish it in time.')
@@ -127,6 +137,7 @@ export class ResponseController {
     const tasks = listIncidentTasks(tables, incident).map((task) => ({
       ...task,
       reports: listTaskReports(tables, task, (sealed) => this.secrets.open(sealed)),
+      wordings: listWordings(tables.wording, task.key),
     }));
     return answer(position, {
       countdown: tables.countdown.get(id) ?? null,

@@ -30,6 +30,9 @@ export type TaskEvent =
   | Event<'IncidentTaskGivenBack', OfTask>
   | Event<'IncidentTaskOverdue', OfTask & { readonly reportBy: Instant }>;
 
+/** Not a `TaskEvent`, because it leaves the task's state and deadline as they are. */
+type TaskCorrected = Event<'IncidentTaskCorrected', Omit<OfTask, 'nextDue'>>;
+
 type CountdownEvent =
   | Event<
       'CountdownSet',
@@ -41,7 +44,7 @@ type ResponderEvent =
   | Event<'ResponderSetOut', { readonly incident: string; readonly by: string }>
   | Event<'ResponderTurnedBack', { readonly incident: string; readonly by: string }>;
 
-export type ResponseEvent = TaskEvent | CountdownEvent | ResponderEvent;
+export type ResponseEvent = TaskEvent | TaskCorrected | CountdownEvent | ResponderEvent;
 
 const visibility = 'community';
 
@@ -51,6 +54,7 @@ export const responseEvents = describeEvents<ResponseEvent>({
   CountdownSet: { wire: 'incidents.countdown-set.v1', visibility },
   CountdownStopped: { wire: 'incidents.countdown-stopped.v1', visibility },
   IncidentTaskAdded: { wire: 'incidents.task-added.v1', visibility },
+  IncidentTaskCorrected: { wire: 'incidents.task-corrected.v1', visibility },
   IncidentTaskTaken: { wire: 'incidents.task-taken.v1', visibility },
   IncidentTaskReported: { wire: 'incidents.task-reported.v1', visibility },
   IncidentTaskFinished: { wire: 'incidents.task-finished.v1', visibility },

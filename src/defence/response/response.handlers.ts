@@ -7,6 +7,7 @@ import { incidentFold, incidentStream } from '../incidents/index.ts';
 import { liftHoldDecider, orderHoldDecider } from './hold.decider.ts';
 import {
   AddIncidentTask,
+  CorrectIncidentTask,
   FinishIncidentTask,
   GiveBackIncidentTask,
   LiftHold,
@@ -45,6 +46,9 @@ export class StopCountdownHandler extends DeciderHandler(responseDecider, StopCo
 
 @CommandHandler(AddIncidentTask)
 export class AddIncidentTaskHandler extends DeciderHandler(responseDecider, AddIncidentTask, streams) {}
+
+@CommandHandler(CorrectIncidentTask)
+export class CorrectIncidentTaskHandler extends DeciderHandler(responseDecider, CorrectIncidentTask, streams) {}
 
 @CommandHandler(TakeIncidentTask)
 export class TakeIncidentTaskHandler extends DeciderHandler(responseDecider, TakeIncidentTask, streams) {}

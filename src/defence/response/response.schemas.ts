@@ -1,4 +1,5 @@
 // Response schemas for countdowns, tasks and holds.
+import { wordingsOf } from '#community/wordings/wordings.schemas.ts';
 import { holdsView } from '#custody';
 import { objectOf, rowOf, uuids, withProperties } from '#http';
 import { TASK_STATES } from './response.ts';
@@ -35,9 +36,12 @@ const task = withProperties(
     by: 'Id of the person who has it, whose report is overdue, or who marked it as done; otherwise null.',
     reportBy: 'When the next report is due, or was due if it is overdue; otherwise null.',
     overdue: 'Whether it is open again because no report came in time.',
-    changedAt: 'When it last changed.',
+    changedAt: 'When its status or its next report last changed.',
   }),
-  { reports: { type: 'array', items: report, description: 'The reports on it, oldest first.' } },
+  {
+    reports: { type: 'array', items: report, description: 'The reports on it, oldest first.' },
+    wordings: wordingsOf(responseView.tables.wording, { title: 'What needs doing.' }),
+  },
 );
 
 export const incidentResponse = objectOf({

@@ -1,6 +1,6 @@
 // The decider for who is coming to an incident, its countdown and its tasks. A task reopens if the person who took it
 // does not report in time.
-import { isMember, type Membership } from '#community';
+import { checkCorrection, isMember, isSameText, type Correctable, type Membership } from '#community';
 import {
   accept,
   after,
@@ -18,6 +18,7 @@ import { incidentRejections, type Incident, type KnownIncident } from '../incide
 import { responseRejections as rejections } from './rejections.ts';
 import type {
   AddIncidentTask,
+  CorrectIncidentTask,
   FinishIncidentTask,
   GiveBackIncidentTask,
   ReopenOverdueTasks,
@@ -34,10 +35,10 @@ export const TASK_STATES = ['open', 'taken', 'done'] as const;
 
 const MOST_UNFINISHED = 100;
 
-type Task = { readonly title: string } & (
-  | { readonly state: 'open' | 'done' }
-  | { readonly state: 'taken'; readonly by: string; readonly reportBy: Instant }
-);
+type Task = Correctable & { readonly title: string } & (
+    | { readonly state: 'open' | 'done' }
+    | { readonly state: 'taken'; readonly by: string; readonly reportBy: Instant }
+  );
 
 interface Response {
   readonly coming: readonly string[];
@@ -45,11 +46,11 @@ interface Response {
   readonly tasks: Readonly<Record<string, Task>>;
 }
 
-function taskStateAfterEvent({ type, data }: TaskEvent): Task {
+function taskStateAfterEvent({ type, data }: TaskEvent, corrections = 0): Task {
   const { title, by } = data;
   if (type === 'IncidentTaskTaken' || type === 'IncidentTaskReported')
-    return { title, state: 'taken', by, reportBy: data.reportBy };
-  return { title, state: type === 'IncidentTaskFinished' ? 'done' : 'open' };
+    return { title, corrections, state: 'taken', by, reportBy: data.reportBy };
+  return { title, corrections, state: type === 'IncidentTaskFinished' ? 'done' : 'open' };
 }
 
 function evolve(state: Response, event: ResponseEvent): Response {
@@ -58,7 +59,13 @@ function evolve(state: Response, event: ResponseEvent): Response {
     return { ...state, coming: state.coming.filter((person) => person !== event.data.by) };
   if (event.type === 'CountdownSet' || event.type === 'CountdownStopped')
     return { ...state, isCounting: event.type === 'CountdownSet' };
-  return { ...state, tasks: { ...state.tasks, [event.data.task]: taskStateAfterEvent(event) } };
+  const { task: id, title } = event.data;
+  const before = state.tasks[id];
+  const task =
+    event.type === 'IncidentTaskCorrected'
+      ? before && { ...before, title, corrections: before.corrections + 1 }
+      : taskStateAfterEvent(event, before?.corrections);
+  return task ? { ...state, tasks: { ...state.tasks, [id]: task } } : state;
 }
 
 const responseFold: Fold<ResponseEvent, Response> = {
@@ -150,6 +157,17 @@ export const responseDecider = decider<ResponseEvent, Response>()({
       const waiting = Object.values(state.tasks).filter((task) => task.state !== 'done');
       if (waiting.length >= MOST_UNFINISHED) throw rejections.TooManyTasks();
       return acceptWithNextDue(state, { type: 'IncidentTaskAdded', data });
+    },
+
+    /** Any member may correct a task, since any of them could have added it. The incident may be over. */
+    CorrectIncidentTask({ incident, task: id, title }: CorrectIncidentTask, { tasks }, context: ResponseContext) {
+      if (!isMember(context.membership)) throw rejections.MayNotRespond();
+      const task = tasks[id];
+      if (!task) throw rejections.NoSuchTask();
+      const fault = checkCorrection(task, isSameText(title, task.title));
+      if (fault) return refuse(fault);
+      const data = { incident, task: id, title: title.trim(), by: context.actor };
+      return accept({ type: 'IncidentTaskCorrected', data });
     },
 
     TakeIncidentTask({ task: id, minutes }: TakeIncidentTask, state, context: ResponseContext) {

@@ -1,4 +1,5 @@
 // The view of who is coming to each incident, and of its countdown, tasks and task reports.
+import { wordingColumns, wordingsTable } from '#community';
 import { instantOf, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { ResponseEvent } from './response.events.ts';
@@ -22,6 +23,8 @@ const tables = {
   ),
   /** Progress reports on tasks, keyed by log position. The text is encrypted. */
   report: temporal({ task: 'text', by: 'text', text: 'text', at: 'instant' }, [['task']]),
+  /** Every wording of each task. */
+  wording: wordingsTable({ title: 'text' }),
 };
 
 type Reported = Recorded<Extract<ResponseEvent, { type: 'IncidentTaskReported' | 'IncidentTaskFinished' }>>;
@@ -40,7 +43,7 @@ const openTaskColumns = (time: number) => ({
 
 export const responseView = view<ResponseEvent>()({
   name: 'incident-response',
-  version: 2,
+  version: 3,
   tables,
   project: {
     ResponderSetOut: ({ data, time }, rows) =>
@@ -52,8 +55,15 @@ export const responseView = view<ResponseEvent>()({
       else countdown.open(incident, row);
     },
     CountdownStopped: ({ data, time }, rows) => rows.countdown.change(data.incident, { stoppedAt: instantOf(time) }),
-    IncidentTaskAdded: ({ data: { task, incident, title }, time }, rows) =>
-      rows.task.open(task, { incident, title, ...openTaskColumns(time) }),
+    IncidentTaskAdded({ data: { task, incident, title, by }, time }, rows) {
+      rows.task.open(task, { incident, title, ...openTaskColumns(time) });
+      rows.wording.add({ ...wordingColumns(task, by, time), title });
+    },
+    // `changedAt` stays, because for a finished task it says when it was done.
+    IncidentTaskCorrected({ data: { task, title, by }, time }, rows) {
+      rows.task.change(task, { title });
+      rows.wording.add({ ...wordingColumns(task, by, time), title });
+    },
     IncidentTaskTaken: ({ data: { task, by, reportBy }, time }, rows) =>
       rows.task.change(task, { ...openTaskColumns(time), state: 'taken', by, reportBy }),
     IncidentTaskReported(event, rows) {

@@ -45,6 +45,11 @@ export const response = {
     consequence: 'Any member can take it.',
     submit: 'Add task',
   },
+  correct: {
+    title: 'Correct the task',
+    consequence: 'Only the wording changes. Members can still read the earlier one.',
+    submit: 'Save the correction',
+  },
   take: {
     title: 'Take this task',
     fields: { minutes: { label: 'In how many minutes will you report?' } },

@@ -61,6 +61,8 @@ export class AnswerDispute extends OnDispute {
   readonly statement!: string;
 }
 
+export class CorrectDisputeAnswer extends AnswerDispute {}
+
 export class DrawArbiters extends OnDispute {}
 
 export class StepAsideFromDispute extends OnDispute {}

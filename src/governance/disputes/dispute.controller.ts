@@ -1,6 +1,6 @@
 // Routes for disputes about votes.
 import { Controller, Get, Post, Put } from '@nestjs/common';
-import { toListOptions } from '#community';
+import { NOT_CORRECTED, toListOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -20,7 +20,14 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { AnswerDispute, CorrectDispute, GiveOpinion, OpenDispute, StepAsideFromDispute } from './dispute.commands.ts';
+import {
+  AnswerDispute,
+  CorrectDispute,
+  CorrectDisputeAnswer,
+  GiveOpinion,
+  OpenDispute,
+  StepAsideFromDispute,
+} from './dispute.commands.ts';
 import { disputeRow } from './dispute.schemas.ts';
 import { findDispute, listDisputes, disputesView } from './dispute.view.ts';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
@@ -62,9 +69,16 @@ export class DisputeController {
   @Describes(
     'Correct your dispute',
     'You can change the number affected and your reasons until an arbiter gives an opinion. ' +
-      'The irregularity and remedy are fixed, because others may have joined.',
+      'The irregularity and remedy are fixed, because others may have joined. Earlier wordings are kept.',
   )
-  @Rejects('NoSuchDispute', 'NotTheDisputant', 'DisputeSettled', 'HeardAlready', 'CouldNotChangeOutcome')
+  @Rejects(
+    'NoSuchDispute',
+    'NotTheDisputant',
+    'DisputeSettled',
+    'HeardAlready',
+    'CouldNotChangeOutcome',
+    ...NOT_CORRECTED,
+  )
   correct(@Command(CorrectDispute) command: CorrectDispute, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -74,6 +88,17 @@ export class DisputeController {
   @Describes('Give your side in a dispute that names you', 'You can answer once, until there is a ruling.')
   @Rejects('NoSuchDispute', 'DisputeSettled', 'NotNamedInDispute', 'DisputeAnsweredAlready')
   giveSide(@Command(AnswerDispute) command: AnswerDispute, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put(':dispute/answers')
+  @ForLinkedPersons()
+  @Describes(
+    'Correct your answer in a dispute',
+    'Possible until an arbiter gives an opinion. Earlier wordings are kept.',
+  )
+  @Rejects('NoSuchDispute', 'NoAnswerToCorrect', 'DisputeSettled', 'HeardAlready', ...NOT_CORRECTED)
+  correctSide(@Command(CorrectDisputeAnswer) command: CorrectDisputeAnswer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

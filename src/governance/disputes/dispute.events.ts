@@ -43,6 +43,13 @@ interface Claim {
   readonly reasons: Encrypted;
 }
 
+interface Answer {
+  readonly proposal: string;
+  readonly dispute: string;
+  readonly by: string;
+  readonly statement: Encrypted;
+}
+
 export type DisputeEvent =
   | Event<
       'DisputeOpened',
@@ -73,10 +80,9 @@ export type DisputeEvent =
    */
   | Event<'DisputeCorrected', Claim & { readonly proposal: string; readonly dispute: string; readonly claim: string }>
   /** Somebody whom the complaint names gave their side. */
-  | Event<
-      'DisputeAnswered',
-      { readonly proposal: string; readonly dispute: string; readonly by: string; readonly statement: Encrypted }
-    >
+  | Event<'DisputeAnswered', Answer>
+  /** They corrected their answer, and this version replaces the earlier one. */
+  | Event<'DisputeAnswerCorrected', Answer>
   /**
    * Anyone can repeat the draw from `secret`, `seed`, `candidates` and `reserves`. Older events have no secret.
    * `office` is set if the candidates are not arbiters.
@@ -142,6 +148,7 @@ export const disputeEvents = describeEvents<DisputeEvent>({
   DisputeJoined: { wire: 'governance.dispute-joined.v1', visibility: 'community' },
   DisputeCorrected: { wire: 'governance.dispute-corrected.v1', visibility: 'community' },
   DisputeAnswered: { wire: 'governance.dispute-answered.v1', visibility: 'community' },
+  DisputeAnswerCorrected: { wire: 'governance.dispute-answer-corrected.v1', visibility: 'community' },
   ArbitersDrawn: { wire: 'governance.arbiters-drawn.v1', visibility: 'community' },
   ArbiterReplaced: { wire: 'governance.arbiter-replaced.v1', visibility: 'community' },
   OpinionGiven: { wire: 'governance.opinion-given.v1', visibility: 'community' },

@@ -1,6 +1,6 @@
 // Handlers for commands on disputes.
 import { CommandHandler } from '@nestjs/cqrs';
-import { membership, memberStream } from '#community';
+import { loadPersonalTextComparison, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
 import { provisionalBallotFold } from '../polling/provisional.ts';
@@ -9,10 +9,12 @@ import { proposalFold, proposalStream } from '../proposals/proposal.ts';
 import { loadRepresentatives } from '../proposals/representatives.ts';
 import { ballotStream } from '../voting/ballot.ts';
 import { annulmentDecider } from './annulment.ts';
+import { disputeCorrectionDecider } from './correction.ts';
 import {
   AnnulVote,
   AnswerDispute,
   CorrectDispute,
+  CorrectDisputeAnswer,
   DrawArbiters,
   GiveOpinion,
   LapseDispute,
@@ -49,8 +51,27 @@ const disputeStreams: StreamsOf<typeof disputeDecider> = {
 @CommandHandler(OpenDispute)
 export class OpenDisputeHandler extends DeciderHandler(disputeDecider, OpenDispute, disputeStreams) {}
 
+const correctionStreams: StreamsOf<typeof disputeCorrectionDecider> = {
+  stream: (command) => disputesStream(command.proposal),
+  context: (command, load) => ({
+    ...loadPersonalTextComparison(load),
+    proposal: load(proposalFold, proposalStream(command.proposal)),
+  }),
+};
+
 @CommandHandler(CorrectDispute)
-export class CorrectDisputeHandler extends DeciderHandler(disputeDecider, CorrectDispute, disputeStreams) {}
+export class CorrectDisputeHandler extends DeciderHandler(
+  disputeCorrectionDecider,
+  CorrectDispute,
+  correctionStreams,
+) {}
+
+@CommandHandler(CorrectDisputeAnswer)
+export class CorrectDisputeAnswerHandler extends DeciderHandler(
+  disputeCorrectionDecider,
+  CorrectDisputeAnswer,
+  correctionStreams,
+) {}
 
 const rulingStreams: StreamsOf<typeof rulingDecider> = {
   stream: (command) => disputesStream(command.proposal),

@@ -1,12 +1,18 @@
+import { PERSONAL_WORDING, wordingsOf } from '#community/wordings/wordings.schemas.ts';
 import { objectOf, rowOf, text, uuid, uuids } from '#http';
 import { recountedVote } from '../voting/checking.controller.ts';
 import { FINDINGS, IRREGULARITIES, JUDGE_ROLES, REMEDIES, type Pool, type RecountOnRecord } from './dispute.events.ts';
-import { DISPUTE_STATES, disputesView, type DisputeAnswer, type Opinion, type Panel } from './dispute.view.ts';
+import { DISPUTE_STATES, disputesView, type AnswerShown, type Opinion, type Panel } from './dispute.view.ts';
 
 const pool = {
   office: { enum: JUDGE_ROLES, description: 'The candidates’ role. Others stand in if no arbiter is eligible.' },
   candidates: uuids('Ids of everyone who could have been drawn. Of ordinary members, only the first 100 in the draw.'),
 };
+
+const wordings = wordingsOf(disputesView.tables.wording, {
+  text: PERSONAL_WORDING,
+  affected: 'How many ballots a complaint said were affected; null for an answer.',
+});
 
 const finding = { type: 'string', enum: FINDINGS };
 export const disputeRow = rowOf(
@@ -21,10 +27,11 @@ export const disputeRow = rowOf(
     named: uuids('Ids of the members whom the complaint names.'),
     answers: {
       type: 'array',
-      items: objectOf<DisputeAnswer<string | null>>({
+      items: objectOf<AnswerShown>({
         by: uuid('Id of the person who answered.'),
         statement: { type: ['string', 'null'], description: 'Their side; null if the text was erased.' },
         at: { type: 'string', format: 'date-time', description: 'When they answered.' },
+        wordings,
       }),
       description: 'What the people named have said.',
     },
@@ -76,5 +83,6 @@ export const disputeRow = rowOf(
   },
   {
     joinedAt: { type: ['string', 'null'], format: 'date-time', description: 'When the last claim joined this one.' },
+    wordings,
   },
 );

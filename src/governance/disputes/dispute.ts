@@ -1,4 +1,4 @@
-// Rules for opening and correcting a dispute about a vote, and for its recount. A proposal's disputes share one stream,
+// Rules for opening a dispute about a vote, and for its recount. A proposal's disputes share one stream,
 // so that ending the contest period can check atomically that none is open.
 import {
   accept,
@@ -11,9 +11,10 @@ import {
   type Recorded,
   type Rejection,
 } from '#kernel';
-import type { Membership } from '#community';
+import type { Correctable, Membership } from '#community';
+import type { Encrypted } from '#runtime';
 import { hasVote } from '../voting/on-roll.ts';
-import type { CorrectDispute, OpenDispute, RecountVote } from './dispute.commands.ts';
+import type { OpenDispute, RecountVote } from './dispute.commands.ts';
 import { effectOfResult } from '../voting/election.ts';
 import type { DisputeEvent, Finding, Irregularity, Pool, RecountOnRecord, Remedy } from './dispute.events.ts';
 import { MAX_DISPUTES_PER_VOTE } from './draw-secrets.ts';
@@ -36,10 +37,26 @@ const NOBODY: Persons = emptyBuckets([]);
 const withPerson = (persons: Persons, person: string): Persons =>
   withBucket(persons, person, [...bucketOf(persons, person), person]);
 
-/** Maps each claim's id to its claimant's PersonId. */
-type Claims = PersonBuckets<Readonly<Record<string, string>>>;
-const withClaim = (claims: Claims, claim: string, by: string): Claims =>
-  withBucket(claims, claim, { ...bucketOf(claims, claim), [claim]: by });
+const correctionsAfter = (replaced: Correctable | undefined): number => (replaced ? replaced.corrections + 1 : 0);
+
+/** A claim in its present wording. */
+interface Claim extends Correctable {
+  readonly by: string;
+  readonly affected: number;
+  readonly reasons: Encrypted;
+}
+
+/** Claims by their ids. */
+type Claims = PersonBuckets<Readonly<Record<string, Claim>>>;
+
+/** Adds a claim, or replaces it with its correction. */
+function withClaim(claims: Claims, id: string, { by, affected, reasons }: Omit<Claim, 'corrections'>): Claims {
+  const bucket = bucketOf(claims, id);
+  return withBucket(claims, id, {
+    ...bucket,
+    [id]: { by, affected, reasons, corrections: correctionsAfter(bucket[id]) },
+  });
+}
 
 export interface Dispute {
   readonly dispute: string;
@@ -54,6 +71,8 @@ export interface Dispute {
   readonly named: readonly string[];
   /** Those of them who have not given their side. The arbiters wait for them until `answerBy`. */
   readonly unheard: readonly string[];
+  /** The others' answers in their present wording, by author. */
+  readonly answers: Readonly<Record<string, Correctable & { readonly statement: Encrypted }>>;
   readonly answerBy: Instant;
   readonly until: Instant;
   /** True if the deadline was extended after an outage. */
@@ -87,8 +106,8 @@ export const isDisputedBy = ({ by }: Pick<Dispute, 'by'>, person: string): boole
 export const isAwaitingRuling = ({ status, until, round }: Dispute, vote: ExistingProposal, now: Instant): boolean =>
   status === 'open' && now < until && vote.status !== 'annulled' && vote.round === round;
 
-/** The person who made a claim; undefined if the claim is not part of this dispute. */
-export const claimantOf = ({ claims }: Pick<Dispute, 'claims'>, claim: string): string | undefined =>
+/** Returns undefined if the claim is not part of this dispute. */
+export const findClaim = ({ claims }: Pick<Dispute, 'claims'>, claim: string): Claim | undefined =>
   bucketOf(claims, claim)[claim];
 
 /** Adds an opinion, replacing any earlier one by the same arbiter. */
@@ -109,11 +128,12 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
           dispute,
           round,
           by: withPerson(NOBODY, by),
-          claims: withClaim(emptyBuckets({}), dispute, by),
+          claims: withClaim(emptyBuckets({}), dispute, event.data),
           irregularity,
           remedy,
           named,
           unheard: named,
+          answers: {},
           answerBy: answerDeadline(event.time, until),
           until,
           panel: arbiters,
@@ -128,14 +148,22 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
       const { claim, by, until } = event.data;
       return updateDispute((one) => ({
         by: withPerson(one.by, by),
-        claims: withClaim(one.claims, claim, by),
+        claims: withClaim(one.claims, claim, event.data),
         until,
         again: false,
         opinions: one.opinions.map((given) => ({ ...given, earlier: true })),
       }));
     }
+    case 'DisputeCorrected':
+      return updateDispute(({ claims }) => ({ claims: withClaim(claims, event.data.claim, event.data) }));
     case 'DisputeAnswered':
-      return updateDispute(({ unheard }) => ({ unheard: unheard.filter((one) => one !== event.data.by) }));
+    case 'DisputeAnswerCorrected': {
+      const { by, statement } = event.data;
+      return updateDispute(({ unheard, answers }) => ({
+        unheard: unheard.filter((one) => one !== by),
+        answers: { ...answers, [by]: { statement, corrections: correctionsAfter(answers[by]) } },
+      }));
+    }
     case 'ArbitersDrawn': {
       const { arbiters, seed, candidates, office = 'arbiter' } = event.data;
       return updateDispute(() => ({ arbiters, lot: { seed, candidates, office } }));
@@ -226,7 +254,11 @@ export function resumesFieldAfterSettling(
 }
 
 /** Refuses an annulment if too few ballots are affected to change the outcome. */
-const checkRemedy = (remedy: Remedy, affected: number, certificate: Certificate | undefined): Rejection | undefined =>
+export const checkRemedy = (
+  remedy: Remedy,
+  affected: number,
+  certificate: Certificate | undefined,
+): Rejection | undefined =>
   remedy === 'annul' && certificate && !couldChangeOutcome(certificate, affected)
     ? disputeRejections.CouldNotChangeOutcome({ least: fewestBallotsToChangeOutcome(certificate) ?? null })
     : undefined;
@@ -310,27 +342,6 @@ export const disputeDecider = decider<DisputeEvent, Disputes>()({
           arbiters: rule.arbiters,
           until,
         },
-      });
-    },
-
-    CorrectDispute(
-      { dispute: claim, affected, reasons }: CorrectDispute,
-      state,
-      { proposal, actor, now }: Context & Act,
-    ): Decision<DisputeEvent> {
-      const dispute = state.find((one) => claimantOf(one, claim) !== undefined);
-      if (!dispute || proposal.status === 'absent') return refuse(disputeRejections.NoSuchDispute());
-      if (claimantOf(dispute, claim) !== actor) return refuse(disputeRejections.NotTheDisputant());
-      if (!isAwaitingRuling(dispute, proposal, now))
-        return refuse(disputeRejections.DisputeSettled({ until: dispute.until }));
-      // Any opinion blocks a correction, even one given before this claim joined. The text an arbiter judged must not
-      // change.
-      if (dispute.opinions.length > 0) return refuse(disputeRejections.HeardAlready());
-      const fault = checkRemedy(dispute.remedy, affected, proposal.certificate);
-      if (fault) return refuse(fault);
-      return accept({
-        type: 'DisputeCorrected',
-        data: { proposal: proposal.proposal, dispute: dispute.dispute, claim, by: actor, affected, reasons },
       });
     },
 

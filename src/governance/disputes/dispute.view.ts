@@ -1,7 +1,17 @@
 // The view of disputes about votes: their claims, arbiters, opinions and outcomes.
-import { mapPage } from '#community';
-import { instantOf } from '#kernel';
-import { facts, temporal, view, type Page, type Read, type ReaderOf, type Secrets, type TableReader } from '#runtime';
+import { listPersonalWordings, mapPage, wordingColumns, wordingsTable } from '#community';
+import { instantOf, type Recorded } from '#kernel';
+import {
+  facts,
+  temporal,
+  view,
+  type Page,
+  type Read,
+  type ReaderOf,
+  type RowsOf,
+  type Secrets,
+  type TableReader,
+} from '#runtime';
 import type { GovernanceTables } from '../proposals/queries.ts';
 import type { DisputeEvent, Finding, Pool } from './dispute.events.ts';
 import { answerDeadline } from './panel.ts';
@@ -70,16 +80,46 @@ const tables = {
   opening: temporal({ proposal: 'text' }, [['proposal']]),
   /** Disputes in the order in which they were ruled on or lapsed. */
   ending: facts({ dispute: 'text', at: 'instant' }, []),
+  /** Every wording of each claim and each answer. The text is encrypted, and `affected` is null for an answer. */
+  wording: wordingsTable({ text: 'text', affected: 'integer?' }),
 };
+
+type Rows = RowsOf<typeof tables>;
+type EventOf<T> = Recorded<Extract<DisputeEvent, { type: T }>>;
+
+/** Each person answers a dispute at most once. */
+const answerKey = (dispute: string, by: string): string => `${dispute}/${by}`;
+
+function addClaimWording(
+  { data, time }: EventOf<'DisputeOpened' | 'DisputeJoined' | 'DisputeCorrected'>,
+  rows: Rows,
+): void {
+  const claim = 'claim' in data ? data.claim : data.dispute;
+  rows.wording.add({ ...wordingColumns(claim, data.by, time), text: data.reasons, affected: data.affected });
+}
+
+/** Adds an answer, or replaces its text with the correction. */
+function writeAnswer({ type, data, time }: EventOf<'DisputeAnswered' | 'DisputeAnswerCorrected'>, rows: Rows): void {
+  const { dispute, by, statement } = data;
+  const before = rows.dispute.cell(dispute, 'answers') as readonly DisputeAnswer[];
+  const answers =
+    type === 'DisputeAnswered'
+      ? [...before, { by, statement, at: instantOf(time) }]
+      : before.map((one) => (one.by === by ? { ...one, statement } : one));
+  rows.dispute.change(dispute, { answers });
+  rows.wording.add({ ...wordingColumns(answerKey(dispute, by), by, time), text: statement, affected: null });
+}
 
 export const disputesView = view<DisputeEvent>()({
   name: 'disputes',
-  version: 9,
+  version: 10,
   tables,
   project: {
-    DisputeOpened({ data, time }, rows) {
+    DisputeOpened(event, rows) {
+      const { data, time } = event;
       const { proposal, dispute, round, by, irregularity, affected, remedy, reasons, until, named = [] } = data;
       rows.opening.open(dispute, { proposal });
+      addClaimWording(event, rows);
       rows.dispute.open(dispute, {
         proposal,
         round,
@@ -100,10 +140,12 @@ export const disputesView = view<DisputeEvent>()({
         recount: null,
       });
     },
-    DisputeJoined({ data: { dispute, claim, by, affected, reasons, until }, time }, rows) {
+    DisputeJoined(event, rows) {
+      const { dispute, claim, by, affected, reasons, until } = event.data;
       const joined = rows.dispute.current(dispute);
       if (!joined) return;
       const { proposal, round, irregularity, remedy } = joined;
+      addClaimWording(event, rows);
       rows.dispute.open(claim, {
         proposal,
         round,
@@ -117,19 +159,20 @@ export const disputesView = view<DisputeEvent>()({
         answers: [],
         answerBy: null,
         state: 'joined',
-        openedAt: instantOf(time),
+        openedAt: instantOf(event.time),
         heardIn: dispute,
         lot: null,
         opinions: [],
         recount: null,
       });
     },
-    DisputeCorrected: ({ data: { claim, affected, reasons } }, rows) =>
-      rows.dispute.change(claim, { affected, reasons }),
-    DisputeAnswered({ data: { dispute, by, statement }, time }, rows) {
-      const before = rows.dispute.cell(dispute, 'answers') as readonly DisputeAnswer[];
-      rows.dispute.change(dispute, { answers: [...before, { by, statement, at: instantOf(time) }] });
+    DisputeCorrected(event, rows) {
+      const { claim, affected, reasons } = event.data;
+      rows.dispute.change(claim, { affected, reasons });
+      addClaimWording(event, rows);
     },
+    DisputeAnswered: writeAnswer,
+    DisputeAnswerCorrected: writeAnswer,
     ArbitersDrawn({ data }, rows) {
       const { dispute, secret = null, seed, candidates, reserves = [], arbiters, office = 'arbiter' } = data;
       rows.dispute.change(dispute, { lot: { secret, seed, office, candidates, reserves, arbiters, steppedAside: [] } });
@@ -185,17 +228,30 @@ function hearingTimesOf({ dispute }: DisputeTables, { key, until }: Pick<Dispute
   return { joinedAt: last?.openedAt ?? null, until: last && last.until > until ? last.until : until };
 }
 
+/** Every wording of a corrected claim or answer, decrypted. */
+export const listDisputeWordings = ({ wording }: DisputeTables, secrets: Pick<Secrets, 'open'>, of: string) =>
+  listPersonalWordings(wording, of, (sealed) => secrets.open(sealed));
+
+interface WithWordings {
+  readonly wordings: ReturnType<typeof listDisputeWordings>;
+}
+
+export type AnswerShown = DisputeAnswer<string | null> & WithWordings;
+
 /** A dispute with its reasons and answers decrypted. Each is null if its key was destroyed. */
 export type DisputeShown = Omit<DisputeRow, 'reasons'> &
-  HearingTimes & { readonly reasons: string | null; readonly answers: readonly DisputeAnswer<string | null>[] };
+  HearingTimes &
+  WithWordings & { readonly reasons: string | null; readonly answers: readonly AnswerShown[] };
 
 const decryptDispute = (row: DisputeRow, tables: DisputeTables, secrets: Pick<Secrets, 'open'>): DisputeShown => ({
   ...row,
   ...hearingTimesOf(tables, row),
   reasons: secrets.open(row.reasons) ?? null,
+  wordings: listDisputeWordings(tables, secrets, row.key),
   answers: (row.answers as readonly DisputeAnswer[]).map((one) => ({
     ...one,
     statement: secrets.open(one.statement) ?? null,
+    wordings: listDisputeWordings(tables, secrets, answerKey(row.key, one.by)),
   })),
 });
 

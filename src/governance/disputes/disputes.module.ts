@@ -6,7 +6,13 @@ import * as disputeHandlers from './dispute.handlers.ts';
 import { disputesRegistry } from './index.ts';
 import * as undoEmergencyHandlers from './undo-emergency.handlers.ts';
 import { DisputePages } from './pages/dispute.controller.ts';
-import { answerForm, correctionForm, disputeForm, stepAsideForm } from './pages/dispute.forms.tsx';
+import {
+  answerCorrectionForm,
+  answerForm,
+  correctionForm,
+  disputeForm,
+  stepAsideForm,
+} from './pages/dispute.forms.tsx';
 import { disputeTasks } from './pages/tasks.ts';
 
 @Module(
@@ -14,7 +20,7 @@ import { disputeTasks } from './pages/tasks.ts';
     registry: disputesRegistry,
     handlers: [undoEmergencyHandlers, disputeHandlers],
     controllers: [DisputeController],
-    pages: [disputeForm, correctionForm, answerForm, stepAsideForm, DisputePages],
+    pages: [disputeForm, correctionForm, answerForm, answerCorrectionForm, stepAsideForm, DisputePages],
     providers: [provideTasks(disputeTasks)],
   }),
 )

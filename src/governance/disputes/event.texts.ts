@@ -3,6 +3,8 @@
 export const disputesEvents = {
   acts: {
     DisputeAnswered: 'Gave a statement in a dispute',
+    DisputeAnswerCorrected: 'Corrected a statement in a dispute',
+    DisputeCorrected: 'Corrected a complaint',
     DisputeJoined: 'Joined a dispute',
     DisputeOpened: 'Disputed a vote',
     OpinionGiven: 'Judged a dispute',
@@ -11,6 +13,7 @@ export const disputesEvents = {
     DisputeOpened: '{by} disputed the vote on {proposal}.',
     DisputeJoined: '{by} joined the dispute about {proposal}.',
     DisputeAnswered: '{by} gave their side in the dispute about {proposal}.',
+    DisputeAnswerCorrected: '{by} corrected their answer in the dispute about {proposal}.',
     'ArbitersDrawn arbiters_length=0': 'No impartial judge could be drawn for the dispute about {proposal}.',
     ArbitersDrawn: 'A random draw chose {arbiters} to judge the dispute about {proposal}.',
     OpinionGiven: '{arbiter} gave an opinion on the dispute about {proposal}.',

@@ -5,6 +5,7 @@ import { disputesView } from './dispute.view.ts';
 import { undoEmergencyProcess } from './undo-emergency.ts';
 
 export * from './annulment.ts';
+export * from './correction.ts';
 export * from './dispute.events.ts';
 export * from './dispute.process.ts';
 export * from './dispute.ts';

@@ -40,7 +40,7 @@ export const disputeRejections = defineRejections({
   NotTheDisputant: [403, 'only the person who made this complaint can correct it', 'Get in touch with them.'],
   HeardAlready: [
     409,
-    'a judge has already given an opinion, so the complaint can no longer be corrected',
+    'a judge has already given an opinion, so what was said can no longer be corrected',
     'Wait for the ruling.',
   ],
   NotNamedInDispute: [
@@ -48,7 +48,12 @@ export const disputeRejections = defineRejections({
     'only the people whom the complaint names can answer it here',
     'Write a comment on the proposal instead.',
   ],
-  DisputeAnsweredAlready: [409, 'you have already given your side', 'To add something, comment on the proposal.'],
+  DisputeAnsweredAlready: [
+    409,
+    'you have already given your side',
+    'You can correct it until a judge gives an opinion, or comment on the proposal.',
+  ],
+  NoAnswerToCorrect: [409, 'you have given no answer in this dispute', 'You can correct only what you wrote yourself.'],
   NotAnArbiter: [403, 'only the serving judges of this dispute can do this', 'Leave the ruling to them.'],
   OpinionGivenAlready: [409, 'you have already given this opinion', 'You can change it until there is a ruling.'],
   DisputeSettled: [

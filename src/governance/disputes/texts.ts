@@ -124,7 +124,7 @@ export const disputes = {
   answer: {
     title: 'Give your side',
     fields: { statement: { label: 'What do you say to this?', hint: 'All members can read this, with your name.' } },
-    consequence: 'You can answer only once.',
+    consequence: 'You can answer only once, and correct your answer until a judge gives an opinion.',
     submit: 'Send my answer',
   },
   stepAside: {
@@ -136,7 +136,9 @@ export const disputes = {
   },
   correct: {
     title: 'Correct my complaint',
-    consequence: 'This replaces what you wrote. You can correct it until a judge gives an opinion.',
+    statementTitle: 'Correct my statement',
+    consequence:
+      'The judges and the other side can still read the earlier wording. You can correct it until a judge gives an opinion.',
     submit: 'Save the correction',
   },
   ended: {

@@ -12,6 +12,8 @@ export interface OwnClaim {
   readonly dispute: string;
   readonly by: string;
   readonly time: number;
+  /** When it was last corrected, if it was. */
+  readonly correctedAt?: number;
   readonly ground: Irregularity;
   readonly remedy: Remedy;
   /** Omitted if it was erased. */

@@ -4,10 +4,12 @@ import type { DisputeEvent, Finding } from '#governance';
 import { defined, type Recorded } from '#kernel';
 import { filterEventsByType } from './partial-log.ts';
 
-/** A complaint or an answer. Its text is encrypted in the entry at `position`. */
+/** A complaint or an answer. Its present text is encrypted in the entry at `position`. */
 export interface StatementFound {
   readonly position: number;
   readonly time: number;
+  /** When it was last corrected, if it was. */
+  readonly correctedAt?: number;
   readonly by: string;
   /** The party that the author spoke for. */
   readonly party?: string;
@@ -37,6 +39,10 @@ export interface Hearing {
 
 /** A whole town can join a dispute about a vote. */
 const MOST_COMPLAINTS_LISTED = 50;
+
+/** Where a statement's present text is, and when it was given and corrected. */
+const locateText = ({ position, time }: Recorded, correction: Recorded | undefined) =>
+  correction ? { position: correction.position, time, correctedAt: correction.time } : { position, time };
 
 function listJudges(seats: readonly string[], opinions: readonly (JudgeFound['opinion'] & { judge: string })[]) {
   const latest = new Map(opinions.map(({ judge, finding, reasons }) => [judge, { finding, reasons }]));
@@ -68,13 +74,14 @@ export function deriveVoteHearing(
   const claims = [opened, ...filterEventsByType(events, 'DisputeJoined')];
   const corrections = new Map(filterEventsByType(events, 'DisputeCorrected').map((one) => [one.data.by, one]));
   const complaints = claims.slice(0, MOST_COMPLAINTS_LISTED).map((claim): StatementFound => {
-    const { position, data } = corrections.get(claim.data.by) ?? claim;
-    return { position, time: claim.time, by: data.by, affected: data.affected };
+    const correction = corrections.get(claim.data.by);
+    const { by, affected } = (correction ?? claim).data;
+    return { ...locateText(claim, correction), by, affected };
   });
-  const answers = filterEventsByType(events, 'DisputeAnswered').map(({ position, time, data: { by } }) => ({
-    position,
-    time,
-    by,
+  const corrected = new Map(filterEventsByType(events, 'DisputeAnswerCorrected').map((one) => [one.data.by, one]));
+  const answers = filterEventsByType(events, 'DisputeAnswered').map((answer) => ({
+    ...locateText(answer, corrected.get(answer.data.by)),
+    by: answer.data.by,
   }));
   const { named = [] } = opened.data;
   return {
@@ -88,20 +95,18 @@ export function deriveVoteHearing(
 }
 
 export function deriveCaseHearing(events: readonly Recorded<CaseEvent>[], state: KnownCase): Hearing {
-  const { parties, named, heard, speakers, bench } = state;
+  const { parties, named, heard, bench } = state;
+  const corrections = new Map(filterEventsByType(events, 'CaseStatementCorrected').map((one) => [one.data.entry, one]));
   const statements = [
     ...filterEventsByType(events, 'CaseOpened'),
     ...filterEventsByType(events, 'CaseStatementAdded'),
-  ].map(({ position, time, data: { by, party, evidence } }): StatementFound => ({
-    position,
-    time,
-    by,
-    ...defined({ party }),
-    files: evidence.length,
-  }));
+  ].map((given): StatementFound => {
+    const { by, party, evidence } = given.data;
+    return { ...locateText(given, corrections.get(given.position)), by, ...defined({ party }), files: evidence.length };
+  });
   // A steward whom a keeper names also speaks for the community, but is answering.
   const { complaints = [], answers = [] } = Object.groupBy(statements, ({ by, party }) =>
-    by === speakers[0] || (party === state.party && !named.includes(by)) ? 'complaints' : 'answers',
+    by === statements[0]?.by || (party === state.party && !named.includes(by)) ? 'complaints' : 'answers',
   );
   const opinions = filterEventsByType(events, 'CaseOpinionGiven').map(({ data }) => data);
   return {

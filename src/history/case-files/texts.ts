@@ -107,6 +107,7 @@ export const caseFiles = {
       'They say that at least {count, plural, =1 {one ballot was} other {{formatted} ballots were}} affected.',
     ),
     attached: message<{ count: number }>('They attached {count, plural, =1 {one file} other {{count} files}}.'),
+    textCorrected: message<{ day: string }>('They corrected their text on {day}.'),
     textLeftOut: 'What they wrote is not in this copy.',
     joined: message<{ who: string; day: string }>('{who} joined the complaint on {day}.'),
     added: message<{ who: string; day: string }>('{who} added to the complaint on {day}.'),

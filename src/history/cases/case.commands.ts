@@ -53,6 +53,17 @@ class OnCase {
   readonly case!: string;
 }
 
+export class CorrectCaseStatement extends OnCase {
+  @Doc('The statement’s `key`.')
+  @Matches(/^\d{1,15}$/, { message: 'key must be the key of a statement' })
+  readonly key!: string;
+
+  @Doc('The corrected text. The attached files stay.')
+  @Personal()
+  @IsText(10_000)
+  readonly statement!: string;
+}
+
 export class GiveCaseOpinion extends OnCase {
   @Doc('Whether the complaint is upheld or rejected.')
   @IsIn(FINDINGS)

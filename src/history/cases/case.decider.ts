@@ -1,5 +1,6 @@
-// Deciders for the parties to a case: opening it, giving statements, filing evidence and withdrawing it.
+// Deciders for the parties to a case: opening it, giving and correcting statements, filing evidence and withdrawing it.
 import {
+  checkCorrection,
   evidenceDecider as evidenceFold,
   evidenceRejections,
   decideFiling,
@@ -7,8 +8,9 @@ import {
   type Evidence,
   type EvidenceEvent,
   type PartyId,
+  type PersonalTextComparison,
 } from '#community';
-import { checkNames, type Candidates, type Holds } from '#governance';
+import { checkNames, disputeRejections, type Candidates, type Holds } from '#governance';
 import {
   accept,
   after,
@@ -23,7 +25,13 @@ import {
   type Viewer,
 } from '#kernel';
 import { ruleForCases } from './bench.ts';
-import type { AddCaseStatement, FileCaseEvidence, OpenCase, WithdrawCase } from './case.commands.ts';
+import type {
+  AddCaseStatement,
+  CorrectCaseStatement,
+  FileCaseEvidence,
+  OpenCase,
+  WithdrawCase,
+} from './case.commands.ts';
 import type { CaseEvent, OfCase } from './case.events.ts';
 import { caseFold, type Case, type Docket, type KnownCase } from './case.ts';
 import type { Matter } from './matter.ts';
@@ -136,16 +144,18 @@ export const openCaseDecider = decider<CaseEvent, Case>()({
   },
 });
 
+const hasPartIn = ({ named }: KnownCase, { side, isMember, acted, actor }: StatingContext): boolean =>
+  side !== undefined || (isMember && [...acted, ...named].includes(actor));
+
 export const caseStatementDecider = decider<CaseEvent, Case>()({
   ...caseFold,
   decide: {
     AddCaseStatement: ({ statement, evidence = [] }: AddCaseStatement, state, context: StatingContext) =>
       decideIfOpen(state, context.now, (open) => {
-        const { side: party, acted, isMember, actor: by } = context;
+        const { side: party, actor: by } = context;
         if (open.bench?.judges.includes(by)) return refuse(rejections.JudgeTakesNoSide());
-        if (party === undefined && !(isMember && [...acted, ...open.named].includes(by)))
-          return refuse(rejections.NotInTheCase());
-        if (open.speakers.filter((one) => one === by).length >= MOST_STATEMENTS)
+        if (!hasPartIn(open, context)) return refuse(rejections.NotInTheCase());
+        if (open.statements.filter((one) => one.by === by).length >= MOST_STATEMENTS)
           return refuse(rejections.TooManyStatements());
         const fault = checkAttachments(evidence, context);
         if (fault) return refuse(fault);
@@ -157,12 +167,37 @@ export const caseStatementDecider = decider<CaseEvent, Case>()({
   },
 });
 
+export const caseCorrectionDecider = decider<CaseEvent, Case>()({
+  ...caseFold,
+  decide: {
+    /** The text that a judge has judged must not change, so any opinion blocks a correction. */
+    CorrectCaseStatement: (
+      { key, statement }: CorrectCaseStatement,
+      state,
+      context: StatingContext & PersonalTextComparison,
+    ) =>
+      decideIfOpen(state, context.now, (open) => {
+        const { isSamePersonalText, actor: by } = context;
+        if (!hasPartIn(open, context)) return refuse(rejections.NotInTheCase());
+        const given = open.statements.find(({ entry }) => String(entry) === key);
+        if (given?.by !== by) return refuse(rejections.NotYourStatement());
+        if (Object.keys(open.opinions).length > 0) return refuse(disputeRejections.HeardAlready());
+        const fault = checkCorrection(given, isSamePersonalText(statement, given.statement));
+        if (fault) return refuse(fault);
+        return accept({
+          type: 'CaseStatementCorrected',
+          data: { ...caseEventFields(open), entry: given.entry, by, statement },
+        });
+      }),
+  },
+});
+
 export const withdrawCaseDecider = decider<CaseEvent, Case>()({
   ...caseFold,
   decide: {
     WithdrawCase: (_: WithdrawCase, state, { actor: by, now }: Act) =>
       decideIfOpen(state, now, (open) =>
-        open.speakers[0] === by
+        open.statements[0]?.by === by
           ? accept({ type: 'CaseWithdrawn', data: { ...caseEventFields(open), by } })
           : refuse(rejections.NotYourCase()),
       ),

@@ -61,6 +61,8 @@ export type CaseEvent =
    * represents neither side.
    */
   | Event<'CaseStatementAdded', OfCase & StatementFields & { readonly party?: PartyId }>
+  /** The author replaced the text of the complaint or statement that they gave at the log position `entry`. */
+  | Event<'CaseStatementCorrected', OfCase & Omit<StatementFields, 'evidence'> & { readonly entry: number }>
   /**
    * Anybody can repeat the draw from `seed`, `candidates` and `reserves`. `judges` is empty if every office holder is
    * disqualified.
@@ -90,6 +92,7 @@ const docketStreamsOf = ({ subject }: OfCase): readonly string[] => [docketStrea
 export const caseEvents = describeEvents<CaseEvent>({
   CaseOpened: { wire: 'cases.case-opened.v1', visibility: membersAndCaseParties, touches: docketStreamsOf },
   CaseStatementAdded: { wire: 'cases.case-statement-added.v1', visibility: membersAndCaseParties },
+  CaseStatementCorrected: { wire: 'cases.case-statement-corrected.v1', visibility: membersAndCaseParties },
   CaseJudgesDrawn: { wire: 'cases.case-judges-drawn.v1', visibility: membersAndCaseParties },
   CaseJudgeReplaced: { wire: 'cases.case-judge-replaced.v1', visibility: membersAndCaseParties },
   CaseOpinionGiven: { wire: 'cases.case-opinion-given.v1', visibility: membersAndCaseParties },

@@ -1,11 +1,20 @@
 import { CommandHandler } from '@nestjs/cqrs';
-import { charter, CHARTER_STREAM, evidenceStream, membership, memberStream, loadViewer } from '#community';
+import {
+  charter,
+  CHARTER_STREAM,
+  evidenceStream,
+  membership,
+  memberStream,
+  loadPersonalTextComparison,
+  loadViewer,
+} from '#community';
 import { createRoleCheck, drawSecretOf, loadCandidatesAt, loadCandidatesForNames, NO_CANDIDATES } from '#governance';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
 import { listPeopleWithConflictOfInterest } from './bench.ts';
 import {
   AddCaseStatement,
+  CorrectCaseStatement,
   DrawCaseJudges,
   FileCaseEvidence,
   GiveCaseOpinion,
@@ -15,7 +24,13 @@ import {
   WithdrawCase,
 } from './case.commands.ts';
 import { loadDocketStream, loadPeopleInvolved, loadStatementContext, caseStreamForCommand } from './case.context.ts';
-import { caseEvidenceDecider, caseStatementDecider, openCaseDecider, withdrawCaseDecider } from './case.decider.ts';
+import {
+  caseCorrectionDecider,
+  caseEvidenceDecider,
+  caseStatementDecider,
+  openCaseDecider,
+  withdrawCaseDecider,
+} from './case.decider.ts';
 import { caseStream, docketStream } from './case.events.ts';
 import { docketFold, firstNamesFold } from './case.ts';
 import { caseOpinionDecider, drawJudgesDecider, lapseCaseDecider } from './judging.decider.ts';
@@ -44,6 +59,16 @@ export class AddCaseStatementHandler extends DeciderHandler(caseStatementDecider
   stream: caseStreamForCommand,
   context: ({ evidence = [] }, load, act, state) => ({
     ...loadStatementContext(state.status === 'absent' ? [] : state.parties, evidence, load, act),
+    acted: loadPeopleInvolved(state, load),
+  }),
+}) {}
+
+@CommandHandler(CorrectCaseStatement)
+export class CorrectCaseStatementHandler extends DeciderHandler(caseCorrectionDecider, CorrectCaseStatement, {
+  stream: caseStreamForCommand,
+  context: (_, load, act, state) => ({
+    ...loadStatementContext(state.status === 'absent' ? [] : state.parties, [], load, act),
+    ...loadPersonalTextComparison(load),
     acted: loadPeopleInvolved(state, load),
   }),
 }) {}

@@ -1,10 +1,20 @@
 // The state of a case, folded from its events, and the verdict that follows from the judges' opinions.
+import type { Correctable } from '#community';
 import { answerDeadline, type Finding, type Pool } from '#governance';
 import { defined, type Fold, type Instant, type Recorded } from '#kernel';
+import type { Encrypted } from '#runtime';
 import type { CaseEvent, OfCase, SubjectKind } from './case.events.ts';
 
 export const CASE_STATES = ['open', 'upheld', 'rejected', 'withdrawn', 'lapsed'] as const;
 export type CaseState = (typeof CASE_STATES)[number];
+
+/** A statement in its present wording. */
+interface Statement extends Correctable {
+  /** The log position at which it was first given. */
+  readonly entry: number;
+  readonly by: string;
+  readonly statement: Encrypted;
+}
 
 export interface KnownCase extends OfCase {
   readonly status: CaseState;
@@ -21,8 +31,8 @@ export interface KnownCase extends OfCase {
   readonly named: readonly string[];
   /** The parties and named people that have given a statement. */
   readonly heard: readonly string[];
-  /** The author of each statement, in order. The first is the complainant. */
-  readonly speakers: readonly string[];
+  /** In order. The first is the complaint. */
+  readonly statements: readonly Statement[];
   /** Undefined until the judges are drawn. */
   readonly bench?: Pool & { readonly judges: readonly string[] };
   readonly steppedAside: readonly string[];
@@ -53,20 +63,26 @@ export const heardAfter = (
 
 function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent>): Case {
   if (type === 'CaseOpened') {
-    const { subject, parties, about, lot, party, panel, until, by, named = [] } = data;
+    const { subject, parties, about, lot, party, panel, until, by, statement, named = [] } = data;
     const terms = { case: data.case, subject, parties, about, ...defined({ lot }), party, panel, until };
     const hearing = {
       answerBy: answerDeadline(time, until),
       named,
       heard: heardAfter({ heard: [], named }, data),
-      speakers: [by],
+      statements: [{ entry: position, by, statement, corrections: 0 }],
     };
     return { ...terms, ...hearing, status: 'open', openedAt: position, steppedAside: [], opinions: {} };
   }
   if (state.status === 'absent') return state;
   switch (type) {
-    case 'CaseStatementAdded':
-      return { ...state, heard: heardAfter(state, data), speakers: [...state.speakers, data.by] };
+    case 'CaseStatementAdded': {
+      const added = { entry: position, by: data.by, statement: data.statement, corrections: 0 };
+      return { ...state, heard: heardAfter(state, data), statements: [...state.statements, added] };
+    }
+    case 'CaseStatementCorrected': {
+      const correct = (one: Statement) => ({ ...one, statement: data.statement, corrections: one.corrections + 1 });
+      return { ...state, statements: state.statements.map((one) => (one.entry === data.entry ? correct(one) : one)) };
+    }
     case 'CaseJudgesDrawn':
       return { ...state, bench: { office: data.office, candidates: data.candidates, judges: data.judges } };
     case 'CaseJudgeReplaced': {

@@ -1,9 +1,9 @@
 // Routes for cases about a handover, a lot or a refusal.
-import { Controller, Get, Header, Post, Res, type StreamableFile } from '@nestjs/common';
+import { Controller, Get, Header, Post, Put, Res, type StreamableFile } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
 import type { FastifyReply } from 'fastify';
 import { defenceLogView } from '#defence/defence-log';
-import { canStripMetadata } from '#community';
+import { canStripMetadata, NOT_CORRECTED } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { FiledEvidence } from '#defence/defence-log/evidence.controller.ts';
 import {
@@ -30,6 +30,7 @@ import { defined, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import {
   AddCaseStatement,
+  CorrectCaseStatement,
   FileCaseEvidence,
   GiveCaseOpinion,
   OpenCase,
@@ -111,6 +112,17 @@ export class CasesController {
   @Describes('Give a statement in a case', 'For the parties, and for members who are named or acted in the matter.')
   @Rejects(...NOT_OPEN, 'NotInTheCase', 'JudgeTakesNoSide', 'TooManyStatements', ...BAD_EVIDENCE)
   state(@Command(AddCaseStatement) command: AddCaseStatement, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put(':case/statements/:key')
+  @ForLinkedPersons()
+  @Describes(
+    'Correct your complaint or statement in a case',
+    'Possible until a judge gives an opinion. Earlier wordings are kept.',
+  )
+  @Rejects(...NOT_OPEN, 'NotInTheCase', 'NotYourStatement', 'HeardAlready', ...NOT_CORRECTED)
+  correct(@Command(CorrectCaseStatement) command: CorrectCaseStatement, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

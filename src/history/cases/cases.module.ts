@@ -5,7 +5,7 @@ import * as handlers from './case.handlers.ts';
 import { CasesController } from './cases.controller.ts';
 import { casesRegistry } from './index.ts';
 import { CaseOutlooks } from './outlook.service.ts';
-import { CasePages, stepAsideForm, withdrawalForm } from './pages/cases.controller.ts';
+import { CasePages, correctionForm, stepAsideForm, withdrawalForm } from './pages/cases.controller.ts';
 import { caseTasks } from './pages/tasks.ts';
 
 @Global()
@@ -14,7 +14,7 @@ import { caseTasks } from './pages/tasks.ts';
     registry: casesRegistry,
     handlers: [handlers],
     controllers: [CasesController],
-    pages: [CasePages, stepAsideForm, withdrawalForm],
+    pages: [CasePages, correctionForm, stepAsideForm, withdrawalForm],
     providers: [CaseOutlooks, provideTasks(caseTasks)],
   }),
 )

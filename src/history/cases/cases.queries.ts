@@ -1,5 +1,5 @@
 // Queries on cases. Members see all cases; other people see those of the parties they represent.
-import { toPageOptions, readVisiblePage, type RequestedPage } from '#community';
+import { listPersonalWordings, toPageOptions, readVisiblePage, type RequestedPage } from '#community';
 import { membersAnd } from '#custody';
 import type { JudgeRole } from '#governance';
 import { maySee, type Viewer } from '#kernel';
@@ -27,6 +27,7 @@ export type StatementRow = Omit<RowIn<'statement'>, 'statement' | 'evidence'> & 
   /** Null if the author's encryption key was destroyed. */
   readonly statement: string | null;
   readonly evidence: readonly string[];
+  readonly wordings: readonly (Omit<RowIn<'wording'>, 'text'> & { readonly text: string | null })[];
 };
 
 const audienceOf = ({ parties }: CaseRow) => membersAnd(...parties);
@@ -58,8 +59,13 @@ export const listCaseStatements = (
   open: (sealed: string) => string | undefined,
 ): StatementRow[] =>
   [...tables.statement.scan({ case: key })]
-    .toSorted((a, b) => a.since - b.since)
-    .map((row) => ({ ...row, statement: open(row.statement) ?? null, evidence: row.evidence as readonly string[] }));
+    .toSorted((a, b) => Number(a.key) - Number(b.key))
+    .map((row) => ({
+      ...row,
+      statement: open(row.statement) ?? null,
+      evidence: row.evidence as readonly string[],
+      wordings: listPersonalWordings(tables.wording, row.key, open),
+    }));
 
 export const isAttachedToCase = (tables: CaseTables, { key }: CaseRow, hash: string): boolean =>
   [...tables.statement.scan({ case: key })].some(({ evidence }) => (evidence as readonly string[]).includes(hash));

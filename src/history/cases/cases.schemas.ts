@@ -1,3 +1,4 @@
+import { PERSONAL_WORDING, wordingsOf } from '#community/wordings/wordings.schemas.ts';
 import { FINDINGS, JUDGE_ROLES } from '#governance';
 import { objectOf, rowOf, uuids, withProperties } from '#http';
 import { SUBJECT_KINDS } from './case.events.ts';
@@ -35,15 +36,19 @@ export const caseRow = rowOf(casesView.tables.case, {
   opinions: { type: 'array', items: opinion, description: 'Each judge’s latest opinion.' },
 });
 
-const statementRow = rowOf(casesView.tables.statement, {
-  key: 'A unique key for this row.',
-  case: 'The case’s id.',
-  by: 'Id of its author.',
-  party: 'Id of the party that it speaks for; null for somebody who is only named, or acted in the matter.',
-  statement: { type: ['string', 'null'], description: 'The text; null if its author’s key was destroyed.' },
-  evidence: { type: 'array', items: { type: 'string' }, description: 'SHA-256 hashes of the attached files.' },
-  at: 'When it was given.',
-});
+const statementRow = rowOf(
+  casesView.tables.statement,
+  {
+    key: 'A unique key for this row.',
+    case: 'The case’s id.',
+    by: 'Id of its author.',
+    party: 'Id of the party that it speaks for; null for somebody who is only named, or acted in the matter.',
+    statement: { type: ['string', 'null'], description: 'The text; null if its author’s key was destroyed.' },
+    evidence: { type: 'array', items: { type: 'string' }, description: 'SHA-256 hashes of the attached files.' },
+    at: 'When it was given.',
+  },
+  { wordings: wordingsOf(casesView.tables.wording, { text: PERSONAL_WORDING }) },
+);
 
 export const caseWithStatements = withProperties(caseRow, {
   statements: { type: 'array', items: statementRow, description: 'The complaint, then the other statements in order.' },

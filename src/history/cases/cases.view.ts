@@ -1,4 +1,5 @@
 // The view of cases, with their statements, judges and outcomes.
+import { wordingColumns, wordingsTable } from '#community';
 import type { Finding } from '#governance';
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
@@ -42,6 +43,8 @@ const tables = {
     { case: 'text', by: 'text', party: 'text?', statement: 'text', evidence: 'json', at: 'instant' },
     [['case']],
   ),
+  /** Every wording of each statement. The text is encrypted. */
+  wording: wordingsTable({ text: 'text' }),
 };
 
 type Rows = RowsOf<typeof tables>;
@@ -50,6 +53,7 @@ type StatementEvent = Recorded<Extract<CaseEvent, { type: 'CaseOpened' | 'CaseSt
 function addStatement({ data, position, time }: StatementEvent, rows: Rows): void {
   const { by, party = null, statement, evidence } = data;
   rows.statement.open(String(position), { case: data.case, by, party, statement, evidence, at: instantOf(time) });
+  rows.wording.add({ ...wordingColumns(String(position), by, time), text: statement });
 }
 
 const idsIn = (rows: Rows, id: string, column: 'heard' | 'named' | 'judges' | 'steppedAside') =>
@@ -60,7 +64,7 @@ const closeCase = ({ data, time }: Recorded<CaseEvent>, rows: Rows, state: CaseS
 
 export const casesView = view<CaseEvent>()({
   name: 'cases',
-  version: 3,
+  version: 4,
   tables,
   project: {
     CaseOpened(event, rows) {
@@ -77,6 +81,10 @@ export const casesView = view<CaseEvent>()({
       const heard = heardAfter(before, event.data);
       if (heard.length > before.heard.length) rows.case.change(id, { heard });
       addStatement(event, rows);
+    },
+    CaseStatementCorrected({ data: { entry, by, statement }, time }, rows) {
+      rows.statement.change(String(entry), { statement });
+      rows.wording.add({ ...wordingColumns(String(entry), by, time), text: statement });
     },
     CaseJudgesDrawn: ({ data }, rows) => rows.case.change(data.case, { office: data.office, judges: data.judges }),
     CaseJudgeReplaced: ({ data: { case: id, before, judge } }, rows) =>

@@ -4,6 +4,7 @@ export const casesEvents = {
   acts: {
     CaseOpened: 'Opened a dispute',
     CaseStatementAdded: 'Gave a statement in a dispute',
+    CaseStatementCorrected: 'Corrected a statement in a dispute',
     CaseJudgeReplaced: 'Stepped aside from a dispute',
     CaseOpinionGiven: 'Judged a dispute',
     CaseWithdrawn: 'Withdrew a complaint',
@@ -12,6 +13,7 @@ export const casesEvents = {
     CaseOpened: '{party} opened a dispute over {case}.',
     'CaseStatementAdded party': '{party} gave a statement in the dispute over {case}.',
     CaseStatementAdded: '{by} gave a statement in the dispute over {case}.',
+    CaseStatementCorrected: '{by} corrected their statement in the dispute over {case}.',
     'CaseJudgesDrawn judges_length=0': 'No impartial judge could be drawn for the dispute over {case}.',
     CaseJudgesDrawn: 'A random draw chose {judges} to judge the dispute over {case}.',
     CaseJudgeReplaced: '{before} stepped aside from the dispute over {case}, and {judge} was drawn instead.',

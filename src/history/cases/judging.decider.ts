@@ -31,10 +31,10 @@ interface DrawContext extends Candidates, Act {
   readonly seed: string;
 }
 
-const drawTermsFor = ({ speakers }: KnownCase, { holders, members, barred }: DrawContext): DrawTerms => ({
+const drawTermsFor = ({ statements }: KnownCase, { holders, members, barred }: DrawContext): DrawTerms => ({
   holders,
   members,
-  isBarred: (person) => barred.includes(person) || speakers.includes(person),
+  isBarred: (person) => barred.includes(person) || statements.some(({ by }) => by === person),
 });
 
 export const drawJudgesDecider = decider<CaseEvent, Case>()({

@@ -38,6 +38,7 @@ export const caseRejections = defineRejections({
     `you have already given ${MOST_STATEMENTS} statements in this dispute`,
     'Wait for the ruling.',
   ],
+  NotYourStatement: [403, 'this is not one of your statements', 'You can correct only what you wrote yourself.'],
   MayNotFileCaseEvidence: [
     403,
     'only members and representatives can file evidence for a dispute',

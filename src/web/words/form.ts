@@ -31,6 +31,11 @@ export const form = {
     title: 'Saved in the meantime',
     next: 'Your version is below. Add what you want to keep from this one, because saving replaces it.',
   },
+  corrected: {
+    link: 'Correct',
+    by: message<{ name: string; when: string }>('Corrected by {name} on {when}'),
+    earlier: message<{ name: string; when: string }>('Earlier wording, by {name} on {when}:'),
+  },
   file: {
     largest: message<{ size: string }>('At most {size}.'),
     tooLarge: message<{ size: string }>('This file is too large. Choose one of at most {size}.'),

@@ -6,6 +6,8 @@ import {
   AddIncidentNote,
   CloseFalseAlarm,
   CloseIncident,
+  CorrectClosingNote,
+  CorrectFalseAlarmReason,
   LocateIncident,
   RaiseAlarm,
   SaveAlarmPlan,
@@ -112,6 +114,28 @@ describe('an incident', () => {
     expect(incidents()).toMatchObject([{ state: 'closed', cause: 'Rust', lost: '40 litres' }, { state: 'open' }]);
   });
 
+  test('has its closing note corrected by whoever could have closed it, and stays closed', async () => {
+    const { incident } = await raises('mara');
+    const corrects = (by: string, cause = 'Frost') => town.does(by, CorrectClosingNote, { incident, cause });
+    expect(await refused(corrects('zara'))).toBe('NoSuchClosingNote');
+    await town.does('kaito', CloseIncident, { incident, cause: 'Rust', lost: '40 litres' });
+    const next = await raises('nils');
+    expect(await refused(corrects('mara'))).toBe('MayNotCorrectClosingNote');
+    expect(await refused(corrects('works-agent'))).toBe('NoSuchIncident');
+    expect((await corrects('zara')).events).toMatchObject([{ type: 'ClosingNoteCorrected' }]);
+    expect(await refused(corrects('kaito', 'Frost\r\n'))).toBe('NothingCorrected');
+    expect(incidents()[0]).toMatchObject({ state: 'closed', closedBy: idOf('kaito'), cause: 'Frost', lost: null });
+    expect(await raises('iva')).toMatchObject({ type: 'AlarmJoined', incident: next.incident });
+  });
+
+  test('that was a false alarm stays one when its reason is corrected', async () => {
+    const { incident } = await raises('mara');
+    await town.does('mara', CloseFalseAlarm, { incident, reason: 'Steam' });
+    await town.does('mara', CorrectFalseAlarmReason, { incident, reason: 'Fog' });
+    expect(await refused(town.does('zara', CorrectClosingNote, { incident, cause: 'Rust' }))).toBe('NoSuchClosingNote');
+    expect(incidents()).toMatchObject([{ state: 'false-alarm', cause: 'Fog' }]);
+  });
+
   test('can be taken back by the person who raised it, until somebody else raises it too', async () => {
     const takesBack = ({ incident }: Alarm) => town.does('mara', CloseFalseAlarm, { incident, reason: 'Steam' });
     await takesBack(await raises('mara'));
@@ -179,6 +203,9 @@ describe('an alarm without a place', () => {
     expect(await refused(town.does('zara', CloseFalseAlarm, { incident, reason }))).toBe('PartOfAnotherIncident');
     await town.does('zara', CloseIncident, { incident: open, cause: 'Rust' });
     expect(incidents().map(({ state }) => state)).toEqual(['closed', 'closed']);
+    expect(await refused(town.does('zara', CorrectClosingNote, { incident, cause: 'Ice' }))).toBe('NoSuchClosingNote');
+    await town.does('zara', CorrectClosingNote, { incident: open, cause: 'Ice' });
+    expect(incidents().map(({ cause }) => cause)).toEqual(['Ice', 'Ice']);
     expect(await refused(locates({ newPlace: 'Shed' }))).toBe('IncidentOver');
     expect(await raises('nils')).toMatchObject({ type: 'IncidentOpened' });
   });

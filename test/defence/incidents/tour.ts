@@ -9,6 +9,7 @@ export const incidents: YardTour = {
     IncidentLocated: MEMBERS,
     IncidentNoteAdded: MEMBERS,
     IncidentClosed: MEMBERS,
+    ClosingNoteCorrected: MEMBERS,
     AlarmPlanSaved: MEMBERS,
     EmergencyNumberSet: EVERYBODY,
   },
@@ -24,10 +25,12 @@ export const incidents: YardTour = {
     const mistake = await makes(zara, 'POST /incidents', { kind: 'leak' });
     await does(zara, `POST /incidents/${mistake}/location`, { site });
     await does(zara, `POST /incidents/${mistake}/false-alarm`, { reason: 'Tapped by mistake.' });
+    await does(zara, `PUT /incidents/${mistake}/false-alarm`, { reason: 'It was a drill.' });
     const incident = await makes(zara, 'POST /incidents', { site, kind: 'heat' });
     await does(kim, 'POST /incidents', { site, kind: 'heat' });
     await does(kim, `POST /incidents/${incident}/notes`, { text: 'The valve is stuck.' });
     await does(kim, `POST /incidents/${incident}/closure`, { cause: 'A stuck valve.', change: 'Oil it monthly.' });
+    await does(zara, `PUT /incidents/${incident}/closure`, { cause: 'A stuck valve.', change: 'Oil it weekly.' });
     await reads(zara, `/incidents/${incident}`);
     await reads(zara, '/incidents?state=closed');
   },

@@ -9,6 +9,7 @@ export const response: YardTour = {
     CountdownSet: MEMBERS,
     CountdownStopped: MEMBERS,
     IncidentTaskAdded: MEMBERS,
+    IncidentTaskCorrected: MEMBERS,
     IncidentTaskTaken: MEMBERS,
     IncidentTaskReported: MEMBERS,
     IncidentTaskGivenBack: MEMBERS,
@@ -27,6 +28,7 @@ export const response: YardTour = {
     await does(kim, `POST ${incident}/countdown`, { loss: 'The culture dies', endsAt: town.in({ hours: 3 }) });
     const task = `${incident}/tasks/${await makes(kim, `POST ${incident}/tasks`, { title: 'Fetch ice' })}`;
     await does(mara, `POST ${task}/taking`, { minutes: 30 });
+    await does(mara, `PUT ${task}`, { title: 'Fetch dry ice' });
     await does(mara, `POST ${task}/reports`, { report: 'The market is shut.', minutes: 30 });
     await does(mara, `POST ${task}/return`);
     await does(kim, `POST ${task}/completion`, { report: 'The cooling works again.' });

@@ -6,6 +6,7 @@ import {
   FOUNDING_RULES,
   drawCandidates,
   membership,
+  MOST_CORRECTIONS,
   decideVoteOutcome,
   type DecisionRule,
 } from '#community';
@@ -21,6 +22,7 @@ import {
   listDisputesAwaitingOpinion,
   findDispute,
   disputesView,
+  disputeCorrectionDecider,
   disputeDecider,
   decideElection,
   matchesCommitment,
@@ -97,6 +99,7 @@ const context = (more: object = {}) => ({
   members: () => [],
   holds: () => true,
   hands: [],
+  isSamePersonalText: (one: string, other: string) => one === other,
   secret: '',
   recount: undefined,
   ...more,
@@ -273,7 +276,7 @@ describe('a dispute', () => {
         more = {},
       }: { actor?: string; id?: string; affected?: number; now?: string; more?: object } = {},
     ) =>
-      given(disputeDecider, past, context(more)).when(
+      given(disputeCorrectionDecider, past, context(more)).when(
         'CorrectDispute',
         { proposal: P, dispute: id, affected, reasons: 'better' },
         { actor, now },
@@ -283,6 +286,10 @@ describe('a dispute', () => {
     correct([opened(), joined], { id: OTHER }).thenRefused('NotTheDisputant');
     correct([opened()], { id: OTHER }).thenRefused('NoSuchDispute');
     correct([opened(), drawn(), opinion('a', 'upheld')]).thenRefused('HeardAlready');
+    correct([opened(), corrected()]).thenRefused('NothingCorrected');
+    expect(correct([opened(), corrected()], { affected: 4 }).decision.accepted).toBe(true);
+    const many = Array.from({ length: MOST_CORRECTIONS }, () => corrected());
+    correct([opened(), ...many], { affected: 4 }).thenRefused('TooManyCorrections');
     // What was found before somebody joined still counts.
     correct([opened(), drawn(), opinion('a', 'upheld'), joined]).thenRefused('HeardAlready');
     correct([opened(), lapsed('NoRuling')]).thenRefused('DisputeSettled');
@@ -457,6 +464,21 @@ describe('a complaint that names people', () => {
     answer('m').then(answered);
     answer('m', answered).thenRefused('DisputeAnsweredAlready');
     answer(ZARA).thenRefused('NotNamedInDispute');
+  });
+
+  test('has answers that their authors can correct until an arbiter has given an opinion', () => {
+    const corrected: DisputeEvent = { type: 'DisputeAnswerCorrected', data: { ...answered.data, statement: 'y' } };
+    const correct = (actor: string, ...past: DisputeEvent[]) =>
+      given(disputeCorrectionDecider, naming('m', 's'), drawn(), answered, past, context()).when(
+        'CorrectDisputeAnswer',
+        { proposal: P, dispute: D, statement: 'y' },
+        { actor, now: CLOSES },
+      );
+    correct('m').then(corrected);
+    correct('s').thenRefused('NoAnswerToCorrect');
+    correct('m', corrected).thenRefused('NothingCorrected');
+    correct('m', opinion('a', 'upheld')).thenRefused('HeardAlready');
+    correct('m', lapsed('NoRuling')).thenRefused('DisputeSettled');
   });
 
   test('is ruled on once they have answered, or half of the time has passed', () => {

@@ -12,6 +12,7 @@ export const disputes: CastTour = {
     DisputeJoined: MEMBERS,
     DisputeCorrected: MEMBERS,
     DisputeAnswered: MEMBERS,
+    DisputeAnswerCorrected: MEMBERS,
     ArbitersDrawn: MEMBERS,
     ArbiterReplaced: MEMBERS,
     OpinionGiven: MEMBERS,
@@ -91,6 +92,7 @@ async function arbiterStepsAside(town: WatchedTown): Promise<void> {
   const path = await disputed(town, mira, { named: [kaito.id] });
   await refuses('OtherSideNotHeard', arno, `POST ${path}/opinions`, UPHELD);
   await does(kaito, `POST ${path}/answers`, { statement: personal('Old Tessaly counted them once.') });
+  await does(kaito, `PUT ${path}/answers`, { statement: personal('Old Tessaly counted each of them once.') });
   await does(arno, `POST ${path}/recusal`);
   await town.readsAll(mira, path);
   await town.passes({ days: 8 });

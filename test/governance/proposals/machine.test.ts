@@ -129,6 +129,7 @@ const dispute = (status: Dispute['status'], state: Proposal): Dispute => ({
   until: NOON,
   named: [],
   unheard: [],
+  answers: {},
   answerBy: NOON,
   steppedAside: [],
   panel: 1,

@@ -3,8 +3,13 @@ import { describe, expect, test } from '@jest/globals';
 import { caseDeadlineProcess, caseDrawProcess } from '#history/cases/case.process.ts';
 import type { CaseEvent } from '#history/cases';
 import { drawJudgesDecider, caseOpinionDecider, lapseCaseDecider } from '#history/cases/judging.decider.ts';
-import { openCaseDecider, caseStatementDecider, withdrawCaseDecider } from '#history/cases/case.decider.ts';
-import { membership } from '#community';
+import {
+  openCaseDecider,
+  caseCorrectionDecider,
+  caseStatementDecider,
+  withdrawCaseDecider,
+} from '#history/cases/case.decider.ts';
+import { membership, MOST_CORRECTIONS } from '#community';
 import type { Bench, Finding } from '#governance';
 import { after, derivedId } from '#kernel';
 import { COMMAND, folded, given, NOON } from '../../support/given.ts';
@@ -87,6 +92,41 @@ describe('a statement', () => {
     const many = Array.from({ length: 20 }, () => byKim);
     states('kim', 'us', ...many).thenRefused('TooManyStatements');
     expect(states('rana', 'buyer', ...many).decision.accepted).toBe(true);
+  });
+});
+
+describe('correcting a statement', () => {
+  const corrected = (statement: string): CaseEvent => ({
+    type: 'CaseStatementCorrected',
+    data: { ...of, entry: 1, by: 'rana', statement },
+  });
+  const corrects = ({ actor = 'rana', key = '1', now = NOON, ...context }, ...past: CaseEvent[]) =>
+    given(caseCorrectionDecider, opened, past, {
+      side: 'buyer',
+      isMember: false,
+      filers: [],
+      acted: [],
+      isSamePersonalText: (one: string, other: string) => one === other,
+      ...context,
+    }).when('CorrectCaseStatement', { ...on, key, statement: 'Too wet' }, { actor, now });
+
+  test('is for its author alone, while they still have a part in the case', () => {
+    corrects({}).then(corrected('Too wet'));
+    corrects({ actor: 'a colleague' }).thenRefused('NotYourStatement');
+    corrects({ key: '2' }).thenRefused('NotYourStatement');
+    corrects({ side: undefined }).thenRefused('NotInTheCase');
+  });
+
+  test('ends with the first opinion, or with the case', () => {
+    corrects({}, drawn(['iva', 'oren', 'zara']), opinion('iva', 'upheld')).thenRefused('HeardAlready');
+    corrects({ now: UNTIL }).thenRefused('CaseClosed');
+  });
+
+  test('must change the text, and has a limit', () => {
+    const many = Array.from({ length: MOST_CORRECTIONS }, (_, n) => corrected(`Short by ${n} kg`));
+    corrects({}, corrected('Too wet')).thenRefused('NothingCorrected');
+    corrects({}, ...many.slice(1)).then(corrected('Too wet'));
+    corrects({}, ...many).thenRefused('TooManyCorrections');
   });
 });
 

@@ -6,6 +6,7 @@ export const cases: YardTour = {
   sight: {
     CaseOpened: { ...MEMBERS, parties: ['parties'] },
     CaseStatementAdded: { ...MEMBERS, parties: ['parties'] },
+    CaseStatementCorrected: { ...MEMBERS, parties: ['parties'] },
     CaseJudgesDrawn: { ...MEMBERS, parties: ['parties'] },
     CaseJudgeReplaced: { ...MEMBERS, parties: ['parties'] },
     CaseOpinionGiven: { ...MEMBERS, parties: ['parties'] },
@@ -26,6 +27,8 @@ export const cases: YardTour = {
 
     const id = await makes(rana, 'POST /cases', complaint);
     await does(kim, `POST /cases/${id}/statements`, { statement: 'It was 100 kg.' });
+    const { statements } = await reads<{ statements: [{ key: string }] }>(rana, `/cases/${id}`);
+    await does(rana, `PUT /cases/${id}/statements/${statements[0].key}`, { statement: 'It was 89 kg.' });
     await reads(rana, `/cases/${id}/evidence/${ticket['hash'] as string}`);
     await does(town.iva, `POST /cases/${id}/recusal`);
     for (const judge of [zara, town.oren])

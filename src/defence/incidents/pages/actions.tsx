@@ -9,7 +9,13 @@ import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
 import { newCallPath } from '../../calls-for-help/pages/occasions.ts';
 import { listCallsForSubject } from '../../calls-for-help/pages/section.tsx';
-import { CloseFalseAlarm, CloseIncident, LocateIncident } from '../incident.commands.ts';
+import {
+  CloseFalseAlarm,
+  CloseIncident,
+  CorrectClosingNote,
+  CorrectFalseAlarmReason,
+  LocateIncident,
+} from '../incident.commands.ts';
 import type { IncidentRow } from '../index.ts';
 import type { AlarmSite } from './sites.ts';
 
@@ -18,14 +24,17 @@ export async function loadPermissions(visit: Visit, row: IncidentRow, commands: 
   const { person, member } = visit.viewer;
   const isLive = row.state === 'open' && !visit.isPast;
   const mayRun = async (command: object, sample: object): Promise<boolean> =>
-    isLive &&
+    !visit.isPast &&
     person !== undefined &&
     !(await commands.previewRejection(Object.assign(command, { incident: row.key }, sample), person));
   const calls = await listCallsForSubject(visit, row.key);
   return {
-    locate: await mayRun(new LocateIncident(), { newPlace: '?' }),
-    close: await mayRun(new CloseIncident(), { cause: '?' }),
-    dismiss: await mayRun(new CloseFalseAlarm(), { reason: '?' }),
+    locate: isLive && (await mayRun(new LocateIncident(), { newPlace: '?' })),
+    close: isLive && (await mayRun(new CloseIncident(), { cause: '?' })),
+    dismiss: isLive && (await mayRun(new CloseFalseAlarm(), { reason: '?' })),
+    correct:
+      (row.state === 'closed' && (await mayRun(new CorrectClosingNote(), { cause: `${row.cause}?` }))) ||
+      (row.state === 'false-alarm' && (await mayRun(new CorrectFalseAlarmReason(), { reason: `${row.cause}?` }))),
     call: isLive && member && calls.every(({ state }) => state === 'ended'),
     goLive: isLive && mayWrite(visit) && !(await visit.read(liveView)).page.get(row.key),
   };

@@ -2,6 +2,7 @@
 import { Injectable } from '@nestjs/common';
 import { h } from 'preact';
 import { renderLivePageSection } from '#chronicle/live/pages/section.tsx';
+import { listWordings } from '#community';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Commands, Secrets, type Html } from '#http';
 import { alertsView } from '#personal/alerts';
@@ -66,6 +67,8 @@ export class IncidentScreen {
       alarms,
       notes: all.flatMap((one) => listIncidentNotes(tables, one, visit.open)),
       fileOf: (hash) => defence.evidence.get(hash),
+      wordings: listWordings(tables.wording, row.key),
+      mayCorrect: may.correct,
       coming: response.coming,
       work: [response.countdowns, response.tasks, await Promise.all(calls)],
       aside: [h(ReportSections, { visit, reports }), response.hold, await Promise.all(livePages)],

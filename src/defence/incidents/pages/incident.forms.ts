@@ -1,7 +1,14 @@
-// Forms for closing an incident, and for editing alarm plans and the emergency number.
+// Forms for closing an incident and correcting its note, and for editing alarm plans and the emergency number.
 import { assertMembersOnly } from '#governance';
 import { notFound } from '#http';
-import { CloseFalseAlarm, CloseIncident, SaveAlarmPlan, SetEmergencyNumber } from '../incident.commands.ts';
+import {
+  CloseFalseAlarm,
+  CloseIncident,
+  CorrectClosingNote,
+  CorrectFalseAlarmReason,
+  SaveAlarmPlan,
+  SetEmergencyNumber,
+} from '../incident.commands.ts';
 import { findEmergencyNumber, incidentsView } from '../index.ts';
 import { defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
@@ -23,6 +30,24 @@ export const falseAlarmForm = commandForm(CloseFalseAlarm, {
   text: (words) => words.incidents.falseAlarm,
   sample: () => ({ reason: '?' }),
 });
+
+export const correctionForms = [
+  commandForm(CorrectClosingNote, {
+    path: 'incidents/:incident/closure/correction',
+    subject: requireIncident,
+    text: ({ incidents: { correct, close } }) => ({ ...correct, fields: close.fields }),
+    saved: ({ row: { cause, lost, change } }) =>
+      defined({ cause: cause ?? undefined, lost: lost ?? undefined, change: change ?? undefined }),
+    sample: ({ row }) => ({ cause: `${row.cause}?` }),
+  }),
+  commandForm(CorrectFalseAlarmReason, {
+    path: 'incidents/:incident/false-alarm/correction',
+    subject: requireIncident,
+    text: ({ incidents: { correct, falseAlarm } }) => ({ ...correct, fields: falseAlarm.fields }),
+    saved: ({ row }) => ({ reason: row.cause ?? '' }),
+    sample: ({ row }) => ({ reason: `${row.cause}?` }),
+  }),
+];
 
 export const planForm = commandForm(SaveAlarmPlan, {
   path: 'incidents/plans/:site',

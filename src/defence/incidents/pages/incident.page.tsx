@@ -2,16 +2,14 @@
 import { toChildArray, type ComponentChildren } from 'preact';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
-import { Section } from '#web/kit/section.tsx';
-import { UserText } from '#web/kit/written.tsx';
 import { EmergencyCallButton, PlanAdvice, SafetyAdvice } from './advice.tsx';
 import { KnownFold, NoteFold, type KnownProps } from './known.tsx';
 import { LocationForm } from './location.page.tsx';
+import { IncidentOutcomeSection, type OutcomeProps } from './outcome.tsx';
 import type { AlarmSite } from './sites.ts';
 import { incidentTitle, kindsByUrgency } from './subject.ts';
 
-interface Props extends KnownProps {
-  readonly site: AlarmSite | undefined;
+interface Props extends KnownProps, OutcomeProps {
   /** The sites to choose from, if the page should ask where the incident is. */
   readonly sitesToChoose: readonly AlarmSite[] | undefined;
   readonly number: string | null;
@@ -33,37 +31,6 @@ const FirstSteps = ({ visit, row, site, number }: Props) => (
     <PlanAdvice visit={visit} plan={site?.plan} />
   </section>
 );
-
-function IncidentOutcomeSection({ visit, row, site }: Props) {
-  const { outcome: words, states } = visit.words.incidents;
-  const isFalseAlarm = row.state === 'false-alarm';
-  const details = [
-    [isFalseAlarm ? words.reason : words.cause, row.cause],
-    [words.lost, row.lost],
-    [words.change, row.change],
-  ] as const;
-  return (
-    <Section class="outcome" title={isFalseAlarm ? states['false-alarm'] : words.title}>
-      <p class="soft">
-        {words.by({ name: visit.name(row.closedBy ?? ''), when: visit.say.dayAndTime(row.closedAt ?? row.openedAt) })}
-      </p>
-      {details.map(
-        ([label, text]) =>
-          text !== null && (
-            <>
-              <h3>{label}</h3>
-              <UserText>{text}</UserText>
-            </>
-          ),
-      )}
-      {row.lost !== null && site && !visit.isPast && (
-        <p class="soft">
-          {words.stock} <a href={site.href}>{site.name}</a>
-        </p>
-      )}
-    </Section>
-  );
-}
 
 export function IncidentPage(props: Props) {
   const { visit, row, sitesToChoose, number } = props;

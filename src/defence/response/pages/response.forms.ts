@@ -5,6 +5,7 @@ import { maySeeIncidents } from '../../incidents/index.ts';
 import { responseRejections, responseView } from '../index.ts';
 import {
   AddIncidentTask,
+  CorrectIncidentTask,
   FinishIncidentTask,
   GiveBackIncidentTask,
   LiftHold,
@@ -77,6 +78,13 @@ export const responseForms = [
     text: (words) => words.response.add,
     sample: () => ({ title: '…' }),
     next: ({ incident }) => `/incidents/${incident}#tasks`,
+  }),
+  commandForm(CorrectIncidentTask, {
+    ...taskFormOptions,
+    path: 'incidents/:incident/tasks/:task/correction',
+    text: ({ response: { correct, add } }) => ({ ...correct, fields: add.fields }),
+    saved: ({ title }) => ({ title }),
+    sample: ({ title }) => ({ title: `${title}…` }),
   }),
   commandForm(TakeIncidentTask, {
     ...taskFormOptions,

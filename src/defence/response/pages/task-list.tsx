@@ -3,8 +3,10 @@
 import type { ComponentChildren } from 'preact';
 import type { IncidentRow } from '../../incidents/index.ts';
 import { listTaskReports, type ResponseTables, type TaskRow } from '../index.ts';
+import { listWordings } from '#community';
 import type { Instant } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Corrected, CorrectLink } from '#web/kit/corrected.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -113,6 +115,18 @@ export function TaskList({ visit, tables, incident, tasks, addTask }: ListProps)
                 ? words.status.unfinished
                 : describeTaskStatus(visit, task)}
             </span>
+            {visit.viewer.member && !visit.isPast && (
+              <CorrectLink
+                visit={visit}
+                href={`/incidents/${task.incident}/tasks/${task.key}/correction`}
+                about={`title-${task.key}`}
+              />
+            )}
+            <Corrected
+              visit={visit}
+              wordings={listWordings(tables.wording, task.key)}
+              show={({ title }) => <UserText>{title}</UserText>}
+            />
             {listTaskReports(tables, task, visit.open).map(({ by, at, text }) => (
               <UserText class="small">
                 {visit.capitalisedName(by)}, {formatShortTime(visit, at)}:{' '}

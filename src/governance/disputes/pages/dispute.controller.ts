@@ -49,6 +49,7 @@ export class DisputePages {
     const joined = tables.dispute.list({ where: { heardIn: id }, limit: CLAIMS_PER_PAGE, ...(after && { after }) });
     const seen = {
       visit,
+      tables,
       vote,
       dispute,
       stage: disputeStageOf(dispute, vote),

@@ -1,8 +1,15 @@
-// Forms for opening or joining a dispute, correcting a complaint, answering it, and stepping aside.
-import { AnswerDispute, CorrectDispute, OpenDispute, StepAsideFromDispute } from '../dispute.commands.ts';
+// Forms for opening or joining a dispute, answering it, correcting either text, and stepping aside.
+import {
+  AnswerDispute,
+  CorrectDispute,
+  CorrectDisputeAnswer,
+  OpenDispute,
+  StepAsideFromDispute,
+} from '../dispute.commands.ts';
 import {
   disputesView,
   fewestBallotsToChangeOutcome,
+  findDispute,
   REMEDIES,
   type Certificate,
   type DisputeRow,
@@ -71,31 +78,47 @@ export const disputeForm = commandForm(OpenDispute, {
 async function loadDisputeClaim(visit: Visit) {
   const { title, row } = await loadProposalSubject(visit);
   const id = visit.params['dispute'] ?? '';
-  const claim = (await visit.read(disputesView)).dispute.get(id);
+  const tables = await visit.read(disputesView);
+  const claim = tables.dispute.get(id);
   if (claim?.proposal !== row.key || !(visit.viewer.member || claim.by === visit.viewer.person))
     return notFound('dispute', id);
-  return { title, href: disputePathOf(claim), claim };
+  return { title, href: disputePathOf(claim), tables, claim };
 }
 
 export const correctionForm = commandForm(CorrectDispute, {
   path: 'proposals/:proposal/disputes/:dispute/correction',
-  subject: loadDisputeClaim,
+  async subject(visit) {
+    const subject = await loadDisputeClaim(visit);
+    return { ...subject, reasons: visit.open(subject.claim.reasons) ?? '' };
+  },
   text: ({ disputes: { correct, open } }) => ({
     ...correct,
     fields: { reasons: open.fields.reasons, affected: open.fields.affected },
   }),
-  initial: ({ claim }, visit) => ({ affected: claim.affected, reasons: visit.open(claim.reasons) ?? '' }),
-  sample: ({ claim }) => ({ affected: claim.affected, reasons: '-' }),
+  saved: ({ claim, reasons }) => ({ affected: claim.affected, reasons }),
+  sample: ({ claim, reasons }) => ({ affected: claim.affected, reasons: `${reasons}-` }),
 });
 
 export const answerForm = commandForm(AnswerDispute, {
   path: 'proposals/:proposal/disputes/:dispute/answers',
   async subject(visit) {
     const subject = await loadDisputeClaim(visit);
-    return { ...subject, details: <Claim visit={visit} claim={subject.claim} /> };
+    return { ...subject, details: <Claim visit={visit} tables={subject.tables} claim={subject.claim} /> };
   },
   text: (words) => words.disputes.answer,
   sample: () => ({ statement: '-' }),
+});
+
+export const answerCorrectionForm = commandForm(CorrectDisputeAnswer, {
+  path: 'proposals/:proposal/disputes/:dispute/answers/correction',
+  async subject(visit) {
+    const { tables, claim, ...subject } = await loadDisputeClaim(visit);
+    const answers = findDispute(tables, visit, claim.proposal, claim.key)?.answers;
+    return { ...subject, statement: answers?.find(({ by }) => by === visit.viewer.person)?.statement ?? '' };
+  },
+  text: ({ disputes: { correct, answer } }) => ({ ...correct, title: correct.statementTitle, fields: answer.fields }),
+  saved: ({ statement }) => ({ statement }),
+  sample: ({ statement }) => ({ statement: `${statement}-` }),
 });
 
 export const stepAsideForm = commandForm(StepAsideFromDispute, {

@@ -1,11 +1,13 @@
 // The page of a disputed vote: the complaint, the count, the judges and their ruling.
 import {
   fewestBallotsToChangeOutcome,
+  listDisputeWordings,
   listUnheardIn,
   roleRequiredOf,
   type Certificate,
   type DisputeRow,
   type DisputeShown,
+  type DisputeTables,
   type Irregularity,
   type Opinion,
   type Panel,
@@ -26,6 +28,7 @@ import { DisputeLayout, JudgesSection, OpinionForm, Voice, VoicesSection } from 
 
 interface Props {
   readonly visit: Visit;
+  readonly tables: DisputeTables;
   readonly vote: ProposalRow;
   readonly dispute: DisputeShown;
   readonly stage: DisputeStage;
@@ -76,13 +79,10 @@ function MainButton(seen: Props) {
 }
 
 function RareActions(seen: Props) {
-  const { visit, vote, dispute, own } = seen;
+  const { visit, vote, dispute } = seen;
   const { disputes: words } = visit.words;
   return (
     <More visit={visit}>
-      {own && isBeingHeard(seen) && opinionsOf(dispute).length === 0 && (
-        <a href={`/proposals/${vote.key}/disputes/${own.key}/correction`}>{words.correct.title}</a>
-      )}
       {isBeingHeard(seen) && isReaderOnPanel(seen) && !ownOpinionOf(seen) && (
         <a href={`${disputePathOf(dispute)}/recusal`}>{words.stepAside.title}</a>
       )}
@@ -117,17 +117,33 @@ function Outcome(seen: Props) {
   );
 }
 
-export function Claim({ visit, claim }: { readonly visit: Visit; readonly claim: DisputeRow }) {
-  const { by, openedAt, reasons, affected } = claim;
+interface ClaimProps extends Pick<Props, 'visit' | 'tables'> {
+  readonly claim: DisputeRow;
+  readonly mayCorrect?: boolean;
+}
+
+export function Claim({ visit, tables, claim, mayCorrect = false }: ClaimProps) {
+  const { key, proposal, by, openedAt, reasons, affected } = claim;
   return (
-    <Voice visit={visit} who={visit.capitalisedName(by)} at={openedAt} text={visit.open(reasons) ?? null} isComplaint>
-      <p class="soft">{visit.words.disputes.affected({ count: affected, formatted: visit.say.number(affected) })}</p>
-    </Voice>
+    <Voice
+      visit={visit}
+      who={visit.capitalisedName(by)}
+      at={openedAt}
+      text={visit.open(reasons) ?? null}
+      affected={affected}
+      wordings={listDisputeWordings(tables, visit, key)}
+      correction={mayCorrect && `/proposals/${proposal}/disputes/${key}/correction`}
+      isComplaint
+    />
   );
 }
 
+const mayCorrectTextBy = (seen: Props, author: string): boolean =>
+  author === seen.visit.viewer.person && isBeingHeard(seen) && opinionsOf(seen.dispute).length === 0;
+
 /** Somebody who is no member reads only their own complaint. */
-function Statements({ visit, dispute, stage, claims, own }: Props) {
+function Statements(seen: Props) {
+  const { visit, tables, dispute, stage, claims, own } = seen;
   const { disputes: words } = visit.words;
   const { member } = visit.viewer;
   if (!member && !own) return <p class="soft">{words.membersOnly}</p>;
@@ -143,7 +159,7 @@ function Statements({ visit, dispute, stage, claims, own }: Props) {
         {words.asks[dispute.remedy as Remedy]}
       </p>
       {(member ? claims.rows : own ? [own] : []).map((claim) => (
-        <Claim visit={visit} claim={claim} />
+        <Claim visit={visit} tables={tables} claim={claim} mayCorrect={mayCorrectTextBy(seen, claim.by)} />
       ))}
       {member ? (
         <>
@@ -155,8 +171,15 @@ function Statements({ visit, dispute, stage, claims, own }: Props) {
             label={words.moreClaims}
             class="foot"
           />
-          {dispute.answers.map(({ by, statement, at }) => (
-            <Voice visit={visit} who={visit.capitalisedName(by)} at={at} text={statement} />
+          {dispute.answers.map(({ by, statement, at, wordings }) => (
+            <Voice
+              visit={visit}
+              who={visit.capitalisedName(by)}
+              at={at}
+              text={statement}
+              wordings={wordings}
+              correction={mayCorrectTextBy(seen, by) && `${disputePathOf(dispute)}/answers/correction`}
+            />
           ))}
         </>
       ) : (

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Finding, JudgeRole } from '#governance';
 import type { Instant } from '#kernel';
+import { Corrected, CorrectLink, type Wording } from '#web/kit/corrected.tsx';
 import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Badge, ListItem } from '#web/kit/list.tsx';
@@ -80,25 +81,47 @@ export function DisputeLayout({ visit, dispute, subject, actions, outcome, child
   );
 }
 
-interface VoiceProps {
+/** What somebody said. */
+interface Said {
+  /** Null if it was erased. */
+  readonly text: string | null;
+  /** How many ballots a complaint about a vote says were affected. */
+  readonly affected?: number | null;
+}
+
+interface VoiceProps extends Said {
   readonly visit: Visit;
   readonly who: string;
   readonly at: Instant;
-  /** Null if it was erased. */
-  readonly text: string | null;
   readonly isComplaint?: boolean;
+  readonly wordings?: readonly (Said & Wording)[];
+  /** The path of the form that corrects it, if the reader can use that. */
+  readonly correction?: string | false;
   readonly children?: ComponentChildren;
 }
 
 /** A complaint, an answer or a judge's opinion. */
-export const Voice = ({ visit, who, at, text, isComplaint, children }: VoiceProps) => (
-  <article class={isComplaint ? 'dispute-voice complains' : 'dispute-voice'}>
-    <h3>{who}</h3>
-    <p class="soft">{visit.say.dayAndTime(at)}</p>
-    {text === null ? <p class="soft">{visit.words.disputes.erased}</p> : <UserText>{text}</UserText>}
-    {children}
-  </article>
-);
+export function Voice({ visit, who, at, isComplaint, wordings = [], correction, children, ...said }: VoiceProps) {
+  const { disputes: words } = visit.words;
+  const show = ({ text, affected = null }: Said) => (
+    <>
+      {text === null ? <p class="soft">{words.erased}</p> : <UserText>{text}</UserText>}
+      {affected !== null && (
+        <p class="soft">{words.affected({ count: affected, formatted: visit.say.number(affected) })}</p>
+      )}
+    </>
+  );
+  return (
+    <article class={isComplaint ? 'dispute-voice complains' : 'dispute-voice'}>
+      <h3>{who}</h3>
+      <p class="soft">{visit.say.dayAndTime(at)}</p>
+      {show(said)}
+      {correction && <CorrectLink visit={visit} href={correction} />}
+      <Corrected visit={visit} wordings={wordings} show={show} />
+      {children}
+    </article>
+  );
+}
 
 interface VoicesProps {
   readonly visit: Visit;

@@ -38,13 +38,18 @@ function describeAuthor({ names, words }: Telling, { by, party }: Pick<Statement
   return side === undefined ? name : words.caseFiles.account.speaksFor({ name, party: side });
 }
 
-function quoteStatement({ summary, words, say }: Telling, opening: string, statement: StatementFound): Drafts {
+const describeCorrection = ({ words, say }: Telling, correctedAt: number | undefined) =>
+  correctedAt !== undefined && words.caseFiles.account.textCorrected({ day: say.full(correctedAt) });
+
+function quoteStatement(telling: Telling, opening: string, statement: StatementFound): Drafts {
+  const { summary, words, say } = telling;
   const { account } = words.caseFiles;
-  const { position, affected, files = 0 } = statement;
+  const { position, correctedAt, affected, files = 0 } = statement;
   const quote = summary.disclosed?.statements[position];
   const details = joinSentences(
     affected !== undefined && account.affected({ count: affected, formatted: say.number(affected) }),
     files > 0 && account.attached({ count: files }),
+    describeCorrection(telling, correctedAt),
   );
   return quote === undefined
     ? [joinSentences(opening, details, account.textLeftOut)]
@@ -75,7 +80,11 @@ function tellComplaint(telling: Telling, dispute: Dispute): Drafts {
   const { words, say, names } = telling;
   const { account } = words.caseFiles;
   const { hearing, claim } = dispute;
-  if (!hearing) return [describeDemand(telling, dispute, claim), claim?.text !== undefined && { quote: claim.text }];
+  if (!hearing)
+    return [
+      joinSentences(describeDemand(telling, dispute, claim), describeCorrection(telling, claim?.correctedAt)),
+      claim?.text !== undefined && { quote: claim.text },
+    ];
   const { complaints, unlisted, named } = hearing;
   const later = dispute.remedy ? account.joined : account.added;
   return [

@@ -8,7 +8,14 @@ import {
   type Selection,
   type Subject,
 } from '../index.ts';
-import { disputesView, protocolStatusView, type Irregularity, type Measure, type Remedy } from '#governance';
+import {
+  disputesView,
+  listDisputeWordings,
+  protocolStatusView,
+  type Irregularity,
+  type Measure,
+  type Remedy,
+} from '#governance';
 import { defined, msOf } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
@@ -34,15 +41,20 @@ async function findPartInCase(visit: Visit, id: string, { findings }: Selection)
 async function findPartInVote(visit: Visit, proposal: string, { findings }: Selection): Promise<Part | undefined> {
   const { person, member } = visit.viewer;
   if (person === undefined) return undefined;
-  const own = [...(await visit.read(disputesView)).dispute.scan({ proposal, by: person })];
+  const tables = await visit.read(disputesView);
+  const own = [...tables.dispute.scan({ proposal, by: person })];
   if (!member) {
+    const lastCorrectedAt = (claim: string): number | undefined => {
+      const last = listDisputeWordings(tables, visit, claim).at(-1);
+      return last && msOf(last.at);
+    };
     const claims = own.map(({ key, heardIn, openedAt, irregularity, remedy, reasons }): OwnClaim => ({
       dispute: heardIn ?? key,
       by: person,
       time: msOf(openedAt),
       ground: irregularity as Irregularity,
       remedy: remedy as Remedy,
-      ...defined({ text: visit.open(reasons) }),
+      ...defined({ text: visit.open(reasons), correctedAt: lastCorrectedAt(key) }),
     }));
     return claims.length === 0 ? undefined : { hearings: [], others: [person], claims };
   }

@@ -109,6 +109,8 @@ function Statements({ visit, tables, row, statements }: Props) {
       ? visit.name(party)
       : visit.words.cases.statement.speaksFor({ name, party: visit.name(party) });
   };
+  const mayCorrect = ({ by }: StatementRow): boolean =>
+    by === visit.viewer.person && row.state === 'open' && row.opinions.length === 0 && !visit.isPast;
   return (
     <VoicesSection visit={visit} isOpen={row.state === 'open'} named={row.named} silent={partiesWithoutStatement(row)}>
       {statements.map((one) => (
@@ -117,6 +119,8 @@ function Statements({ visit, tables, row, statements }: Props) {
           who={formatAuthor(one)}
           at={one.at}
           text={one.statement}
+          wordings={one.wordings}
+          correction={mayCorrect(one) && `/cases/${row.key}/statements/${one.key}/correction`}
           isComplaint={one.by === row.by || (one.party === row.party && !row.named.includes(one.by))}
         >
           {one.evidence.length > 0 && (

@@ -1,6 +1,13 @@
 // Pages and forms for cases.
 import { Controller } from '@nestjs/common';
-import { AddCaseStatement, GiveCaseOpinion, OpenCase, StepAsideFromCase, WithdrawCase } from '../case.commands.ts';
+import {
+  AddCaseStatement,
+  CorrectCaseStatement,
+  GiveCaseOpinion,
+  OpenCase,
+  StepAsideFromCase,
+  WithdrawCase,
+} from '../case.commands.ts';
 import { caseById, casesView, listCaseStatements, type CaseRow } from '../index.ts';
 import { CaseOutlooks } from '../outlook.service.ts';
 import { assertMembersOnly } from '#governance';
@@ -139,6 +146,23 @@ async function loadCaseSubject(visit: Visit) {
   const row = await requireCase(visit);
   return { title: describeSubject(visit, await readSubjectTables(visit), row).title, href: `/cases/${row.key}` };
 }
+
+export const correctionForm = commandForm(CorrectCaseStatement, {
+  path: 'cases/:case/statements/:key/correction',
+  async subject(visit) {
+    const key = visit.params['key'] ?? '';
+    const statements = listCaseStatements(await visit.read(casesView), await requireCase(visit), visit.open);
+    const { statement } = statements.find((one) => one.key === key) ?? notFound('statement', key);
+    return { ...(await loadCaseSubject(visit)), statement: statement ?? '' };
+  },
+  text: ({ disputes: { correct }, cases: { statement } }) => ({
+    ...correct,
+    title: correct.statementTitle,
+    fields: { statement: { label: statement.label, hint: statement.hint } },
+  }),
+  saved: ({ statement }) => ({ statement }),
+  sample: ({ statement }) => ({ statement: `${statement}?` }),
+});
 
 export const stepAsideForm = commandForm(StepAsideFromCase, {
   path: 'cases/:case/recusal',

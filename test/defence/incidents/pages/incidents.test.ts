@@ -75,6 +75,27 @@ test('a plan says what to do and whom to call, and the incident leads Today unti
   expect((await mara.open(`/record?about=${path.split('/').at(-1)}`)).text).toContain('raised the alarm at East yard');
 });
 
+test('a corrected closing note is shown and found, and a form that is out of date overwrites nothing', async () => {
+  const path = await taps(mara, '/alarm', 'other');
+  await kim.send(`${path}/closure`, { cause: 'A blocked gutter.', lost: 'Two sacks' });
+  const [form, closed] = [`${path}/closure/correction`, await town.head()];
+  expect((await kim.open(path)).html).toContain(`href="${form}"`);
+  expect((await mara.open(path)).html).not.toContain(form);
+  const fields = fieldsOn((await kim.open(form)).html, form);
+  expect(fields).toMatchObject({ cause: 'A blocked gutter.', lost: 'Two sacks' });
+  await town.does(town.zara, `PUT ${path}/closure`, { cause: 'A cracked skylight.' });
+  await town.shown();
+  const late = await kim.send(form, { ...fields, cause: 'Hail.' });
+  expect(late.text).toMatch(/Saved in the meantime.*A cracked skylight.*Hail\./);
+
+  expect((await mara.open(path)).text).toMatch(
+    /Closed by Kim .* A cracked skylight\. Corrected by Zara .* Earlier wording, by Kim .* gutter\. Material lost Two/,
+  );
+  expect((await mara.open('/search?q=skylight')).html).toContain(path);
+  expect((await mara.open('/search?q=gutter')).html).not.toContain(path);
+  expect((await kim.open(`${path}?asOf=${closed}`)).text).not.toMatch(/skylight|Correct/);
+});
+
 test('an alarm from Today asks for its place, and joins the incident there with its notes, tasks and helpers', async () => {
   const there = await taps(kim, `/alarm/${town.place}`, 'leak');
   const path = await taps(mara, '/alarm', 'hurt');

@@ -98,6 +98,28 @@ describe('a task', () => {
     expect((await mara.open(path)).text).toContain('Shut the valve Nobody yet.');
   });
 
+  test('is corrected by any member, and keeps its taker, its deadline and its earlier wording', async () => {
+    const { path } = await alarmAt('Wash house');
+    const task = await added(path, 'Open the blue tap');
+    await mara.send(`${task}/take`, { minutes: '10' });
+    const form = `${task}/correction`;
+    const fields = fieldsOn((await zara.open(form)).html, form);
+    expect((await zara.send(form, fields)).text).toContain('This correction changes nothing');
+    await zara.send(form, { ...fields, title: 'Open the red tap' });
+    expect((await mara.open('/')).text).toContain('Your task: Open the red tap');
+    await town.passes({ minutes: 10 });
+    await kim.send(`${task}/finish`);
+    expect(logged('IncidentTaskOverdue').at(-1)?.data).toMatchObject({ title: 'Open the red tap' });
+
+    await town.does(town.kim, `POST ${path}/closure`, { cause: 'Air in the pipe.' });
+    await town.does(town.mara, `PUT ${task}`, { title: 'Open both taps' });
+    await town.shown();
+    expect((await kim.open(path)).text).toMatch(
+      /Open both taps Done\. Kim.* Corrected by Mara .* by Zara .* the red tap .* by Kim .* the blue tap/,
+    );
+    expect(await refusalOf(town.rana, `PUT ${task}`, { title: 'Leave it' })).toBe('MayNotRespond');
+  });
+
   test('is left alone once its incident is closed', async () => {
     const { path } = await alarmAt('Boiler room');
     const task = await added(path, 'Call the plumber');

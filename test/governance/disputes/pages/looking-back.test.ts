@@ -37,6 +37,9 @@ describe('a dispute', () => {
     const correction = `${dispute}/correction`;
     expect((await iva.open(dispute)).html).toContain(`href="${correction}"`);
     expect((await mara.open(correction)).status).toBe(403);
+    expect((await iva.send(correction, { affected: '1', reasons: COMPLAINT.reasons })).text).toContain(
+      'changes nothing',
+    );
     await iva.send(correction, { affected: '2', reasons: 'Two <b>tellers</b> were cousins.' });
 
     const joining = fieldsOn((await mara.open(`${form}?join=${dispute.split('/').at(-1)}`)).html, form);
@@ -44,6 +47,7 @@ describe('a dispute', () => {
     expect((await mara.open(location ?? '')).location).toBe(dispute);
     const { text } = await mara.open(dispute);
     expect(text).toMatch(/Iva .* Two <b>tellers<\/b> were cousins\. .* Mara .* I saw it too\./);
+    expect(text).toMatch(/Corrected by Iva .* Earlier wording, by Iva .* It went too fast\. Says that at least one/);
     expect(text).toContain('Zara has not given an opinion yet.');
     expect(text).not.toMatch(/Join this dispute|Give my opinion/);
   });
@@ -79,7 +83,7 @@ describe('a dispute', () => {
       await as(town.mara)
     ).open(`${proposal.replace('/proposals', '/case-files/vote')}?with=names`);
     expect(text).toMatch(
-      /Iva disputed .* 2 ballots .* were cousins\. Mara joined .* I saw it too\..*The recount gave the same/,
+      /Iva disputed .* 2 ballots .* corrected their text .* were cousins\. Mara joined .* I saw it too\..*The recount gave the same/,
     );
     expect(html).not.toContain(COMPLAINT.reasons);
   });
@@ -110,20 +114,28 @@ describe('a dispute', () => {
 
     expect((await zara.open('/?waits=all')).html).toContain(`href="${path}/answers"`);
     expect((await zara.open(`${path}/answers`)).text).toContain(COMPLAINT.reasons);
-    await zara.send(`${path}/answers`, { statement: 'I counted twice.' });
+    await zara.send(`${path}/answers`, { statement: 'I counted once.' });
+    const correction = `${path}/answers/correction`;
+    expect((await zara.open(path)).html).toContain(`href="${correction}"`);
+    expect((await mara.open(path)).html).not.toContain(`href="${correction}"`);
+    const form = fieldsOn((await zara.open(correction)).html, correction);
+    expect(form).toMatchObject({ statement: 'I counted once.' });
+    await zara.send(correction, { ...form, statement: 'I counted twice.' });
     expect((await zara.open('/?waits=all')).html).not.toContain(`href="${path}/answers"`);
-    expect((await (await as(town.rana)).open(path)).text).not.toMatch(/counted twice|Zara/);
+    expect((await (await as(town.rana)).open(path)).text).not.toMatch(/I counted|Zara/);
 
     const { lot } = await town.reads<{ lot: { arbiters: string[] } }>(town.mara, path);
     expect([[town.kim.id], [town.lee.id]]).toContainEqual(lot.arbiters);
     const judge = await browserOf(town.service, lot.arbiters.join());
-    expect((await judge.open(path)).text).toMatch(/I counted twice\..*Give my opinion.*Iva stepped aside\./);
+    expect((await judge.open(path)).text).toMatch(
+      /I counted twice\. Corrected by Zara .* I counted once\..*Give my opinion.*Iva stepped aside\./,
+    );
     await judge.send(`${path}/opinions`, { finding: 'rejected', reasons: 'She did.' });
     expect((await mara.open(`/case-files/vote/${page.key}`)).text).toMatch(
       /The complainant disputed this vote .* names person A\..*Judge 1 rejected the complaint: She did\..*draw gives the same judges/,
     );
     expect((await zara.open(`/case-files/vote/${page.key}?with=names`)).text).toMatch(
-      /Mara disputed this vote .* It went too fast\..*Zara answered .* I counted twice\./,
+      /Mara disputed this vote .* It went too fast\..*Zara answered .* corrected their text .* I counted twice\./,
     );
     expect((await iva.open(`/case-files/vote/${page.key}?with=names`)).status).toBe(403);
   });
@@ -154,9 +166,12 @@ test('an outside party’s case file has its own complaint about a vote, and not
   const [rana, mara] = [await as(town.rana), await as(town.mara)];
   const claim = { irregularity: 'procedure', affected: '1', remedy: 'annul' };
   await mara.send(`/proposals/${page.key}/dispute`, { ...claim, reasons: 'The hall was locked.' });
-  await rana.send(`/proposals/${page.key}/dispute`, { ...claim, reasons: 'We were not invited.' });
+  const { location } = await rana.send(`/proposals/${page.key}/dispute`, { ...claim, reasons: 'We came late.' });
+  await rana.send(`${location}/correction`, { affected: '1', reasons: 'We were not invited.' });
   const { text, html } = await rana.open(`/case-files/vote/${page.key}?with=names`);
-  expect(text).toMatch(/Rana disputed this vote .* We were not invited\..*still waiting for a ruling/);
+  expect(text).toMatch(
+    /Rana disputed this vote .* corrected their text .* We were not invited\..*still waiting for a ruling/,
+  );
   expect(html).not.toMatch(/Mara|hall was locked/);
 });
 

@@ -100,6 +100,30 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
   expect(await rana.open(formFor(named))).toMatchObject({ status: 409, text: expect.stringContaining('it is final') });
 });
 
+test('a corrected complaint keeps its place, and both sides and the case file see that it was corrected', async () => {
+  const path = await opens(rana, await sale());
+  await kim.send(`${path}/statements`, { statement: 'Our scale is old.' });
+  const before = await town.head();
+  const [, form = ''] = /class="correct[^>]*href="([^"]+)"/.exec((await rana.open(path)).html) ?? [];
+  expect((await kim.open(path)).html).not.toContain(form);
+  expect((await kim.open(form)).status).toBe(403);
+  const fields = fieldsOn((await rana.open(form)).html, form);
+  expect((await rana.send(form, fields)).text).toContain('This correction changes nothing');
+  await rana.send(form, { ...fields, statement: 'It was 80 kg.' });
+
+  const history = /It was 80 kg\. (Correct )?Corrected by Rana .* It was <b>90<\/b> kg\..* Our scale is old/;
+  for (const reader of [rana, kim]) expect((await reader.open(path)).text).toMatch(history);
+  expect((await kim.open(`${path}?asOf=${before}`)).text).not.toMatch(/80 kg|Correct/);
+  const { text, html } = await kim.open(`${path.replace('/cases', '/case-files/case')}?with=names`);
+  expect(text).toMatch(/Rana, speaking for Meridian, .* They corrected their text on .* It was 80 kg\./);
+  const { disclosed } = verifyCaseFile(Buffer.from(html), await keyShownTo(kim), catalogue).summary;
+  expect(Object.values(disclosed?.statements ?? {}).toSorted()).toEqual(['It was 80 kg.', 'Our scale is old.']);
+
+  await zara.send(`${path}/opinions`, { finding: 'upheld', reasons: 'The scale is off.' });
+  expect((await rana.open(path)).html).not.toContain(form);
+  await rana.send(`${path}/withdrawal`);
+});
+
 describe('the case file of a disputed handover', () => {
   let file: string;
   beforeAll(async () => {
@@ -155,8 +179,10 @@ describe('the case file of a disputed handover', () => {
 
 test('a case file leaves out the name and words of somebody who was erased, even as of an earlier moment', async () => {
   const edda = await town.member('Edda', ['keeper']);
-  const complaint = { lot: await town.lot(material, 5), statement: 'The crate was cracked.' };
+  const complaint = { lot: await town.lot(material, 5), statement: 'The lid was cracked.' };
   const id = await town.makes(edda, 'POST /cases', complaint);
+  const { statements } = await town.reads<{ statements: [{ key: string }] }>(edda, `/cases/${id}`);
+  await town.does(edda, `PUT /cases/${id}/statements/${statements[0].key}`, { statement: 'The crate was cracked.' });
   await town.shown();
   const file = `/case-files/case/${id}?with=names&asOf=${logged().at(-1)?.position}`;
   expect((await kim.open(file)).text).toMatch(/Edda, .* The crate was cracked/);
@@ -170,6 +196,7 @@ test('a case file leaves out the name and words of somebody who was erased, even
   const { text, html } = await kim.open(file);
   expect(text).toMatch(/The complainant, .* What they wrote is not in this copy/);
   expect(html).not.toMatch(/Edda|cracked/);
+  expect((await kim.open(`/cases/${id}`)).text).toMatch(/has been erased\. Corrected by .* has been erased\./);
 });
 
 test('the other side, the judges and the complainant each get their letters', async () => {

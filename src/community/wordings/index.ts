@@ -1,0 +1,2 @@
+export * from './correction.ts';
+export * from './wordings.rows.ts';

@@ -1,0 +1,21 @@
+// The response schema for the wordings of a corrected text.
+import { rowOf } from '#http';
+import type { Columns, FactTable } from '#runtime';
+
+export const PERSONAL_WORDING = { type: ['string', 'null'], description: 'The text; null if it was erased.' };
+
+/** @param columns describes those that hold what was written */
+export const wordingsOf = <C extends Columns>(
+  table: FactTable<C>,
+  columns: { readonly [K in keyof C | 'key']?: object | string },
+) => ({
+  type: 'array',
+  items: rowOf(table, {
+    key: 'A unique key for this row.',
+    of: 'The key of the text that this is a wording of.',
+    by: 'Id of the person who wrote this wording.',
+    at: 'When it was written.',
+    ...columns,
+  }),
+  description: 'Every wording, oldest first, ending with the present one. Empty unless the text was corrected.',
+});

@@ -1,0 +1,66 @@
+// Rules for correcting a complaint about a vote, or an answer to it. Only its author can.
+import { checkCorrection, type PersonalTextComparison } from '#community';
+import { accept, decider, refuse, type Act, type Decision, type Instant, type Rejection } from '#kernel';
+import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
+import type { CorrectDispute, CorrectDisputeAnswer } from './dispute.commands.ts';
+import type { DisputeEvent } from './dispute.events.ts';
+import { checkRemedy, disputes, findClaim, isAwaitingRuling, type Dispute, type Disputes } from './dispute.ts';
+import { disputeRejections } from './rejections.ts';
+
+interface Context extends PersonalTextComparison, Act {
+  readonly proposal: Proposal;
+}
+
+/**
+ * The text that an arbiter judged must not change. So any opinion blocks a correction, even one that was given before
+ * the text was written.
+ */
+function checkNotJudged(dispute: Dispute, vote: ExistingProposal, now: Instant): Rejection | undefined {
+  if (!isAwaitingRuling(dispute, vote, now)) return disputeRejections.DisputeSettled({ until: dispute.until });
+  return dispute.opinions.length > 0 ? disputeRejections.HeardAlready() : undefined;
+}
+
+export const disputeCorrectionDecider = decider<DisputeEvent, Disputes>()({
+  ...disputes,
+  name: 'correcting-disputes',
+  decide: {
+    CorrectDispute(
+      { dispute: claim, affected, reasons }: CorrectDispute,
+      state,
+      { proposal, isSamePersonalText, actor: by, now }: Context,
+    ): Decision<DisputeEvent> {
+      const dispute = state.find((one) => findClaim(one, claim));
+      const made = dispute && findClaim(dispute, claim);
+      if (!dispute || !made || proposal.status === 'absent') return refuse(disputeRejections.NoSuchDispute());
+      if (made.by !== by) return refuse(disputeRejections.NotTheDisputant());
+      const fault =
+        checkNotJudged(dispute, proposal, now) ??
+        checkRemedy(dispute.remedy, affected, proposal.certificate) ??
+        checkCorrection(made, affected === made.affected && isSamePersonalText(reasons, made.reasons));
+      if (fault) return refuse(fault);
+      return accept({
+        type: 'DisputeCorrected',
+        data: { proposal: proposal.proposal, dispute: dispute.dispute, claim, by, affected, reasons },
+      });
+    },
+
+    CorrectDisputeAnswer(
+      { dispute: id, statement }: CorrectDisputeAnswer,
+      state,
+      { proposal, isSamePersonalText, actor: by, now }: Context,
+    ): Decision<DisputeEvent> {
+      const dispute = state.find((one) => one.dispute === id);
+      if (!dispute || proposal.status === 'absent') return refuse(disputeRejections.NoSuchDispute());
+      const given = dispute.answers[by];
+      if (!given) return refuse(disputeRejections.NoAnswerToCorrect());
+      const fault =
+        checkNotJudged(dispute, proposal, now) ??
+        checkCorrection(given, isSamePersonalText(statement, given.statement));
+      if (fault) return refuse(fault);
+      return accept({
+        type: 'DisputeAnswerCorrected',
+        data: { proposal: proposal.proposal, dispute: id, by, statement },
+      });
+    },
+  },
+});

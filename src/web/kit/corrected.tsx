@@ -1,0 +1,48 @@
+// What stands beside a text that can be corrected: the link to do so, and its earlier wordings.
+import type { ComponentChildren } from 'preact';
+import type { Instant } from '#kernel';
+import type { Visit } from '../visit.ts';
+
+interface LinkProps {
+  readonly visit: Visit;
+  readonly href: string;
+  /** The id of the element with the text. It tells screen readers which of several links this is. */
+  readonly about?: string;
+}
+
+export const CorrectLink = ({ visit, href, about }: LinkProps) => (
+  <a class="correct no-print" href={href} aria-describedby={about}>
+    {visit.words.form.corrected.link}
+  </a>
+);
+
+export interface Wording {
+  readonly by: string;
+  readonly at: Instant;
+}
+
+interface Props<W> {
+  readonly visit: Visit;
+  /** Oldest first, ending with the present one. Empty if the text was never corrected. */
+  readonly wordings: readonly W[];
+  readonly show: (wording: W) => ComponentChildren;
+}
+
+/** Says who last corrected a text, and unfolds to its earlier wordings, newest first. */
+export function Corrected<W extends Wording>({ visit, wordings, show }: Props<W>) {
+  const { corrected: words } = visit.words.form;
+  const [present, ...earlier] = wordings.toReversed();
+  if (!present) return null;
+  const signed = ({ by, at }: W) => ({ name: visit.name(by), when: visit.say.dayAndTime(at) });
+  return (
+    <details class="corrected">
+      <summary>{words.by(signed(present))}</summary>
+      {earlier.map((wording) => (
+        <div>
+          <p class="soft">{words.earlier(signed(wording))}</p>
+          {show(wording)}
+        </div>
+      ))}
+    </details>
+  );
+}
