@@ -1,5 +1,5 @@
 import { CommandHandler } from '@nestjs/cqrs';
-import { signInDecider, signInStream } from '#community';
+import { person, personStream, signInDecider, signInStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type StreamsOf } from '#runtime';
@@ -12,7 +12,13 @@ const actorSubscriptionStream = (_: object, { actor }: Act): string => subscript
 
 const browserStreams: StreamsOf<typeof subscriptionDecider> = {
   stream: actorSubscriptionStream,
-  context: (_, load, { actor }) => ({ browsers: load(signInDecider, signInStream(actor)) }),
+  context(_, load, { actor }) {
+    const own = load(signInDecider, signInStream(actor));
+    // The device with which somebody was let back in is signed in under their new identity.
+    const { identity } = load(person, personStream(actor));
+    const relinked = identity === undefined ? [] : load(signInDecider, signInStream(identity)).devices;
+    return { browsers: { ...own, devices: [...own.devices, ...relinked] } };
+  },
 };
 
 @CommandHandler(SwitchPushOn)

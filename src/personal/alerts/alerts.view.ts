@@ -13,6 +13,8 @@ export interface Device extends Subscription {
 const tables = {
   /** Keyed by person. Only people with at least one device have a row. */
   subscriber: temporal({ devices: 'json' }),
+  /** Whose a relinked identity is, keyed by the identity. Its first device signs out under that id. */
+  relinked: temporal({ person: 'text' }),
   /** Keyed by `<alert>/<receiver>`. */
   delivery: temporal(
     {
@@ -63,7 +65,7 @@ function addDeliveries({ data, time }: Recorded<Extract<AlertEvent, { type: 'Ale
 
 export const alertsView = view<AlertEvent | PersonErased | PersonEvent | SignInEvent | SubscriptionEvent>()({
   name: 'alerts',
-  version: 2,
+  version: 3,
   tables,
   project: {
     PushSwitchedOn: ({ data: { person, ...device }, time }, rows) =>
@@ -72,8 +74,13 @@ export const alertsView = view<AlertEvent | PersonErased | PersonEvent | SignInE
       changeDevices(rows, person, (devices) => devices.filter((one) => one.subscription !== subscription)),
     // Signing a browser out also ends its push subscription, so that a lost or borrowed phone stops showing alarms.
     SignedOut: ({ data: { person, signIn } }, rows) =>
-      changeDevices(rows, person, (devices) => devices.filter((one) => one.signIn !== signIn)),
-    IdentityReplaced: ({ data: { person } }, rows) => changeDevices(rows, person, () => []),
+      changeDevices(rows, rows.relinked.current(person)?.person ?? person, (devices) =>
+        devices.filter((one) => one.signIn !== signIn),
+      ),
+    IdentityReplaced({ data: { person, identity } }, rows) {
+      changeDevices(rows, person, () => []);
+      if (!rows.relinked.current(identity)) rows.relinked.open(identity, { person });
+    },
     PersonErased: ({ data: { person } }, rows) => changeDevices(rows, person, () => []),
     AlertSent: addDeliveries,
   },

@@ -32,15 +32,15 @@ interface Props {
 export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup }: Props) {
   const { today, decisions } = visit.words;
   const { toDos, notes, news, lately, comingUp } = shown;
-  const checklist = renderChecklist(visit, steps, toDos.length === 0);
+  const ownRelinking = renderOwnRelinking(visit);
+  const count = toDos.length + (ownRelinking ? 1 : 0);
+  const checklist = renderChecklist(visit, steps, count === 0);
   const sentence =
     describeFounding(visit) ??
-    (checklist && toDos.length === 0 && today.guide.headline({ community: visit.community?.name ?? '' }));
+    (checklist && count === 0 && today.guide.headline({ community: visit.community?.name ?? '' }));
   // Comments on the reader's own ideas and proposals must not be pushed off a phone's screen by hints.
   const isNewsFirst = news.some(({ subject }) => notes.has(subject));
   const newsSection = renderEntries(visit, today.news.title, news);
-  const ownRelinking = renderOwnRelinking(visit);
-  const count = toDos.length + (ownRelinking ? 1 : 0);
   const isIdle = !sentence && visit.viewer.member && count === 0;
   return (
     <>

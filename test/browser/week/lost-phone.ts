@@ -18,7 +18,7 @@ async function callVoteOnRecall({ zara, iva, mara }: Group): Promise<string> {
   await sees(zara, 'Only Oren can confirm this');
   await zara.getByText('Has Oren vanished?').click();
   await follow(zara, 'Propose to recall Oren');
-  await zara.getByLabel('What and why?').fill('Nobody has heard from him.');
+  await zara.getByLabel('Why?').fill('Nobody has heard from him.');
   await submit(zara, 'See what it would do');
   await submit(zara, 'Submit it');
   for (const member of [iva, mara]) {
@@ -64,11 +64,9 @@ export async function losePhone(group: Group): Promise<void> {
   await sees(oren, 'That was not me. Stop it');
 
   await sees(phone, 'You have been recognised.');
-  const comeBack = phone.url();
+  // The page would reload by itself while the day passes.
   await phone.goto('about:blank');
   await passes({ days: 1 });
-  await phone.goto(comeBack);
-  await submit(phone, 'This is me');
   await phone.goto(vote);
   await sees(phone, 'That ballot stands, and cannot be changed or withdrawn.');
   expect(await phone.getByRole('button', { name: 'Cast my vote' }).count()).toBe(0);

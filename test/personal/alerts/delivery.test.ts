@@ -10,7 +10,7 @@ import { createLogger } from '#engine/http/opening';
 import { SYSTEM_ACTOR } from '#kernel';
 import { Dispatcher } from '#personal/alerts/dispatch';
 import type { Submission } from '#runtime';
-import { browserOf } from '../../support/plain-browser.ts';
+import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { startTestService } from '../../support/service.ts';
 import { until } from '../../support/until.ts';
 import type { Somebody } from '../../support/person.ts';
@@ -483,6 +483,27 @@ describe('on My page', () => {
     expect(titlesOn(phone)).toEqual(['Alarm: Zu heiß – Roof']);
     const stored = town.service.service.stores.log.readAll(Number(renewal.body['position']) - 1);
     expect(JSON.stringify(stored)).not.toContain(phone.subscription.auth);
+  });
+
+  test('the phone with which somebody was let back in gets alerts instead of the lost one, until it signs out', async () => {
+    const [noor, lost, found] = [await town.member('Noor'), receivers.phone('lost'), receivers.phone('found')];
+    await town.does(noor, 'POST /my-page/push', lost.subscription);
+    const [path, browser] = [`/persons/${noor.id}/relinking`, new Browser(town.service.url)];
+    await browser.send(`/return/${noor.id}`, {
+      code: (await town.does(town.zara, `POST ${path}`)).body.code as string,
+    });
+    const [{ claimedBy }] = (await town.oren.reads('/relinkings', await town.head())).body.rows;
+    await does(town.oren, `POST ${path}/confirmation`, { identity: claimedBy[0] });
+    await passes({ days: 7 });
+    const signIn = /name="signIn" value="([^"]+)"/.exec((await browser.open('/my-page')).html)?.[1] ?? '';
+    expect((await browser.send('/my-page/push', { ...found.subscription, signIn })).status).toBe(303);
+    await later();
+    await alarmAt('Loft', [noor]);
+    await passes({});
+    await browser.send('/sign-out');
+    await alarmAt('Cellar', [noor]);
+    await passes({});
+    expect([lost, found].map((phone) => phone.shown().length)).toEqual([0, 1]);
   });
 
   test('an address that is not public is refused', async () => {

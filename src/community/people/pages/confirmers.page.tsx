@@ -58,7 +58,7 @@ export function WhoConfirms({ visit, of }: Props) {
   return (
     <>
       <p>{words.only({ steward })}</p>
-      <details>
+      <details class="vanished">
         <summary>{words.vanished({ steward })}</summary>
         <VoteOnStewards visit={visit} steward={wouldRecallHelp(visit, of.person) ? only : undefined} />
       </details>
