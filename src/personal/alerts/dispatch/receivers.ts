@@ -48,7 +48,8 @@ export function* findWaitingReceivers(
     if (!concerns(person)) continue;
     const devices = pushDevicesOf(tables, person).filter(({ at }) => msOf(at) <= msOf(since));
     for (const device of devices) addIfWaiting(device.subscription, { person, device });
-    if (persons && devices.length === 0 && round === 1) addIfWaiting(person, { person });
+    // Somebody who is being let back in is expected to have no device.
+    if (persons && devices.length === 0 && round === 1 && kind !== 'relinking') addIfWaiting(person, { person });
   }
   return waiting;
 }

@@ -103,6 +103,9 @@ test('without the charter’s setting, a steward who has no second one is told w
   const { text, html } = await zara.open(`/persons/${town.oren.id}/relinking`);
   expect(text).toContain('Nobody can confirm this, because there is no second steward. Whoever runs the service can');
   expect(html).toContain('kind=grant-role&amp;role=steward');
+  expect((await zara.open('/proposals/new?kind=grant-role&role=steward')).html).toMatch(
+    /<(option|input)(?=[^>]*value="steward")[^>]* (selected|checked)/,
+  );
   // A recall would leave nobody who may confirm.
   expect((await zara.open(`/persons/${mara.id}/relinking`)).html).not.toContain('recall-role');
 });
