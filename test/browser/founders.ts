@@ -84,7 +84,7 @@ export async function vote(voters: readonly Page[], title: string): Promise<void
 }
 
 /** From the yard's weighing screen, for a material that may be new. */
-export async function takeIn(keeper: Page, material: string, kg: number): Promise<void> {
+export async function takeIn(keeper: Page, material: string, kg: number, place = 'The quay'): Promise<void> {
   const known = keeper.getByRole('radio', { name: material });
   if ((await known.count()) > 0) await known.check();
   else {
@@ -93,9 +93,9 @@ export async function takeIn(keeper: Page, material: string, kg: number): Promis
     await keeper.getByRole('textbox', { name: /Name of the material|What is it\?/ }).fill(material);
   }
   await keeper.getByLabel('The scale shows').fill(String(kg));
-  for (const asked of await keeper.getByRole('textbox', { name: /^Where/ }).all()) await asked.fill('The quay');
+  for (const asked of await keeper.getByRole('textbox', { name: /^Where/ }).all()) await asked.fill(place);
   for (const asked of await keeper.getByRole('combobox', { name: 'Where from?' }).all())
-    await asked.selectOption({ label: 'The quay' });
+    await asked.selectOption({ label: place });
   await keeper.getByRole('button', { name: /^Take in/ }).click();
   await keeper.getByRole('link', { name: new RegExp(`${kg} kg of ${material}`, 'i') }).waitFor();
 }

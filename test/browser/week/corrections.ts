@@ -48,7 +48,7 @@ async function correctTaskAndClosingNote({ zara, mara }: Group): Promise<void> {
 async function correctStatement({ zara, oren }: Group): Promise<void> {
   await turnTo(zara, 'Materials');
   await follow(zara, 'Take in a load');
-  await takeIn(zara, 'Slate', 60);
+  await takeIn(zara, 'Slate', 60, 'The shed');
   await follow(zara, /60 kg of slate/i);
   await unfold(zara);
   await follow(zara, 'Open a dispute about this lot');
