@@ -11,7 +11,7 @@ const seesDifference = async (page: Page) =>
   expect(await page.getByRole('insertion').first().textContent()).toContain(ADDED);
 
 /** Takes three days. Afterwards, Iva is no longer a steward. */
-export async function mendsCharterAndStepsDown({ zara, oren, iva, mara, passes }: Group): Promise<void> {
+export async function mendCharterAndStepDown({ zara, oren, iva, mara, passes }: Group): Promise<void> {
   await turnTo(oren, 'Decisions', 'Charter');
   await follow(oren, 'Propose a change: What we agree on');
   const text = oren.getByLabel('What we agree on');
