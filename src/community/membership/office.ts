@@ -8,7 +8,7 @@ import { CHARTER_STREAM, charter } from '../charter/charter.ts';
 import { holdsRole, membership, memberStream, OFFICES, type Membership, type Office } from './membership.ts';
 import type { KeepOffice } from './office.commands.ts';
 import type { PersonId } from '../people/person.ts';
-import { minimumHoldersOf } from '../charter/rules.ts';
+import { minimumHoldersOf, type Rules } from '../charter/rules.ts';
 
 export const officeStream = (role: Office): string => `office-${role}`;
 
@@ -49,16 +49,23 @@ export const officeDecider = decider<OfficeEvent, OfficeRegister>()({
 export const loadRoleHolders = (role: Office, load: Load): readonly PersonId[] =>
   load(officeDecider, officeStream(role)).filter((person) => holdsRole(load(membership, memberStream(person)), role));
 
+/** Whether a role's other holders are fewer than the charter requires. Reads no more of them than it needs. */
+export function needsSuccessor(rules: Rules, role: Office, others: Iterable<unknown>): boolean {
+  const holders = others[Symbol.iterator]();
+  for (let missing = minimumHoldersOf(rules, role); missing > 0; missing -= 1) if (holders.next().done) return true;
+  return false;
+}
+
+function* loadOtherHolders(role: Office, person: PersonId, load: Load): Generator<PersonId> {
+  for (const other of load(officeDecider, officeStream(role)))
+    if (other !== person && holdsRole(load(membership, memberStream(other)), role)) yield other;
+}
+
 /** Finds the roles that would have fewer holders than the charter requires if this person lost them. */
 export function findIndispensableRoles(roles: readonly string[], person: PersonId, load: Load): Office[] {
   const self = load(charter, CHARTER_STREAM);
-  return OFFICES.filter((role) => roles.includes(role)).filter((role) => {
-    let missing = self.status === 'absent' ? 0 : minimumHoldersOf(self.rules, role);
-    if (missing === 0) return false;
-    for (const other of load(officeDecider, officeStream(role))) {
-      if (missing === 0) break;
-      if (other !== person && holdsRole(load(membership, memberStream(other)), role)) missing -= 1;
-    }
-    return missing > 0;
-  });
+  if (self.status === 'absent') return [];
+  return OFFICES.filter(
+    (role) => roles.includes(role) && needsSuccessor(self.rules, role, loadOtherHolders(role, person, load)),
+  );
 }

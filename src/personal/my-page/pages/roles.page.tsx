@@ -1,16 +1,14 @@
 // The reader's roles on My page, each with the way to step down.
-import { listRoleHolders, minimumHoldersOf, type Office } from '#community';
+import { listRoleHolders, needsSuccessor, type Office } from '#community';
 import { HeldRoleItem, inOrderOfOffice, roleTitleOf } from '#community/membership/pages/held-role.tsx';
 import { List } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
-/** Whether the role would have fewer holders than the charter requires if one of them stepped down. */
-function needsSuccessor({ community, people, viewer }: Visit, role: Office): boolean {
-  const minimum = community ? minimumHoldersOf(community.rules, role) : 0;
-  if (minimum === 0) return false;
+function isIndispensable({ community, people, viewer }: Visit, role: Office): boolean {
   const { rows } = listRoleHolders(people, viewer, () => undefined, { role, limit: 200 });
-  return rows.filter(({ resting }) => !resting).length <= minimum;
+  const others = rows.filter(({ person, resting }) => person !== viewer.person && !resting);
+  return community !== undefined && needsSuccessor(community.rules, role, others);
 }
 
 export function OwnRolesSection({ visit }: { readonly visit: Visit }) {
@@ -24,7 +22,7 @@ export function OwnRolesSection({ visit }: { readonly visit: Visit }) {
         {inOrderOfOffice(rows).map((held) => {
           const { role, resting } = held;
           if (isPast || resting) return <HeldRoleItem visit={visit} role={held} />;
-          if (needsSuccessor(visit, role)) {
+          if (isIndispensable(visit, role)) {
             const note = (
               <>
                 {words.indispensable} <a href={`/proposals/new?kind=grant-role&role=${role}`}>{words.successor}</a>
