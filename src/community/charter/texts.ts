@@ -6,6 +6,7 @@ export const charter = {
   headline: pair<{ name: string }>('The charter says', 'how {name} decides.'),
   explained:
     'Members vote on proposals. A proposal can create a protocol: a rule that Biolithic enforces. The settings below say how votes work, and only a vote can change them.',
+  forIdea: message<{ title: string }>('Choose what your idea “{title}” should change.'),
   changeIt: 'Change',
   propose: message<{ setting: string }>('Propose a change: {setting}'),
   text: {
@@ -13,7 +14,7 @@ export const charter = {
     willRead: message<{ text: string }>('The charter’s text becomes: “{text}”'),
     replaces: message<{ text: string }>('It replaces: “{text}”'),
     difference: 'The charter’s text',
-    overtaken: 'The charter’s text has changed. This is what your text would now do to it:',
+    overtaken: 'The charter’s text has changed. Here is how yours differs from it:',
   },
   off: 'Not in use',
   groups: {

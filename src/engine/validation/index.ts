@@ -34,6 +34,9 @@ export const NOT_BLANK = /\S/;
 export const IsText = (most: number): PropertyDecorator =>
   combineDecorators(IsString(), Length(1, most), Matches(NOT_BLANK, { message: '$property must not be blank' }));
 
+export const IsSha256 = (): PropertyDecorator =>
+  Matches(/^[0-9a-f]{64}$/, { message: '$property must be 64 hexadecimal digits' });
+
 /** Strips whitespace and invisible characters from a pasted or typed code. */
 export const WithoutSpaces = (): PropertyDecorator =>
   Transform(({ value }: { readonly value: unknown }) =>

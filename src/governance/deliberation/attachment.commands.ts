@@ -1,11 +1,7 @@
 // Commands for a proposal's attachments. A file's name is personal data, encrypted before the decider sees it.
-import { Matches } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsText, Optional } from '#validation';
+import { Doc, IsSha256, IsText, Optional } from '#validation';
 import { OnProposal } from '../proposals/proposal.commands.ts';
-
-const IsSha256 = (): PropertyDecorator =>
-  Matches(/^[0-9a-f]{64}$/, { message: '$property must be 64 hexadecimal digits' });
 
 export class AttachFile extends OnProposal {
   @Doc('The hash that `POST /evidence` returned for the file.')

@@ -3,6 +3,8 @@ import { message } from '#messages';
 
 export const attachments = {
   title: 'Attached files',
+  several: message<{ count: number }>('{count, plural, =1 {1 attached file} other {# attached files}}'),
+  original: 'Original',
   unnamed: 'A file',
   forMembers: message<{ count: number }>(
     '{count, plural, =1 {A file is attached} other {# files are attached}}, which only members can open.',

@@ -109,3 +109,9 @@ export function listAppealsForSteward(
   }
   return waiting;
 }
+
+/** Whether a comment is neither withdrawn nor hidden. */
+export const isStandingComment = ({ state }: CommentRow): boolean => state === 'shown' || state === 'restored';
+
+export const countStandingComments = ({ comment }: CommentTables, proposal: string): number =>
+  [...comment.scan({ proposal })].filter(isStandingComment).length;

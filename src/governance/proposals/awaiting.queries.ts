@@ -120,6 +120,19 @@ export function proposalsAwaitingAdmission(
     .slice(0, limit);
 }
 
+/** The proposals declined after `since` that support can still admit, unless the viewer declined them or is involved. */
+export const proposalsDeclinedSince = (
+  tables: GovernanceTables,
+  viewer: PersonWithParties,
+  since: string,
+  limit: number,
+): ProposalRow[] =>
+  tables.declining
+    .list({ order: 'newest', limit })
+    .rows.filter(({ by, at }) => at > since && by !== viewer.person)
+    .flatMap(({ proposal }) => tables.proposal.get(proposal) ?? [])
+    .filter(({ key, state }) => state === 'inadmissible' && !isInvolvedInProposal(tables, key, viewer));
+
 /** Whether the viewer made the proposal, or it is about them or a party that they represent. */
 export function isInvolvedInProposal(tables: GovernanceTables, proposal: string, viewer: PersonWithParties): boolean {
   const row = tables.proposal.get(proposal);

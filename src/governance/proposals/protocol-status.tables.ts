@@ -132,6 +132,8 @@ export const tables = {
   ),
   /** The people and parties that a proposal is about, or was about in an earlier revision. */
   subject: facts({ subject: 'text', proposal: 'text' }, [['subject']]),
+  /** When a steward ruled a proposal inadmissible. */
+  declining: facts({ proposal: 'text', by: 'text', at: 'instant' }),
   /** Adopted resolutions, by proposal id. */
   resolution: temporal({ title: 'text', prose: 'text', adoptedAt: 'instant' }),
   /** Decisions in the order they took effect. `about` is a proposal id or a protocol code. */

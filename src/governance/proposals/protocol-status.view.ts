@@ -119,7 +119,7 @@ export const protocolStatusView = view<
   CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent
 >()({
   name: 'protocol-status',
-  version: 29,
+  version: 30,
   tables,
   project: {
     ...charterProjection,
@@ -176,8 +176,9 @@ export const protocolStatusView = view<
     },
     ProposalSponsored: ({ data }, rows) => adjustSponsorCount(rows, data.proposal, 1),
     SponsorshipWithdrawn: ({ data }, rows) => adjustSponsorCount(rows, data.proposal, -1),
-    ProposalFoundInadmissible({ data: { proposal, by, reason } }, rows) {
+    ProposalFoundInadmissible({ data: { proposal, by, reason }, time }, rows) {
       removeFromAdmissionQueue(rows, proposal);
+      rows.declining.add({ proposal, by, at: instantOf(time) });
       rows.proposal.change(proposal, { state: 'inadmissible', inadmissible: { by, reason } });
     },
     ProposalWithdrawn: setFinalState('withdrawn'),

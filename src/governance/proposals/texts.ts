@@ -118,7 +118,11 @@ export const decisions = {
   sponsorHint: message<{ needed: number }>(
     'If <spelled>{needed}</spelled> {needed, plural, =1 {member supports} other {members support}} it, it is admitted without a steward.',
   ),
-  needsSupport: { title: message<{ title: string }>('“{title}” needs support'), act: 'Read it' },
+  needsSupport: {
+    title: message<{ title: string }>('“{title}” needs support'),
+    declined: message<{ title: string }>('“{title}” was declined, and needs support to go on'),
+    act: 'Read it',
+  },
   search: 'Find a decision',
   find: 'Find',
   all: 'All proposals',

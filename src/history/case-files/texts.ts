@@ -203,6 +203,7 @@ export const caseFiles = {
     howToRead: message<{ zone: string }>(
       'Times are in the time zone {zone}. Each entry’s number in the record is on the right.',
     ),
+    attachment: 'An attached file with the SHA-256 fingerprint',
     evidence: 'Evidence with the SHA-256 fingerprint',
     support: message<{ number: string }>('Other entries that the outcome rests on ({number})'),
     howToCheck: 'How to check this file',

@@ -17,6 +17,8 @@ export interface Subject {
   readonly href: string;
   /** Shown above the fields. */
   readonly details?: ComponentChildren;
+  /** True if what is typed about it stays with the members, although the command's texts are usually public. */
+  readonly isForMembers?: boolean;
 }
 
 export interface FormText<Fields = Readonly<Record<string, FieldText>>> {
@@ -45,8 +47,8 @@ interface Props {
 /** Hidden fields are posted under this name. */
 export const HIDDEN = 'hidden';
 
-function CommandFields({ visit, text, fields, initial, hidden, picked }: Props) {
-  const ofAll = publicWhenOfAll(fields);
+function CommandFields({ visit, subject, text, fields, initial, hidden, picked }: Props) {
+  const ofAll = subject.isForMembers ? undefined : publicWhenOfAll(fields);
   return (
     <>
       <PublicNote visit={visit} when={ofAll} />
@@ -69,7 +71,7 @@ function CommandFields({ visit, text, fields, initial, hidden, picked }: Props) 
               label: isOptional ? visit.words.form.optional({ label }) : label,
               hint,
               required,
-              publicWhen: ofAll ? undefined : publicWhen,
+              publicWhen: ofAll || subject.isForMembers ? undefined : publicWhen,
             }}
             schema={schema}
             initial={initial[name]}

@@ -1,7 +1,8 @@
 // What happened since a member's last visit.
 import { listPublishedStories, storiesView } from '#chronicle/stories';
 import { listActsOfPerson, OFFICES, type ActsTables, type CommunityTables } from '#community';
-import type { Measure } from '#governance';
+import { isStandingComment, type Measure } from '#governance';
+import { listSharedIdeas } from '#governance/proposals/pages/ideas/shared.ts';
 import { after, type Instant } from '#kernel';
 import type { MyPageTables } from '#personal/my-page';
 import type { Visit } from '../visit.ts';
@@ -43,17 +44,17 @@ export function listNewComments(visit: Visit, { governance, comments }: MyPageTa
     const latest = comments.comment.list({ where: { proposal }, order: 'newest', limit: MOST_COMMENTS }).rows;
     const answer = latest.findIndex(({ author }) => author === proposer);
     const fresh = (answer === -1 ? latest : latest.slice(0, answer)).filter(
-      ({ state, madeAt }) => state === 'shown' && madeAt > since,
+      (comment) => isStandingComment(comment) && comment.madeAt > since,
     );
     const detail = () => visit.words.today.news.comments({ count: fresh.length, isIdea: phase === 'draft' });
     return fresh[0] ? entryAt(`/proposals/${proposal}`, fresh[0].madeAt, title, detail()) : [];
   });
 }
 
-const listNewIdeas = (visit: Visit, { governance }: MyPageTables, since: Instant): DatedEntry[] =>
-  governance.proposal
-    .list({ where: { state: 'draft' }, ...LATEST })
-    .rows.filter(({ draftedAt, proposer }) => draftedAt > since && proposer !== visit.viewer.person)
+const listNewIdeas = (visit: Visit, { governance, comments }: MyPageTables, since: Instant): DatedEntry[] =>
+  listSharedIdeas(governance, comments, visit.viewer)
+    .filter(({ draftedAt, proposer }) => draftedAt > since && proposer !== visit.viewer.person)
+    .slice(0, LATEST.limit)
     .map(({ key, draftedAt, title, proposer }) =>
       entryAt(`/proposals/${key}`, draftedAt, title, visit.words.today.news.idea({ name: visit.name(proposer) })),
     );

@@ -1,5 +1,7 @@
 // The form that proposes a change to one rule.
 import type { CommunityShown, Rules } from '#community';
+import type { ProposalRow } from '#governance';
+import { startingPointPath } from '#governance/proposals/pages/proposing/starts.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -12,9 +14,10 @@ interface Props {
   readonly community: CommunityShown;
   readonly rule: keyof Rules;
   readonly form: RulesForm;
+  readonly idea: ProposalRow | undefined;
 }
 
-function ChangeForm({ visit, community, rule, form }: Props) {
+function ChangeForm({ visit, community, rule, form, idea }: Props) {
   const { change, rules } = visit.words.charter;
   return (
     <PostForm action={visit.path}>
@@ -23,6 +26,7 @@ function ChangeForm({ visit, community, rule, form }: Props) {
         labels={{ ...rulesFormLabels(visit, form), title: change.title, prose: change.why }}
       />
       <input type="hidden" name="writtenAgainst:number" value={community.charterRevision} />
+      {idea && <input type="hidden" name="idea" value={idea.key} />}
       <Section title={change.instead}>
         <SettingFields visit={visit} form={form} />
       </Section>
@@ -31,14 +35,22 @@ function ChangeForm({ visit, community, rule, form }: Props) {
         name="title"
         label={change.title}
         publicWhen="decision"
-        value={change.titled({ rule: rules[rule] })}
+        value={idea?.title ?? change.titled({ rule: rules[rule] })}
         required
       />
-      <Field visit={visit} name="prose" label={change.why} publicWhen="decision" rows={3} required />
+      <Field
+        visit={visit}
+        name="prose"
+        label={change.why}
+        publicWhen="decision"
+        value={idea?.prose}
+        rows={3}
+        required
+      />
       <p class="consequence">{change.consequence}</p>
       <div class="acts">
         <button class="btn">{change.submit}</button>
-        <a href={`/charter#${rule}`}>{visit.words.form.cancel}</a>
+        <a href={`${startingPointPath('change-rules', idea?.key)}#${rule}`}>{visit.words.form.cancel}</a>
       </div>
     </PostForm>
   );

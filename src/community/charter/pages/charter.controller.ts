@@ -2,27 +2,19 @@
 import { Body, Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { withoutUnchangedSettings } from '#community';
-import { DraftProposal } from '#governance/proposals/proposal.commands.ts';
-import {
-  Acting,
-  createValidationPipe,
-  ForLinkedPersons,
-  notFound,
-  SeeOther,
-  submittedFieldsOf,
-  type Html,
-} from '#http';
+import { toValidatedCommand } from '#governance/proposals/pages/proposing/sheets.ts';
+import { DraftProposal, ReviseProposal } from '#governance/proposals/proposal.commands.ts';
+import { Acting, ForLinkedPersons, notFound, SeeOther, submittedFieldsOf, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { RuleChangePage } from './change.page.tsx';
 import { CharterPage } from './charter.page.tsx';
+import { loadIdea, votingSettingsOf } from './idea.ts';
 import { isRule } from './sentences.ts';
 import { readSettings, settingsOfRule } from './settings.tsx';
 import { withSuggestedRules } from './suggested-rules.ts';
-
-const validation = createValidationPipe(DraftProposal);
 
 const requireCommunity = ({ community }: Visit) => community ?? notFound('community', 'community');
 
@@ -42,16 +34,16 @@ export class CharterPages {
   ) {}
 
   @Page('')
-  charter(@Visiting() visit: Visit): Html {
-    const main = CharterPage({ visit, community: requireCommunity(visit) });
+  async charter(@Visiting() visit: Visit): Promise<Html> {
+    const main = CharterPage({ visit, community: requireCommunity(visit), idea: await loadIdea(visit) });
     return this.pages.show(visit, { title: visit.words.charter.title, main });
   }
 
   @Page('rules/:rule')
-  change(@Visiting() visit: Visit): Html | SeeOther {
+  async change(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/charter'));
-    const subject = loadRequestedRule(visit);
+    const subject = { ...loadRequestedRule(visit), idea: await loadIdea(visit) };
     const title = visit.words.charter.rules[subject.rule];
     return this.pages.show(visit, { title, main: RuleChangePage({ visit, ...subject }) });
   }
@@ -68,7 +60,12 @@ export class CharterPages {
     const typed = readSettings(form, new Map(submittedFieldsOf(request)), visit.say.language, community.rules);
     const rules = withoutUnchangedSettings(typed, community.rules);
     const draft = { title, prose, writtenAgainst, measure: { kind: 'change-rules', rules } };
-    const command = (await validation.transform(draft, { type: 'custom' })) as DraftProposal;
-    return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${id as string}`);
+    const idea = await loadIdea(visit);
+    if (!idea) {
+      const command = await toValidatedCommand(DraftProposal, draft);
+      return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${id as string}`);
+    }
+    const revision = { proposal: idea.key, ...votingSettingsOf(idea), ...draft };
+    return this.forms.choose(await toValidatedCommand(ReviseProposal, revision), acting, `/proposals/${idea.key}`);
   }
 }

@@ -1,5 +1,7 @@
 // The charter page: its agreed text, and each of its settings in plain sentences.
 import type { CommunityShown, Rules } from '#community';
+import type { ProposalRow } from '#governance';
+import { startingPointPath } from '#governance/proposals/pages/proposing/starts.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -17,6 +19,7 @@ export const RULE_GROUPS = {
 interface Props {
   readonly visit: Visit;
   readonly community: CommunityShown;
+  readonly idea: ProposalRow | undefined;
 }
 
 interface GroupProps extends Props {
@@ -28,7 +31,7 @@ interface GroupProps extends Props {
 const mayPropose = ({ viewer, isPast }: Visit): boolean => viewer.member && !isPast;
 
 /** Other pages link to a setting by its id. Browsers open the fold that holds it. */
-function SettingsFold({ visit, community, title, rules, isOpen }: GroupProps) {
+function SettingsFold({ visit, community, idea, title, rules, isOpen }: GroupProps) {
   if (rules.length === 0) return null;
   const { charter } = visit.words;
   return (
@@ -42,7 +45,10 @@ function SettingsFold({ visit, community, title, rules, isOpen }: GroupProps) {
             <h3>{charter.rules[rule]}</h3>
             <p>{describeCharterRule(visit, community.rules, rule)}</p>
             {mayPropose(visit) && (
-              <a href={`/charter/rules/${rule}`} aria-label={charter.propose({ setting: charter.rules[rule] })}>
+              <a
+                href={`/charter/rules/${rule}${idea ? `?idea=${idea.key}` : ''}`}
+                aria-label={charter.propose({ setting: charter.rules[rule] })}
+              >
                 {charter.changeIt}
               </a>
             )}
@@ -54,14 +60,14 @@ function SettingsFold({ visit, community, title, rules, isOpen }: GroupProps) {
 }
 
 export function CharterPage(props: Props) {
-  const { visit, community } = props;
+  const { visit, community, idea } = props;
   const { charter, people } = visit.words;
   const groups = Object.keys(RULE_GROUPS) as (keyof typeof RULE_GROUPS)[];
   const isOff = (rule: keyof Rules): boolean => isRuleOff(community.rules, rule);
   const [its, says] = charter.headline({ name: community.name });
   return (
     <div class="charter">
-      <Headline detail={charter.explained}>
+      <Headline detail={idea ? charter.forIdea({ title: idea.title }) : charter.explained}>
         {its} <b>{says}</b>
       </Headline>
       <section class="setting" id="text">
@@ -69,7 +75,7 @@ export function CharterPage(props: Props) {
         <UserText class="big">{people.said({ text: community.charterText })}</UserText>
         {mayPropose(visit) && (
           <a
-            href="/proposals/new?kind=change-charter-text"
+            href={startingPointPath('change-charter-text', idea?.key)}
             aria-label={charter.propose({ setting: charter.text.title })}
           >
             {charter.changeIt}

@@ -10,6 +10,7 @@ import {
   proposalActionsFor,
   proposalRejections,
   protocolStatusView,
+  REVISABLE,
   textsView,
 } from '#governance';
 import {
@@ -27,8 +28,17 @@ import { Pages } from '#web/pages.ts';
 import { FileForm, Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { toValidatedCommand } from '../../proposals/pages/proposing/sheets.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { AttachFile, RemoveAttachment } from '../attachment.commands.ts';
 import { AttachmentsPage } from './attachments.page.tsx';
+
+/** Checks before the upload is filed, because evidence stays for good. The decider checks again. */
+async function assertMayAttach(visit: Visit): Promise<void> {
+  const { proposer, state } = (await loadProposalSubject(visit)).row;
+  if (proposer !== visit.viewer.person) throw proposalRejections.NotTheProposer();
+  if (!REVISABLE.some((phase) => phase === state))
+    throw proposalRejections.WrongPhase({ phase: state, needed: REVISABLE.join(', ') });
+}
 
 @Controller('proposals/:proposal/attachments')
 export class AttachmentPages {
@@ -63,6 +73,7 @@ export class AttachmentPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     if (!file?.name) throw evidenceRejections.EvidenceEmpty();
+    await assertMayAttach(visit);
     const { name } = file;
     // The same content is filed only once, so the filing needs no idempotency key of the form's.
     const { hash } = await this.evidence.fileEvidence(

@@ -1,7 +1,14 @@
 // Shows a proposal's attachments beside its text.
 import type { ComponentChildren } from 'preact';
 import { canStripMetadata } from '#community';
-import { currentAttachmentIds, listAttachments, maySeeAttachments, textsView, type Attachment } from '#governance';
+import {
+  currentAttachmentIds,
+  listAttachments,
+  maySeeAttachments,
+  textsView,
+  type AllowedProposalActions,
+  type Attachment,
+} from '#governance';
 import { isolate } from '#messages';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatFileSize } from '#web/kit/file.tsx';
@@ -23,19 +30,34 @@ interface ItemProps {
   readonly children?: ComponentChildren;
 }
 
-/** A photo opens without its GPS position. Any other file is downloaded under its name. */
-export const AttachmentItem = ({ visit, file, children }: ItemProps) => (
-  <ListItem
-    title={attachmentNameOf(visit, file)}
-    href={canStripMetadata(file) ? `/evidence/${file.hash}/picture` : `${attachmentsPath(file.proposal)}/${file.key}`}
-    detail={formatFileSize(visit, file.size)}
-  >
-    {children}
-  </ListItem>
-);
+/** A photo opens without its GPS position, which fails if it is damaged. Every file can be downloaded as it came. */
+export function AttachmentItem({ visit, file, children }: ItemProps) {
+  const words = visit.words.attachments;
+  const [name, download] = [attachmentNameOf(visit, file), `${attachmentsPath(file.proposal)}/${file.key}`];
+  const isPhoto = canStripMetadata(file);
+  const detail = (
+    <>
+      {formatFileSize(visit, file.size)}
+      {isPhoto && (
+        <>
+          {' · '}
+          <a href={download}>
+            {words.original}
+            <span class="unseen">: {name}</span>
+          </a>
+        </>
+      )}
+    </>
+  );
+  return (
+    <ListItem title={name} href={isPhoto ? `/evidence/${file.hash}/picture` : download} detail={detail}>
+      {children}
+    </ListItem>
+  );
+}
 
 /** The files of the current text, and the proposer's way to change them. Non-members learn only how many there are. */
-export async function renderAttachments(visit: Visit, proposal: string, mayRevise: boolean) {
+export async function renderAttachments(visit: Visit, proposal: string, possible: AllowedProposalActions) {
   const words = visit.words.attachments;
   const texts = await visit.read(textsView);
   if (!maySeeAttachments(visit.viewer)) {
@@ -43,7 +65,7 @@ export async function renderAttachments(visit: Visit, proposal: string, mayRevis
     return count > 0 && <p class="soft attached">{words.forMembers({ count })}</p>;
   }
   const files = listAttachments(texts, visit, proposal);
-  const mayChange = mayRevise && !visit.isPast;
+  const mayChange = possible.revise && !visit.isPast;
   if (files.length === 0)
     return (
       mayChange && (
@@ -54,14 +76,25 @@ export async function renderAttachments(visit: Visit, proposal: string, mayRevis
         </p>
       )
     );
+  const list = (
+    <List>
+      {files.map((file) => (
+        <AttachmentItem visit={visit} file={file} />
+      ))}
+    </List>
+  );
+  // On a phone, a list would push the ballot off the first screen.
+  if (possible.vote && files.length > 1)
+    return (
+      <details class="attached">
+        <summary>{words.several({ count: files.length })}</summary>
+        {list}
+      </details>
+    );
   return (
     <div class="attached" role="group" aria-labelledby="attached">
       <h2 id="attached">{words.title}</h2>
-      <List>
-        {files.map((file) => (
-          <AttachmentItem visit={visit} file={file} />
-        ))}
-      </List>
+      {list}
       {mayChange && (
         <a class="no-print" href={attachmentsPath(proposal)}>
           {words.change}

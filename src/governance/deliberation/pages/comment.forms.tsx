@@ -16,9 +16,10 @@ async function loadComment(visit: Visit) {
   const id = visit.params['comment'] ?? '';
   const tables = await visit.read(commentsView);
   const read = { asked: tables, now: tables, viewer: visit.viewer, secrets: visit };
-  const { state, text } = findCommentWithHistory(read, row.key, id, { limit: 1 }) ?? notFound('comment', id);
+  const comment = findCommentWithHistory(read, row.key, id, { limit: 1 }) ?? notFound('comment', id);
+  const { state, text } = comment;
   const shown = state === 'withdrawn' || HIDDEN_COMMENT_STATES.includes(state as CommentState) ? null : text;
-  return { title, href: `${href}#c-${id}`, text: shown };
+  return { title, href: `${href}#c-${id}`, text: shown, isForMembers: comment.shown !== 'public' };
 }
 
 async function loadCommentWithQuote(visit: Visit) {

@@ -1,22 +1,33 @@
-// Asks members to support the proposals that wait to be admitted.
-import { proposalsAwaitingAdmission, protocolStatusView, sponsorKey, sponsorsView } from '#governance';
+// Asks members to support the proposals that wait to be admitted, or that a steward has declined.
+import {
+  proposalsAwaitingAdmission,
+  proposalsDeclinedSince,
+  protocolStatusView,
+  sponsorKey,
+  sponsorsView,
+} from '#governance';
+import { after } from '#kernel';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 
 const MOST = 100;
+const DAYS_AFTER_DECLINING = 7;
 
-/** Stewards get none, because they are asked to admit the same proposals. */
+/** Stewards get only the declined ones, because they are asked to admit the others. */
 export async function sponsorshipTasks(visit: Visit): Promise<Task[]> {
   const { person, parties, member, roles } = visit.viewer;
-  if (person === undefined || !member || roles.includes('steward')) return [];
+  if (person === undefined || !member) return [];
   const [tables, { sponsor }] = await Promise.all([visit.read(protocolStatusView), visit.read(sponsorsView)]);
   const { needsSupport } = visit.words.decisions;
-  return proposalsAwaitingAdmission(tables, { person, parties }, MOST)
+  const since = after(visit.now, { days: -DAYS_AFTER_DECLINING });
+  const declined = proposalsDeclinedSince(tables, { person, parties }, since, MOST);
+  const submitted = roles.includes('steward') ? [] : proposalsAwaitingAdmission(tables, { person, parties }, MOST);
+  return [...declined, ...submitted]
     .filter(({ key, textRevision }) => sponsor.get(sponsorKey(key, person))?.textRevision !== textRevision)
-    .map(({ key, title }) => ({
+    .map(({ key, title, state }) => ({
       kind: 'sponsorships',
-      urgency: 'low',
-      title: needsSupport.title({ title }),
+      urgency: state === 'submitted' ? 'low' : 'normal',
+      title: needsSupport[state === 'submitted' ? 'title' : 'declined']({ title }),
       action: needsSupport.act,
       href: `/proposals/${key}`,
     }));

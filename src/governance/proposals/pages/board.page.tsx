@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Outcome } from '#community';
 import {
   certifiedCountsOf,
+  countStandingComments,
   isVotingOpen,
   type Certificate,
   type CommentTables,
@@ -93,7 +94,7 @@ interface IdeaItemProps {
 }
 
 function IdeaItem({ visit, row, comments }: IdeaItemProps) {
-  const count = comments.comment.count({ proposal: row.key });
+  const count = countStandingComments(comments, row.key);
   const discussion = visit.words.decisions.ideas.comments({ count, formatted: visit.say.number(count) });
   const detail = `${describeIdea(visit, row)} ${discussion}`;
   return <ListItem title={row.title} href={visit.to(`/proposals/${row.key}`)} detail={detail} />;

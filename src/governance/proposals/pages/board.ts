@@ -10,11 +10,13 @@ import {
   listProposals,
   newestVisibleProposals,
   pageOfVotes,
+  type CommentTables,
   type GovernanceTables,
   type ProposalRow,
   type ProposalState,
 } from '#governance';
 import type { Visit } from '#web/visit.ts';
+import { listSharedIdeas } from './ideas/shared.ts';
 
 export interface BoardEntry {
   readonly row: ProposalRow;
@@ -24,10 +26,11 @@ export interface BoardEntry {
 
 export type Group = 'open' | 'called' | 'talked' | 'toAdmit' | 'drafts' | 'counting';
 
-const STATES_BY_GROUP: Readonly<Record<Group, readonly ProposalState[]>> = {
+type ProposalGroup = Exclude<Group, 'drafts'>;
+
+const STATES_BY_GROUP: Readonly<Record<ProposalGroup, readonly ProposalState[]>> = {
   open: ['voting', 'override-voting'],
   called: ['frozen'],
-  drafts: ['draft'],
   counting: ['polls-closed', 'canvass', 'voting-closed', 'unsealing'],
   talked: ['deliberation', 'needs-rebase'],
   toAdmit: ['submitted'],
@@ -36,20 +39,29 @@ const MAX_PER_GROUP = 20;
 
 export type Board = Readonly<Record<Group, readonly BoardEntry[]>>;
 
-/** Adds the reader's older ideas, so that other people's cannot push them off the list. */
-function withOwnIdeas(newest: readonly BoardEntry[], { proposal }: GovernanceTables, { member, person }: Viewer) {
-  if (!member || person === undefined || newest.length < MAX_PER_GROUP) return newest;
-  const older = proposal
-    .find({ where: { proposer: person, state: 'draft' }, order: 'newest', limit: MAX_PER_GROUP })
-    .rows.filter(({ key }) => newest.every(({ row }) => row.key !== key));
-  return [...newest, ...older.map((row) => ({ row, isAwaited: false }))];
+/** Other people's shared ideas and all of the reader's own drafts, so that neither can push the other off the list. */
+function listIdeas(tables: GovernanceTables, comments: CommentTables, viewer: Viewer): BoardEntry[] {
+  const { member, person } = viewer;
+  const others = listSharedIdeas(tables, comments, viewer).filter(({ proposer }) => proposer !== person);
+  const own =
+    member && person !== undefined
+      ? tables.proposal.find({ where: { proposer: person, state: 'draft' }, order: 'newest', limit: MAX_PER_GROUP })
+          .rows
+      : [];
+  return [...others.slice(0, MAX_PER_GROUP), ...own]
+    .toSorted((a, b) => b.since - a.since)
+    .map((row) => ({ row, isAwaited: false }));
 }
 
-export function buildProposalBoard({ viewer, people }: Visit, tables: GovernanceTables): Board {
+export function buildProposalBoard(
+  { viewer, people }: Visit,
+  tables: GovernanceTables,
+  comments: CommentTables,
+): Board {
   const admissions = viewer.person === undefined ? [] : admissionsOf(people, viewer.person);
   const isAwaited = (row: ProposalRow): boolean =>
     viewer.person !== undefined && awaitsBallot(tables, row, viewer.person, admissions);
-  const listGroupEntries = (of: Group): readonly BoardEntry[] => {
+  const listGroupEntries = (of: ProposalGroup): readonly BoardEntry[] => {
     const rows = STATES_BY_GROUP[of].flatMap((state) => newestVisibleProposals(tables, viewer, state, MAX_PER_GROUP));
     const listed = rows.map((row) => ({ row, isAwaited: of === 'open' && isAwaited(row) }));
     const sorted =
@@ -62,7 +74,7 @@ export function buildProposalBoard({ viewer, people }: Visit, tables: Governance
     open: listGroupEntries('open'),
     called: listGroupEntries('called'),
     talked: listGroupEntries('talked'),
-    drafts: withOwnIdeas(listGroupEntries('drafts'), tables, viewer),
+    drafts: listIdeas(tables, comments, viewer),
     counting: listGroupEntries('counting'),
     toAdmit: listGroupEntries('toAdmit'),
   };

@@ -101,7 +101,7 @@ export class ProposalPages {
       if (all) return AllPage({ visit, tables, all: listAll(visit, tables) });
       if (show === 'decided') return DecidedPage({ visit, tables, decided: listDecided(visit, tables) });
       const comments = await visit.read(commentsView);
-      return OpenPage({ visit, tables, comments, board: buildProposalBoard(visit, tables) });
+      return OpenPage({ visit, tables, comments, board: buildProposalBoard(visit, tables, comments) });
     };
     return this.pages.show(visit, {
       title: visit.words.decisions.title,
@@ -142,7 +142,7 @@ export class ProposalPages {
       stage: proposalStageOf(tables, row),
       state: describeProposalState(visit, row, tables),
       explanation: explainProposalStatus(visit, row, moves),
-      attachments: await renderAttachments(visit, row.key, possible.revise),
+      attachments: await renderAttachments(visit, row.key, possible),
       effect: {
         ...effect,
         sentences: [...effect.sentences, ...(await describeHoldLocation(visit, row.measure as Measure))],

@@ -12,7 +12,7 @@ import {
   type Subject,
 } from '../index.ts';
 import { timingOf } from '#custody';
-import { findVisibleProposal, type Measure, type ProposalRow } from '#governance';
+import { findVisibleProposal, listAttachments, textsView, type Measure, type ProposalRow } from '#governance';
 import { Html, Inquiries, LogReader, notFound, createPositionTimeLookup } from '#http';
 import { defined, instantOf, isUuid, type Recorded } from '#kernel';
 import { Proofs } from '../../proofs/proofs.service.ts';
@@ -100,7 +100,11 @@ export class CaseFilePages {
 
     const report = buildCaseFileReport(summary, say.language);
     const vote = subject.kind === 'vote' ? findVisibleProposal(things.governance, visit.viewer, subject.id) : undefined;
-    const proposal = { question: vote?.prose, effect: vote ? describeProposalEffect(visit, things, vote) : [] };
+    const proposal = {
+      question: vote?.prose,
+      attached: vote ? listAttachments(await visit.read(textsView), visit, vote.key).map(({ hash }) => hash) : [],
+      effect: vote ? describeProposalEffect(visit, things, vote) : [],
+    };
     const tell = await createEventDescriber(visit);
     const findLateEntryTiming = (event: Recorded) =>
       timingOf(event, (at) => instantOf(createPositionTimeLookup(this.log)(at)));

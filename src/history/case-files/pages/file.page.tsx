@@ -127,6 +127,8 @@ interface Props extends EntryProps {
   readonly report: Report;
   /** The text of a proposal. */
   readonly question: string | undefined;
+  /** The hashes of its attachments. Their names are personal texts, and stay out of a file that is passed on. */
+  readonly attached: readonly string[];
   /** What the proposal would do, one sentence per effect. */
   readonly effect: readonly string[];
 }
@@ -137,7 +139,7 @@ interface Props extends EntryProps {
  */
 export const withoutEndTags = (html: string): string => html.replace(/<\/body><\/html>$/, '');
 
-export function CaseFileDocument({ selection, report, question, effect, ...telling }: Props) {
+export function CaseFileDocument({ selection, report, question, attached, effect, ...telling }: Props) {
   const { visit } = telling;
   const { file: words, headings } = visit.words.caseFiles;
   const community = visit.community?.name ?? '';
@@ -165,6 +167,11 @@ export function CaseFileDocument({ selection, report, question, effect, ...telli
         {question && (
           <Section title={words.question}>
             <blockquote>{question}</blockquote>
+            {attached.map((hash) => (
+              <p class="soft">
+                {words.attachment} <code>{hash}</code>
+              </p>
+            ))}
           </Section>
         )}
         {effect.length > 0 && (

@@ -190,6 +190,7 @@ describe('the charter’s text', () => {
     await changeTo('We sort paper.');
     const late = await iva.send('/proposals', { ...form, 'idempotency-key': randomUUID() });
     expect([late.status, fieldsOn(late.html, '/proposals')['text']]).toEqual([409, 'We sort metal.']);
+    expect(late.text).toMatch(/Here is how yours differs from it:.*paper.*metal/);
     const rebase = `${path}/rebase`;
     expect(await marksOn(rebase)).toEqual([
       ['del', 'paper'],

@@ -91,11 +91,48 @@ test('the text form keeps a file, and the history still has it after it is remov
   );
 });
 
+test('a photo that cannot be cleaned can still be downloaded, and a voter finds several files folded', async () => {
+  const { id, at, files } = await proposalWithQuote();
+  await atOren.upload(files, new File(['No picture'], 'truck.jpg'));
+  const original = `${files}/${attachmentIdOf(id, createHash('sha256').update('No picture').digest('hex'))}`;
+  expect((await atIva.open(at)).html).toContain(`<a href="${original}">Original`);
+  expect((await atIva.open(original)).html).toBe('No picture');
+  await town.does(town.zara, `POST ${at}/freeze`, { textRevision: 3 });
+  await town.passes({ days: 3 });
+  expect((await atIva.open(at)).html).toContain('<summary>2 attached files</summary>');
+});
+
+test('a read key does not learn the name of a file', async () => {
+  const { at, files, download } = await proposalWithQuote();
+  const { secret } = (await town.does(town.zara, 'POST /access-keys', { kind: 'read', name: 'Grafana' })).body;
+  const read = (path: string) => fetch(town.url + path, { headers: { authorization: `Bearer ${secret as string}` } });
+  expect((await read('/balances')).status).toBe(200);
+  for (const path of [at, `${at}/revisions`, files, download, '/events']) {
+    const response = await read(path);
+    expect(`${path} ${response.headers.get('content-disposition')} ${await response.text()}`).not.toContain('Hartley');
+  }
+});
+
+test('erasing the person who attached a file removes its name, also from the past', async () => {
+  const edda = await town.member('Edda');
+  const at = `/proposals/${await town.makes(edda, 'POST /proposals', text)}`;
+  await (await browserOf(town.service, edda.id)).upload(`${at}/attachments`, quote);
+  const reads = [at, `${at}?asOf=${await town.head()}`, `${at}/attachments.json`];
+  const namesIt = () => Promise.all(reads.map(async (path) => (await atIva.open(path)).html.includes('Hartley')));
+  expect(await namesIt()).toEqual([true, true, true]);
+  await town.does(edda, `POST /persons/${edda.id}/erasure-request`);
+  await town.does(town.zara, `POST /persons/${edda.id}/erasure`);
+  expect(await namesIt()).toEqual([false, false, false]);
+  expect((await atIva.open(at)).text).toContain('Attached files A file');
+});
+
 test('the freeze fixes the files, and outsiders can check the vote without learning what they are', async () => {
   const { id, at, attachment, files, download } = await proposalWithQuote();
   const { events } = (await town.does(town.zara, `POST ${at}/freeze`, { textRevision: 2 })).body;
   expect(events).toMatchObject([{ data: { textHash: contentHash({ ...text, attachments: [attachment] }) } }]);
   expect((await atOren.send(`${download}/removal`)).status).toBe(409);
+  expect((await atOren.upload(files, new File(['Too late'], 'late.pdf'))).status).toBe(409);
+  expect((await atIva.open(`/evidence/${createHash('sha256').update('Too late').digest('hex')}`)).status).toBe(404);
   await town.passes({ days: 3 });
   for (const founder of town.founders) await town.does(founder, `PUT ${at}/ballot`, { choice: 'yes' });
   await town.passes({ days: 7 });
@@ -112,10 +149,21 @@ test('the freeze fixes the files, and outsiders can check the vote without learn
       expect((await outsider.open(path)).html).not.toMatch(/Hartley|£850/);
   }
 
+  const quoted = { kind: 'vote', subject: id, position: await town.head() };
+  const story = await town.makes(town.zara, 'POST /stories', { title: 'Our truck', text: 'See [1].', quote: quoted });
+  await town.does(town.zara, `POST /stories/${story}/publication`, { byline: 'Zara' });
+  for (const path of [`/stories/${story}`, `/stories/${story}.json`]) {
+    const { html } = await visitor.open(path);
+    expect([path, html.includes('A pallet truck'), html.includes('Hartley')]).toEqual([path, true, false]);
+  }
+  const [byTitle, byName] = [await visitor.open('/search?q=pallet'), await visitor.open('/search?q=Hartley')];
+  expect([byTitle.html.includes(at), byTitle.html.includes('Hartley')]).toEqual([true, false]);
+  expect(byName.html).not.toContain(at);
+
   const key = await keyShownTo(atIva);
   for (const reader of [visitor, atIva]) {
     const { html } = await reader.open(`/case-files/vote/${id}`);
-    expect(html).not.toContain('Hartley');
+    expect([html.includes('Hartley'), html.includes(`<code>${HASH}</code>`)]).toEqual([false, reader === atIva]);
     expect(verifyCaseFile(Buffer.from(html), key, catalogue).summary).toMatchObject({
       findings: { votes: [{ agrees: true }] },
     });

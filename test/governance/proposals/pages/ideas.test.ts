@@ -15,7 +15,7 @@ let zara: Browser;
 let visitor: Browser;
 
 beforeAll(async () => {
-  town = await openTown();
+  town = await openTown({ rules: { token: { days: 365 } } });
   await town.addsMaterial('glass');
   supporter = await town.member('Nils');
   mara = await browserOf(town.service, (await town.member('Mara')).id);
@@ -89,6 +89,69 @@ describe('an idea', () => {
     expect(await tasksOf(supporter)).toEqual([]);
     await mara.send(`${at}/revisions`, { kind: 'resolution', title: 'A new roof', prose: 'Of slate.' });
     expect((await nils.open('/')).text).toContain('“A new roof” needs support');
+  });
+
+  test('asks for support for a week after a steward has declined it, also of the other stewards', async () => {
+    const at = await share('A sauna');
+    await mara.send(`${at}/submission`);
+    await town.does(town.zara, `POST ${at}/inadmissibility`, { reason: 'Too dear.' });
+    const urgencies = async () =>
+      Promise.all(
+        [supporter, town.oren, town.zara].map(async (reader) =>
+          ((await reader.reads('/my-page', await town.head())).body.tasks as Task[])
+            .filter(({ href }) => href === at)
+            .map(({ urgency }) => urgency),
+        ),
+      );
+    expect(await urgencies()).toEqual([['normal'], ['normal'], []]);
+    expect((await nils.open('/')).text).toContain('“A sauna” was declined, and needs support');
+    await town.passes({ days: 8 });
+    expect(await urgencies()).toEqual([[], [], []]);
+  });
+
+  test('is not announced while it is only a trial, which its author can withdraw from the preview', async () => {
+    const trial = { kind: 'expel-member', person: supporter.id, title: 'Only trying', prose: 'What if?' };
+    const preview = (await mara.send('/proposals', trial)).location as string;
+    const at = preview.replace('/preview', '');
+    expect((await mara.open(preview)).html).toContain(`href="${at}/idea/withdrawal"`);
+    expect((await mara.open('/proposals')).html).toContain(at);
+    for (const reader of [nils, zara])
+      for (const path of ['/', '/proposals']) expect((await reader.open(path)).html).not.toContain(at);
+    await zara.send(`${at}/comments`, { text: 'Surely not.' });
+    for (const path of ['/', '/proposals']) expect((await zara.open(path)).html).toContain(at);
+  });
+
+  test('does not count a withdrawn comment, nor call a comment public when it is edited', async () => {
+    const at = await share('A radio');
+    const comment = `${at}/comments/${await town.makes(supporter, `POST ${at}/comments`, { text: 'Too loud.' })}`;
+    const { text } = await nils.open(`${comment}/edit`);
+    expect(text).toContain('Edit your comment');
+    expect(text).not.toMatch(/public/i);
+    await nils.send(`${comment}/withdrawal`);
+    expect((await zara.open('/proposals')).text).toMatch(/A radio Idea from Mara, [^.]+\. No comments yet\./);
+  });
+
+  test('becomes a change of the charter’s text, or of a setting, and keeps its discussion', async () => {
+    const at = await share('More support');
+    const id = at.replace('/proposals/', '');
+    await nils.send(`${at}/comments`, { text: 'About time.' });
+    expect((await mara.open(`${at}/submission`)).html).toContain(`href="/charter?idea=${id}"`);
+    const [measure, setting] = [`${at}/measure`, '/charter/rules/sponsors'];
+    const [ofText, ofSetting] = [`${measure}?kind=change-charter-text`, `${setting}?idea=${id}`];
+    const charter = await mara.open(`/charter?idea=${id}`);
+    for (const link of [ofText, ofSetting]) expect(charter.html).toContain(`href="${link}"`);
+
+    const wording = fieldsOn((await mara.open(ofText)).html, measure);
+    expect(wording['text']).toBe((await town.reads(town.zara, '/community')).charterText);
+    await mara.send(measure, { ...wording, text: 'We help each other.' });
+    expect(await town.reads(town.zara, at)).toMatchObject({ measure: { text: 'We help each other.' } });
+
+    const form = { ...fieldsOn((await mara.open(ofSetting)).html, setting), 'rules.sponsors': '3' };
+    expect((await nils.send(setting, form)).status).toBe(403);
+    expect(fieldsOn((await mara.send(setting, { ...form, prose: '' })).html, setting)).toMatchObject({ idea: id });
+    for (const _tap of [1, 2]) expect((await mara.send(setting, form)).location).toBe(at);
+    expect(await town.reads(town.zara, at)).toMatchObject({ textRevision: 3, measure: { rules: { sponsors: 3 } } });
+    expect((await nils.open(at)).text).toMatch(/More support.*Ours is worn out.*About time/);
   });
 
   test('leaves the list when its author withdraws it', async () => {

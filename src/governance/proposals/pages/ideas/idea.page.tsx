@@ -1,7 +1,7 @@
 // The page of a proposal that has not been submitted: its words, and the discussion about them.
 import { originOfMeasure } from '#chronicle/adoption';
 import { AdoptedFromNote } from '#chronicle/adoption/pages/origin.tsx';
-import type { Measure, ProposalRow } from '#governance';
+import type { Measure } from '#governance';
 import { wouldPublishDecisions } from '#community/charter/pages/changes.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -13,9 +13,7 @@ import { CommentsSection } from '../../../deliberation/pages/comments.tsx';
 import { ProposalEffect } from '../effect.page.tsx';
 import { writtenProseOf } from '../effect.ts';
 import type { ProposalProps } from '../proposal.ts';
-
-/** An idea is stored as a resolution until its author chooses what it should decide. */
-export const isOnlyWords = ({ kind }: ProposalRow): boolean => kind === 'resolution';
+import { isOnlyWords } from './shared.ts';
 
 function AuthorButtons({ visit, seen: { row, possible } }: ProposalProps) {
   const { decisions } = visit.words;

@@ -7,7 +7,7 @@ import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { openSheet } from '../proposing/sheets.ts';
 import { loadProposalSubject } from '../subjects.ts';
-import { isOnlyWords } from './idea.page.tsx';
+import { isOnlyWords } from './shared.ts';
 import { SubmissionPage } from './submission.page.tsx';
 
 @Controller('proposals/:proposal')

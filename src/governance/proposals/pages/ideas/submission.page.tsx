@@ -7,20 +7,13 @@ import type { Sheet } from '../proposing/fields/sheet.ts';
 import { StartingPointList } from '../proposing/propose.page.tsx';
 import { STARTING_POINTS, type StartingPoint } from '../proposing/starts.tsx';
 
-/** An idea is a resolution already, and changes to the charter are written on the charter's page. */
-const NOT_OFFERED: readonly StartingPoint[] = ['resolution', 'change-rules'];
-
 export function SubmissionPage({ sheet, row }: { readonly sheet: Sheet; readonly row: ProposalRow }) {
   const { visit, words } = sheet;
   const { ideas } = visit.words.decisions;
   const at = `/proposals/${row.key}`;
   const { common, ...others } = STARTING_POINTS;
   const renderStarts = (starts: readonly StartingPoint[]) => (
-    <StartingPointList
-      sheet={sheet}
-      starts={starts.filter((start) => !NOT_OFFERED.includes(start))}
-      form={`${at}/measure`}
-    />
+    <StartingPointList sheet={sheet} starts={starts.filter((start) => start !== 'resolution')} idea={row.key} />
   );
   const isPublic = decisionsArePublic(visit.community?.rules ?? {});
   return (

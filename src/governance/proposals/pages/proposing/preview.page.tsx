@@ -153,6 +153,7 @@ export function ProposalPreviewPage({
           <p class="soft apart">{decisions.step.admission}</p>
           <p class="foot">
             <a href={`${at}/revisions`}>{decisions.revise}</a>
+            <a href={`${at}/idea/withdrawal`}>{decisions.withdraw}</a>
           </p>
         </>
       )}

@@ -7,7 +7,7 @@ import { QUOTA } from './quota.fields.tsx';
 import { startingPointPath, measureKindOfStart, STARTING_POINTS, type StartingPoint } from './starts.tsx';
 import { whyNothingToPropose } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
-import { CannotProposeNotice, ProposalErrorSummary, ProposalForm } from './text.page.tsx';
+import { CannotProposeNotice, NewMeasureErrorSummary, ProposalForm } from './text.page.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 
 const hasNoProtocol = ({ choices }: Sheet): boolean => choices.governance.protocol.count() === 0;
@@ -15,11 +15,11 @@ const hasNoProtocol = ({ choices }: Sheet): boolean => choices.governance.protoc
 interface StartingPointListProps {
   readonly sheet: Sheet;
   readonly starts: readonly StartingPoint[];
-  /** The path of the form that the links open, if it is not the one for a new proposal. */
-  readonly form?: string;
+  /** The id of the idea that is to become the proposal, if any. */
+  readonly idea?: string;
 }
 
-export function StartingPointList({ sheet, starts, form }: StartingPointListProps) {
+export function StartingPointList({ sheet, starts, idea }: StartingPointListProps) {
   return (
     <ul class="news">
       {starts
@@ -28,7 +28,7 @@ export function StartingPointList({ sheet, starts, form }: StartingPointListProp
           const [name, hint] = sheet.words.starts[start];
           return (
             <li>
-              <a href={startingPointPath(start, form)}>{name}</a>
+              <a href={startingPointPath(start, idea)}>{name}</a>
               <span>{hint}</span>
             </li>
           );
@@ -99,14 +99,14 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
       {sheet.get('kind') === 'adopt-protocol' && start !== 'quota' && hasNoProtocol(sheet) && (
         <ModelLinks visit={visit} />
       )}
-      <ProposalErrorSummary visit={visit} />
+      <NewMeasureErrorSummary sheet={sheet} />
       {!lack && (
         <ProposalForm sheet={sheet} form={form} action="/proposals">
           <input type="hidden" name="writtenAgainst" value={visit.community?.charterRevision} />
           <div class="acts">
             <button class="btn">{words.act}</button>
           </div>
-          <p class="soft">{words.next}</p>
+          <p class="soft">{start === 'resolution' ? words.nextForResolution : words.next}</p>
         </ProposalForm>
       )}
     </>

@@ -159,7 +159,7 @@ export class RewritingPages {
     const may =
       !visit.isPast && proposalActionsFor(tables, visit.viewer, row, [], visit.now)[PERMISSION_BY_REWRITING[how]];
     const isTyped = !typed.isBlank('kind');
-    const start = how === 'measure' ? initialFieldsFromQuery(visit.query).filter(([, text]) => text !== '') : [];
+    const start = how === 'measure' ? initialFieldsFromQuery(visit).filter(([, text]) => text !== '') : [];
     const sheet = isTyped ? typed : form.filled(typed, start);
     const moved = how === 'rebase' ? rebaseContextOf(visit, tables, row) : undefined;
     return this.pages.show(visit, {

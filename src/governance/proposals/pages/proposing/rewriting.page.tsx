@@ -14,7 +14,7 @@ import type { Sheet } from './fields/sheet.ts';
 import { inferStartingPoint } from './propose.page.tsx';
 import { subjectChoicesFor } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
-import { ProposalErrorSummary, ProposalForm } from './text.page.tsx';
+import { NewMeasureErrorSummary, ProposalErrorSummary, ProposalForm } from './text.page.tsx';
 
 export type Rewriting = 'revisions' | 'measure' | 'amendments' | 'rebase';
 
@@ -76,7 +76,7 @@ export function RewritingPage({
         )}
       </h1>
       {!may && <p class="big">{words.notNow}</p>}
-      <ProposalErrorSummary visit={visit} />
+      {how === 'measure' ? <NewMeasureErrorSummary sheet={sheet} /> : <ProposalErrorSummary visit={visit} />}
       {(may || isTyped) && (
         <>
           {moved && <ChangesSinceWritten visit={visit} {...moved} />}

@@ -2,6 +2,7 @@
 // prefills.
 import { MEASURE_KINDS, type Measure } from '#governance';
 import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
+import type { Visit } from '#web/visit.ts';
 import { CLAUSE_KINDS } from './clauses.fields.tsx';
 import { ELECTION } from './election.fields.tsx';
 import { EditButton } from './fields/groups.tsx';
@@ -23,9 +24,10 @@ export const STARTING_POINTS = {
 export const measureKindOfStart = (start: StartingPoint): Measure['kind'] =>
   start === 'keep' || start === 'quota' ? 'adopt-protocol' : start === 'election' ? 'choose-one' : start;
 
-/** `form` is the path of the form that the starting point prefills. */
-export function startingPointPath(start: StartingPoint, form = '/proposals/new'): string {
-  if (start === 'change-rules') return '/charter';
+/** The form that a starting point prefills: for a new proposal, or for the idea with this id. */
+export function startingPointPath(start: StartingPoint, idea?: string): string {
+  if (start === 'change-rules') return idea === undefined ? '/charter' : `/charter?idea=${idea}`;
+  const form = idea === undefined ? '/proposals/new' : `/proposals/${idea}/measure`;
   return start === 'keep' ? `${form}?rule=untouchable` : `${form}?kind=${start}`;
 }
 
@@ -55,7 +57,7 @@ function scopeFieldsFromQuery(query: Query, at: string): readonly Entry[] {
  * The initial fields for a query such as `?kind=lift-barrier&barrier=…` or `?rule=allocation`. Empty if the query names
  * no kind.
  */
-export function initialFieldsFromQuery(query: Query): readonly Entry[] {
+export function initialFieldsFromQuery({ query, community }: Visit): readonly Entry[] {
   const rule = CLAUSE_KINDS.find((one) => one === query['rule']);
   if (rule)
     return [
@@ -65,6 +67,7 @@ export function initialFieldsFromQuery(query: Query): readonly Entry[] {
     ];
   const start = [...MEASURE_KINDS, 'quota' as const, 'election' as const].find((one) => one === query['kind']);
   if (!start || start === 'change-rules') return [];
+  if (start === 'change-charter-text') return [...initialFieldsOf(start), ['text', community?.charterText ?? '']];
   if (start === 'raise-barrier') return [...initialFieldsOf(start), ...scopeFieldsFromQuery(query, 'scope')];
   return [...initialFieldsOf(start), ...PRESELECTED.map((name): Entry => [name, query[name] ?? ''])];
 }

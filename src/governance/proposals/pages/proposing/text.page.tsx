@@ -1,5 +1,7 @@
 // The form element that wraps a proposal's fields, and its error summary.
 import type { ComponentChildren } from 'preact';
+import { canonicalCharterText } from '#community';
+import { CharterTextChange } from '#community/charter/pages/text-change.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -10,6 +12,20 @@ export function ProposalErrorSummary({ visit }: { readonly visit: Visit }) {
   const problems = (visit.refused?.rejection.details['problems'] ?? []) as readonly Problem[];
   const labels = Object.fromEntries(problems.map(({ property, label }) => [property, label ?? property]));
   return <ErrorSummary visit={visit} labels={labels} />;
+}
+
+/** For a form that chooses a measure. If the charter's text has changed since it was opened, shows the difference. */
+export function NewMeasureErrorSummary({ sheet }: { readonly sheet: Sheet }) {
+  const { visit } = sheet;
+  if (visit.refused?.rejection.name !== 'NeedsRebase' || sheet.get('kind') !== 'change-charter-text')
+    return <ProposalErrorSummary visit={visit} />;
+  const replaces = canonicalCharterText(visit.community?.charterText ?? '');
+  return (
+    <>
+      <ErrorSummary visit={visit} text={visit.words.charter.text.overtaken} />
+      <CharterTextChange visit={visit} change={{ replaces, text: canonicalCharterText(sheet.get('text')) }} />
+    </>
+  );
 }
 
 interface ProposalFormProps {

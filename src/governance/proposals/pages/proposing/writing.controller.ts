@@ -13,7 +13,7 @@ import { Pages } from '#web/pages.ts';
 import { describeHoldLocation } from '#defence/response/pages/hold-words.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import type { Entry, Sheet } from './fields/sheet.ts';
+import type { Sheet } from './fields/sheet.ts';
 import { ProposePage, ChooseProposalKindPage } from './propose.page.tsx';
 import { toValidatedCommand, openSheet, Sheets } from './sheets.ts';
 import { initialFieldsFromQuery } from './starts.tsx';
@@ -35,9 +35,7 @@ export class WritingPages {
 
   @Page('new')
   async fresh(@Visiting() visit: Visit): Promise<Html> {
-    const { query, community } = visit;
-    const text: Entry[] = query['kind'] === 'change-charter-text' ? [['text', community?.charterText ?? '']] : [];
-    return this.render(await openSheet(visit, [...initialFieldsFromQuery(query), ...text]));
+    return this.render(await openSheet(visit, initialFieldsFromQuery(visit)));
   }
 
   @Form('', 'fresh')
@@ -78,7 +76,7 @@ export class WritingPages {
         headline: proposalHeadlineOf(visit, tables, row),
         says: [...describeMeasureEffects(visit, measure, tables), ...(await describeHoldLocation(visit, measure))],
         tried,
-        attachments: await renderAttachments(visit, row.key, possible.revise),
+        attachments: await renderAttachments(visit, row.key, possible),
         possible,
       }),
     });

@@ -1,0 +1,21 @@
+// Tells the ideas that members share from the drafts that they only try out. Every preview is stored as a draft.
+import {
+  countStandingComments,
+  newestVisibleProposals,
+  type CommentTables,
+  type GovernanceTables,
+  type ProposalRow,
+} from '#governance';
+import type { Viewer } from '#kernel';
+
+/** How many of the newest drafts to search for shared ones. */
+const SEARCH_LIMIT = 200;
+
+/** An idea is stored as a resolution until its author chooses what it should decide. */
+export const isOnlyWords = ({ kind }: ProposalRow): boolean => kind === 'resolution';
+
+/** The drafts that are only words or are being discussed, newest first. */
+export const listSharedIdeas = (tables: GovernanceTables, comments: CommentTables, viewer: Viewer): ProposalRow[] =>
+  newestVisibleProposals(tables, viewer, 'draft', SEARCH_LIMIT).filter(
+    (row) => isOnlyWords(row) || countStandingComments(comments, row.key) > 0,
+  );
