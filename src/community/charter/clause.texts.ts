@@ -23,10 +23,11 @@ export const clauses = {
   freesProducts: 'Products made of it are exempt.',
   inherited: message<{ inputs: string }>('This lot was made from {inputs}, so the protocol applies to it too.'),
   carriers: message<{ parties: string }>('{parties} may carry it.'),
-  quota: message<{ party: string; amount: string; time: string }>('{party} may take {amount} within {time}.'),
-  soleQuota: message<{ party: string; amount: string; materials: string; time: string }>(
+  quota: message<{ party: string; amount: string; materials: string; time: string }>(
     '{party} may take at most {amount} of {materials} within {time}.',
   ),
+  quotaTerms:
+    'Under a quota, lots without a weight are refused, and asking for too much is recorded as a siphon attempt.',
   mandate: message<{ party: string; protocol: string }>('{party} is exempt while “{protocol}” is in force.'),
   keepers: message<{ roles: string; materials: string }>('Only a {roles} may take over {materials}.'),
   twoPerson: message<{ materials: string; role: string }>(

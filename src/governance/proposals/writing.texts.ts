@@ -219,6 +219,10 @@ export const writing = {
         quantity: 'How much at most?',
         window: 'Within what time?',
         party: 'For whom?',
+        otherMaterials: message<{ title: string; materials: string }>(
+          'A quota in “{title}” would let them take {materials}. If you mean that, tick exactly that below. Otherwise, give your materials a clause of their own there.',
+        ),
+        change: message<{ title: string }>('Change “{title}”'),
         putInto: message<{ title: string }>('Put the quota into “{title}”'),
       },
       mandate: {

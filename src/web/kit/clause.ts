@@ -34,7 +34,7 @@ export const formatPercentOrFraction = ({ say }: Visit, { n, d }: { readonly n: 
     ? (n / d).toLocaleString(say.language, { style: 'percent', maximumFractionDigits: 2 })
     : `${n}/${d}`;
 
-function describeMaterials(
+export function describeMaterials(
   visit: Visit,
   { materials }: Pick<Clause, 'materials'>,
   before?: Pick<Clause, 'materials'>,
@@ -58,20 +58,22 @@ const describeExemptions = (visit: Visit, parties: readonly string[] = []): stri
 function describeUntouchableClause(visit: Visit, clause: Untouchable, materials: string): string {
   const { clauses } = visit.words;
   const { parties, exceptions, carriers = [], quotas = [], mandates = [] } = clause;
-  const describeQuota = ({ party, quantity, window }: Quota) => ({
-    party: visit.name(party),
-    amount: visit.formatQuantity(quantity),
-    time: formatDuration(visit, window),
-  });
+  const describeQuota = ({ party, quantity, window }: Quota): string =>
+    clauses.quota({
+      party: visit.name(party),
+      amount: visit.formatQuantity(quantity),
+      materials,
+      time: formatDuration(visit, window),
+    });
   const sole = soleQuotaOf(clause);
-  if (sole) return clauses.soleQuota({ ...describeQuota(sole), materials });
+  if (sole) return describeQuota(sole);
   return [
     parties === 'all-external'
       ? clauses.untouchable({ materials, except: formatPartyNames(visit, exceptions) })
       : clauses.untouchableFor({ parties: formatPartyNames(visit, parties), materials }),
     ...(parties === 'all-external' ? [] : describeExemptions(visit, exceptions)),
     ...(carriers.length > 0 ? [clauses.carriers({ parties: formatPartyNames(visit, carriers) })] : []),
-    ...quotas.map((quota) => clauses.quota(describeQuota(quota))),
+    ...quotas.map(describeQuota),
     ...mandates.map(({ party, protocol }) =>
       clauses.mandate({ party: visit.name(party), protocol: protocolInWords(visit, protocol) }),
     ),
@@ -83,8 +85,12 @@ function describeUntouchableClause(visit: Visit, clause: Untouchable, materials:
  * @param before the version of the clause now in force; additions to it are marked as new
  */
 export function clauseInWords(visit: Visit, clause: Clause, before?: Clause): string {
-  const rule = ruleInWords(visit, clause, before);
-  return freesProducts(clause) ? `${rule} ${visit.words.clauses.freesProducts}` : rule;
+  const { clauses } = visit.words;
+  return [
+    ruleInWords(visit, clause, before),
+    ...(freesProducts(clause) ? [clauses.freesProducts] : []),
+    ...(clause.kind === 'untouchable' && clause.quotas?.length ? [clauses.quotaTerms] : []),
+  ].join(' ');
 }
 
 /**

@@ -138,7 +138,7 @@ describe('a quota', () => {
       { kind: 'untouchable', materials: ['brass'], parties: [quota.party], quotas: [quota], freesProducts: true },
     ]);
     expect((await member.open(`/proposals/${proposal}`)).text).toContain(
-      'Bell Foundry may take at most 200 kg of brass within 30 days.',
+      'Bell Foundry may take at most 200 kg of brass within 30 days. Products made of it are exempt. Under a quota, lots without a weight are refused',
     );
     const changed = await revised(proposal, { 'clauses.0.quantity.amount': '50' });
     expect(changed.measure.clauses[0].quotas).toEqual([await quotaFor('Bell Foundry', '50')]);
@@ -152,8 +152,14 @@ describe('a quota', () => {
   });
 
   test('goes into the protocol that already keeps the material from the party', async () => {
-    await town.addsMaterial('tin');
-    await town.enacts('tin-stays', [{ kind: 'untouchable', id: 'c1', materials: ['tin'], parties: 'all-external' }]);
+    for (const material of ['tin', 'zinc', 'nickel']) await town.addsMaterial(material);
+    const ban = (id: string, ...materials: string[]) => ({
+      kind: 'untouchable',
+      id,
+      materials,
+      parties: 'all-external',
+    });
+    await town.enacts('tin-stays', [ban('c1', 'tin'), ban('c2', 'zinc', 'nickel')]);
     const { status, text, html } = await send(await form('kind=quota'), {
       ...WORDS,
       ...KG,
@@ -163,11 +169,23 @@ describe('a quota', () => {
     expect([status, text]).toEqual([400, expect.stringContaining('A protocol already restricts this')]);
     const [, link = ''] = /href="([^"]+)">Put the quota into/.exec(html) ?? [];
     const change = await steward.open(link.replaceAll('&amp;', '&'));
-    const { measure } = await stored(await send(change, {}, undefined, '/protocols/tin-stays/change'));
+    const { proposal, measure } = await stored(await send(change, {}, undefined, '/protocols/tin-stays/change'));
     expect(measure).toMatchObject({
       protocol: 'tin-stays',
-      clauses: [{ id: 'c1', parties: 'all-external', quotas: [await quotaFor('Tin Works')] }],
+      clauses: [{ id: 'c1', parties: 'all-external', quotas: [await quotaFor('Tin Works')] }, { id: 'c2' }],
     });
+    expect((await member.open(`/proposals/${proposal}`)).text).toContain('Tin Works may take at most 200 kg of tin');
+  });
+
+  test.each([
+    [['zinc'], 'would let them take zinc or nickel.'],
+    [['tin', 'brass'], 'would let them take tin.'],
+  ])('for %j is not put into a clause about other materials', async (materials, explanation) => {
+    const ticked = Object.fromEntries(materials.map((code) => [`clauses.0.materials.${code}`, 'true']));
+    const party = { 'clauses.0.party.id': await partyNamed('Tin Works') };
+    const { text, html } = await send(await form('kind=quota'), { ...WORDS, ...KG, ...ticked, ...party });
+    expect(text).toContain(explanation);
+    expect(html).not.toContain('/change?');
   });
 });
 

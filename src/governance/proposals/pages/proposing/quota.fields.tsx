@@ -1,6 +1,7 @@
 // The short form for a quota. It writes an `untouchable` clause that binds one party, and exempts it up to an amount.
 import { coversMaterial, soleQuotaOf, type Clause, type Quota, type Untouchable } from '#community';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { describeMaterials } from '#web/kit/clause.ts';
 import { groupInput } from './fields/groups.tsx';
 import { materialsInput, outsiderInput } from './fields/named.tsx';
 import { fieldPath, type Entry, type Input, type Sheet } from './fields/sheet.ts';
@@ -10,7 +11,7 @@ import { durationInput, massInput } from './fields/values.tsx';
 export const QUOTA = 'quota';
 
 export const quotaInputs = (sheet: Sheet) => ({
-  quantity: massInput(sheet, { label: sheet.words.clauses.quota.quantity }),
+  quantity: massInput(sheet, { label: sheet.words.clauses.quota.quantity, hint: sheet.visit.words.clauses.quotaTerms }),
   window: durationInput(sheet, { label: sheet.words.clauses.quota.window }),
 });
 
@@ -37,22 +38,45 @@ const restricts = (clause: Untouchable, { party, materials }: Answers): boolean 
   !clause.exceptions.includes(party) &&
   (materials === 'all' || materials.some((code) => coversMaterial(clause, code)));
 
-/**
- * A clause in force that already keeps the material from the party. A quota exempts only from its own clause, so it
- * belongs in that one.
- */
-function findRestriction({ choices }: Sheet, answers: Answers) {
-  for (const { key: protocol, title, clauses } of choices.governance.protocol.scan())
-    for (const [index, clause] of (clauses as readonly Clause[]).entries())
-      if (clause.kind === 'untouchable' && restricts(clause, answers)) return { protocol, title, index, clause };
-  return undefined;
+interface Restriction {
+  readonly protocol: string;
+  readonly title: string;
+  readonly index: number;
+  readonly clause: Untouchable;
 }
 
-/** Leads to the form that changes the restricting protocol, with the quota filled in. */
-function ChangeInsteadOffer({ sheet, answers }: { readonly sheet: Sheet; readonly answers: Answers }) {
-  const found = findRestriction(sheet, answers);
-  if (!found) return null;
-  const { protocol, title, index, clause } = found;
+/**
+ * The clauses in force that already keep a material from the party. A quota exempts only from its own clause, so it
+ * belongs in those.
+ */
+const findRestrictions = ({ choices }: Sheet, answers: Answers): Restriction[] =>
+  [...choices.governance.protocol.scan()].flatMap(({ key: protocol, title, clauses }) =>
+    (clauses as readonly Clause[]).flatMap((clause, index) =>
+      clause.kind === 'untouchable' && restricts(clause, answers) ? { protocol, title, index, clause } : [],
+    ),
+  );
+
+const areSameMaterials = (a: Answers['materials'], b: Answers['materials']): boolean =>
+  a === 'all' || b === 'all' ? a === b : a.length === b.length && a.every((code) => b.includes(code));
+
+interface OfferProps extends Restriction {
+  readonly sheet: Sheet;
+  readonly answers: Answers;
+}
+
+/**
+ * Leads to the form that changes the restricting protocol. A quota covers every material of its clause, so it is filled
+ * in only if those are the materials that were ticked.
+ */
+function ChangeInsteadOffer({ sheet, answers, protocol, title, index, clause }: OfferProps) {
+  const words = sheet.words.clauses.quota;
+  if (!areSameMaterials(clause.materials, answers.materials))
+    return (
+      <p>
+        {words.otherMaterials({ title, materials: describeMaterials(sheet.visit, clause) })}{' '}
+        <a href={`/protocols/${protocol}/change`}>{words.change({ title })}</a>
+      </p>
+    );
   const { quotas = [] } = clause;
   const own = quotas.findIndex(({ party }) => party === answers.party);
   const at = `clauses.${index}${soleQuotaOf(clause) ? '' : `.quotas.${own === -1 ? quotas.length : own}`}`;
@@ -60,9 +84,7 @@ function ChangeInsteadOffer({ sheet, answers }: { readonly sheet: Sheet; readonl
   const query = new URLSearchParams(Object.fromEntries([...fields, [`${at}.party.id`, answers.party]]));
   return (
     <div class="acts">
-      <ButtonLink href={`/protocols/${protocol}/change?${query}`}>
-        {sheet.words.clauses.quota.putInto({ title })}
-      </ButtonLink>
+      <ButtonLink href={`/protocols/${protocol}/change?${query}`}>{words.putInto({ title })}</ButtonLink>
     </div>
   );
 }
@@ -96,7 +118,7 @@ export function withQuotaForm(sheet: Sheet, other: Input<Clause>): Input<Clause>
     read(at, before) {
       if (!isQuota(at)) return other.read(at, before);
       const answers = readAnswers(at, before);
-      if (answers && isNew(before) && findRestriction(sheet, answers))
+      if (answers && isNew(before) && findRestrictions(sheet, answers).length > 0)
         sheet.addError(fieldPath(at, 'materials'), words.which, 'restrictedAlready');
       return answers && toClause(answers, before?.id);
     },
@@ -106,7 +128,10 @@ export function withQuotaForm(sheet: Sheet, other: Input<Clause>): Input<Clause>
       return (
         <>
           <input type="hidden" name={fieldPath(at, 'kind')} value={QUOTA} />
-          {answers && <ChangeInsteadOffer sheet={sheet} answers={answers} />}
+          {answers &&
+            findRestrictions(sheet, answers).map((one) => (
+              <ChangeInsteadOffer sheet={sheet} answers={answers} {...one} />
+            ))}
           {fields.show(at, answersOf(before))}
         </>
       );
