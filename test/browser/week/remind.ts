@@ -26,7 +26,7 @@ async function shareWithoutAlerts({ mara }: Group): Promise<void> {
   const vote = mara.url();
   await follow(mara, REMIND);
   await sees(mara, '3 people have not voted');
-  await sees(mara, 'Emails and alerts reach none of them. Tell Oren and Zara yourself.');
+  await sees(mara, 'None of them gets emails or alerts. Tell Oren and Zara yourself.');
   expect(await remindButton(mara).count()).toBe(0);
   const [text, link] = (await shared(mara)).split('\n');
   expect(text).toMatch(new RegExp(`^Please vote on “${TRUCK}” by .*\\d\\d:\\d\\d`));
@@ -55,7 +55,7 @@ async function remindByAlert({ zara, oren, mara }: Group): Promise<void> {
 
     await openProposal(zara, TRUCK);
     await follow(zara, REMIND);
-    await sees(zara, 'Mara sent a reminder: today');
+    await sees(zara, 'Mara sent a reminder today');
     expect(await remindButton(zara).count()).toBe(0);
     await submit(oren, 'Switch off alerts');
   } finally {

@@ -37,7 +37,7 @@ test('a steward sees who has not voted in a secret vote, also after a ballot is 
   expect((await browsers.zara.open(at)).html).toContain(`href="${at}/reminders"`);
   const { text } = await browsers.zara.open(`${at}/reminders`);
   expect(text).toMatch(/3 people have not voted.* Iva Tell them yourself Oren Tell them yourself Zara You/);
-  expect(text).toContain('Emails and alerts reach none of them');
+  expect(text).toContain('None of them gets emails or alerts');
   expect(text).not.toContain('Send a reminder');
   await browsers.mara.send(`${at}/ballot/withdrawal`);
   expect((await browsers.zara.open(`${at}/reminders`)).text).toMatch(/4 people have not voted.* Mara Tell/);
@@ -58,7 +58,7 @@ test('a second reminder is refused with the time of the next, and a page of the 
   await browsers.oren.send(`${at}/reminders`);
   const { status, text } = await browsers.zara.send(`${at}/reminders`);
   expect(status).toBe(409);
-  expect(text).toMatch(/sent already\. The next one is possible from tomorrow, .* Oren sent a reminder: today/);
+  expect(text).toMatch(/sent already\. The next one is possible from tomorrow, .* Oren sent a reminder today/);
   const past = await browsers.zara.open(`${at}/reminders?asOf=${position}`);
   expect(past.text).toContain('3 people have not voted');
   expect(past.text).not.toMatch(/sent a reminder|Send it/);
