@@ -96,6 +96,8 @@ export const proposal = {
     ),
     final: 'After this, the text cannot be changed.',
     admitAndOpen: 'Admit and open the vote',
+    withoutTrustees:
+      'Biolithic will then open the sealed ballots by itself. To have trustees, admit it for discussion.',
     admitOnly: 'Admit it for discussion',
     notOpened: 'The proposal is admitted, but its vote did not open.',
     rivals: {

@@ -25,6 +25,7 @@ export function AdmitForm({ visit, seen: { row, possible, opensOnAdmission, suit
           <p>
             {calling.opensNow({ closes: visit.formatDeadline(after(now, community.rules.voting)) })} {calling.final}
           </p>
+          {willBeSealed(visit, row) && <p>{calling.withoutTrustees}</p>}
         </>
       )}
       <div class="acts">

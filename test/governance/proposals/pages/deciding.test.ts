@@ -1,6 +1,7 @@
 // A proposal's way through its pages: admission, calling the vote, its roll, comments, and the protocol that comes of it.
 import { generateKeyPairSync } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { USUAL_PRIVACY } from '#community';
 import { sealBallot } from '#governance';
 import type { Person } from '../../../support/person.ts';
 import type { TestTown } from '../../../support/town.ts';
@@ -148,11 +149,18 @@ describe('admitting a proposal and opening its vote in one tap', () => {
       const at = await submitted(mara, { privacy });
       const { html, text } = await browsers.zara.open(at);
       expect(text).toMatch(/Admit and open the vote The vote opens at once .* Admit it for discussion/);
+      expect(text.includes('To have trustees, admit it for discussion.')).toBe(privacy === 'sealed');
       const tap = () => browsers.zara.send(`${at}/admission`, { ...fieldsOn(html, `${at}/admission`), ...BOTH });
       expect(await Promise.all([tap(), tap()])).toMatchObject([{ location: at }, { location: at }]);
       expect((await browsers.zara.open(at)).text).toContain('Cast my vote');
     },
   );
+
+  test('passes over no trustee, since nobody can offer a key before the admission', async () => {
+    const { x: key } = generateKeyPairSync('x25519').publicKey.export({ format: 'jwk' });
+    const at = await submitted(mara, { privacy: 'sealed' });
+    expect((await town.iva.posts(`${at}/trustee-keys`, { key })).body.name).toBe('WrongPhase');
+  });
 
   test('comes after the warning of a conflicting vote', async () => {
     const writtenAgainst = (await mara.reads('/community')).body.charterRevision;
@@ -459,4 +467,21 @@ describe('the votes of a period', () => {
     );
     expect((await visitor.open('/proposals?from=March')).status).toBe(400);
   });
+});
+
+test('a vote does not open in one tap if its text is outdated, or it needs trustees or an inspection of the roll', async () => {
+  const changeOf = async (rules: object) => ({
+    measure: { kind: 'change-rules', rules },
+    writtenAgainst: (await mara.reads('/community', await town.head())).body.charterRevision,
+  });
+  const enact = async (rules: object) => decided(await voting(await changeOf(rules)), 'yes');
+  const offers = (...all: string[]) =>
+    Promise.all(all.map(async (at) => /Admit (and open the vote|it)/.exec((await browsers.zara.open(at)).text)?.[0]));
+  const privacy = { ...USUAL_PRIVACY, trustees: 2 };
+  const outdated = await submitted(mara, await changeOf({ privacy: { ...privacy, trustees: 3 } }));
+  const [sealed, plain] = [await submitted(mara, { privacy: 'sealed' }), await submitted(mara)];
+  await enact({ privacy });
+  expect(await offers(outdated, sealed, plain)).toEqual(['Admit it', 'Admit it', 'Admit and open the vote']);
+  await enact({ objections: { days: 1 } });
+  expect(await offers(plain)).toEqual(['Admit it']);
 });
