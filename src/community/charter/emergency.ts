@@ -17,6 +17,8 @@ export interface EmergencyRule {
   readonly decision: DecisionRule;
   /** Share of the eligible voters that must be present. */
   readonly presence: Fraction;
+  /** Whether a steward may tick off who is present. If absent, members must check in themselves. */
+  readonly rollCall?: boolean;
   /** The longest that a decision lasts unless an ordinary vote ratifies it. */
   readonly effect: Duration;
   /** The minimum time between two sessions. */
@@ -73,6 +75,7 @@ export const normaliseEmergencyRule = (
         [rule.notice, rule.voting, rule.effect, rule.every].map(msOfDuration),
         fraction(rule.presence),
         decision(rule.decision),
+        ...(rule.rollCall ? ['rollCall'] : []),
       ]
     : null;
 

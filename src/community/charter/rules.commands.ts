@@ -201,6 +201,11 @@ export class StatedEmergency {
   @Nested(() => StatedFraction)
   readonly presence!: StatedFraction;
 
+  @Doc('Whether a steward may record members as present. Off by default: they must check in themselves.')
+  @Optional()
+  @IsBoolean()
+  readonly rollCall?: boolean;
+
   @Doc('The longest a decision lasts unless an ordinary vote ratifies it: 1 hour to 90 days.')
   @Nested(() => StatedDuration)
   readonly effect!: StatedDuration;

@@ -125,6 +125,7 @@ export const charter = {
     }>(
       'Any {conveners} can call an emergency meeting{hasNotice, select, true { with a notice period of {notice}} other {}}{hasEvery, select, true {, at least {every} after the last one} other {}}. At least {presence} of the voters must attend. Those present have {voting} to vote, and a proposal needs {needs}. It lasts {effect}, unless an ordinary vote ratifies it.',
     ),
+    rollCall: 'A steward can tick off who is present.',
     noEmergency: 'There are no emergency meetings.',
     admission: message<{ count: number }>(
       'It takes <spelled>{count}</spelled> {count, plural, =1 {steward} other {stewards}} to admit a new member.',
@@ -224,6 +225,7 @@ export const charter = {
     'emergency.conveners': 'Who can call one? Tick none to have no emergency meetings.',
     'emergency.notice': 'Notice',
     'emergency.presence': 'Voters who must attend',
+    'emergency.rollCall': 'A steward can tick off who is present',
     'emergency.voting': 'Time to vote',
     'emergency.decision.quorum': 'Quorum among those present',
     'emergency.decision.threshold': 'Majority',

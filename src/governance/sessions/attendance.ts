@@ -1,11 +1,20 @@
 // Attendance: members check in and out themselves, or a steward ticks them off.
 import { accept, decider, defineRejections, refuse, type Act, type Decision, type Rejection } from '#kernel';
-import { communityRejections, isEligibleForNewRolls, holdsRole, type Admission, type Membership } from '#community';
+import {
+  communityRejections,
+  isEligibleForNewRolls,
+  holdsRole,
+  isInForce,
+  type Admission,
+  type Charter,
+  type Membership,
+} from '#community';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { CheckIn, CheckOut, MarkAbsent, MarkPresent } from './session.commands.ts';
 import { isPresent, presence, type Presence, type PresenceEvent } from './presence.ts';
 import { findActiveSession, type Session, type Sessions } from './session.events.ts';
 import { sessionRejections } from './session.rejections.ts';
+import { allowsRollCall } from './session.ts';
 
 const presenceRejections = defineRejections({
   PresentAlready: [409, 'you have already checked in', 'You do not need to do anything else.'],
@@ -16,6 +25,11 @@ const presenceRejections = defineRejections({
   ],
   NotPresent: [409, 'you are not checked in', 'There is no need to check out.'],
   OwnCheckInOnly: [
+    409,
+    'at an emergency meeting, members must check in themselves',
+    'Being present there gives them a vote. Ask them to open the meeting’s page.',
+  ],
+  CheckedInThemselves: [
     409,
     'you cannot untick somebody who checked in at an emergency meeting',
     'It would take away their vote. Only they can check out.',
@@ -62,6 +76,7 @@ export const checkInDecider = decider<PresenceEvent, Presence>()({
 
 interface AttendanceContext extends Act {
   readonly session: Session | undefined;
+  readonly charter: Charter;
   /** The steward's membership. */
   readonly membership: Membership;
   /** The admissions of the person being marked. */
@@ -70,9 +85,10 @@ interface AttendanceContext extends Act {
   readonly hasCheckedIn: boolean;
 }
 
-function whyCannotTakeAttendance({ session, membership, now }: AttendanceContext): Rejection | undefined {
+function whyCannotTakeAttendance({ session, charter, membership, now }: AttendanceContext): Rejection | undefined {
   if (!holdsRole(membership, 'steward')) return communityRejections.StewardRequired();
   if (!session || now >= session.endsAt) return sessionRejections.NoSuchSession();
+  if (!isInForce(charter) || !allowsRollCall(session.kind, charter)) return presenceRejections.OwnCheckInOnly();
   return now < session.beginsAt ? sessionRejections.SessionNotBegun({ beginsAt: session.beginsAt }) : undefined;
 }
 
@@ -97,7 +113,7 @@ export const attendanceDecider = decider<PresenceEvent, Presence>()({
       const fault = whyCannotTakeAttendance(context);
       if (fault) return refuse(fault);
       if (context.session?.kind === 'emergency' && context.hasCheckedIn)
-        return refuse(presenceRejections.OwnCheckInOnly());
+        return refuse(presenceRejections.CheckedInThemselves());
       return isPresent(state)
         ? accept({ type: 'MarkedAbsent', data: { session, person, by: context.actor } })
         : accept();

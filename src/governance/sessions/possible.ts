@@ -8,7 +8,7 @@ import { isForEmergency } from './limits.ts';
 import { presenceKey } from './presence.rows.ts';
 import { isPresent, type Presence } from './presence.ts';
 import { SESSION_KINDS, type AgendaItem, type SessionKind } from './session.events.ts';
-import { chairRolesFor } from './session.ts';
+import { allowsRollCall, chairRolesFor } from './session.ts';
 import type { SessionRow, SessionTables } from './sessions.queries.ts';
 
 export interface AllowedSessionActions {
@@ -123,7 +123,7 @@ export function sessionActionsFor(
   return {
     checkIn: isRunning && !isThere && isEligibleForNewRolls(admissions),
     checkOut: (isCalled || isOpen) && isThere,
-    attendance: isRunning && viewer.roles.includes('steward'),
+    attendance: isRunning && viewer.roles.includes('steward') && allowsRollCall(kind, asked),
     open: leads && isCalled && isRunning && isClearToOpen(asked, row),
     note: leads && isOpen,
     vote: leads && isOpen && isRunning && kind === 'emergency' ? votableProposals(asked, row) : [],

@@ -2,6 +2,7 @@
 // session, so check-ins do not contend.
 import { describeEvents, type Event, type Fold, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
+import type { LogReader } from '#event-log';
 
 export const presenceStream = (session: string, person: string): string => `presence-${session}-${person}`;
 
@@ -43,6 +44,14 @@ export const ownCheckIn: Fold<PresenceEvent, boolean> = {
   initial: false,
   evolve: (_, { type }) => type === 'CheckedIn',
 };
+
+/** Reads whether a person was present by their own check-in just after the event at `upTo`. */
+export const readOwnCheckIn = (
+  log: Pick<LogReader, 'readStream'>,
+  session: string,
+  person: string,
+  upTo: number,
+): boolean => log.readStream(presenceStream(session, person), { upTo }).at(-1)?.type === presenceEvents.CheckedIn.wire;
 
 /** Reads from the log who was at a session just after the event at `position`. */
 export function readAttendeesAt(session: string, position: number, log: WholeLog): ReadonlySet<string> {

@@ -233,9 +233,9 @@ export class SessionController {
   @ForLinkedPersons()
   @Describes(
     'Record a member as present',
-    'For stewards, at a session that has begun. At an emergency session, it puts the member on the roll of later votes.',
+    'For stewards, at a session that has begun. At an emergency session, it needs `emergency.rollCall`, and gives the member a vote.',
   )
-  @Rejects('StewardRequired', 'NoSuchSession', 'SessionNotBegun', 'NoVoteHere', 'CameTooOften')
+  @Rejects('StewardRequired', 'NoSuchSession', 'OwnCheckInOnly', 'SessionNotBegun', 'NoVoteHere', 'CameTooOften')
   markPresent(@Command(MarkPresent) command: MarkPresent, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -246,7 +246,7 @@ export class SessionController {
     'Remove somebody who was recorded as present by mistake',
     'For stewards. The minutes will not list them. At an emergency session, a member’s own check-in cannot be removed.',
   )
-  @Rejects('StewardRequired', 'NoSuchSession', 'OwnCheckInOnly', 'SessionNotBegun')
+  @Rejects('StewardRequired', 'NoSuchSession', 'OwnCheckInOnly', 'CheckedInThemselves', 'SessionNotBegun')
   markAbsent(@Command(MarkAbsent) command: MarkAbsent, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -41,11 +41,11 @@ import { sessionDecider } from './session.ts';
 
 const attendanceBinding = {
   stream: ({ session, person }: MarkPresent | MarkAbsent) => presenceStream(session, person),
-  context: async ({ session: id, person }: MarkPresent | MarkAbsent, load: Load, { actor }: Act) => {
+  context: async ({ session: id, person }: MarkPresent | MarkAbsent, load: Load, act: Act) => {
     const session = findActiveSession(load(sessions, SESSIONS_STREAM), id);
     return {
       session,
-      membership: load(membership, memberStream(actor)),
+      ...loadCharterAndMembership(load, act),
       admissions: await loadAdmissions(session, person, load),
       hasCheckedIn: load(ownCheckIn, presenceStream(id, person)),
     };

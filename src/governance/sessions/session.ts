@@ -76,6 +76,10 @@ export interface SessionContext extends Act {
 export const emergencyRuleOf = ({ rules: { emergency } }: Pick<CharterInForce, 'rules'>): EmergencyRule | undefined =>
   emergency && emergency.conveners.length > 0 ? emergency : undefined;
 
+/** Whether a steward may tick off who is present. At an emergency session, only if the charter says so. */
+export const allowsRollCall = (kind: SessionKind, { rules }: Pick<CharterInForce, 'rules'>): boolean =>
+  kind === 'ordinary' || rules.emergency?.rollCall === true;
+
 /** The roles that may convene and chair this kind of session. */
 export const chairRolesFor = (kind: SessionKind, charter: Pick<CharterInForce, 'rules'>): readonly Office[] =>
   kind === 'ordinary' ? ['steward'] : (emergencyRuleOf(charter)?.conveners ?? []);

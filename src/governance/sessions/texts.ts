@@ -150,6 +150,11 @@ export const sessions = {
     admitForIt: 'If it is urgent, admit it for discussion. An emergency meeting can then decide it.',
     call: 'Call an emergency meeting',
     called: 'An emergency meeting will decide',
+    atStake: 'An emergency meeting is called for this text',
+    changeCosts: 'If you change the text or its files, that meeting can no longer decide it.',
+    changed: 'The emergency meeting cannot decide this',
+    changedSince:
+      'The text or its files changed after the call. It now takes an ordinary vote, or a new emergency meeting.',
   },
 
   minutes: {
@@ -179,9 +184,11 @@ export const sessions = {
     legend: 'Who is here?',
     hint: 'The minutes list everybody you tick. If somebody leaves early, keep their tick.',
     emergencyHint:
-      'Tick only people who are really here: it gives them a vote, which they must still cast themselves. You cannot untick anybody who checked in.',
+      'Tick only people who are here and have a phone to vote on. Everybody you tick counts towards the quorum.',
+    checkedIn: message<{ names: string }>('Checked in already: {names}.'),
     save: 'Save the list',
-    notYours: 'Stewards can mark people as present while a meeting is under way.',
+    notYours:
+      'Stewards can mark people as present while a meeting is under way. For an emergency meeting, the charter must allow it.',
   },
   hands: {
     offer: 'Decide it at a meeting',

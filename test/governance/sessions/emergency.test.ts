@@ -3,6 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
   activeBarriersOf,
+  areRulesEquivalent,
   protocolBindingsAt,
   charter,
   evaluateClauses,
@@ -629,6 +630,15 @@ describe('an emergency whose vote is annulled', () => {
     ]).thenOwed();
     given(undoEmergencyProcess, [ends], annulled(P)).thenOwed();
   });
+});
+
+test('a roll call changes the rules only where it is switched on', () => {
+  const isUnchangedBy = (rollCall: boolean) =>
+    areRulesEquivalent(
+      { ...FOUNDING_RULES, emergency: LIMITS },
+      { ...FOUNDING_RULES, emergency: { ...LIMITS, rollCall } },
+    );
+  expect([isUnchangedBy(false), isUnchangedBy(true)]).toEqual([true, false]);
 });
 
 test('the charter’s limits keep emergencies exceptional', () => {

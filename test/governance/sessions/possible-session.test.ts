@@ -112,7 +112,7 @@ describe('with a session', () => {
   test('in an emergency, people the charter names can lead it and call its votes, and can end only their own session', () => {
     const roles = ['guardian'] as const;
     const held = [called('s', 'emergency'), opened('s')];
-    expect(possible(held, { roles: ['steward'] })).toEqual(['checkIn', 'attendance']);
+    expect(possible(held, { roles: ['steward'] })).toEqual(['checkIn']);
     expect(possible(held, { roles })).toEqual(['checkIn', 'note', 'vote', 'close']);
     expect(possible(held, { roles, person: ZARA })).toEqual(['checkIn', 'note', 'vote']);
     expect(possible([...held, { type: 'ProposalWithdrawn', data: { proposal: P } }], { roles })).toEqual([

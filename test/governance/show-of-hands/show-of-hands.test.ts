@@ -1,6 +1,7 @@
 // A session decides by a show of hands.
 import { describe, expect, test } from '@jest/globals';
-import { charter, communityView, membership, type Rules } from '#community';
+import { charter, communityView, membership, type EmergencyRule, type Rules } from '#community';
+import { USUAL_EMERGENCY } from '#community/charter/pages/suggested-rules.ts';
 import {
   countHandsDecider,
   isCloseResult,
@@ -203,18 +204,19 @@ describe('the count', () => {
   });
 });
 
-test('only a steward ticks people off, and only members', () => {
+test('only a steward ticks people off, only members, and in an emergency only if the charter allows it', () => {
   const marks = (context: object) =>
     given(
       attendanceDecider,
-      { session: SESSION, membership: steward, admissions: member.admissions ?? [] },
+      { session: SESSION, ...ruled({}), membership: steward, admissions: member.admissions ?? [] },
       context,
     ).when('MarkPresent', { session: 's', person: ILMARI }, { actor: ZARA, now: OPENS });
   marks({}).then({ type: 'MarkedPresent', data: { session: 's', person: ILMARI, by: ZARA } });
   marks({ membership: member }).thenRefused('StewardRequired');
   marks({ admissions: [] }).thenRefused('NoVoteHere');
-  marks({ session: { ...SESSION, kind: 'emergency' } }).then({
-    type: 'MarkedPresent',
-    data: { session: 's', person: ILMARI, by: ZARA },
-  });
+  const inEmergency = (emergency: EmergencyRule) =>
+    marks({ session: { ...SESSION, kind: 'emergency' }, ...ruled({ emergency }) });
+  const { rollCall: _, ...withoutRollCall } = USUAL_EMERGENCY;
+  inEmergency(withoutRollCall).thenRefused('OwnCheckInOnly');
+  inEmergency(USUAL_EMERGENCY).then({ type: 'MarkedPresent', data: { session: 's', person: ILMARI, by: ZARA } });
 });

@@ -110,7 +110,7 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
   },
   emergency({ emergency }, says, { words, say }) {
     if (!emergency?.conveners.length) return says.noEmergency;
-    return says.emergency({
+    const limits = says.emergency({
       conveners: say.list(
         emergency.conveners.map((role) => words.clauses.roles[role]),
         'disjunction',
@@ -122,6 +122,7 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
       needs: says.needs(emergency.decision),
       effect: says.span(emergency.effect),
     });
+    return emergency.rollCall ? `${limits} ${says.rollCall}` : limits;
   },
   admission: ({ admission = 1 }, says) => says.admission({ count: admission }),
   membershipBeforeFreeze: ({ membershipBeforeFreeze: wait }, says) =>

@@ -87,6 +87,7 @@ export const SETTINGS = {
   'emergency.conveners': input.multipleChoiceInput(OFFICES, ({ clauses }, one) => clauses.roles[one], 0),
   'emergency.notice': input.periodInput({}, { days: 7 }),
   'emergency.presence': input.nonZeroFractionInput,
+  'emergency.rollCall': input.onOffInput,
   'emergency.voting': input.periodInput(SECOND, { days: 2 }),
   'emergency.decision.quorum': input.fractionInput,
   'emergency.decision.threshold': input.thresholdInput,

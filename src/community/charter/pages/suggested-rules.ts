@@ -20,6 +20,7 @@ export const USUAL_EMERGENCY: EmergencyRule = {
   voting: { hours: 1 },
   decision: QUALIFIED,
   presence: { n: 1, d: 2 },
+  rollCall: true,
   effect: { days: 30 },
   every: { days: 7 },
 };

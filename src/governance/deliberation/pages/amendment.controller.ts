@@ -15,6 +15,7 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { renderRevisionWarning } from '../../sessions/pages/emergency-offer.page.tsx';
 import { AmendmentPage } from './amendment.page.tsx';
 
 const amendmentPagePath = ({ proposal, amendment }: AcceptAmendment): string =>
@@ -43,10 +44,11 @@ export class AmendmentPages {
     const amendment = findAmendment(amendments, tables, this.secrets, { proposal, amendment: id });
     const before = amendment && findVisibleRevision(texts, viewer, proposal, amendment.against);
     if (!row || !amendment || !before) notFound('amendment', id);
+    const warning = amendment.state === 'open' && (await renderRevisionWarning(visit, row));
     return this.pages.show(visit, {
       title: row.title,
       alone: true,
-      main: AmendmentPage({ visit, tables, row, amendment, before }),
+      main: AmendmentPage({ visit, tables, row, amendment, before, warning }),
     });
   }
 

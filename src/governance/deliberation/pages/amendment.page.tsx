@@ -1,5 +1,6 @@
 // Shows amendments to a proposal: what each would change, and the proposer's response.
 import { isDeepStrictEqual } from 'node:util';
+import type { ComponentChildren } from 'preact';
 import {
   singleMeasuresOf,
   type AmendmentShown,
@@ -96,6 +97,7 @@ export interface AmendmentPageProps {
   readonly amendment: AmendmentShown;
   /** The revision that the amendment would change. */
   readonly before: RevisionRow;
+  readonly warning: ComponentChildren;
 }
 
 /** The settings that determine how a proposal is voted on. */
@@ -206,6 +208,7 @@ export function AmendmentPage(seen: AmendmentPageProps) {
       {(amendment.state !== 'open' || viewer.person !== row.proposer) && (
         <p class="big">{describeAmendmentState(visit, amendment, visit.name(row.proposer))}</p>
       )}
+      {seen.warning}
       <ErrorSummary visit={visit} labels={{ reason: words.reason }} />
       <div class="two asks">
         <div class="aside">

@@ -29,6 +29,7 @@ import { FileForm, Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { toValidatedCommand } from '../../proposals/pages/proposing/sheets.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
+import { renderRevisionWarning } from '../../sessions/pages/emergency-offer.page.tsx';
 import { AttachFile, RemoveAttachment } from '../attachment.commands.ts';
 import { AttachmentsPage } from './attachments.page.tsx';
 
@@ -61,7 +62,14 @@ export class AttachmentPages {
     return this.pages.show(visit, {
       title: visit.words.attachments.title,
       alone: true,
-      main: AttachmentsPage({ visit, row, files, replaced, mayChange }),
+      main: AttachmentsPage({
+        visit,
+        row,
+        files,
+        replaced,
+        mayChange,
+        warning: await renderRevisionWarning(visit, row),
+      }),
     });
   }
 

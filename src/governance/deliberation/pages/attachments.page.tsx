@@ -1,4 +1,5 @@
 // The page on which a proposer attaches, replaces and removes files.
+import type { ComponentChildren } from 'preact';
 import { MOST_ATTACHMENTS, type Attachment, type ProposalRow } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { FileField } from '#web/kit/file.tsx';
@@ -15,6 +16,7 @@ interface Props {
   /** The file that the proposer has chosen to replace. */
   readonly replaced: Attachment | undefined;
   readonly mayChange: boolean;
+  readonly warning: ComponentChildren;
 }
 
 function UploadForm({ visit, row, replaced }: Props) {
@@ -73,6 +75,7 @@ export function AttachmentsPage(props: Props) {
       <Headline detail={noteOf(props)}>
         <b>{headlineOf(props)}</b>
       </Headline>
+      {props.warning}
       <ErrorSummary visit={visit} labels={{ name: words.label, replaces: words.replace }} />
       {mayChange && (hasRoom ? <UploadForm {...props} /> : <p>{words.full({ most: MOST_ATTACHMENTS })}</p>)}
       {files.length > 0 && !replaced && (

@@ -1,6 +1,7 @@
 // Serves the page on which a steward records who is present.
 import { Controller } from '@nestjs/common';
 import { IsObject, IsUUID, isUUID, ValidateBy } from 'class-validator';
+import { readOwnCheckIn } from '../presence.ts';
 import { MarkAbsent, MarkPresent } from '../session.commands.ts';
 import { sessionActionsFor, attendeesAt, protocolStatusView, sessionsView } from '#governance';
 import {
@@ -8,6 +9,7 @@ import {
   Command,
   Commands,
   ForLinkedPersons,
+  LogReader,
   notFound,
   SeeOther,
   type Acknowledgement,
@@ -62,6 +64,7 @@ function toAttendanceCommands({ session, present = {}, before = {} }: FilledAtte
 export class AttendancePages {
   constructor(
     private readonly commands: Commands,
+    private readonly log: LogReader,
     private readonly pages: Pages,
     private readonly visits: Visits,
   ) {}
@@ -77,12 +80,10 @@ export class AttendancePages {
     const isPossible =
       !visit.isPast && sessionActionsFor({ sessions, governance, rules }, viewer, row, [], now).attendance;
     const members = isPossible ? await searchMembers(visit, query['search']) : [];
-    const seen = {
-      row,
-      isPossible,
-      members,
-      present: attendeesAt(governance, id, visit.position),
-    };
+    const present = attendeesAt(governance, id, visit.position);
+    const isFixed = (person: string): boolean =>
+      row.kind === 'emergency' && present.has(person) && readOwnCheckIn(this.log, id, person, visit.position);
+    const seen = { row, isPossible, present, members: members.map((one) => ({ ...one, isFixed: isFixed(one.id) })) };
     return this.pages.show(visit, {
       title: visit.words.sessions.attendance.title,
       alone: true,

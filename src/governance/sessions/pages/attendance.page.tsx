@@ -9,13 +9,15 @@ interface Props {
   readonly seen: {
     readonly row: SessionRow;
     readonly isPossible: boolean;
-    readonly members: readonly Named[];
+    /** `isFixed` marks a member's own check-in at an emergency meeting, which no steward can take back. */
+    readonly members: readonly (Named & { readonly isFixed: boolean })[];
     readonly present: ReadonlySet<string>;
   };
 }
 
 function AttendanceForm({ visit, seen: { row, members, present } }: Props) {
   const { attendance } = visit.words.sessions;
+  const checkedIn = members.flatMap(({ name, isFixed }) => (isFixed ? name : []));
   const isTicked = (id: string): boolean =>
     present.has(id) || visit.refused?.typed.has(`present.${id}:boolean`) === true;
   return (
@@ -23,14 +25,17 @@ function AttendanceForm({ visit, seen: { row, members, present } }: Props) {
       <fieldset class="field">
         <legend>{attendance.legend}</legend>
         <p class="hint">{row.kind === 'emergency' ? attendance.emergencyHint : attendance.hint}</p>
-        {members.map(({ id, name }) => (
-          <label class="tick-box option">
-            <input type="checkbox" name={`present.${id}:boolean`} value="true" checked={isTicked(id)} />
-            {name}
-            {present.has(id) && <input type="hidden" name={`before.${id}:boolean`} value="true" />}
-          </label>
-        ))}
+        {members
+          .filter(({ isFixed }) => !isFixed)
+          .map(({ id, name }) => (
+            <label class="tick-box option">
+              <input type="checkbox" name={`present.${id}:boolean`} value="true" checked={isTicked(id)} />
+              {name}
+              {present.has(id) && <input type="hidden" name={`before.${id}:boolean`} value="true" />}
+            </label>
+          ))}
       </fieldset>
+      {checkedIn.length > 0 && <p>{attendance.checkedIn({ names: visit.say.list(checkedIn) })}</p>}
       <div class="acts">
         <button class="btn">{attendance.save}</button>
         <a href={`/sessions/${row.key}`}>{visit.words.form.cancel}</a>

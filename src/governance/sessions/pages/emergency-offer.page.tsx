@@ -19,18 +19,42 @@ import { formatDuration } from '#web/kit/clause.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
-const isCalledToDecide = (governance: GovernanceTables, session: SessionRow, row: ProposalRow): boolean =>
-  session.kind === 'emergency' &&
-  (session.agenda as readonly AgendaItem[]).some(
-    (item) => 'proposal' in item && item.proposal === row.key && item.textRevision === row.textRevision,
-  ) &&
-  !wasDecidedAt(governance, session, row.key);
-
 export const suitsEmergency = ({ community }: Visit, governance: GovernanceTables, row: ProposalRow): boolean =>
   ['submitted', 'deliberation'].includes(row.state) &&
   community !== undefined &&
   emergencyRuleOf(community) !== undefined &&
   isDecidableInEmergency(governance, row);
+
+/** The emergency meetings called to decide the proposal: one that still can, and one that names an earlier text. */
+async function findMeetingsFor(visit: Visit, row: ProposalRow) {
+  const governance = await visit.read(protocolStatusView);
+  const revisionAt = ({ agenda }: SessionRow): number | undefined =>
+    (agenda as readonly AgendaItem[]).flatMap((item) =>
+      'proposal' in item && item.proposal === row.key ? item.textRevision : [],
+    )[0];
+  const meetings = suitsEmergency(visit, governance, row)
+    ? upcomingSessions(await visit.read(sessionsView)).filter(
+        (one) => one.kind === 'emergency' && revisionAt(one) !== undefined && !wasDecidedAt(governance, one, row.key),
+      )
+    : [];
+  return {
+    called: meetings.find((one) => revisionAt(one) === row.textRevision),
+    missed: meetings.find((one) => revisionAt(one) !== row.textRevision),
+  };
+}
+
+/** For every page on which the proposer can make a new revision. */
+export async function renderRevisionWarning(visit: Visit, row: ProposalRow) {
+  if (visit.isPast || visit.viewer.person !== row.proposer) return null;
+  const { urgent } = visit.words.sessions;
+  const { called } = await findMeetingsFor(visit, row);
+  if (!called) return null;
+  return (
+    <Section class="yours" title={urgent.atStake}>
+      <p>{urgent.changeCosts}</p>
+    </Section>
+  );
+}
 
 /** A steward who can admit the proposal is told in that form instead, before they open an ordinary vote. */
 export async function renderEmergencyOffer(visit: Visit, row: ProposalRow, possible: AllowedProposalActions) {
@@ -41,17 +65,18 @@ export async function renderEmergencyOffer(visit: Visit, row: ProposalRow, possi
   if (!limits || isPast || !viewer.member || possible.admit) return null;
   const governance = await visit.read(protocolStatusView);
   if (!suitsEmergency(visit, governance, row)) return null;
-  const sessions = await visit.read(sessionsView);
-  const called = upcomingSessions(sessions).find((session) => isCalledToDecide(governance, session, row));
-  if (called)
+  const { called, missed } = await findMeetingsFor(visit, row);
+  const meeting = called ?? missed;
+  if (meeting)
     return (
-      <Section title={urgent.called}>
+      <Section title={called ? urgent.called : urgent.changed}>
         <p>
-          <a href={`/sessions/${called.key}`}>{called.title}</a>, {visit.formatDayAndTime(called.beginsAt)}
+          <a href={`/sessions/${meeting.key}`}>{meeting.title}</a>, {visit.formatDayAndTime(meeting.beginsAt)}
         </p>
+        {!called && <p>{urgent.changedSince}</p>}
       </Section>
     );
-  const { by, until } = emergencyObstaclesFor(sessions, viewer.person ?? '', limits);
+  const { by, until } = emergencyObstaclesFor(await visit.read(sessionsView), viewer.person ?? '', limits);
   if (by !== undefined) return null;
   const mayConvene = sessionKindsCallableBy(viewer, community.rules).includes('emergency');
   const conveners = limits.conveners.map((role) => clauses.roles[role]);

@@ -66,6 +66,12 @@ test.each(UNSET_BY_DEFAULT)('%s can be switched on with the suggested settings',
   expect(Object.keys((await proposed(rule)).rules)).toEqual([rule]);
 });
 
+test('emergency meetings are suggested with a roll call, which the draft names', async () => {
+  const { text, rules } = await proposed('emergency');
+  expect(rules.emergency.rollCall).toBe(true);
+  expect(text).toContain('ratifies it. A steward can tick off who is present.');
+});
+
 test('the draft shows the rule as it is and as it would be', async () => {
   const { text, rules } = await proposed('voting', { 'rules.voting': '36', 'rules.voting-unit': 'hours' });
   expect(rules).toEqual({ voting: { hours: 36 } });

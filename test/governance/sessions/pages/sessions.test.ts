@@ -14,6 +14,7 @@ const EMERGENCY = {
   voting: { minutes: 15 },
   decision: { quorum: { n: 1, d: 2 }, threshold: { n: 2, d: 3, strict: false }, floor: { n: 0, d: 1 } },
   presence: { n: 1, d: 2 },
+  rollCall: true,
   effect: { days: 14 },
   every: { days: 2 },
 };
@@ -254,12 +255,14 @@ describe('an urgent proposal', () => {
   const textFor = async (reader: Browser | undefined, proposal: string) =>
     (await (reader as Browser).open(`/proposals/${proposal}`)).text;
   let lifeboat = '';
+  let pumps = '';
   let at = '';
 
   beforeAll(async () => {
     await town.passes({ days: 3 });
     const measure = { kind: 'mandate-rally', purpose: 'Rowers', place: 'The slip', until: town.in({ days: 5 }) };
     lifeboat = await proposed('Man the lifeboat', measure);
+    pumps = await proposed('Man the pumps', { ...measure, purpose: 'Pumpers' });
   });
 
   test('tells members of the emergency route, which a resolution does not', async () => {
@@ -282,8 +285,24 @@ describe('an urgent proposal', () => {
     expect((await chair.open(`/proposals/${lifeboat}`)).html).toContain(`href="${form.replace('&', '&amp;')}"`);
     const filled = fieldsOn((await chair.open(form)).html, '/sessions');
     expect(filled).toMatchObject({ title: 'Man the lifeboat', [`proposals.${lifeboat}:boolean`]: 'true' });
-    at = (await chair.send('/sessions', { ...filled, place: 'The slip' })).location as string;
+    at = (await chair.send('/sessions', { ...filled, place: 'The slip', [`proposals.${pumps}:boolean`]: 'true' }))
+      .location as string;
     expect(await textFor(member, lifeboat)).toContain('An emergency meeting will decide Man the lifeboat');
+  });
+
+  test('warns its proposer before any change that the meeting could not decide, and says so afterwards', async () => {
+    const WARNING = 'that meeting can no longer decide it.';
+    const proposer = await browserOf(town.service, town.oren.id);
+    const path = `/proposals/${pumps}`;
+    const { title, measure } = (await town.oren.reads(path)).body;
+    const suggested = await town.iva.posts(`${path}/amendments`, { against: 1, title, prose: 'Now.', measure });
+    await town.oren.reads(path, await town.head());
+    const amendment = `amendments/${suggested.body.id}`;
+    for (const page of ['revisions', 'attachments', amendment])
+      expect((await proposer.open(`${path}/${page}`)).text).toContain(WARNING);
+    await proposer.send(`${path}/${amendment}/acceptance`, {});
+    expect(await textFor(member, pumps)).toContain('The emergency meeting cannot decide this Man the lifeboat');
+    expect((await proposer.open(`${path}/revisions`)).text).not.toContain(WARNING);
   });
 
   test('is voted on by those ticked off, and a steward can take back a tick but not a check-in', async () => {
@@ -295,6 +314,9 @@ describe('an urgent proposal', () => {
     await oren.puts(`${at}/presence`, {});
     for (const one of [zara, iva]) expect((await mark('present', one)).location).toBe(at);
     expect((await mark('before', iva)).location).toBe(at);
+    const list = await (steward as Browser).open(`${at}/attendance`);
+    expect(list.text).toContain('Checked in already: Oren.');
+    expect([zara, oren].map(({ id }) => list.html.includes(`present.${id}`))).toEqual([true, false]);
     expect((await mark('before', oren)).text).toContain('It would take away their vote.');
     await (steward as Browser).send(`${at}/votes`, { proposal: lifeboat });
     await mark('present', iva);

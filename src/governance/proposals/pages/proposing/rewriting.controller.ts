@@ -21,6 +21,7 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { renderRevisionWarning } from '../../../sessions/pages/emergency-offer.page.tsx';
 import type { Sheet } from './fields/sheet.ts';
 import { RewritingPage, type RebaseContext, type Rewriting } from './rewriting.page.tsx';
 import { toValidatedCommand, openSheet, Sheets } from './sheets.ts';
@@ -162,10 +163,11 @@ export class RewritingPages {
     const start = how === 'measure' ? initialFieldsFromQuery(visit).filter(([, text]) => text !== '') : [];
     const sheet = isTyped ? typed : form.filled(typed, start);
     const moved = how === 'rebase' ? rebaseContextOf(visit, tables, row) : undefined;
+    const warning = how === 'revisions' && (await renderRevisionWarning(visit, row));
     return this.pages.show(visit, {
       title: row.title,
       alone: true,
-      main: RewritingPage({ sheet, form, row, textRevision, how, may, isTyped, isSettled, moved }),
+      main: RewritingPage({ sheet, form, row, textRevision, how, may, isTyped, isSettled, moved, warning }),
     });
   }
 }

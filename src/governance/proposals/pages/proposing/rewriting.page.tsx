@@ -1,5 +1,6 @@
 // The page for rewriting a proposal. Its proposer revises it, or rebases it after the rules have changed. Others
 // suggest amendments.
+import type { ComponentChildren } from 'preact';
 import type { Clause } from '#community';
 import type { Measure, ProposalRow } from '#governance';
 import type { RuleChange } from '#community/charter/pages/changes.ts';
@@ -29,6 +30,7 @@ interface RewritingPageProps {
   readonly isTyped: boolean;
   readonly isSettled: boolean;
   readonly moved: RebaseContext | undefined;
+  readonly warning: ComponentChildren;
 }
 
 function SavedText({ sheet: { visit, choices }, row }: Pick<RewritingPageProps, 'sheet' | 'row'>) {
@@ -52,6 +54,7 @@ export function RewritingPage({
   isTyped,
   isSettled,
   moved,
+  warning,
 }: RewritingPageProps) {
   const { visit } = sheet;
   const { rewriting } = visit.words.decisions;
@@ -76,6 +79,7 @@ export function RewritingPage({
         )}
       </h1>
       {!may && <p class="big">{words.notNow}</p>}
+      {warning}
       {how === 'measure' ? <NewMeasureErrorSummary sheet={sheet} /> : <ProposalErrorSummary visit={visit} />}
       {(may || isTyped) && (
         <>
