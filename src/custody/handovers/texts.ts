@@ -49,6 +49,7 @@ export const handovers = {
   },
   load: {
     offered: message<{ giver: string; what: string }>('{giver} offered {what}.'),
+    cameBack: message<{ giver: string; what: string }>('{what} came back from {giver}.'),
     short: message<{ amount: string }>('It is {amount} short.'),
     over: message<{ amount: string }>('It is {amount} over.'),
     accepted: 'Accepted',

@@ -58,7 +58,7 @@ export class HeapsController {
   @ForLinkedPersons()
   @Describes(
     'Record material as used up, disposed of, lost or taken',
-    'For its holder. To use or dispose of it you must also act for its owner, unless a facility holds it for the community. ' +
+    'For its holder, or its owner while it is on loan. To use or dispose of it you must also act for its owner, unless a facility holds it for the community. ' +
       'A part that was taken becomes a lot of its own, named by `id`.',
   )
   @Rejects(
@@ -67,6 +67,7 @@ export class HeapsController {
     'NotEnoughInLot',
     'NotInLotThen',
     'NotYoursToUse',
+    'OnlyOwnerWritesOffLoan',
     'DisposalNeedsCode',
     'CodeIsForDisposal',
     'LossNeedsReason',

@@ -56,8 +56,8 @@ export const heapsView = view<MovementEvent>()({
     LotSplit({ data: { lot, part } }, { mixed }) {
       if (mixed.current(lot)) mixed.open(part, {});
     },
-    LotMerged({ data: { into } }, { mixed }) {
-      if (!mixed.current(into)) mixed.open(into, {});
+    LotMerged({ data: { into, afterLoan } }, { mixed }) {
+      if (afterLoan === undefined && !mixed.current(into)) mixed.open(into, {});
     },
     QuantityBooked(event, rows) {
       if (event.data.cause === 'taken') projectTheft(rows, event);

@@ -1,10 +1,13 @@
 // Decides on write-offs: material that was used up, disposed of, lost or stolen.
 import { accept, decider, defined, negated } from '#kernel';
-import { actsFor } from '../lots/holder.ts';
+import { loanRejections } from '../loans/rejections.ts';
+import { actsFor, isInNameOf } from '../lots/holder.ts';
 import { isEmpty, type AnyLotEvent, type HeldLot } from '../lots/lot.ts';
-import { requireValidQuantity } from '../movements/movement.ts';
+import { custodyRejections } from '../lots/rejections.ts';
+import { assertLotUnlocked, assertMayChangeLot } from '../movements/in-hand.ts';
+import { Movement, requireValidQuantity } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
-import { statelessHeapFold, partId, beginLotMovement, type HeapContext } from './heap.ts';
+import { statelessHeapFold, partId, type HeapContext } from './heap.ts';
 import type { WriteOff } from './heaps.commands.ts';
 import { heapRejections as rejections } from './rejections.ts';
 
@@ -13,6 +16,15 @@ function mayConsume(lot: HeldLot, context: HeapContext): boolean {
   const [owner, custodian] = [context.holders.get(lot.owner), context.holders.get(lot.custodian)];
   if (owner?.kind === 'community' && custodian?.kind === 'facility') return true;
   return owner !== undefined && actsFor(owner, { act: context, membership: context.membership }, 'transfers');
+}
+
+/** A write-off ends a loan, so it is for the owner and not for the borrower. */
+function assertMayWriteOffLoan(lot: HeldLot, context: HeapContext): void {
+  const owner = context.holders.get(lot.owner);
+  if (!owner || !actsFor(owner, { act: context, membership: context.membership }, 'transfers'))
+    throw loanRejections.OnlyOwnerWritesOffLoan();
+  if (!isInNameOf(context, owner)) throw custodyRejections.InAnotherName();
+  assertLotUnlocked(lot);
 }
 
 function assertValidWriteOff({ cause, operation, reason }: WriteOff, lot: HeldLot, context: HeapContext): void {
@@ -28,8 +40,10 @@ export const writeOffDecider = decider<AnyLotEvent, null>()({
   decide: {
     WriteOff(command: WriteOff, _, context: HeapContext) {
       const { cause, operation, reason } = command;
-      const movement = beginLotMovement(command, context);
+      const movement = new Movement(context, context.lots, command.occurredAt);
       const lot = movement.lot(command.lot);
+      if (lot.loan) assertMayWriteOffLoan(lot, context);
+      else assertMayChangeLot(lot, context);
       if (isEmpty(lot) && !command.quantity) throw movementRejections.LotIsEmpty({ lot: lot.lot });
       assertValidWriteOff(command, lot, context);
       const gone = command.quantity ? requireValidQuantity(command.quantity) : lot.quantity;

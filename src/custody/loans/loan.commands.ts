@@ -7,7 +7,7 @@ export class RecordLoanReturn {
   @IsUUID()
   readonly lot!: string;
 
-  @Doc('How much came back; the whole lot by default. A part becomes a new lot, and the rest stays on loan.')
+  @Doc('How much came back; the whole lot by default. The rest stays on loan.')
   @Optional()
   @Nested(() => StatedQuantity)
   readonly quantity?: StatedQuantity;

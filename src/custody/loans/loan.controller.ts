@@ -58,10 +58,11 @@ export class LoanController {
   @Describes(
     'Record that a loan came back',
     'For keepers. The lot goes back to its lender in one step, and the transfer’s `enteredFor` names who did not confirm it. ' +
-      'Every clause applies. Under a two-person clause the lot stays on offer until the second person confirms.',
+      'Every clause applies. Under a two-person clause the lot stays on offer until the second person confirms. ' +
+      'A loan that was never accepted is withdrawn. A lent part is merged back into its lot where that is possible.',
   )
   @Rejects('NoSuchLot', 'OnlyKeepersRecordReturns', 'NotOnLoan', 'LenderMustAccept', 'InAnotherName', 'CannotHold')
-  @Rejects('AlreadyOffered', 'HeldInTrust', 'LotIsEmpty', 'LotIsPacked', 'LotOnHold')
+  @Rejects('LoanNotAccepted', 'AlreadyOffered', 'LotIsEmpty', 'LotIsPacked', 'LotOnHold')
   @Rejects('DeniedByProtocol', 'DeniedByBarrier', 'TakingNotReserved', 'FacilityNotInUse', 'FacilityDoesNotTake')
   @Rejects('NotEnoughInLot', 'NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree', 'NoSuchPlace', 'PlaceIsInOtherHands')
   record(@Command(RecordLoanReturn) command: RecordLoanReturn, @Acting() acting: Acting) {

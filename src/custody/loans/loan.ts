@@ -2,7 +2,7 @@
 // and quota applies to it as to any other handover.
 import type { Charter } from '#community';
 import { addDays, defined, instantOf, msOf, msOfLocalTime, type Instant, type Rejection } from '#kernel';
-import { isOutside } from '../lots/holder.ts';
+import { isOutside, type Holder } from '../lots/holder.ts';
 import type { Loan } from '../lots/lot.events.ts';
 import type { HeldLot, OpenOffer } from '../lots/lot.ts';
 import type { OfferTerms, TransferContext } from '../lots/transfer.context.ts';
@@ -14,13 +14,21 @@ function returnDeadlineOf({ loan }: OfferTerms, charter: Charter): Instant | und
   return instantOf(msOfLocalTime(`${addDays(loan.until, 1)}T00:00`, charter.timeZone));
 }
 
-/** Returns undefined if the loan is in order, or the offer is not a loan. */
+/** Whether the offer would take a loan that has no day for its return out of the community. */
+const leavesWithoutDay = ({ loan, owner }: HeldLot, { to, passes }: OfferTerms, recipient: Holder): boolean =>
+  loan !== undefined &&
+  loan.returnBy === undefined &&
+  passes === 'custody' &&
+  isOutside(recipient) &&
+  ![loan.lender, owner].includes(to);
+
+/** Returns undefined if the loan is in order, or the offer has nothing to do with a loan. */
 export function whyLotCannotBeLent(
   lot: HeldLot,
   terms: OfferTerms,
   { charter, recipient, now }: TransferContext,
 ): Rejection | undefined {
-  if (!terms.loan) return undefined;
+  if (!terms.loan) return leavesWithoutDay(lot, terms, recipient) ? rejections.LoanStaysInside() : undefined;
   if (lot.loan) return rejections.LotIsOnLoan({ lot: lot.lot });
   if (terms.passes !== 'custody' || terms.to === lot.owner) return rejections.NotALoan();
   const returnBy = returnDeadlineOf(terms, charter);
@@ -28,12 +36,8 @@ export function whyLotCannotBeLent(
   return msOf(returnBy) <= msOf(terms.occurredAt ?? now) ? rejections.ReturnDayHasPassed() : undefined;
 }
 
-export const loanOfferedBy = (
-  { custodian, location, place }: HeldLot,
-  terms: OfferTerms,
-  charter: Charter,
-): Loan | undefined =>
-  terms.loan && { lender: custodian, location, ...defined({ place, returnBy: returnDeadlineOf(terms, charter) }) };
+export const loanOfferedBy = ({ lot, custodian }: HeldLot, terms: OfferTerms, charter: Charter): Loan | undefined =>
+  terms.loan && { lender: custodian, source: lot, ...defined({ returnBy: returnDeadlineOf(terms, charter) }) };
 
 /**
  * A loan follows the lot, so a borrower cannot end it by passing the lot on. It ends when the lender or the owner has
@@ -44,10 +48,3 @@ export function loanAfterHandover({ loan }: HeldLot, offer: OpenOffer): Loan | u
   const ends = passes !== 'custody' || to === owner || [from, to].includes(loan?.lender ?? '');
   return offer.loan ?? (ends ? undefined : loan);
 }
-
-/**
- * Whether the community lent the lot, and holds it only in trust because the borrower has left. Its return is then a
- * handover from the community to itself.
- */
-export const isDueToTrustee = ({ loan, trust, custodian }: HeldLot): boolean =>
-  trust !== undefined && loan?.lender === custodian;

@@ -16,6 +16,8 @@ const tables = {
   loan: temporal(columns, [['borrower'], ['lender']], { ordered: ['returnBy'] }),
   /** The loans of lots that were used up or lost. They are in no list, unless the material turns up again. */
   emptied: temporal(columns),
+  /** The transfer that last brought a lent part back into a lot, until the lot is next split or offered. */
+  putBack: temporal({ transfer: 'text' }),
 };
 
 type Rows = RowsOf<typeof tables>;
@@ -32,12 +34,17 @@ function dropOffer({ data: { lot } }: { readonly data: { readonly lot: string } 
   if (loan.cell(lot, 'accepted') === false) loan.close(lot);
 }
 
+function forgetPutBack({ putBack }: Rows, lot: string): void {
+  if (putBack.current(lot)) putBack.close(lot);
+}
+
 export const loansView = view<AnyLotEvent>()({
   name: 'loans',
   version: 1,
   tables,
   project: {
     CustodyOffered({ data: { lot, loan, to, owner } }, rows) {
+      forgetPutBack(rows, lot);
       if (loan) rows.loan.open(lot, toRow(loan, to, owner, false));
     },
     OfferDeclined: dropOffer,
@@ -47,8 +54,14 @@ export const loansView = view<AnyLotEvent>()({
       if (rows.loan.current(lot)) rows.loan.close(lot);
       if (loan) rows.loan.open(lot, toRow(loan, to, owner));
     },
-    LotSplit({ data: { part, loan, custodian, owner } }, rows) {
+    LotSplit({ data: { lot, part, loan, custodian, owner } }, rows) {
+      forgetPutBack(rows, lot);
       if (loan) rows.loan.open(part, toRow(loan, custodian, owner));
+    },
+    LotMerged({ data: { into, afterLoan } }, rows) {
+      if (afterLoan === undefined) return;
+      forgetPutBack(rows, into);
+      rows.putBack.open(into, { transfer: afterLoan });
     },
     QuantityBooked({ data: { lot, left } }, { loan, emptied }) {
       const [from, to] = left.amount === '0' ? [loan, emptied] : [emptied, loan];
@@ -57,8 +70,12 @@ export const loansView = view<AnyLotEvent>()({
       from.close(lot);
       to.open(lot, row);
     },
-    OwnershipGivenUp({ data: { lot, community } }, { loan }) {
-      if (loan.current(lot)) loan.change(lot, { owner: community });
+    OwnershipGivenUp({ data: { lot, person, community } }, { loan }) {
+      const row = loan.current(lot);
+      if (!row) return;
+      const lender = row.lender === person ? community : row.lender;
+      if (lender === row.borrower) loan.close(lot);
+      else loan.change(lot, { owner: community, lender });
     },
   },
 });

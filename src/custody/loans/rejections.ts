@@ -17,6 +17,21 @@ export const loanRejections = defineRejections({
     'a loan to an outside party needs a day for the return',
     'Choose the day when it is due back.',
   ],
+  LoanStaysInside: [
+    409,
+    'this lot is on loan without a day for its return, so it cannot go to an outside party',
+    'Give it back. Its lender can then lend it to them.',
+  ],
+  OnlyOwnerWritesOffLoan: [
+    403,
+    'only its owner can write off a lot that is on loan',
+    'Tell the owner what happened, or a keeper if it belongs to the community.',
+  ],
+  LoanNotAccepted: [
+    409,
+    'the borrower has not accepted this loan, so it can only end as a whole',
+    'Record the return without an amount or a place.',
+  ],
   ReturnDayHasPassed: [422, 'the day for the return has passed', 'Choose today or a later day.'],
   NotOnLoan: [409, 'this lot is not on loan', 'It may be back already. Reload to see where things stand.'],
   OnlyKeepersRecordReturns: [

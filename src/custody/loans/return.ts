@@ -1,5 +1,5 @@
 // Decides on a keeper's word that a loan came back. It is recorded as a handover to the lender that the borrower did
-// not confirm.
+// not confirm. A loan that the borrower never accepted is withdrawn instead.
 import { holdsRole, memberStream, membership, type Membership } from '#community';
 import { decider, defined, refuse, type Act, type Decision } from '#kernel';
 import type { Load } from '#runtime';
@@ -8,12 +8,14 @@ import { actsFor, isInNameOf, isOutside, isUnrepresented, type Holder } from '..
 import { lotFold, type AnyLotEvent, type Lot } from '../lots/lot.ts';
 import { custodyRejections } from '../lots/rejections.ts';
 import { loadHolderIfAny, loadOfferContext } from '../lots/transfer.context.ts';
+import { endOffer } from '../lots/transfer.ts';
 import { recordBothSides, type HandoverContext } from '../sales/recorded-handover.ts';
 import type { RecordLoanReturn } from './loan.commands.ts';
+import { findHome } from './putting-back.ts';
 import { loanRejections as rejections } from './rejections.ts';
 
 interface ReturnContext extends HandoverContext {
-  /** The lot's holder, or the person for whom it is held in trust. */
+  /** The lot's holder, the person for whom it is held in trust, or the party that has yet to accept the loan. */
   readonly borrower: Holder;
   /** The lender's membership, if the lender is a member. */
   readonly lendingMember: Membership | undefined;
@@ -27,18 +29,20 @@ export function loadReturnContext(
 ): Omit<ReturnContext, keyof Act> {
   const held = lot.status === 'held' ? lot : undefined;
   // Without a loan the command is refused, whoever is loaded as the recipient.
-  const to = held?.loan?.lender ?? act.actor;
+  const to = (held?.loan ?? held?.offer?.loan)?.lender ?? act.actor;
   const offer = loadOfferContext(
     lot,
     { to, passes: 'custody', transfer: act.newId(), ...defined({ quantity }) },
     load,
     act,
   );
-  const home = place ?? held?.loan?.place;
+  const home = place ?? (held && findHome(held, offer.loanSource))?.place;
+  const borrower = held?.offer?.loan ? held.offer.to : held?.trust?.for;
   return {
     ...offer,
+    isLoanReturn: true,
     destination: home === undefined ? undefined : loadDestination(home, load),
-    borrower: held?.trust ? loadHolderIfAny(held.trust.for, offer.charter, load) : offer.custodian,
+    borrower: borrower === undefined ? offer.custodian : loadHolderIfAny(borrower, offer.charter, load),
     lendingMember: offer.recipient.kind === 'member' ? load(membership, memberStream(to)) : undefined,
   };
 }
@@ -46,11 +50,11 @@ export function loadReturnContext(
 export const returnDecider = decider<AnyLotEvent, Lot>()({
   ...lotFold,
   decide: {
-    RecordLoanReturn({ quantity }: RecordLoanReturn, lot: Lot, context: ReturnContext): Decision<AnyLotEvent> {
+    RecordLoanReturn({ quantity, place }: RecordLoanReturn, lot: Lot, context: ReturnContext): Decision<AnyLotEvent> {
       const { borrower, recipient: lender, lendingMember, membership: keeper, now } = context;
       if (lot.status === 'absent') return refuse(custodyRejections.NoSuchLot());
       if (!holdsRole(keeper, 'keeper')) return refuse(rejections.OnlyKeepersRecordReturns());
-      if (!lot.loan) return refuse(rejections.NotOnLoan());
+      if (!lot.loan && !lot.offer?.loan) return refuse(rejections.NotOnLoan());
       if (!isInNameOf(context, lender)) return refuse(custodyRejections.InAnotherName());
       const absent = [borrower, lender].filter(
         (side) => !actsFor(side, { act: context, membership: keeper }, 'transfers'),
@@ -59,6 +63,10 @@ export const returnDecider = decider<AnyLotEvent, Lot>()({
       const couldAccept = absent.includes(lender) && !isUnrepresented(lender, now);
       if (couldAccept && (isOutside(lender) || !absent.includes(borrower)))
         return refuse(rejections.LenderMustAccept());
+      if (lot.offer?.loan)
+        return (quantity ?? place)
+          ? refuse(rejections.LoanNotAccepted())
+          : endOffer('OfferWithdrawn', { lot, offer: lot.offer }, context);
       const terms = { to: lender.id, passes: 'custody', ...defined({ quantity }) } as const;
       return recordBothSides(lot, terms, { absent, taker: lendingMember ?? keeper }, context);
     },

@@ -12,22 +12,22 @@ export const loans = {
   },
   /** The lot's location while a member has it. It stays in the record, so it cannot name them. */
   location: 'With the borrower',
-  terms: message<{ lender: string; borrower: string; day: string | undefined }>(
-    'Lent to {borrower} by {lender}{hasDay, select, true {, until {day}} other {}}.',
+  terms: message<{ lender: string | undefined; borrower: string; day: string | undefined }>(
+    'Lent to {borrower}{hasLender, select, true { by {lender}} other {}}{hasDay, select, true { until {day}} other {}}.',
   ),
   offered: message<{ borrower: string; day: string | undefined }>(
     'Offered to {borrower} as a loan{hasDay, select, true { until {day}} other {}}, and not yet accepted.',
   ),
   accept: {
     title: 'Are you borrowing it?',
-    terms: message<{ lender: string; day: string | undefined }>(
-      'It is a loan from {lender}{hasDay, select, true {, and is due back on {day}} other {}}.',
+    terms: message<{ lender: string | undefined; day: string | undefined }>(
+      'It is a loan from {hasLender, select, true {{lender}} other {the community}}{hasDay, select, true {, and is due back on {day}} other {}}.',
     ),
     act: 'Yes, I have it',
   },
   giveBack: {
     title: 'You have borrowed it',
-    note: 'When you have brought it back, say so here, or tell a keeper.',
+    note: 'When you have brought it back, say so here or tell a keeper.',
     act: 'I have given it back',
   },
   givenBack: 'Its return has yet to be confirmed.',
@@ -38,10 +38,20 @@ export const loans = {
   },
   back: {
     title: 'It is on loan',
-    otherwise: 'Only a part is back, or it goes elsewhere',
+    otherwise: 'Return only some of it, or choose another place',
     amount: 'How much is back?',
     samePlace: 'Where it was before',
-    thisWay: 'Record it this way',
+    unaccepted: 'It is back, or never left',
+  },
+  waitsFor: {
+    suspension: message<{ lender: string }>('It can go back once {lender} is no longer suspended.'),
+    lender: message<{ lender: string }>('The borrower has to give it back here, and {lender} has to accept it.'),
+  },
+  putBack: {
+    cameBack: message<{ goods: string; borrower: string; day: string }>('{goods} came back from {borrower} on {day}.'),
+    calledOff: message<{ goods: string; borrower: string; day: string }>(
+      'A loan of {goods} ended on {day}. It was never confirmed by {borrower}.',
+    ),
   },
   overdue: 'Overdue',
   isOverdue: 'It is overdue',

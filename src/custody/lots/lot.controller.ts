@@ -154,7 +154,7 @@ export class LotController {
     'CannotHold',
   )
   @Rejects('FacilityNotInUse', 'FacilityDoesNotTake', 'LotOnHold')
-  @Rejects('NotALoan', 'LotIsOnLoan', 'ReturnDayNeeded', 'ReturnDayHasPassed')
+  @Rejects('NotALoan', 'LotIsOnLoan', 'LoanStaysInside', 'ReturnDayNeeded', 'ReturnDayHasPassed')
   @Rejects(
     'NoSuchRequest',
     'RequestIsForAnother',

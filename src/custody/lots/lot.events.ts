@@ -94,13 +94,13 @@ export interface Arrival {
   readonly difference?: 'tolerated' | 'open';
 }
 
-/** The terms on which a lot is lent. `location` and `place` say where it lay before, and goes back to. */
+/** The terms on which a lot is lent. Every later borrower can read them, so they do not name the lender's store. */
 export interface Loan {
   readonly lender: PartyId;
   /** The end of the day on which it is due back. */
   readonly returnBy?: Instant;
-  readonly location: string;
-  readonly place?: string;
+  /** The lot that was lent, or that the lent part was taken from. */
+  readonly source: LotId;
 }
 
 /**

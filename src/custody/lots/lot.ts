@@ -32,6 +32,8 @@ export interface OpenOffer extends OfferEnds {
   readonly loan?: Loan;
 }
 
+export type Whereabouts = Pick<HeldLot, 'location' | 'place'>;
+
 /** A registered lot. It always has exactly one owner and one custodian. */
 export interface HeldLot {
   readonly status: 'held';
@@ -59,6 +61,8 @@ export interface HeldLot {
   readonly overdue?: readonly Denial[];
   readonly offer?: OpenOffer;
   readonly loan?: Loan;
+  /** Where the lot lay when it was last lent. */
+  readonly lentFrom?: Whereabouts;
   /** The last offer that lapsed because a protocol came into force. */
   readonly forbidden?: OpenOffer;
   /**
@@ -180,10 +184,11 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
     }
     case 'OfferAccepted': {
       const { to, passes, request, transfer, reserved, location, place, loan } = event.data;
-      const { offer: _settled, trust: _over, overdue: _late, movedUnder: _free, loan: _, place: before, ...held } = lot;
+      const { offer, trust: _over, overdue: _late, movedUnder: _free, loan: _, place: before, ...held } = lot;
+      const lentFrom = offer?.loan && { location: lot.location, ...defined({ place: before }) };
       return {
         ...held,
-        ...defined({ location, place: location === undefined ? before : place, loan }),
+        ...defined({ location, place: location === undefined ? before : place, loan, lentFrom }),
         ...(reserved ? { drawn: { ...held.drawn, [transfer]: instantOf(event.time) } } : {}),
         ...(to === held.custodian ? {} : { custodian: to, heldSince: event.position, heldFrom: instantOf(event.time) }),
         owner: passes === 'ownership-and-custody' ? to : held.owner,
@@ -204,6 +209,12 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
   }
 }
 
+/** Makes a loan due to another lender. It ends if that lender is the borrower. */
+function withLender(before: HeldLot, loan: Loan, lender: PartyId): HeldLot {
+  const { loan: _, lentFrom: _theirs, ...lot } = before;
+  return (lot.trust?.for ?? lot.custodian) === lender ? lot : { ...lot, loan: { ...loan, lender } };
+}
+
 function applyTrustOrStayEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
   switch (event.type) {
     case 'CustodyEntrusted': {
@@ -221,8 +232,8 @@ function applyTrustOrStayEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): Held
       return { ...held, custodian: event.data.person, heldSince: event.position, heldFrom: instantOf(event.time) };
     }
     case 'OwnershipGivenUp': {
-      const { trust, ...held } = lot;
       const { person, community } = event.data;
+      const { trust, ...held } = lot.loan?.lender === person ? withLender(lot, lot.loan, community) : lot;
       return { ...held, owner: community, ...(trust === undefined || trust.for === person ? {} : { trust }) };
     }
     case 'StayJudged': {

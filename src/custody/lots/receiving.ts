@@ -7,6 +7,7 @@ import type { ReserveTaking } from '../limits/account.commands.ts';
 import { accountRejections } from '../limits/account.events.ts';
 import { EMPTY_ACCOUNT_SUMMARY, asUnusedQuotas } from '../limits/account.ts';
 import { loanAfterHandover } from '../loans/loan.ts';
+import { findHome, putBack } from '../loans/putting-back.ts';
 import { occurredAtField } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
 import { isOutside, type Holder } from './holder.ts';
@@ -128,7 +129,7 @@ function findReservations(
 function newStayFields(
   lot: HeldLot,
   { location, occurredAt }: AcceptanceTerms,
-  { charter, now, recipient, reckonings, place }: HandoverContext,
+  { charter, now, recipient, reckonings, place, loanSource }: HandoverContext,
 ) {
   const { reports } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
   // A lot that goes to an outside party leaves the giver's place. Giving it a location but no place removes it from
@@ -137,7 +138,7 @@ function newStayFields(
   const elsewhere =
     lot.place !== undefined && isOutside(recipient) && lot.custodian !== recipient.id ? withRecipient : undefined;
   // A borrowed lot goes back to where it was lent from, unless the lender says otherwise.
-  const home = location === undefined && lot.loan?.lender === recipient.id ? lot.loan : undefined;
+  const home = location === undefined && lot.loan?.lender === recipient.id ? findHome(lot, loanSource) : undefined;
   const where = defined({ location: home?.location ?? location ?? elsewhere, place: home?.place });
   // Buying a lot that you hold already does not restart its time limit.
   const since = lot.custodian === recipient.id ? lot.heldFrom : now;
@@ -177,7 +178,8 @@ export function completeHandover(handover: Handover, context: HandoverContext): 
     ...newStayFields(lot, terms, context),
     ...defined({ reserved, arrival, entered, loan: loanAfterHandover(lot, offer) }),
   };
-  const events: AnyLotEvent[] = [...before, { type: 'OfferAccepted', data }];
+  const accepted = { type: 'OfferAccepted', data } as const;
+  const events = [...before, accepted, ...putBack(lot, accepted, context)];
   if (missing === undefined) return accept(...events);
   const taking = { party: missing, lot: lot.lot, transfer: offer.transfer, quantity: lot.quantity };
   const reserveCommand = commandToRun<ReserveTaking>('ReserveTaking', { ...taking, ...defined({ unoffered }) });

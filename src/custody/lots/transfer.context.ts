@@ -35,11 +35,15 @@ export interface TransferContext extends Act {
   /** The account summaries of the custodian, owner and recipient, keyed by party id. */
   readonly reckonings: Readonly<Record<string, AccountSummary>>;
   readonly dailyStocks: DailyStocks;
+  /** The lot that a borrowed part was taken from, if this transfer may end the loan. */
+  readonly loanSource?: Lot | undefined;
 }
 
 export interface OfferContext extends TransferContext {
   /** The request that the offer answers, and the lots that may already be on offer for it. */
   readonly request?: { readonly state: Request; readonly lots: readonly Lot[] } | undefined;
+  /** True if a keeper records that a loan came back. */
+  readonly isLoanReturn?: boolean;
 }
 
 export interface AnswerContext extends TransferContext {
@@ -98,6 +102,7 @@ function loadTransferContext(
   const { custodian, owner } = lot.status === 'held' ? lot : {};
   const parties = { custodian: loadParty(custodian), owner: loadParty(owner), recipient: loadParty(offered.to) };
   if (lot.status === 'absent') return { ...standing, ...parties, reckonings: {}, dailyStocks: new Map() };
+  const loan = lot.offer?.loan ?? (lot.loan?.lender === offered.to ? lot.loan : undefined);
   const query = { charter: standing.charter, material: lot.material, now: act.now, transfer: offered.transfer };
   const giverSummaries = [parties.custodian, parties.owner].map(
     (end) => [end.id, loadAccountSummary(end, query, load)] as const,
@@ -112,6 +117,7 @@ function loadTransferContext(
     ...parties,
     reckonings: Object.fromEntries([...giverSummaries, [parties.recipient.id, recipientSummary]]),
     dailyStocks: loadDailyStocks([lot], offered.occurredAt, standing.charter, load),
+    loanSource: loan && load(lotFold, lotStream(loan.source)),
   };
 }
 

@@ -24,7 +24,8 @@ import {
   isPartyBarred,
   type TransferCheck,
 } from '../enforcement/check-transfer.ts';
-import { isDueToTrustee, loanOfferedBy, whyLotCannotBeLent } from '../loans/loan.ts';
+import { loanOfferedBy, whyLotCannotBeLent } from '../loans/loan.ts';
+import { putBack } from '../loans/putting-back.ts';
 import { actsFor, canHold, isInNameOf, isOutside, isReclaimingOwnLot, whyHolderCannotTake } from './holder.ts';
 import type { LapseForbiddenOffer } from '../enforcement/grandfathering.commands.ts';
 import type { AcceptOffer, DeclineOffer, LapseOffer, OfferCustody, WithdrawOffer } from './lot.commands.ts';
@@ -98,13 +99,14 @@ function whyLotCannotBeOffered(
   { to, passes, quantity }: OfferTerms,
   context: OfferContext,
 ): Rejection | undefined {
-  const { recipient } = context;
+  const { recipient, isLoanReturn } = context;
   // An empty lot can be offered if the offer gives an amount. The offer may be backdated to before the count that found
   // the lot empty.
   if (isEmpty(lot) && !quantity) return movementRejections.LotIsEmpty({ lot: lot.lot });
-  if (lot.trust && !lot.trust.ended) return rejections.HeldInTrust({ for: lot.trust.for });
+  // A loan can come back while the community holds it in trust for the borrower, even if the community is the lender.
+  if (lot.trust && !lot.trust.ended && !isLoanReturn) return rejections.HeldInTrust({ for: lot.trust.for });
   if (lot.offer) return rejections.AlreadyOffered({ transfer: lot.offer.transfer });
-  if (to === lot.custodian && !isSoldToItsHolder(passes, context) && !isDueToTrustee(lot))
+  if (to === lot.custodian && !isSoldToItsHolder(passes, context) && !isLoanReturn)
     return rejections.OfferedToItsHolder();
   if (!canHold(recipient) && !isReclaimingOwnLot(recipient, lot)) return rejections.CannotHold({ party: to });
   return whyHolderCannotTake(recipient, lot.material) ?? whyCannotAnswerRequest(lot, context);
@@ -266,6 +268,16 @@ export function refuseIfPacked(lot: Lot, unauthorised?: Rejection): Decision<nev
   return refuse(unauthorised ?? movementRejections.LotIsPacked({ lot: lot.lot, container: lot.container }));
 }
 
+/** Ends an offer that was not accepted. */
+export function endOffer(
+  type: 'OfferDeclined' | 'OfferWithdrawn',
+  { lot, offer }: LotWithOffer,
+  context: TransferContext,
+): Decision<AnyLotEvent> {
+  const ended = { type, data: transferFieldsOf(lot, offer) };
+  return refuseIfPacked(lot) ?? accept<AnyLotEvent>(ended, ...putBack(lot, ended, context));
+}
+
 export const offerDecider = decider<AnyLotEvent | RequestAnswered, Lot>()({
   // The cast is safe because the fold ignores unknown events.
   ...(lotFold as Fold<AnyLotEvent | RequestAnswered, Lot>),
@@ -292,22 +304,20 @@ export const offerAnswerDecider = decider<AnyLotEvent, Lot>()({
       return packed ?? decideAcceptance(state, command, context);
     },
 
-    DeclineOffer(command: DeclineOffer, state: Lot, context: TransferContext): Decision<LotEvent> {
+    DeclineOffer(command: DeclineOffer, state: Lot, context: TransferContext): Decision<AnyLotEvent> {
       const found = findOpenOffer(state, command.transfer);
       if (!isOpenOffer(found)) return refuse(found);
       const unauthorised = whyActorCannotReceive(context);
       if (unauthorised) return refuse(unauthorised);
-      return refuseIfPacked(state) ?? accept({ type: 'OfferDeclined', data: transferFieldsOf(found.lot, found.offer) });
+      return endOffer('OfferDeclined', found, context);
     },
 
-    WithdrawOffer(command: WithdrawOffer, state: Lot, context: TransferContext): Decision<LotEvent> {
+    WithdrawOffer(command: WithdrawOffer, state: Lot, context: TransferContext): Decision<AnyLotEvent> {
       const found = findOpenOffer(state, command.transfer);
       if (!isOpenOffer(found)) return refuse(found);
       const unauthorised = whyActorCannotWithdraw(found.offer, context);
       if (unauthorised) return refuse(unauthorised);
-      return (
-        refuseIfPacked(state) ?? accept({ type: 'OfferWithdrawn', data: transferFieldsOf(found.lot, found.offer) })
-      );
+      return endOffer('OfferWithdrawn', found, context);
     },
   },
 });

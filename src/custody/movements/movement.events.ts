@@ -82,6 +82,8 @@ export type LotMerged = Event<
       readonly total: Quantity;
       readonly overdue?: true;
       readonly explains?: ExplainedDifference;
+      /** Set if a lent part went back into its lot: the transfer that ended the loan. */
+      readonly afterLoan?: string;
     }
 >;
 

@@ -63,6 +63,12 @@ export function requireValidQuantity(stated: Quantity): Quantity {
 const mergeKeyOf = (lot: HeldLot): string =>
   [lot.material, lot.owner, lot.custodian, lot.model, dimensionOf(lot.quantity.unit)].join();
 
+export const lotsMix = (lot: HeldLot, heap: HeldLot): boolean =>
+  lot.lot !== heap.lot &&
+  mergeKeyOf(lot) === mergeKeyOf(heap) &&
+  lot.model !== 'identity-preserved' &&
+  lot.trust?.for === heap.trust?.for;
+
 function lotsChangedBy({ type, data }: AnyLotEvent): readonly LotId[] {
   if (type === 'LotSplit') return [data.lot, data.part];
   return type === 'LotMerged' ? [data.lot, data.into] : [data.lot];
@@ -158,12 +164,7 @@ export class Movement {
   merge(id: LotId, into: LotId, inCount?: InCount): void {
     const [lot, heap] = [this.requireNonEmptyLot(id), this.requireUnmergedLot(into)];
     if (lot.loan ?? heap.loan) throw loanRejections.LotIsOnLoan({ lot: lot.loan ? id : into });
-    const mixes =
-      id !== into &&
-      mergeKeyOf(lot) === mergeKeyOf(heap) &&
-      lot.model !== 'identity-preserved' &&
-      lot.trust?.for === heap.trust?.for;
-    if (!mixes) throw rejections.LotsDoNotMix({ lot: id, into });
+    if (!lotsMix(lot, heap)) throw rejections.LotsDoNotMix({ lot: id, into });
     const carried = isEmpty(heap) ? this.inheritedRestrictions(lot) : this.inheritedRestrictions(lot, heap);
     const merged = {
       into,

@@ -34,7 +34,7 @@ export class SaleController {
   )
   @Rejects('NotEnoughInLot', 'NotInLotThen', 'NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree', 'NotHappenedYet')
   @Rejects('NoSuchPlace', 'PlaceIsInOtherHands')
-  @Rejects('NotALoan', 'LotIsOnLoan', 'ReturnDayNeeded', 'ReturnDayHasPassed')
+  @Rejects('NotALoan', 'LotIsOnLoan', 'LoanStaysInside', 'ReturnDayNeeded', 'ReturnDayHasPassed')
   record(@Command(RecordHandover) command: RecordHandover, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

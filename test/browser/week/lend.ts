@@ -34,9 +34,9 @@ export async function lendAndGetBack({ zara, mara, passes }: Group): Promise<voi
   await sees(zara, /Offered to Mara as a loan until/);
 
   await openFromToday(mara, /2 pieces of ladders/);
-  await sees(mara, /It is a loan from all of us, and is due back on/);
+  await sees(mara, /It is a loan from the community, and is due back on/);
   await submit(mara, 'Yes, I have it');
-  await sees(mara, /Lent to you by all of us, until/);
+  await sees(mara, /Lent to you until/);
   await openFromToday(mara, /Give back 2 pieces of ladders by/);
   await sees(mara, 'I have given it back');
 
@@ -46,6 +46,6 @@ export async function lendAndGetBack({ zara, mara, passes }: Group): Promise<voi
   await sees(mara, 'Overdue');
   await openFromToday(zara, /Overdue: 2 pieces of ladders, lent to Mara until/);
   await submit(zara, 'Record the return');
-  await sees(zara, 'held and owned by all of us');
-  await sees(zara, 'It came back from Mara. Entered by Zara, not confirmed by Mara.');
+  await sees(zara, /10 pieces of ladders, held and owned by all\sof\sus/);
+  await sees(zara, /2 pieces of ladders came back from Mara on .* Entered by Zara, not confirmed by Mara/);
 }

@@ -1,6 +1,6 @@
 // A lot is lent by an offer, and a keeper records its return.
 import { beforeEach, describe, expect, test } from '@jest/globals';
-import { memberStream, type MembershipEvent } from '#community';
+import { CHARTER_STREAM, memberStream, type CharterEvent, type MembershipEvent } from '#community';
 import {
   findLotUnchecked,
   listLoans,
@@ -15,7 +15,7 @@ import { RecordLoanReturn } from '#custody/loans/loan.commands.ts';
 import { AcceptOffer, ConfirmTransfer, DeclineOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RegisterPlace } from '#custody/movements/place.commands.ts';
 import { RecordHandover } from '#custody/sales/sale.commands.ts';
-import { KeepTrust } from '#custody/trust/trust.commands.ts';
+import { GiveUpOwnership, KeepTrust } from '#custody/trust/trust.commands.ts';
 import { after, quantity } from '#kernel';
 import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 
@@ -55,6 +55,27 @@ const lendToMara = (terms: Partial<OfferCustody> = {}) => handOver('kaito', 'mar
 const lendToDealer = (terms: Partial<RecordHandover> = {}) =>
   town.makes('kaito', RecordHandover, { lot, to: dealer, passes: 'custody', loan: FRIDAY, ...terms });
 
+const tellOf = (person: string, event: MembershipEvent) => town.tell(memberStream(person), event);
+const UNTIL = after(MIDSUMMER, { days: 2 });
+const holdAt = (location: string) =>
+  town.tell<CharterEvent>(CHARTER_STREAM, {
+    type: 'HoldOrdered',
+    data: { hold: idOf('hold'), incident: idOf('fire'), location, place: idOf(location), by: kaito, until: UNTIL },
+  });
+const raiseBarrier = () =>
+  town.tell<CharterEvent>(CHARTER_STREAM, {
+    type: 'BarrierRaised',
+    data: {
+      proposal: idOf('barrier'),
+      title: 'The blockade',
+      scope: { materials: 'all', parties: 'all-external', exceptions: [] },
+      transit: 'return',
+      reasons: 'The gate is blocked.',
+      until: UNTIL,
+      charterRevision: 9,
+    },
+  });
+
 describe('lending', () => {
   test('a part leaves the rest in store, and the owner stays', async () => {
     const store = lot;
@@ -92,7 +113,6 @@ describe('lending', () => {
   test('is listed while it waits for the borrower, and no longer once they decline', async () => {
     const transfer = await offer({ loan: FRIDAY });
     expect(loans()).toMatchObject([{ borrower: mara, accepted: false }]);
-    expect(await whyNot(comesBack())).toBe('NotOnLoan');
     await town.does('mara', DeclineOffer, { lot, transfer });
     expect(loans()).toEqual([]);
   });
@@ -110,6 +130,27 @@ describe('lending', () => {
     expect(await whyNot(offer({ to: idOf('museum'), loan: FRIDAY }))).toBe('DeniedByProtocol');
     expect(town.events('OfferDenied')).toHaveLength(2);
     expect(loans()).toEqual([]);
+  });
+
+  test('a lot on hold is refused', async () => {
+    await holdAt('Common store');
+    expect(await whyNot(offer({ loan: FRIDAY }))).toBe('LotOnHold');
+    expect(await whyNot(lendToDealer({ quantity: kg(2) }))).toBe('LotOnHold');
+  });
+
+  test('to an outsider is stopped by a barrier, which lets a loan come back and a member borrow', async () => {
+    await lendToDealer();
+    await raiseBarrier();
+    await comesBack();
+    expect(await whyNot(lendToDealer())).toBe('DeniedByBarrier');
+    expect(await whyNot(offer({ to: idOf('museum'), loan: FRIDAY }))).toBe('DeniedByBarrier');
+    await lendToMara();
+    expect(loans()).toMatchObject([{ borrower: mara }]);
+  });
+
+  test('without a day cannot be passed on to an outsider', async () => {
+    await lendToMara({ loan: {} });
+    expect(await whyNot(offer({ to: idOf('museum') }, 'mara'))).toBe('LoanStaysInside');
   });
 
   test('counts towards a quota, which a return does not reset', async () => {
@@ -141,8 +182,23 @@ describe('a borrowed lot', () => {
     expect(await whyNot(town.does('mara', MergeLots, { lot: heap, lots: [lot] }))).toBe('LotIsOnLoan');
   });
 
-  test('leaves the list when it is lost', async () => {
-    await town.does('mara', WriteOff, { lot, cause: 'lost', reason: 'Fell in the river' });
+  test('does not tell its borrowers where it is stored', async () => {
+    await handOver('mara', 'museum-agent', { to: idOf('museum') });
+    const handovers = [...town.events('CustodyOffered'), ...town.events('OfferAccepted')];
+    expect(JSON.stringify(handovers)).not.toContain('Common store');
+    await comesBack();
+    expect(lotRow()).toMatchObject({ location: 'Common store' });
+  });
+
+  test('cannot come back from a place that is on hold', async () => {
+    await holdAt('With the borrower');
+    expect(await whyNot(comesBack())).toBe('LotOnHold');
+  });
+
+  test('is written off by its owner, not by its borrower, and then leaves the list', async () => {
+    const loss = { lot, cause: 'lost', reason: 'Fell in the river' } as const;
+    expect(await whyNot(town.does('mara', WriteOff, loss))).toBe('OnlyOwnerWritesOffLoan');
+    await town.does('kaito', WriteOff, loss);
     expect(loans()).toEqual([]);
     expect(await whyNot(comesBack())).toBe('LotIsEmpty');
   });
@@ -158,6 +214,66 @@ describe('a borrowed lot', () => {
     await town.does('kaito', AcceptOffer, { lot, transfer });
     expect(lotRow()).toMatchObject({ custodian: COMMUNITY, location: 'Common store' });
     expect(loans()).toEqual([]);
+  });
+});
+
+describe('a loan that the borrower never accepted', () => {
+  test('ends when a keeper records its return, even if a member lent it', async () => {
+    lot = await town.lot({ owner: oren, custodian: oren });
+    const transfer = await offer({ loan: FRIDAY }, 'oren');
+    town.clock.advanceTo(after(MIDSUMMER, { days: 7 }));
+    expect(await whyNot(comesBack({ quantity: kg(1) }))).toBe('LoanNotAccepted');
+    await comesBack();
+    expect(transferRow(transfer)).toMatchObject({ state: 'withdrawn', settledBy: kaito });
+    expect(loans()).toEqual([]);
+  });
+});
+
+describe('a lent part', () => {
+  let store: string;
+  beforeEach(() => void (store = lot));
+  const amountInStore = () => lotRow(store)?.amount;
+
+  test('goes back into its lot, also bit by bit', async () => {
+    await lendToMara({ quantity: kg(3) });
+    await comesBack({ quantity: kg(1) });
+    expect(amountInStore()).toBe('8');
+    const transfer = await comesBack();
+    expect(amountInStore()).toBe('10');
+    expect(town.tables(loansView).putBack.get(store)).toMatchObject({ transfer });
+    expect(checkCustody(town.events()).fault).toBeUndefined();
+  });
+
+  test('goes back into its lot when the borrower gives it back', async () => {
+    await lendToMara({ quantity: kg(2) });
+    await town.does('kaito', AcceptOffer, { lot, transfer: await offer({ to: COMMUNITY }, 'mara') });
+    expect(amountInStore()).toBe('10');
+  });
+
+  test('goes back into its lot when the loan is declined', async () => {
+    const transfer = await offer({ loan: FRIDAY, quantity: kg(2) });
+    await town.does('mara', DeclineOffer, { lot: transferRow(transfer)?.lot ?? '', transfer });
+    expect(amountInStore()).toBe('10');
+  });
+
+  test.each([
+    ['is on offer', () => offer({ lot: store, to: oren })],
+    ['is on hold', () => holdAt('Common store')],
+    [
+      'has been sold',
+      () => town.makes('kaito', RecordHandover, { lot: store, to: dealer, passes: 'ownership-and-custody' }),
+    ],
+  ])('comes back as a lot of its own if the rest %s', async (_, happens) => {
+    await lendToMara({ quantity: kg(2) });
+    await happens();
+    await comesBack();
+    expect(lotRow()).toMatchObject({ amount: '2', custodian: COMMUNITY, location: 'Common store' });
+  });
+
+  test('stays a lot of its own if it comes back to another place', async () => {
+    await lendToMara({ quantity: kg(2) });
+    await comesBack({ place: await town.makes('kaito', RegisterPlace, { name: 'Van', party: COMMUNITY }) });
+    expect(lotRow()).toMatchObject({ amount: '2', location: 'Van' });
   });
 });
 
@@ -219,6 +335,34 @@ describe('a return', () => {
     expect(loans()).toEqual([]);
   });
 
+  test('goes to the community once the lender has given the lot to it', async () => {
+    lot = await town.lot({ owner: oren, custodian: oren });
+    await handOver('oren', 'mara', { loan: {} });
+    await tellOf(oren, { type: 'MemberLeft', data: { person: oren, roles: ['member'] } });
+    await town.does('oren', GiveUpOwnership, { lot });
+    expect(loans()).toMatchObject([{ lender: COMMUNITY }]);
+    expect(transferRow(await comesBack())).toMatchObject({ state: 'accepted', to: COMMUNITY });
+  });
+
+  test('can be recorded while the borrower is suspended', async () => {
+    await lendToMara();
+    await tellOf(mara, {
+      type: 'MemberSuspended',
+      data: {
+        person: mara,
+        roles: ['member'],
+        by: [kaito, oren],
+        ground: 'taking-of-material',
+        until: UNTIL,
+        appealUntil: UNTIL,
+      },
+    });
+    await town.does('system', KeepTrust, { lot, person: mara });
+    expect(transferRow(await comesBack())).toMatchObject({ state: 'accepted', enteredFor: [mara] });
+    expect(lotRow()).toMatchObject({ custodian: COMMUNITY, inTrustFor: null });
+    expect(checkCustody(town.events()).fault).toBeUndefined();
+  });
+
   test('is still awaited from a borrower who has left', async () => {
     await lendToMara();
     await town.tell<MembershipEvent>(memberStream(mara), {
@@ -227,6 +371,7 @@ describe('a return', () => {
     });
     await town.does('system', KeepTrust, { lot, person: mara });
     expect(loans()).toMatchObject([{ borrower: mara }]);
+    expect(await whyNot(offer({ to: COMMUNITY }))).toBe('OfferedToItsHolder');
     expect(transferRow(await comesBack())).toMatchObject({ state: 'accepted', enteredFor: [mara] });
     expect(lotRow()).toMatchObject({ custodian: COMMUNITY, inTrustFor: null, location: 'Common store' });
     expect(loans()).toEqual([]);

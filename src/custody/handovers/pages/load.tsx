@@ -5,6 +5,7 @@ import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
+import { isRecordedReturn } from '../../sales/pages/recorded-on-behalf.ts';
 
 export interface Load {
   readonly accepted: Quantity;
@@ -50,7 +51,9 @@ export function offerInWords(visit: Visit, tables: CustodyTables, transfer: Tran
     amount: formatNonBreaking(visit, quantityOf(transfer)),
     material: materialInSentence(visit, tables, transfer.material),
   });
-  return handovers.load.offered({ giver: giverNameOf(visit, transfer), what });
+  return isRecordedReturn(transfer)
+    ? handovers.load.cameBack({ giver: visit.name(transfer.from), what })
+    : handovers.load.offered({ giver: giverNameOf(visit, transfer), what });
 }
 
 export function differenceInWords(visit: Visit, { difference, isOver }: Load): string {

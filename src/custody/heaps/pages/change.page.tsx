@@ -22,19 +22,21 @@ interface ChangePageProps {
   readonly lot: LotRow;
   readonly change: ChangeForm;
   readonly theft: TheftRow | undefined;
+  readonly isOnLoan: boolean;
   readonly refusal: RefusalExplained | undefined;
 }
 
 function LotChangeForm({
-  seen: { visit, lot, change },
+  seen: { visit, lot, change, isOnLoan },
   children,
 }: {
   readonly seen: ChangePageProps;
   readonly children: ComponentChildren;
 }) {
   const { act, note } = visit.words.custody.heaps.forms[change];
+  const party = isOnLoan && (change === 'lost' || change === 'taken') ? lot.owner : lot.custodian;
   return (
-    <PostForm action={changePath(lot.key, change)} onBehalfOf={onBehalfOf(visit, lot.custodian)}>
+    <PostForm action={changePath(lot.key, change)} onBehalfOf={onBehalfOf(visit, party)}>
       {children}
       <div class="acts">
         <button class="btn">{act}</button>
@@ -118,7 +120,7 @@ export function ChangePage(seen: ChangePageProps) {
     custody: { heaps },
     materials,
   } = visit.words;
-  const possible = possibleChanges(visit, lot, theft);
+  const possible = possibleChanges(visit, lot, theft, seen.isOnLoan);
   const group: readonly ChangeForm[] = GROUPS.find((forms) => forms.some((one) => one === change)) ?? [];
   const related = possible.filter((one) => group.includes(one));
   const Fields = change === 'merge' ? MergeForm : change === 'move' ? MoveForm : AmountForm;

@@ -1,7 +1,7 @@
 // The pages that change a lot, and the list of thefts.
 import { Controller } from '@nestjs/common';
 import { heapsView, findTheftFromLot, listThefts } from '../index.ts';
-import { lotById, materialCustodyView, type CustodyTables, type LotRow } from '#custody';
+import { loansView, lotById, materialCustodyView, type CustodyTables, type LotRow } from '#custody';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
@@ -33,7 +33,8 @@ export class HeapPages {
     const lot = requireLotFromPath(visit, tables);
     const theft = findTheftFromLot(await visit.read(heapsView), visit.viewer, lot);
     const refusal = explainRuleRefusal(visit, await visit.read(protocolStatusView), await visit.read(mandatesView));
-    const main = ChangePage({ visit, tables, lot, change, theft, refusal });
+    const isOnLoan = (await visit.read(loansView)).loan.get(lot.key) !== undefined;
+    const main = ChangePage({ visit, tables, lot, change, theft, isOnLoan, refusal });
     return this.pages.show(visit, {
       title: visit.words.custody.heaps.forms[change].title,
       alone: true,

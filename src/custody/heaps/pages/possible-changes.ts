@@ -9,19 +9,21 @@ import { CHANGES, type ChangeForm } from './change.form.ts';
 const isInternalParty = ({ people }: Visit, party: string): boolean =>
   (people.party.get(party)?.kind ?? 'facility') === 'facility';
 
-function canChangeLot(visit: Visit, { custodian, transfer, container, mergedInto, inTrustFor }: LotRow): boolean {
+function isUnlocked(visit: Visit, { transfer, container, mergedInto, inTrustFor }: LotRow): boolean {
   const isKept = inTrustFor !== null && visit.people.member.get(inTrustFor)?.status === 'suspended';
-  return (
-    viewerActsFor(visit, custodian, 'transfers') &&
-    transfer === null &&
-    container === null &&
-    mergedInto === null &&
-    !isKept
-  );
+  return transfer === null && container === null && mergedInto === null && !isKept;
 }
 
-export function possibleChanges(visit: Visit, lot: LotRow, theft: TheftRow | undefined): readonly ChangeForm[] {
-  if (visit.isPast || !canChangeLot(visit, lot)) return [];
+export function possibleChanges(
+  visit: Visit,
+  lot: LotRow,
+  theft: TheftRow | undefined,
+  isOnLoan = false,
+): readonly ChangeForm[] {
+  if (visit.isPast || !isUnlocked(visit, lot)) return [];
+  if (isOnLoan && viewerActsFor(visit, lot.owner, 'transfers')) return ['lost', 'taken'];
+  if (!viewerActsFor(visit, lot.custodian, 'transfers')) return [];
+  if (isOnLoan) return ['split', 'move'];
   const isFilled = lot.amount !== '0';
   const isMissing = theft !== undefined && isPositive(theft.missing);
   const isAtOurFacility =

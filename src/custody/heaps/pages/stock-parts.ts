@@ -1,5 +1,6 @@
 // What heaps add to a lot's page.
 import { heapsView, isMixed, findTheftFromLot } from '../index.ts';
+import { loansView } from '#custody';
 import { isPositive } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts, Link } from '../../lots/pages/custody-pages.ts';
@@ -31,8 +32,9 @@ export const heapsParts: StockParts = {
     const heaps = await visit.read(heapsView);
     const theft = findTheftFromLot(heaps, visit.viewer, lot);
     const missing = theft && isPositive(theft.missing) ? TheftNotice({ visit, theft }) : undefined;
+    const isOnLoan = (await visit.read(loansView)).loan.get(lot.key) !== undefined;
     return {
-      acts: changeLinks(visit, lot.key, possibleChanges(visit, lot, theft)),
+      acts: changeLinks(visit, lot.key, possibleChanges(visit, lot, theft, isOnLoan)),
       notice: lot.mergedInto === null ? missing : MergedIntoNotice({ visit, tables, lot }),
       isMixed: isMixed(heaps, lot.key),
     };

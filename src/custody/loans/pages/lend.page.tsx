@@ -7,11 +7,10 @@ import type { Recipients } from '../../lots/pages/recipients.ts';
 import { SaleFormLayout, SubmitWithNote, type SaleFormProps } from '../../sales/pages/sale.page.tsx';
 
 /** Members first, since they borrow most. The owner cannot borrow. */
-function listBorrowers({ visit, row }: SaleFormProps, { groups, areMany }: Recipients): Recipients {
-  const isMembers = ({ label }: { readonly label: string }) => label === visit.words.materials.offer.members;
+function listBorrowers({ row }: SaleFormProps, { groups, areMany }: Recipients): Recipients {
   return {
     areMany,
-    groups: [...groups.filter(isMembers), ...groups.filter((group) => !isMembers(group))]
+    groups: [...groups.filter(({ isMembers }) => isMembers), ...groups.filter(({ isMembers }) => !isMembers)]
       .map((group) => ({ ...group, recipients: group.recipients.filter(({ id }) => id !== row.owner) }))
       .filter(({ recipients }) => recipients.length > 0),
   };

@@ -1,6 +1,6 @@
 // Routes for the Loans tab, for lending a lot and for recording its return.
 import { Controller } from '@nestjs/common';
-import { loansView, materialCustodyView } from '#custody';
+import { loanOfLot, loansView, materialCustodyView } from '#custody';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { dayOf, defined } from '#kernel';
 import { Forms } from '#web/forms.ts';
@@ -9,6 +9,7 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { OfferCustody } from '../../lots/lot.commands.ts';
+import type { LotEvent } from '../../lots/lot.events.ts';
 import { loadLotActions } from '../../lots/pages/acts.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { isRecordedOnBehalf } from '../../sales/pages/sale-options.ts';
@@ -20,10 +21,13 @@ import {
 } from '../../sales/pages/sale.controller.ts';
 import { parseLoadFields } from '../../sales/pages/sale.form.ts';
 import { RecordHandover } from '../../sales/sale.commands.ts';
+import { RecordLoanReturn } from '../loan.commands.ts';
 import { loanRejections } from '../rejections.ts';
+import { lotPathAfterLoan } from './after-loan.ts';
 import { LendPage } from './lend.page.tsx';
-import { FilledLoan } from './loan.form.ts';
+import { FilledLoan, FilledLoanReturn } from './loan.form.ts';
 import { LoansPage } from './loans.page.tsx';
+import { mayRecordLoanReturn, ReturnPage } from './return.page.tsx';
 
 /** Call this before registering a new borrower, whose name would otherwise become public even though the loan fails. */
 function refuseUnlessDayIsAhead({ say }: Visit, until: string | undefined): void {
@@ -76,5 +80,30 @@ export class LoanPages {
     const command = isRecordedOnBehalf(visit, filled.to, to) ? new RecordHandover() : new OfferCustody();
     Object.assign(command, load, { to, passes: 'custody', loan: defined({ until }) });
     return this.forms.carryOut(command, acting, handedOverLotPath);
+  }
+
+  @Page('lots/:lot/loan/return')
+  async returning(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const seen = await loadSalePageData(visit);
+    const found = loanOfLot(await visit.read(loansView), visit.viewer, seen.row.key);
+    const loan = found?.accepted && mayRecordLoanReturn(visit, seen.row, found) ? found : undefined;
+    if (!loan && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
+    const { title } = visit.words.custody.sales.back;
+    return this.pages.show(visit, { title, alone: true, main: ReturnPage({ ...seen, loan }) });
+  }
+
+  @Form('lots/:lot/loan/return', 'returning')
+  @ForLinkedPersons()
+  async takeBack(
+    @Command(FilledLoanReturn) filled: FilledLoanReturn,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const load = parseLoadFields(visit, await loadRequestedLot(visit), filled);
+    const command = Object.assign(new RecordLoanReturn(), load, defined({ place: filled.place }));
+    return this.forms.carryOut(command, acting, (done) => {
+      const isWithdrawn = done.events.some(({ type }) => type === 'OfferWithdrawn');
+      return lotPathAfterLoan(done, isWithdrawn ? command.lot : done.dataOf<LotEvent>('CustodyOffered').lot);
+    });
   }
 }

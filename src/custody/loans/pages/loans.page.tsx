@@ -61,10 +61,16 @@ function listForReader({ visit: { viewer, query, now }, loans }: Props) {
     ? listLoans(loans, viewer, { after: query['cursor'] || undefined, limit: PER_SECTION })
     : { rows: listLoansOf(loans, 'lender', own, PER_SECTION), next: undefined };
   const overdue = listOverdueLoans(loans, viewer, now, PER_SECTION);
-  const lent = [...overdue, ...page.rows.filter(({ key }) => !overdue.some((one) => one.key === key))].filter(
-    ({ key }) => !borrowed.some((one) => one.key === key),
-  );
-  return { borrowed, lent, next: page.next, count: viewer.member ? loans.loan.count() : borrowed.length + lent.length };
+  // What the reader has borrowed, and what is overdue, come first and only on the first page.
+  const isFirst = !query['cursor'];
+  const rest = page.rows.filter(({ key }) => !overdue.some((one) => one.key === key));
+  const lent = [...(isFirst ? overdue : []), ...rest].filter(({ key }) => !borrowed.some((one) => one.key === key));
+  return {
+    borrowed: isFirst ? borrowed : [],
+    lent,
+    next: page.next,
+    count: viewer.member ? loans.loan.count() : borrowed.length + lent.length,
+  };
 }
 
 export function LoansPage(seen: Props) {

@@ -1,22 +1,26 @@
 // A loan on its lot's page, with the one step that the reader can take: accept it, give it back, or record its return.
 import type { ComponentChildren } from 'preact';
 import { pickNoticeLanguage } from '#community';
-import { isLoanOverdue, viewerActsFor, type CustodyTables, type LoanRow, type LotRow } from '#custody';
-import { quantityOf } from '#kernel';
+import {
+  isLoanOverdue,
+  viewerActsFor,
+  type CustodyTables,
+  type LoanRow,
+  type LotRow,
+  type TransferRow,
+} from '#custody';
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { PostForm, Select } from '#web/kit/form.tsx';
 import { Badge } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { wordsIn } from '#web/words';
-import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
-import { LoadAmountField } from '../../lots/pages/acts.page.tsx';
 import { ActionPanel, offersPathOf } from '../../lots/pages/answers.page.tsx';
-import { partyAsObject } from '../../lots/pages/naming.ts';
+import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
 import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
-import { isCommunityOrFacility } from '../../sales/pages/sale-options.ts';
-import { describeLoan, returnDayOf } from './describe-loan.ts';
+import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
+import { describeLoan, lenderNameOf, returnDayOf } from './describe-loan.ts';
+import { describeUnconfirmedReturn } from './return.page.tsx';
 
 export interface LoanOnLot {
   readonly visit: Visit;
@@ -25,14 +29,32 @@ export interface LoanOnLot {
   readonly loan: LoanRow;
 }
 
-export function LoanNotice({ visit, row, loan }: LoanOnLot) {
+export function LoanNotice({ visit, row, loan, note }: LoanOnLot & { readonly note?: string | undefined }) {
   const { overdue, givenBack } = visit.words.custody.loans;
   return (
     <p class="quote">
-      {describeLoan(visit, loan)}{' '}
+      {describeLoan(visit, loan)} {note}{' '}
       {row.offeredTo === loan.lender
         ? givenBack
         : isLoanOverdue(loan, visit.now) && <Badge tone="alarm">{overdue}</Badge>}
+    </p>
+  );
+}
+
+/** Says on a lot's page that a lent part is in it again, and who has not confirmed that. */
+export function PutBackNotice({
+  visit,
+  tables,
+  transfer,
+}: Pick<LoanOnLot, 'visit' | 'tables'> & { readonly transfer: TransferRow }) {
+  const { cameBack, calledOff } = visit.words.custody.loans.putBack;
+  const { state, from, to, settledAt, offeredAt } = transfer;
+  const told = { goods: describeMaterialAmount(visit, tables, transfer), day: visit.say.day(settledAt ?? offeredAt) };
+  return (
+    <p class="quote">
+      {state === 'accepted'
+        ? `${cameBack({ ...told, borrower: partyAsObject(visit, from) })} ${describeRecordedOnBehalf(visit, transfer) ?? ''}`
+        : calledOff({ ...told, borrower: partyAsObject(visit, to) })}
     </p>
   );
 }
@@ -79,18 +101,21 @@ export function AcceptLoanForm(seen: LoanOnLot) {
   const { location } = wordsIn(pickNoticeLanguage(visit.community?.language ?? null)).custody.loans;
   return (
     <ActionPanel title={words.title}>
-      <p>{words.terms({ lender: partyAsObject(visit, loan.lender), day: returnDayOf(visit, loan) })}</p>
+      <p>{words.terms({ lender: lenderNameOf(visit, loan), day: returnDayOf(visit, loan) })}</p>
       <OfferAnswers {...seen} act={words.act} values={{ location }} />
     </ActionPanel>
   );
 }
 
 export function AcceptReturnForm(seen: LoanOnLot) {
-  const { visit, loan } = seen;
+  const { visit, row, loan } = seen;
   const { acceptBack: words } = visit.words.custody.loans;
   return (
     <ActionPanel title={words.title}>
-      <p>{words.text({ borrower: visit.name(loan.borrower) })}</p>
+      <p>
+        {words.text({ borrower: visit.name(loan.borrower) })}{' '}
+        {describeWhoSeesPlace(visit, { from: loan.borrower, owner: row.owner, to: loan.lender })}
+      </p>
       <OfferAnswers {...seen} act={words.act} />
     </ActionPanel>
   );
@@ -118,37 +143,39 @@ export function GiveBackForm(seen: LoanOnLot) {
 }
 
 export function RecordReturnForm(seen: LoanOnLot) {
-  const { visit, tables, row, loan } = seen;
+  const { visit, row, loan } = seen;
   const { loans, sales } = visit.words.custody;
-  const { back: words } = loans;
-  const places = visiblePlaces(visit, tables)
-    .filter(({ party }) => party === loan.lender || isCommunityOrFacility(visit, party))
-    .map(({ key, name }) => [key, name] as const);
+  const action = `/lots/${row.key}/loan/return`;
+  return (
+    <LoanPanel {...seen} title={loans.back.title}>
+      <p>{describeLoan(visit, loan)}</p>
+      <div class="acts">
+        <ActionButton action={action}>{sales.back.act}</ActionButton>
+      </div>
+      <p>
+        {describeUnconfirmedReturn(visit, loan)}{' '}
+        {describeWhoSeesPlace(visit, { from: loan.borrower, owner: row.owner })}
+      </p>
+      <p>
+        <a href={action}>{loans.back.otherwise}</a>
+      </p>
+    </LoanPanel>
+  );
+}
+
+/** Borrowers often take a thing and never say so. The lender withdraws the offer, or a keeper does it for them. */
+export function EndUnacceptedLoanForm(seen: LoanOnLot) {
+  const { visit, row, loan } = seen;
+  const { back: words } = visit.words.custody.loans;
+  const form = viewerActsFor(visit, loan.lender, 'transfers')
+    ? { action: `${offersPathOf(row, row.transfer ?? '')}/withdrawal`, onBehalfOf: onBehalfOf(visit, loan.lender) }
+    : { action: `/lots/${row.key}/loan/return` };
   return (
     <LoanPanel {...seen} title={words.title}>
       <p>{describeLoan(visit, loan)}</p>
-      <PostForm action={`/lots/${row.key}/loan/return`}>
-        <div class="acts">
-          <button class="btn">{sales.back.act}</button>
-        </div>
-        {!viewerActsFor(visit, loan.borrower, 'transfers') && (
-          <p>{sales.back.note({ holder: visit.name(loan.borrower) })}</p>
-        )}
-        <details open={['amount', 'place'].some((name) => visit.refused?.typed.get(name))}>
-          <summary>{words.otherwise}</summary>
-          <LoadAmountField visit={visit} label={words.amount} held={quantityOf(row)} />
-          <Select
-            visit={visit}
-            name="place"
-            label={sales.back.place}
-            hint={describeWhoSeesPlace(visit, { from: loan.borrower, owner: row.owner })}
-            options={[['', words.samePlace], ...places]}
-          />
-          <div class="acts">
-            <button class="btn line">{words.thisWay}</button>
-          </div>
-        </details>
-      </PostForm>
+      <div class="acts">
+        <ActionButton {...form}>{words.unaccepted}</ActionButton>
+      </div>
     </LoanPanel>
   );
 }

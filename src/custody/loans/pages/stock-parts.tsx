@@ -1,26 +1,28 @@
 // What loans add to the reader's tasks and to a lot's page.
 import {
   findActiveHoldOnLot,
-  hasNoAccount,
   holdsView,
   loanOfLot,
   loansView,
   missingConfirmationRoles,
+  transferById,
   viewerActsFor,
 } from '#custody';
 import { protocolStatusView } from '#governance';
 import { dimensionOf, quantityOf } from '#kernel';
-import { isOutsider } from '../../lots/pages/community-stock.ts';
 import type { LotParts, StockParts } from '../../lots/pages/custody-pages.ts';
 import { isKeeper, isLotAvailable } from '../../sales/pages/sale-options.ts';
 import {
   AcceptLoanForm,
   AcceptReturnForm,
+  EndUnacceptedLoanForm,
   GiveBackForm,
   LoanNotice,
+  PutBackNotice,
   RecordReturnForm,
   type LoanOnLot,
 } from './on-lot.page.tsx';
+import { mayRecordLoanReturn } from './return.page.tsx';
 import { loanTasks } from './tasks.ts';
 
 /** An offer that is packed, passes ownership or still needs a second person keeps the usual form. */
@@ -36,12 +38,9 @@ async function mayAcceptInOneTap({ visit, tables, row, loan }: LoanOnLot): Promi
   return missingConfirmationRoles(asking, { ...offer, madeOf: row.madeOf }, viewer.person).length === 0;
 }
 
-/** The command still checks for itself. */
-function mayRecordLoanReturn({ visit, row, loan: { lender, borrower } }: LoanOnLot): boolean {
-  if (!isKeeper(visit) || !isLotAvailable(visit, { ...row, inTrustFor: null })) return false;
-  if (visit.people.member.get(borrower)?.status === 'suspended') return false;
-  if (viewerActsFor(visit, lender, 'transfers') || hasNoAccount(visit, lender)) return true;
-  return !isOutsider(visit, lender) && !viewerActsFor(visit, borrower, 'transfers');
+function mayEndUnacceptedLoan({ visit, row, loan }: LoanOnLot): boolean {
+  if (loan.accepted || row.container !== null || viewerActsFor(visit, loan.borrower, 'transfers')) return false;
+  return viewerActsFor(visit, loan.lender, 'transfers') || mayRecordLoanReturn(visit, row, loan);
 }
 
 async function showLoan(seen: LoanOnLot): Promise<LotParts> {
@@ -53,20 +52,31 @@ async function showLoan(seen: LoanOnLot): Promise<LotParts> {
       notice: loan.accepted ? <AcceptReturnForm {...seen} /> : <AcceptLoanForm {...seen} />,
       answersOffer: true,
     };
-  if (mayRecordLoanReturn(seen)) return { notice: <RecordReturnForm {...seen} />, hasMainButton: true };
+  if (mayEndUnacceptedLoan(seen))
+    return { notice: <EndUnacceptedLoanForm {...seen} />, hasMainButton: true, answersOffer: true };
+  if (!loan.accepted || row.transfer !== null) return { notice };
+  if (mayRecordLoanReturn(visit, row, loan)) return { notice: <RecordReturnForm {...seen} />, hasMainButton: true };
+  const { waitsFor } = visit.words.custody.loans;
+  const lender = { lender: visit.name(loan.lender) };
+  if (visit.people.member.get(loan.lender)?.status === 'suspended')
+    return { notice: <LoanNotice {...seen} note={waitsFor.suspension(lender)} /> };
   if (isLotAvailable(visit, row) && viewerActsFor(visit, row.custodian, 'transfers'))
     return { notice: <GiveBackForm {...seen} />, hasMainButton: true };
-  return { notice };
+  return isKeeper(visit) ? { notice: <LoanNotice {...seen} note={waitsFor.lender(lender)} /> } : { notice };
 }
 
 export const loansParts: StockParts = {
   tasks: loanTasks,
   async onLot(visit, row, tables) {
-    const loan = loanOfLot(await visit.read(loansView), visit.viewer, row.key);
+    const loans = await visit.read(loansView);
+    const loan = loanOfLot(loans, visit.viewer, row.key);
     if (loan) return showLoan({ visit, tables, row, loan });
-    if (!isLotAvailable(visit, row) || !viewerActsFor(visit, row.custodian, 'transfers')) return {};
+    const putBack = loans.putBack.get(row.key);
+    const transfer = putBack && transferById(tables, visit.viewer, putBack.transfer);
+    const notice = transfer && <PutBackNotice visit={visit} tables={tables} transfer={transfer} />;
+    if (!isLotAvailable(visit, row) || !viewerActsFor(visit, row.custodian, 'transfers')) return { notice };
     // People lend tools and crates every week, but seldom a heap.
     const isBeside = dimensionOf(quantityOf(row).unit) === 'count';
-    return { acts: [{ href: `/lots/${row.key}/loan`, text: visit.words.custody.loans.lend.title, isBeside }] };
+    return { notice, acts: [{ href: `/lots/${row.key}/loan`, text: visit.words.custody.loans.lend.title, isBeside }] };
   },
 };

@@ -319,9 +319,9 @@ function RelinquishForm({ visit, row, acts: { may } }: Props) {
 }
 
 /** The optional actions on a lot, shown beside the main content. */
-export const LotActions = (props: Props) => (
+export const LotActions = ({ hasOwnAnswer, ...props }: Props & { readonly hasOwnAnswer: boolean }) => (
   <>
-    <PendingOffer {...props} />
+    {(!hasOwnAnswer || props.acts.missing.length > 0) && <PendingOffer {...props} />}
     <InTrustNotice {...props} />
     <OtherRequests {...props} />
     <CollapsedRequestForm {...props} />

@@ -20,7 +20,7 @@ export interface LotParts {
   readonly notice?: VNode | undefined;
   /** True if the notice has the page's main button, so that all links go under More. */
   readonly hasMainButton?: boolean;
-  /** True if the notice lets the reader answer the open offer, in place of the usual form. */
+  /** True if the notice lets the reader answer or end the open offer, in place of the usual form. */
   readonly answersOffer?: boolean;
   readonly section?: VNode | undefined;
   /** True if the lot combines several loads. The first load's source is then not shown as the lot's source. */

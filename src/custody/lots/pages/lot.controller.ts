@@ -12,10 +12,7 @@ import {
   type CustodyTables,
   type LotRow,
 } from '#custody';
-import { RecordLoanReturn } from '../../loans/loan.commands.ts';
-import { FilledLoanReturn } from '../../loans/pages/loan.form.ts';
-import { handedOverLotPath, loadRequestedLot } from '../../sales/pages/sale.controller.ts';
-import { parseLoadFields } from '../../sales/pages/sale.form.ts';
+import { lotPathAfterLoan } from '../../loans/pages/after-loan.ts';
 import { RecordAcceptance } from '../../sales/sale.commands.ts';
 import {
   votesAwaitingBallot,
@@ -27,7 +24,7 @@ import {
   type Measure,
 } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, PublicUrl, SeeOther, Views, type Html } from '#http';
-import { defined, instantOf, maySee } from '#kernel';
+import { instantOf, maySee } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
@@ -86,43 +83,31 @@ export class LotPages {
   @Form(':lot/offers/:transfer/acceptance', 'lot')
   @ForLinkedPersons()
   accept(@Command(AcceptOffer) command: AcceptOffer, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+    return this.forms.carryOut(command, acting, (done) => lotPathAfterLoan(done, command.lot));
   }
 
   @Form(':lot/offers/:transfer/refusal', 'lot')
   @ForLinkedPersons()
   decline(@Command(DeclineOffer) command: DeclineOffer, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+    return this.forms.carryOut(command, acting, (done) => lotPathAfterLoan(done, command.lot));
   }
 
   @Form(':lot/offers/:transfer/withdrawal', 'lot')
   @ForLinkedPersons()
   withdraw(@Command(WithdrawOffer) command: WithdrawOffer, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+    return this.forms.carryOut(command, acting, (done) => lotPathAfterLoan(done, command.lot));
   }
 
   @Form(':lot/offers/:transfer/confirmation', 'lot')
   @ForLinkedPersons()
   confirm(@Command(ConfirmTransfer) command: ConfirmTransfer, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+    return this.forms.carryOut(command, acting, (done) => lotPathAfterLoan(done, command.lot));
   }
 
   @Form(':lot/offers/:transfer/collection', 'lot')
   @ForLinkedPersons()
   collected(@Command(RecordAcceptance) command: RecordAcceptance, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
-  }
-
-  @Form(':lot/loan/return', 'lot')
-  @ForLinkedPersons()
-  async takeBack(
-    @Command(FilledLoanReturn) filled: FilledLoanReturn,
-    @Acting() acting: Acting,
-    @Visiting() visit: Visit,
-  ): Promise<SeeOther> {
-    const load = parseLoadFields(visit, await loadRequestedLot(visit), filled);
-    const command = Object.assign(new RecordLoanReturn(), load, defined({ place: filled.place }));
-    return this.forms.carryOut(command, acting, handedOverLotPath);
   }
 
   @Form(':lot/requests', 'lot')

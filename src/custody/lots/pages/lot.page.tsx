@@ -200,6 +200,7 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
   const { visit, tables, row, chain, bindings, present, acts, refusal, parts } = seen;
   const isFilled = row.amount !== '0';
   const isMixed = parts.some((part) => part.isMixed);
+  const hasOwnAnswer = parts.some(({ answersOffer }) => answersOffer);
   const origin = (
     <>
       {describeOrigin(visit, row, chain[0], isMixed).join(' ')}
@@ -212,16 +213,9 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
       <Headline detail={origin} actions={<LotHeadlineActions seen={seen} />}>
         <Phrase of={lotHeadingOf(visit, tables, row)} />
       </Headline>
-      <RefusalNotice visit={visit} refusal={refusal} labels={{ amount: visit.words.custody.loans.back.amount }} />
+      <RefusalNotice visit={visit} refusal={refusal} />
       {parts.map(({ notice }) => notice)}
-      {acts && (
-        <PendingAnswers
-          visit={visit}
-          row={row}
-          acts={acts}
-          hasOwnAnswer={parts.some(({ answersOffer }) => answersOffer)}
-        />
-      )}
+      {acts && <PendingAnswers visit={visit} row={row} acts={acts} hasOwnAnswer={hasOwnAnswer} />}
       <div class="lead">
         {isFilled && chain.length > 1 && (
           <CustodyTimeline
@@ -237,7 +231,7 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
           {parts.map(({ section }) => section)}
         </div>
         <div>
-          {acts && isFilled && <LotActions visit={visit} row={row} acts={acts} />}
+          {acts && isFilled && <LotActions visit={visit} row={row} acts={acts} hasOwnAnswer={hasOwnAnswer} />}
           {present ? <ChangesSinceViewedTime seen={seen} present={present} /> : isFilled && <LotLabel seen={seen} />}
         </div>
       </div>

@@ -13,6 +13,7 @@ export interface Recipients {
   readonly groups: readonly {
     readonly label: string;
     readonly isClosed?: true;
+    readonly isMembers?: true;
     readonly recipients: readonly Recipient[];
   }[];
   /** True if there are too many members to list, so the user must search by name. */
@@ -51,7 +52,7 @@ export async function listRecipients(
     },
     { label: offer.carriers, recipients: allowedPartiesOfKind('carrier') },
     { label: offer.outside, recipients: allowedPartiesOfKind('external') },
-    { label: offer.members, recipients: sortedWithoutCustodian(members) },
+    { label: offer.members, isMembers: true as const, recipients: sortedWithoutCustodian(members) },
     ...[...new Set(closed.values())].map((title) => ({
       label: offer.closed({ title }),
       isClosed: true as const,

@@ -11,3 +11,7 @@ export function describeRecordedOnBehalf(visit: Visit, transfer: TransferRow | u
     absent: visit.say.list(absent),
   });
 }
+
+/** Whether a keeper recorded that a lot went back to its owner, without the word of whoever had it. */
+export const isRecordedReturn = ({ state, from, to, owner, enteredFor }: TransferRow): boolean =>
+  state === 'accepted' && to === owner && Array.isArray(enteredFor) && enteredFor.includes(from);

@@ -1,9 +1,9 @@
 // What sales add to a lot's page.
-import { listTransfers, type CustodyTables, type LotRow } from '#custody';
+import { listTransfers, loansView, type CustodyTables, type LotRow } from '#custody';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { partyAsObject } from '../../lots/pages/naming.ts';
-import { describeRecordedOnBehalf } from './recorded-on-behalf.ts';
+import { describeRecordedOnBehalf, isRecordedReturn } from './recorded-on-behalf.ts';
 import { listBuyers, mayRecordReturn } from './sale-options.ts';
 
 /** Describes the lot's last handover if a keeper recorded it. */
@@ -13,18 +13,20 @@ function describeSaleNotice(visit: Visit, lot: LotRow, tables: CustodyTables): s
   const entered = describeRecordedOnBehalf(visit, latest);
   if (entered && latest?.state === 'offered') return sales.waits({ receiver: partyAsObject(visit, latest.to) });
   if (!entered || latest?.state !== 'accepted') return undefined;
-  const isBack = latest.to === latest.owner && (latest.enteredFor as readonly string[]).includes(latest.from);
-  return isBack ? `${sales.cameBack({ giver: partyAsObject(visit, latest.from) })} ${entered}` : entered;
+  return isRecordedReturn(latest)
+    ? `${sales.cameBack({ giver: partyAsObject(visit, latest.from) })} ${entered}`
+    : entered;
 }
 
 export const salesParts: StockParts = {
-  onLot(visit, lot, tables) {
+  async onLot(visit, lot, tables) {
     const { sale, back } = visit.words.custody.sales;
     const notice = describeSaleNotice(visit, lot, tables);
+    const isOnLoan = (await visit.read(loansView)).loan.get(lot.key) !== undefined;
     return {
       acts: [
         ...(listBuyers(visit, lot) ? [{ href: `/lots/${lot.key}/sale`, text: sale.title, isMain: true }] : []),
-        ...(mayRecordReturn(visit, lot) ? [{ href: `/lots/${lot.key}/return`, text: back.title }] : []),
+        ...(!isOnLoan && mayRecordReturn(visit, lot) ? [{ href: `/lots/${lot.key}/return`, text: back.title }] : []),
       ],
       notice: notice === undefined ? undefined : <p class="quote">{notice}</p>,
     };

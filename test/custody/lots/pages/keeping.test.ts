@@ -37,9 +37,7 @@ describe('a loan', () => {
       /2 pieces of ladders Offered to Mara as a loan until .*, and not yet/,
     );
     await mara.send(actionIn((await mara.open(lent)).html, 'acceptance'), { location: 'With the borrower' });
-    expect((await mara.open('/loans')).text).toMatch(
-      /You have borrowed 2 pieces of ladders Lent to you by all of us, until/,
-    );
+    expect((await mara.open('/loans')).text).toMatch(/You have borrowed 2 pieces of ladders Lent to you until/);
     expect((await mara.open('/')).text).not.toContain('Give back');
     const rana = await browserOf(town.service, town.rana.id);
     expect((await rana.open('/loans')).text).toContain('Nothing is on loan.');
@@ -48,8 +46,17 @@ describe('a loan', () => {
     await mara.send(`${lent}/offers`, { to: town.community, passes: 'custody' });
     expect((await mara.open(lent)).text).toContain('Its return has yet to be confirmed.');
     expect((await kim.open(lent)).text).toMatch(/^(?!.*Record the return).*Mara has given it back/);
-    await kim.send(actionIn((await kim.open(lent)).html, 'acceptance'));
+    expect(await kim.send(actionIn((await kim.open(lent)).html, 'acceptance'))).toMatchObject({ location: lot });
     expect((await kim.open('/loans')).text).toContain('Nothing is on loan.');
+  });
+
+  test('that the borrower never accepts ends with one tap, and leaves the stock as it was', async () => {
+    const lot = await ladders();
+    const lent = (await kim.send(`${lot}/loan`, { to: town.mara.id, amount: '2' })).location ?? '';
+    const { text, html } = await lee.open(lent);
+    expect(text).toContain('It is back, or never left');
+    expect(await lee.send(actionIn(html, 'withdrawal'))).toMatchObject({ location: lot });
+    expect((await kim.open(lot)).text).toMatch(/10 pieces of ladders(?!.*several loads).*never confirmed by Mara/);
   });
 
   test('to a new outside party needs a real day before the party is registered, and can come back in parts', async () => {
@@ -62,15 +69,21 @@ describe('a loan', () => {
     expect((await kim.open('/parties')).text).not.toContain('Roofers');
 
     const lent = (await kim.send(`${lot}/loan`, { ...terms, until: inDays(30) })).location ?? '';
-    expect((await kim.open(lent)).text).toMatch(/Lent to Roofers by all of us.*Record the return/);
+    const { text, html } = await kim.open(lent);
+    expect(text).toMatch(/Lent to Roofers until.*Record the return.*The place is shown to Roofers/);
+    expect(html).not.toContain(`"${lent}/return"`);
+    expect(html).toContain(`${lent}/change/lost`);
     expect(await kim.send(`${lent}/loan/return`, { amount: '4' })).toMatchObject({
       status: 422,
       html: expect.stringContaining('value="4"'),
     });
-    const back = (await kim.send(`${lent}/loan/return`, { amount: '1' })).location ?? '';
-    expect((await kim.open(back)).text).toContain(
-      'It came back from Roofers. Entered by Kim, not confirmed by Roofers.',
+    const back = await kim.send(`${lent}/loan/return`, { amount: '1' });
+    expect(back.location).toBe(lot);
+    expect((await kim.open(lot)).text).toMatch(
+      /8 pieces of ladders.*came back from Roofers on .* Entered by Kim, not confirmed by Roofers/,
     );
+    const handover = /href="(\/transfers\/[0-9a-f-]{36}[^"]*)"/.exec((await kim.open('/transfers')).html)?.[1] ?? '';
+    expect((await kim.open(handover)).text).toMatch(/1.piece of ladders came back from Roofers/);
     expect((await kim.open('/loans')).text).toContain('2 pieces of ladders Lent to Roofers');
     await kim.send(`${lent}/loan/return`, { amount: '', place: '' });
     expect((await lee.send(`${lent}/loan/return`)).text).toContain('This lot is not on loan');

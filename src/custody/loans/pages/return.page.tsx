@@ -1,0 +1,49 @@
+// The form for recording that a part of a loan came back, or that it went to another place.
+import { hasNoAccount, viewerActsFor, type LoanRow, type LotRow } from '#custody';
+import { quantityOf } from '#kernel';
+import { PostForm, Select } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
+import { LoadAmountField } from '../../lots/pages/acts.page.tsx';
+import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
+import { isCommunityOrFacility, isKeeper } from '../../sales/pages/sale-options.ts';
+import { SaleFormLayout, SubmitWithNote, type SaleFormProps } from '../../sales/pages/sale.page.tsx';
+import { describeLoan } from './describe-loan.ts';
+
+/** The command still checks for itself. */
+export function mayRecordLoanReturn(visit: Visit, row: LotRow, { lender, borrower, accepted }: LoanRow): boolean {
+  if (visit.isPast || !isKeeper(visit) || row.container !== null || (accepted && row.transfer !== null)) return false;
+  if (viewerActsFor(visit, lender, 'transfers') || hasNoAccount(visit, lender)) return true;
+  return visit.people.member.get(lender)?.status === 'member' && !viewerActsFor(visit, borrower, 'transfers');
+}
+
+export const describeUnconfirmedReturn = (visit: Visit, { borrower }: LoanRow): string =>
+  viewerActsFor(visit, borrower, 'transfers')
+    ? ''
+    : visit.words.custody.sales.back.note({ holder: visit.name(borrower) });
+
+export function ReturnPage(seen: SaleFormProps & { readonly loan: LoanRow | undefined }) {
+  const { visit, tables, row, loan } = seen;
+  const { loans, sales } = visit.words.custody;
+  const places = visiblePlaces(visit, tables)
+    .filter(({ party }) => party === loan?.lender || isCommunityOrFacility(visit, party))
+    .map(({ key, name }) => [key, name] as const);
+  return (
+    <SaleFormLayout {...seen} title={sales.back.title} labels={{ amount: loans.back.amount, place: sales.back.place }}>
+      {loan && (
+        <PostForm action={`/lots/${row.key}/loan/return`}>
+          <p>{describeLoan(visit, loan)}</p>
+          <LoadAmountField visit={visit} label={loans.back.amount} held={quantityOf(row)} />
+          <Select
+            visit={visit}
+            name="place"
+            label={sales.back.place}
+            hint={describeWhoSeesPlace(visit, { from: loan.borrower, owner: row.owner })}
+            options={[['', loans.back.samePlace], ...places]}
+          />
+          <SubmitWithNote {...seen} text={sales.back.act} note={describeUnconfirmedReturn(visit, loan)} />
+        </PostForm>
+      )}
+    </SaleFormLayout>
+  );
+}
