@@ -107,7 +107,8 @@ inBrowser('a town’s register', (browser) => {
 
     await pia.getByRole('link', { name: 'Check again' }).click();
     await heading(pia, 'You are signed in here as Pia Lind.');
-    await pia.getByRole('link', { name: 'Add an email address' }).click();
+    expect(await pia.getByRole('link', { name: 'Add an email address' }).count()).toBe(0);
+    await pia.goto(`${zara.url}/my-page`);
     await heading(pia, 'Pia Lind, you are a member.');
     await pia.getByText('This one').waitFor();
     await pia.getByText('Leaving this device?').click();

@@ -1,7 +1,7 @@
 // Today: what waits for a member, what is new, and what is coming.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Task } from '#personal/my-page';
-import { browserOf } from '../support/plain-browser.ts';
+import { Browser, browserOf } from '../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 let town: TownWithYard;
@@ -24,6 +24,13 @@ test('a new member is welcomed until they hide the welcome, and only founders ge
   expect((await browser.send('/today/hints/welcome/end')).location).toBe('/');
   browser.cookie += `; ${signedIn}`;
   expect((await browser.open('/')).text).toMatch(/^(?!.*Welcome to).*Mara, nothing is waiting for you/);
+});
+
+test('without mail, no page offers a code or a link by email', async () => {
+  const mine = await (await browserOf(town.service, town.mara.id)).open('/my-page');
+  expect(mine.text).toMatch(/^(?!.*Send me a code).*you are a member/);
+  const { text } = await new Browser(town.service.url).open('/sign-in');
+  expect(text).toMatch(/^(?!.*Send me a link).*Sign in Do you have a printed letter/);
 });
 
 test('a change of office is news once, as the change and not as its vote', async () => {
@@ -53,10 +60,15 @@ test('a proposer hears of other people’s comments, and nobody else does', asyn
   await town.does(town.zara, `POST /proposals/${proposal}/admission`);
   for (const author of [town.mara, town.kim])
     await town.makes(author, `POST /proposals/${proposal}/comments`, { text: 'Good.' });
-  expect(await todayOf(town.mara)).toContain('1 new comment on your proposal');
-  expect(await todayOf(town.lee)).toMatch(/^(?!.*new comment).*Benches New proposal from Mara/);
+  expect(await todayOf(town.mara)).toContain('1 recent comment on your proposal');
+  expect(await todayOf(town.lee)).toMatch(/^(?!.*recent comment).*Benches New proposal from Mara/);
   await town.makes(town.mara, `POST /proposals/${proposal}/comments`, { text: 'Thank you.' });
-  expect(await todayOf(town.mara)).not.toContain('new comment');
+  expect(await todayOf(town.mara)).not.toContain('recent comment');
+  await town.makes(town.kim, `POST /proposals/${proposal}/comments`, { text: 'When?' });
+  await town.passes({ days: 3 });
+  expect(await todayOf(town.mara)).toContain('1 recent comment');
+  await town.passes({ days: 1 });
+  expect(await todayOf(town.mara)).not.toContain('recent comment');
 });
 
 test('sabotage and its incident are one thing, and a member can say from Today that they saw nothing', async () => {

@@ -13,7 +13,7 @@ export const signIn = {
   look: 'If we know this address, a link is on its way. It works once and expires in ten minutes.',
   nothingCame:
     'Nothing there? Check your spam folder. If you never confirmed this address here, try another way to sign in.',
-  noPost: 'This service cannot send email yet, so none will reach you. Try another way to sign in.',
+  noPost: 'This service cannot send email yet, so it cannot send you a link.',
   otherwise: 'Other ways to sign in',
   otherDevice: 'Are you signed in on another device? Open My page there to get a code that you can scan with this one.',
   lostAll: message<{ time: string }>(

@@ -54,6 +54,7 @@ export const proposal = {
     admitted: message<{ name: string }>('{name} admitted it.'),
     sponsored: 'Enough members supported it, so it was admitted.',
     declined: message<{ name: string }>('{name} declined it.'),
+    revised: message<{ name: string }>('{name} changed the text or its files.'),
     takenOver: message<{ name: string }>('{name} took it over.'),
     called: message<{ name: string }>('{name} called the vote.'),
     opened: message<{ roll: string }>('The vote opened for {roll} members.'),
@@ -77,7 +78,7 @@ export const proposal = {
     opens: 'The vote opens.',
     hands: 'The meeting begins, and decides it by a show of hands.',
     handsCounted: 'The hands were counted.',
-    swing: 'If the result changes after this, the vote stays open longer.',
+    swing: 'From this time on, a ballot that turns the result extends the vote.',
     closes: 'The vote closes.',
     force: 'If it passes, it takes effect as soon as it is counted.',
     forceLater: 'If it passes, this is the earliest that it can take effect.',
@@ -163,7 +164,7 @@ export const proposal = {
   },
 
   voters: {
-    roll: 'The roll',
+    roll: 'Who may vote',
     ballots: 'How people voted',
     size: message<{ count: number; formatted: string }>(
       '{formatted} {count, plural, =1 {member is} other {members are}} entitled to vote.',

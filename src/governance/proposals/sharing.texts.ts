@@ -8,6 +8,7 @@ export const sharing = {
   copy: 'Copy the text',
   vote: message<{ title: string; until: string }>('Please vote on “{title}” by {until}.'),
   localTime: message<{ when: string; place: string }>('{when} ({place} time)'),
-  meeting: message<{ title: string }>('Meeting: {title}'),
+  nobodyTold: 'Nobody has been told yet, because this service cannot send email.',
+  meeting: message<{ title: string }>('Please come to “{title}”.'),
   emergency: message<{ title: string }>('Emergency meeting: {title}'),
 };

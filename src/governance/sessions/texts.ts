@@ -105,7 +105,7 @@ export const sessions = {
     endsHint:
       'It closes automatically at that time, so leave time to spare. If you leave this empty, it closes after 12 hours.',
     placeHint: 'A room, or a link to an online meeting.',
-    reasons: 'Why can it not wait?',
+    reasons: 'Why can it not wait? (optional)',
     proposals: 'Which proposals are on the agenda?',
     proposalsHint: 'The agenda links to each one and shows its status.',
     handsHint: 'If the meeting is more than three days away, you can then have it decide them by a show of hands.',
@@ -146,8 +146,10 @@ export const sessions = {
     means: message<{ time: string }>(
       'An emergency meeting can decide it. Only those who come can vote, and their decision lasts at most {time} unless an ordinary vote ratifies it.',
     ),
-    admitFirst: 'A steward must admit it for discussion first.',
-    admitForIt: 'If it is urgent, admit it for discussion. An emergency meeting can then decide it.',
+    admitFirst: 'A steward must admit it first.',
+    admitForIt: 'Urgent: admit it for an emergency meeting',
+    voteInstead: 'Hold an ordinary vote instead',
+    voteCosts: 'This takes it off the emergency meeting, and cannot be undone.',
     call: 'Call an emergency meeting',
     called: 'An emergency meeting will decide',
     atStake: 'An emergency meeting is called for this text',

@@ -76,7 +76,7 @@ export async function loadForYou(
     waiting?.sabotage ?? [],
   );
   const since = lastVisitOf(visit, tables.acts);
-  const comments = listNewComments(visit, tables, since);
+  const comments = listNewComments(visit, tables);
   const outcomes = tasks
     .filter(isOutcome)
     .map(({ href, title, action }) => ({ subject: href, href, title, detail: action }));

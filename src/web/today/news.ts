@@ -14,6 +14,8 @@ const LATEST = { order: 'newest', limit: 6 } as const;
 const MOST_OWN_ACTS = 20;
 const MOST_OWN_PROPOSALS = 20;
 const MOST_COMMENTS = 50;
+/** Reading is not recorded, so a comment is news for this long, whether or not it was read. */
+const COMMENT_IS_NEWS = { days: 4 };
 const MOST_OFFICERS = 50;
 
 /** Visits are not recorded, so this is the reader's last act on an earlier day, and at least a week ago. */
@@ -34,8 +36,8 @@ const entryAt = (href: string, at: Instant, title: string, detail: string): Date
   detail,
 });
 
-/** Other people's comments on the reader's latest ideas and proposals, unless the reader has commented since. */
-export function listNewComments(visit: Visit, { governance, comments }: MyPageTables, since: Instant): DatedEntry[] {
+/** Other people's recent comments on the reader's latest ideas and proposals, unless the reader has commented since. */
+export function listNewComments(visit: Visit, { governance, comments }: MyPageTables): DatedEntry[] {
   const { person: proposer } = visit.viewer;
   if (proposer === undefined) return [];
   const own = governance.proposal.list({ where: { proposer }, order: 'newest', limit: MOST_OWN_PROPOSALS }).rows;
@@ -44,7 +46,7 @@ export function listNewComments(visit: Visit, { governance, comments }: MyPageTa
     const latest = comments.comment.list({ where: { proposal }, order: 'newest', limit: MOST_COMMENTS }).rows;
     const answer = latest.findIndex(({ author }) => author === proposer);
     const fresh = (answer === -1 ? latest : latest.slice(0, answer)).filter(
-      (comment) => isStandingComment(comment) && comment.madeAt > since,
+      (comment) => isStandingComment(comment) && after(comment.madeAt, COMMENT_IS_NEWS) > visit.now,
     );
     const detail = () => visit.words.today.news.comments({ count: fresh.length, isIdea: phase === 'draft' });
     return fresh[0] ? entryAt(`/proposals/${proposal}`, fresh[0].madeAt, title, detail()) : [];

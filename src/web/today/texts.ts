@@ -60,7 +60,7 @@ const waits = {
 const news = {
   title: 'Since your last visit',
   comments: message<{ count: number; isIdea: boolean }>(
-    '{count, plural, =1 {1 new comment} other {{count} new comments}} on your {isIdea, select, true {idea} other {proposal}}',
+    '{count, plural, =1 {1 recent comment} other {{count} recent comments}} on your {isIdea, select, true {idea} other {proposal}}',
   ),
   idea: message<{ name: string }>('New idea from {name}'),
   proposal: message<{ name: string }>('New proposal from {name}'),

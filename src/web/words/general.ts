@@ -19,7 +19,7 @@ export const frame = {
     yard: 'Yard',
     open: 'Open',
     decided: 'Decided',
-    rules: 'Rules in force',
+    rules: 'In force',
     meetings: 'Meetings',
     charter: 'Charter',
     stock: 'Stock',

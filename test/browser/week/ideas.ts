@@ -15,7 +15,7 @@ export async function talkFirst({ mara, oren }: Group): Promise<void> {
   await submit(oren, 'Comment');
 
   await home(mara);
-  await sees(mara, '1 new comment on your idea');
+  await sees(mara, '1 recent comment on your idea');
   await follow(mara, TRUCK);
   await follow(mara, 'Make it a proposal');
   await submit(mara, 'Submit it as it stands');

@@ -13,7 +13,6 @@ const REMIND = 'Remind those who have not voted';
 
 const remindButton = (page: Page) => page.getByRole('button', { name: 'Send a reminder' });
 const waiting = (page: Page) => page.getByRole('main').getByRole('listitem').allInnerTexts();
-const unfoldShare = (page: Page) => page.getByRole('main').getByText('Share', { exact: true }).click();
 
 /** Returns what the phone's share sheet is given. */
 async function shared(page: Page): Promise<string> {
@@ -78,9 +77,8 @@ async function shareMeeting({ zara }: Group, day: string): Promise<void> {
   await zara.getByLabel('When does it begin?').fill(`${day}T18:30`);
   await zara.getByLabel('Where?').fill('The shed');
   await submit(zara, 'Call the meeting');
-  await unfoldShare(zara);
   const lines = (await shared(zara)).split('\n');
-  expect(lines).toEqual(['Meeting: Yard meeting', expect.stringContaining('18:30'), 'The shed', zara.url()]);
+  expect(lines).toEqual(['Please come to “Yard meeting”.', expect.stringContaining('18:30'), 'The shed', zara.url()]);
 }
 
 /** Leaves the vote open, and a meeting called for a week after it closes. */

@@ -1,6 +1,7 @@
 // Fewer steps: a quota, a vote opened in one tap, the next vote after a ballot, and the emergency route.
 import { expect } from '@jest/globals';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
+import { PHONE } from '../../support/browser.ts';
 import { follow, sees, submit } from '../founders.ts';
 import { TRUCK, type Group } from './group.ts';
 
@@ -20,14 +21,15 @@ async function voteYes(voter: Page): Promise<void> {
 export async function openTwoVotes({ zara, oren, iva, passes }: Group): Promise<void> {
   await open(oren, '/proposals/new');
   await follow(oren, 'Limit how much a buyer gets');
-  for (const folded of await oren.getByText(/^Add (a material|an outside party)$/).all()) await folded.click();
+  for (const folded of await oren.getByText(/^Add (a material|a buyer)$/).all()) await folded.click();
   await oren.getByLabel('New material').fill('Brass');
   await oren.getByRole('textbox', { name: 'How much at most?' }).fill('200');
-  await oren.getByLabel('New outside party').fill('Bell Foundry');
+  await oren.getByLabel('New buyer').fill('Bell Foundry');
   await oren.getByLabel('Title').fill(QUOTA);
   await oren.getByLabel('What and why?').fill('We need the rest ourselves.');
   await submit(oren, 'See what it would do');
   await sees(oren, 'Bell Foundry may take at most 200 kg of brass within 30 days.');
+  await sees(oren, 'another steward must admit it');
   await submit(oren, 'Submit it');
 
   for (const title of [TRUCK, QUOTA]) {
@@ -44,7 +46,10 @@ export async function openTwoVotes({ zara, oren, iva, passes }: Group): Promise<
   await sees(iva, 'One more vote is waiting for you.');
   await follow(iva, `Next vote: ${QUOTA}`);
   await iva.getByRole('heading', { name: QUOTA }).waitFor();
-  await iva.getByRole('button', { name: 'Cast my vote' }).waitFor();
+  const topOf = async (part: Locator) => (await part.boundingBox())?.y ?? NaN;
+  const ballot = await topOf(iva.getByRole('radio', { name: 'Yes' }));
+  expect(await topOf(iva.getByText('Bell Foundry may take at most'))).toBeLessThan(ballot);
+  expect(ballot).toBeLessThan(PHONE.height);
 }
 
 /** Takes under three hours. Only Mara votes, which is too few to raise the barrier. */
@@ -59,12 +64,11 @@ export async function meetInAnEmergency({ zara, oren, mara, passes }: Group): Pr
   await submit(oren, 'Submit it');
 
   await zara.goto(oren.url());
-  await sees(zara, 'An emergency meeting can then decide it.');
-  await submit(zara, 'Admit it for discussion');
-  await follow(zara, 'Call an emergency meeting');
+  await submit(zara, 'Urgent: admit it for an emergency meeting');
   expect(await zara.getByRole('checkbox', { name: BARRIER }).isChecked()).toBe(true);
   await zara.getByLabel('Where?').fill('The shed');
   await submit(zara, 'Call the emergency meeting');
+  await sees(zara, 'Nobody has been told yet');
 
   await passes({ hours: 1, minutes: 5 });
   await zara.reload();

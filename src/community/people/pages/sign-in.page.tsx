@@ -28,46 +28,56 @@ export function SignInByEmailForm({ visit }: { readonly visit: Visit }) {
   );
 }
 
-export function OtherWaysToSignIn({ visit, ways }: { readonly visit: Visit; readonly ways: readonly string[] }) {
-  const {
-    signIn,
-    register: { claim },
-  } = visit.words;
+interface WaysProps {
+  readonly visit: Visit;
+  readonly ways: readonly string[];
+}
+
+function WaysToSignIn({ visit, ways }: WaysProps) {
+  const { claim } = visit.words.register;
   return (
-    <>
-      <h2>{signIn.otherwise}</h2>
-      <ul class="ways">
-        <li>
-          {claim.haveLetter} <a href="/letter">{claim.enterCode}</a>
-        </li>
-        {ways.map((way) => (
-          <li>{way}</li>
-        ))}
-      </ul>
-    </>
+    <ul class="ways">
+      <li>
+        {claim.haveLetter} <a href="/letter">{claim.enterCode}</a>
+      </li>
+      {ways.map((way) => (
+        <li>{way}</li>
+      ))}
+    </ul>
   );
 }
+
+export const OtherWaysToSignIn = (props: WaysProps) => (
+  <>
+    <h2>{props.visit.words.signIn.otherwise}</h2>
+    <WaysToSignIn {...props} />
+  </>
+);
 
 export function SignInOptionsPage({ visit, isAsked, isPosted }: HowProps) {
   const { signIn } = visit.words;
   const isReturned = visit.refused !== undefined;
+  const ways = [signIn.otherDevice, signIn.lostAll({ time: describeRecoveryWait(visit) }), signIn.notAMember];
+  if (!isPosted)
+    return (
+      <div class="slim">
+        <Headline>
+          <b>{signIn.title}</b>
+        </Headline>
+        <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
+        <WaysToSignIn visit={visit} ways={ways} />
+        <p class="soft apart">{signIn.noPost}</p>
+      </div>
+    );
   return (
     <div class="slim">
       <Headline detail={isAsked ? signIn.look : signIn.how}>
         <b>{isAsked ? signIn.asked : signIn.title}</b>
       </Headline>
-      {!isPosted && (
-        <p>
-          <b>{signIn.noPost}</b>
-        </p>
-      )}
       {isAsked && <p>{signIn.nothingCame}</p>}
       <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
       {(!isAsked || isReturned) && <SignInByEmailForm visit={visit} />}
-      <OtherWaysToSignIn
-        visit={visit}
-        ways={[signIn.otherDevice, signIn.lostAll({ time: describeRecoveryWait(visit) }), signIn.notAMember]}
-      />
+      <OtherWaysToSignIn visit={visit} ways={ways} />
     </div>
   );
 }

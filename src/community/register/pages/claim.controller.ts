@@ -15,6 +15,7 @@ import {
   NOBODY,
   OpenIdIssuer,
   Public,
+  Post,
   SeeOther,
   Views,
   type Html,
@@ -45,6 +46,7 @@ export class ClaimPages {
     private readonly standing: Standing,
     private readonly views: Views,
     private readonly pages: Pages,
+    private readonly post: Post,
     private readonly visits: Visits,
     @Optional() @Inject(OpenIdIssuer) private readonly account?: OpenIdIssuer,
   ) {}
@@ -62,7 +64,8 @@ export class ClaimPages {
     } = visit;
     const renderPage = (main: Parameters<Pages['show']>[1]['main']): Html =>
       this.pages.show(visit, { title: claim.title, alone: true, scripts: ['code'], main });
-    if (person !== undefined && linked) return renderPage(AccessGrantedPage({ visit }));
+    if (person !== undefined && linked)
+      return renderPage(AccessGrantedPage({ visit, isPosted: this.post.means !== 'file' }));
     const of = person === undefined ? undefined : this.standing.claimOf(person);
     const relinking = of === undefined ? undefined : people.relinking.get(of);
     const isOpen =

@@ -88,7 +88,7 @@ export function AwaitingRecognitionPage({
   );
 }
 
-export function AccessGrantedPage({ visit }: { readonly visit: Visit }) {
+export function AccessGrantedPage({ visit, isPosted }: { readonly visit: Visit; readonly isPosted: boolean }) {
   const {
     register: { claim },
     refused,
@@ -101,9 +101,11 @@ export function AccessGrantedPage({ visit }: { readonly visit: Visit }) {
       </Headline>
       <p class="acts">
         <ButtonLink href="/">{refused.toToday}</ButtonLink>
-        <ButtonLink variant="secondary" href="/my-page">
-          {claim.addAddress}
-        </ButtonLink>
+        {isPosted && (
+          <ButtonLink variant="secondary" href="/my-page">
+            {claim.addAddress}
+          </ButtonLink>
+        )}
       </p>
       <WrongPersonNote visit={visit} />
     </div>

@@ -1,6 +1,13 @@
 // The form that admits a proposal, and can open its vote in the same tap.
 import { IsBoolean } from 'class-validator';
-import { expectedEnactmentTime, expiresBy, type GovernanceTables, type Measure, type ProposalRow } from '#governance';
+import {
+  expectedEnactmentTime,
+  expiresBy,
+  sessionKindsCallableBy,
+  type GovernanceTables,
+  type Measure,
+  type ProposalRow,
+} from '#governance';
 import { msOfDuration } from '#kernel';
 import { Optional } from '#validation';
 import type { Visit } from '#web/visit.ts';
@@ -12,12 +19,24 @@ import { FilledFreeze } from './freeze.form.ts';
 
 /** The name of the button that also opens the vote. */
 export const OPENS_VOTE = 'opensVote:boolean';
+/** The name of the button that leads on to calling an emergency meeting. */
+export const IS_URGENT = 'isUrgent:boolean';
 
 export class FilledAdmission extends FilledFreeze {
   @Optional()
   @IsBoolean()
   readonly opensVote?: boolean;
+
+  @Optional()
+  @IsBoolean()
+  readonly isUrgent?: boolean;
 }
+
+/** If the steward cannot call an emergency meeting, the proposal's page says who can. */
+export const pathAfterAdmission = ({ viewer, community }: Visit, { proposal, isUrgent }: FilledAdmission): string =>
+  isUrgent && community && sessionKindsCallableBy(viewer, community.rules).includes('emergency')
+    ? `/sessions/new?kind=emergency&proposal=${proposal}`
+    : `/proposals/${proposal}`;
 
 export const toAdmitProposal = ({ proposal, textRevision }: FilledAdmission): AdmitProposal =>
   Object.assign(new AdmitProposal(), { proposal, textRevision });

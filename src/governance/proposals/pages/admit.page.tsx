@@ -3,7 +3,7 @@ import { after } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { willBeSealed } from '../../privacy/pages/keys.ts';
-import { OPENS_VOTE } from './admit.form.ts';
+import { IS_URGENT, OPENS_VOTE } from './admit.form.ts';
 import type { ProposalProps } from './proposal.ts';
 
 export function AdmitForm({ visit, seen: { row, possible, opensOnAdmission, suitsEmergency } }: ProposalProps) {
@@ -15,7 +15,11 @@ export function AdmitForm({ visit, seen: { row, possible, opensOnAdmission, suit
     <PostForm action={`/proposals/${row.key}/admission`} class="yours admit">
       <input type="hidden" name="textRevision:number" value={row.textRevision} />
       <p>{decisions.admitHint}</p>
-      {suitsEmergency && <p>{visit.words.sessions.urgent.admitForIt}</p>}
+      {suitsEmergency && (
+        <button class="btn line wide" name={IS_URGENT} value="true">
+          {visit.words.sessions.urgent.admitForIt}
+        </button>
+      )}
       {opensOnAdmission && (
         <>
           {willBeSealed(visit, row) && <input type="hidden" name="sealed:boolean" value="true" />}

@@ -1,4 +1,5 @@
 // The section of a proposal's page that shows what it would change, or has changed.
+import type { Measure } from '#governance';
 import type { RuleChange } from '#community/charter/pages/changes.ts';
 import { CharterTextChange } from '#community/charter/pages/text-change.tsx';
 import { hasNewText, HighlightedText } from '#web/kit/marked.tsx';
@@ -7,6 +8,7 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { OptionShown } from './effect.ts';
 import type { ProposalProps } from './proposal.ts';
+import { isStatement } from './state.ts';
 
 function ElectionOptionList({ visit, options }: { readonly visit: Visit; readonly options: readonly OptionShown[] }) {
   return (
@@ -50,12 +52,23 @@ function RuleChangeList({ visit, rules, isAhead }: RulesProps) {
   );
 }
 
-export function ProposalEffect({ visit, seen: { row, effect, stage } }: ProposalProps) {
+/** Whether the section comes first: whoever votes or admits must have read it, unless the headline says as much. */
+export function leadsWithEffect({ row, effect, headline, possible }: ProposalProps['seen']): boolean {
+  if (effect.textChange) return true;
+  if (!(possible.vote || possible.admit) || headline !== undefined || isStatement(row.measure as Measure)) return false;
+  return effect.rules.length > 0 || effect.sentences.some((text) => text !== `${row.title}.`);
+}
+
+export function ProposalEffect({ visit, seen }: ProposalProps) {
+  const { row, effect, stage } = seen;
   const { decisions } = visit.words;
   const { sentences, rules, textChange, options, inForce, requires } = effect;
   const isProtocol = row.kind === 'adopt-protocol';
   return (
-    <Section title={stage === 'undecided' ? decisions.wouldChange : decisions.effect[stage]}>
+    <Section
+      class={leadsWithEffect(seen) ? 'effect-first' : undefined}
+      title={stage === 'undecided' ? decisions.wouldChange : decisions.effect[stage]}
+    >
       {sentences.map((text) => (
         <p class="big">
           <HighlightedText text={text} />

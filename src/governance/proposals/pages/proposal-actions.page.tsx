@@ -45,7 +45,7 @@ function describeWhoCanAct({ visit, seen: { row, possible } }: ProposalProps): s
 }
 
 function WhoCanActNote(props: ProposalProps) {
-  const sentences = describeWhoCanAct(props);
+  const sentences = props.seen.awaitsMeeting ? [] : describeWhoCanAct(props);
   return sentences.length === 0 ? null : (
     <section>
       <p>{sentences.join(' ')}</p>
@@ -57,18 +57,21 @@ function WhoCanActNote(props: ProposalProps) {
  * Lists a proposal's sponsors and offers the reader a button to join them. Enough sponsors can admit a proposal without
  * a steward.
  */
-function SponsorsSection({ visit, seen: { row, possible, sponsors } }: ProposalProps) {
+function SponsorsSection({ visit, seen: { row, possible, sponsors, formerSponsors } }: ProposalProps) {
   const { community, say, viewer } = visit;
   const { decisions } = visit.words;
   const at = `/proposals/${row.key}/sponsorship`;
-  const sponsorList = sponsors.length > 0 && (
-    <p>{decisions.sponsors({ names: say.list(sponsors.map((one) => visit.name(one))) })}</p>
-  );
-  if (!community || (!sponsorList && !possible.sponsor)) return null;
+  const namesOf = (people: readonly string[]) => ({ names: say.list(people.map((one) => visit.name(one))) });
+  if (!community || (sponsors.length + formerSponsors.length === 0 && !possible.sponsor)) return null;
   const isSponsor = sponsors.some((one) => one === viewer.person);
   return (
     <section>
-      {sponsorList}
+      {sponsors.length > 0 && <p>{decisions.sponsors(namesOf(sponsors))}</p>}
+      {formerSponsors.length > 0 && (
+        <p>
+          <b>{decisions.formerSponsors(namesOf(formerSponsors))}</b>
+        </p>
+      )}
       <p>{decisions.sponsorHint({ needed: requiredSponsors(community.rules) })}</p>
       {isSponsor && (
         <p class="foot">
@@ -102,6 +105,24 @@ function TakeOverOffer({ visit, seen: { row } }: ProposalProps) {
   );
 }
 
+function OrdinaryVoteInstead(props: ProposalProps) {
+  const { urgent } = props.visit.words.sessions;
+  const form = CallVoteForm(props);
+  return (
+    form && (
+      <section class="fold">
+        <details open={props.visit.refused?.typed.has('textRevision:number')}>
+          <summary>{urgent.voteInstead}</summary>
+          <p>
+            <b>{urgent.voteCosts}</b>
+          </p>
+          {form}
+        </details>
+      </section>
+    )
+  );
+}
+
 export function ProposalActions(props: ProposalProps) {
   const { visit, seen } = props;
   const { row, possible } = seen;
@@ -110,9 +131,10 @@ export function ProposalActions(props: ProposalProps) {
   if (visit.isPast) return null;
   return (
     <>
+      {seen.awaitsMeeting && seen.emergency}
       <RivalsWarning {...props} />
       <AdmitForm {...props} />
-      <CallVoteForm {...props} />
+      {seen.awaitsMeeting ? <OrdinaryVoteInstead {...props} /> : <CallVoteForm {...props} />}
       {possible.rebase && (
         <Section class="yours" title={decisions.rewriting.moved.title}>
           <p>{decisions.rewriting.moved.rewrite}</p>
@@ -128,6 +150,7 @@ export function ProposalActions(props: ProposalProps) {
           <TakeOverOffer {...props} />
         </>
       )}
+      {!seen.awaitsMeeting && seen.emergency}
     </>
   );
 }

@@ -18,7 +18,7 @@ import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import { BallotForm } from '../../voting/pages/ballot.tsx';
 import { CommentsSection } from '../../deliberation/pages/comments.tsx';
 import { explainUnopenedVote } from './admit.page.tsx';
-import { ProposalEffect } from './effect.page.tsx';
+import { leadsWithEffect, ProposalEffect } from './effect.page.tsx';
 import { writtenProseOf } from './effect.ts';
 import type { ProposalProps as Props } from './proposal.ts';
 import { ProposalActions } from './proposal-actions.page.tsx';
@@ -96,7 +96,7 @@ function ProposalHeader(props: Props) {
         </a>
       )}
       {above !== undefined && <p class="when">{above}</p>}
-      {/* On a phone, nothing may push the ballot off the first screen. */}
+      {/* On a phone, no button may push the ballot off the first screen. */}
       <Headline
         detail={`${decisions.by({ name: visit.name(row.proposer) })}, ${visit.say.day(row.draftedAt)}`}
         actions={!possible.vote && <ProposalButtons {...props} />}
@@ -132,8 +132,7 @@ export function ProposalPage({ visit, seen }: Props) {
     words: { decisions },
     isPast,
   } = visit;
-  // Only the difference says what a new text of the charter is about, so it comes before the ballot.
-  const leadsWithEffect = seen.effect.textChange !== undefined;
+  const isEffectFirst = leadsWithEffect(seen);
   const waitingNote = { submitted: decisions.step.admission, deliberation: decisions.step.talked }[seen.row.state];
   return (
     <>
@@ -153,7 +152,7 @@ export function ProposalPage({ visit, seen }: Props) {
           lastDay: decisions.calling.lastDay,
         }}
       />
-      {leadsWithEffect && <ProposalEffect visit={visit} seen={seen} />}
+      {isEffectFirst && <ProposalEffect visit={visit} seen={seen} />}
       <div class="two asks">
         <div class="aside">
           {!isPast && <BallotForm visit={visit} row={seen.row} possible={seen.possible} />}
@@ -164,13 +163,13 @@ export function ProposalPage({ visit, seen }: Props) {
           {seen.possible.vote && <ProposalButtons visit={visit} seen={seen} />}
         </div>
         <div>
-          {!leadsWithEffect && <ProposalEffect visit={visit} seen={seen} />}
+          {!isEffectFirst && <ProposalEffect visit={visit} seen={seen} />}
           <AmendmentsSection visit={visit} row={seen.row} amendments={seen.amendments} next={seen.moreAmendments} />
           <CommentsSection visit={visit} seen={seen} />
         </div>
         <Section class="then-next" title={decisions.next}>
           <DatedStepList visit={visit} steps={seen.steps} />
-          {waitingNote !== undefined && <p class="soft">{waitingNote}</p>}
+          {waitingNote !== undefined && !seen.awaitsMeeting && <p class="soft">{waitingNote}</p>}
         </Section>
       </div>
     </>

@@ -53,10 +53,16 @@ interface ProposalPageData {
   readonly opensOnAdmission: boolean;
   /** True if the charter has emergency meetings, and one could decide the proposal before its vote is called. */
   readonly suitsEmergency: boolean;
+  /** True if an emergency meeting is called to decide this text. */
+  readonly awaitsMeeting: boolean;
+  /** The way to an emergency meeting, or the one that is called. */
+  readonly emergency: ComponentChildren;
   /** Conflicting votes under way. Empty unless the reader can call this one. */
   readonly rivals: readonly ProposalRow[];
   /** The members who sponsor the text while it waits to be admitted. */
   readonly sponsors: readonly string[];
+  /** The members whose support lapsed when the text or its files changed. */
+  readonly formerSponsors: readonly string[];
   /** The trustees' public keys. Set only if the reader can call the vote and its ballots will be sealed. */
   readonly keys: readonly { readonly key: string; readonly trustee: string }[] | undefined;
   readonly comments: readonly CommentShown[];

@@ -46,7 +46,7 @@ import { listPollingLinks, renderPollingSections } from '../../polling/pages/on-
 import { awaitsInspection } from '../../polling/pages/roll/open-roll.ts';
 import { loadOfferedKeys, willBeSealed } from '../../privacy/pages/keys.ts';
 import { renderEarlyCloseOffer } from '../../sessions/pages/early-close.page.tsx';
-import { renderEmergencyOffer, suitsEmergency } from '../../sessions/pages/emergency-offer.page.tsx';
+import { isCalledToDecide, renderEmergencyOffer, suitsEmergency } from '../../sessions/pages/emergency-offer.page.tsx';
 import { renderWaysToDecide } from '../../sessions/pages/on-proposal.page.tsx';
 import { Histories } from '#history/record/pages/histories.ts';
 import { describeHoldLocation } from '#defence/response/pages/hold-words.ts';
@@ -55,7 +55,7 @@ import { Lookups } from '#web/today/lookups.ts';
 import type { Visit } from '#web/visit.ts';
 import { toCastBallot, FilledBallot } from '../../voting/pages/ballot.form.ts';
 import { listWaitingVotes } from '../../voting/pages/next-vote.tsx';
-import { canOpenOnAdmission, FilledAdmission, toAdmitProposal } from './admit.form.ts';
+import { canOpenOnAdmission, FilledAdmission, pathAfterAdmission, toAdmitProposal } from './admit.form.ts';
 import { buildProposalBoard, listAll, listDecided, listVotesIn } from './board.ts';
 import { AllPage, DecidedPage, OpenPage } from './board.page.tsx';
 import { renderAttachments } from '../../deliberation/pages/attachments.tsx';
@@ -135,6 +135,7 @@ export class ProposalPages {
     const effect = describeProposalEffect(visit, tables, row);
     const opensOnAdmission = possible.admit && canOpenOnAdmission(visit, tables, row);
     const message = composeVoteMessage(visit, row, shareableOriginOf(visit.origin, this.site));
+    const awaitsMeeting = await isCalledToDecide(visit, row);
     const seen = {
       row,
       possible,
@@ -151,19 +152,20 @@ export class ProposalPages {
       steps: [...listPastSteps(visit, row, moves), ...listUpcomingSteps(visit, row)],
       opensOnAdmission,
       suitsEmergency: suitsEmergency(visit, tables, row),
+      awaitsMeeting,
+      emergency: await renderEmergencyOffer(visit, row, possible),
       rivals: possible.freeze || opensOnAdmission ? findRivals(tables, row) : [],
       keys: possible.freeze && willBeSealed(visit, row) ? await loadOfferedKeys(visit, row) : undefined,
       comments: rows,
       moreComments: next,
       amendments: amendments.rows,
       moreAmendments: amendments.next,
-      sponsors: await this.loadCurrentSponsors(visit, row),
+      ...(await this.loadSponsors(visit, row)),
       awaitsInspection: await awaitsInspection(visit, row),
       rareLinks: await listPollingLinks(visit, row),
       procedures: [
         await renderProposalDisputes(visit, row),
-        await renderEmergencyOffer(visit, row, possible),
-        await renderWaysToDecide(visit, row, possible),
+        !awaitsMeeting && (await renderWaysToDecide(visit, row, possible)),
         renderReminderOffer(visit, tables, row),
         ShareSection({ visit, message }),
         await renderPollingSections(visit, row, possible),
@@ -237,7 +239,7 @@ export class ProposalPages {
     @Visiting() visit: Visit,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    const admitted = await this.forms.carryOut(toAdmitProposal(filled), acting, `/proposals/${filled.proposal}`);
+    const admitted = await this.forms.carryOut(toAdmitProposal(filled), acting, pathAfterAdmission(visit, filled));
     if (!filled.opensVote) return admitted;
     return this.freeze(filled, visit, { ...acting, commandId: derivedId(acting.commandId, 'opens the vote') });
   }
@@ -265,13 +267,14 @@ export class ProposalPages {
     return (await this.lookups.countsOf([row], tables, await visit.read(delegationsView), visit.people))(row);
   }
 
-  /** The sponsors of the current revision of the text, while it waits to be admitted. */
-  private async loadCurrentSponsors(visit: Visit, { key, state, textRevision }: Found): Promise<readonly string[]> {
-    if (!visit.viewer.member || !(SPONSORABLE as readonly string[]).includes(state)) return [];
-    const { sponsor } = await visit.read(sponsorsView);
-    return [...sponsor.scan({ proposal: key })]
-      .filter((one) => one.textRevision === textRevision)
-      .map((one) => one.sponsor);
+  /** The sponsors of the current revision and of earlier ones, while the text waits to be admitted. */
+  private async loadSponsors(visit: Visit, { key, state, textRevision }: Found) {
+    const isShown = visit.viewer.member && (SPONSORABLE as readonly string[]).includes(state);
+    const all = isShown ? [...(await visit.read(sponsorsView)).sponsor.scan({ proposal: key })] : [];
+    return {
+      sponsors: all.filter((one) => one.textRevision === textRevision).map((one) => one.sponsor),
+      formerSponsors: all.filter((one) => one.textRevision !== textRevision).map((one) => one.sponsor),
+    };
   }
 
   /** @throws NotFound if the proposal does not exist or the reader may not see it */

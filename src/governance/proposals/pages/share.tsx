@@ -41,9 +41,11 @@ interface Props {
   readonly message: ChatMessage | undefined;
   /** Unfolds it, and gives it the page's main button. */
   readonly isMain?: boolean;
+  /** Warns that this message is the only announcement. */
+  readonly isOnlyNotice?: boolean;
 }
 
-export function ShareSection({ visit, message, isMain = false }: Props) {
+export function ShareSection({ visit, message, isMain = false, isOnlyNotice = false }: Props) {
   if (!message) return null;
   const { sharing, joining } = visit.words;
   const { lines, url } = message;
@@ -52,6 +54,11 @@ export function ShareSection({ visit, message, isMain = false }: Props) {
     <section class="fold share no-print">
       <details open={isMain}>
         <summary>{sharing.title}</summary>
+        {isOnlyNotice && (
+          <p>
+            <b>{sharing.nobodyTold}</b>
+          </p>
+        )}
         <LocalOnlyWarning visit={visit} url={url} />
         <p>{sharing.how}</p>
         <Copyable visit={visit} text={text} label={sharing.copy} variant="secondary">

@@ -1,11 +1,29 @@
 // The tasks that proposals and votes put on the reader's to-do list.
+import { protocolStatusView } from '#governance';
 import type { Task, Waiting } from '#personal/my-page';
 import { createTaskListMapper } from '#web/tasks.ts';
 import type { Visit } from '#web/visit.ts';
+import { isCalledToDecide } from '../../sessions/pages/emergency-offer.page.tsx';
 
-export function decisionsTasks(visit: Visit, waiting: Waiting): Task[] {
+/** Leaves out what an emergency meeting is called to decide, because an ordinary vote would take it from the meeting. */
+async function withoutEmergencies<Row extends { readonly proposal: string }>(visit: Visit, rows: readonly Row[]) {
+  const { proposal: proposals } = await visit.read(protocolStatusView);
+  const isTaken = await Promise.all(
+    rows.map(async ({ proposal }) => {
+      const row = proposals.get(proposal);
+      return row !== undefined && isCalledToDecide(visit, row);
+    }),
+  );
+  return rows.filter((_, at) => !isTaken[at]);
+}
+
+export async function decisionsTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
   const { waits } = visit.words.today;
-  const from = createTaskListMapper(visit, waiting);
+  const from = createTaskListMapper(visit, {
+    ...waiting,
+    freezes: await withoutEmergencies(visit, waiting.freezes),
+    ownFreezes: await withoutEmergencies(visit, waiting.ownFreezes),
+  });
   return [
     ...from('ballots', 'high', ({ proposal, title, closesAt }) => ({
       href: `/proposals/${proposal}`,

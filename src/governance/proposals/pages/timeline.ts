@@ -20,6 +20,7 @@ function describeTimelineEvent(visit: Visit, row: ProposalRow, { type, by, at }:
   if (type === 'ProposalAdmitted') return by === SYSTEM_ACTOR ? step.sponsored : step.admitted({ name });
   if (type === 'ProposalFoundInadmissible')
     return maySee(visit.viewer, ['community']) ? step.declined({ name }) : undefined;
+  if (type === 'ProposalRevised') return step.revised({ name });
   if (type === 'ProposalTakenOver') return step.takenOver({ name });
   if (type === 'ProposalFrozen') return step.called({ name });
   // The row stores only the latest vote's roll size, so earlier votes are described without one.
@@ -33,11 +34,17 @@ function describeTimelineEvent(visit: Visit, row: ProposalRow, { type, by, at }:
 /** Lists the past steps. Events in the same minute are merged into one step. */
 export function listPastSteps(visit: Visit, row: ProposalRow, moves: readonly PhaseChange[]): Step[] {
   const steps = new Map<string, Step>();
+  // Changes to a draft concern nobody, and visitors see none from before the admission.
+  const shownFrom = maySee(visit.viewer, ['community']) ? 'ProposalSubmitted' : 'ProposalAdmitted';
+  let showsChanges = false;
   for (const move of moves) {
+    showsChanges ||= move.type === shownFrom;
+    if (move.type === 'ProposalRevised' && !showsChanges) continue;
     const text = describeTimelineEvent(visit, row, move);
     if (text === undefined) continue;
     const minute = move.at.slice(0, 'yyyy-mm-ddThh:mm'.length);
     const before = steps.get(minute);
+    if (before?.text.endsWith(text)) continue;
     steps.set(minute, { at: move.at, text: before ? `${before.text} ${text}` : text, isAhead: false });
   }
   return [...steps.values()];

@@ -43,6 +43,9 @@ async function findMeetingsFor(visit: Visit, row: ProposalRow) {
   };
 }
 
+export const isCalledToDecide = async (visit: Visit, row: ProposalRow): Promise<boolean> =>
+  (await findMeetingsFor(visit, row)).called !== undefined;
+
 /** For every page on which the proposer can make a new revision. */
 export async function renderRevisionWarning(visit: Visit, row: ProposalRow) {
   if (visit.isPast || visit.viewer.person !== row.proposer) return null;

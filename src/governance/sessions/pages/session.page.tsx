@@ -5,6 +5,7 @@ import {
   type SessionKind,
   type SessionRow,
 } from '#governance';
+import { after } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -26,6 +27,8 @@ interface SessionPageData {
   readonly possible: AllowedSessionActions;
   /** This page's public URL. */
   readonly address: string;
+  /** Whether the service is set up to send email. */
+  readonly isPosted: boolean;
 }
 
 interface Props {
@@ -308,6 +311,12 @@ function CallOffForm({ visit, seen: { row } }: Props) {
   );
 }
 
+/** For this long after calling a meeting, its convener's next step is to tell people. */
+const JUST_CALLED = { minutes: 15 };
+
+const hasJustCalled = ({ viewer, now }: Visit, { state, convenedBy, convenedAt }: SessionRow): boolean =>
+  state === 'convened' && convenedBy === viewer.person && now < after(convenedAt, JUST_CALLED);
+
 export function SessionPage({ visit, seen }: Props) {
   const {
     words: { sessions },
@@ -315,11 +324,14 @@ export function SessionPage({ visit, seen }: Props) {
   } = visit;
   const { items, possible, address } = seen;
   const hasActions = !isPast && (possible.checkIn || possible.checkOut || possible.open || possible.attendance);
+  const message = composeMeetingMessage(visit, seen.row, address);
+  const sharesFirst = hasJustCalled(visit, seen.row);
   return (
     <div class="paper">
       <PaperHead visit={visit} what={sessions.agenda} />
       <SessionHeader visit={visit} seen={seen} />
       <ErrorSummary visit={visit} labels={{ note: sessions.note.label, reason: sessions.callOff.reason }} />
+      {sharesFirst && <ShareSection visit={visit} message={message} isMain isOnlyNotice={!seen.isPosted} />}
       <div class={hasActions ? 'two asks' : 'lead'}>
         {hasActions && (
           <div class="aside">
@@ -345,7 +357,7 @@ export function SessionPage({ visit, seen }: Props) {
           )}
         </Section>
       </div>
-      <ShareSection visit={visit} message={composeMeetingMessage(visit, seen.row, address)} />
+      {!sharesFirst && <ShareSection visit={visit} message={message} />}
       {possible.callOff && !isPast && <CallOffForm visit={visit} seen={seen} />}
       <PaperFoot visit={visit} address={address} />
     </div>

@@ -27,6 +27,7 @@ import {
   LogReader,
   NOBODY,
   notFound,
+  Post,
   PublicUrl,
   type Html,
   type SeeOther,
@@ -56,6 +57,7 @@ export class SessionPages {
     private readonly inquiries: Inquiries,
     private readonly log: LogReader,
     private readonly pages: Pages,
+    private readonly post: Post,
     private readonly proofs: Proofs,
     private readonly site: PublicUrl,
   ) {}
@@ -92,6 +94,7 @@ export class SessionPages {
       present: sessions.attendance.get(row.key)?.present ?? 0,
       items: await loadAgendaItems(visit, row, sessions, governance),
       address: this.publicUrlOf(visit, row.key),
+      isPosted: this.post.means !== 'file',
       possible: sessionActionsFor({ sessions, governance, rules }, viewer, row, admissions, now),
     };
     return this.pages.show(visit, {

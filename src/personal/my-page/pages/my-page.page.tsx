@@ -135,6 +135,7 @@ function ContactSection({
 }: Pick<MyPageProps, 'visit' | 'contact' | 'isPosted' | 'needsNewCode' | 'noEmail'>) {
   const { mine, post } = visit.words.joining;
   const { state, address, awaiting } = contact;
+  if (!isPosted && !noEmail && state === 'none' && !awaiting) return null;
   return (
     <Section id="letters" title={mine.letters}>
       {noEmail && (
@@ -151,7 +152,7 @@ function ContactSection({
       {awaiting && (
         <ConfirmEmailForm visit={visit} awaiting={awaiting} isPosted={isPosted} needsNewCode={needsNewCode} />
       )}
-      {!awaiting && state !== 'in-use' && !visit.isPast && (
+      {isPosted && !awaiting && state !== 'in-use' && !visit.isPast && (
         <>
           <p>{mine.noAddress}</p>
           <EmailAddressForm visit={visit} />

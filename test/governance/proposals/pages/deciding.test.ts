@@ -139,6 +139,17 @@ describe('calling the vote', () => {
   });
 });
 
+test('a change of the text is on the timeline, and its supporters are told to support it again', async () => {
+  const at = await submitted(mara);
+  await browsers.oren.send(`${at}/sponsorship`, READ);
+  expect((await browsers.oren.open(at)).text).toMatch(/^(?!.*its files).*Supported by Oren/);
+  const { title, measure } = (await mara.reads(at, await town.head())).body;
+  await mara.posts(`${at}/revisions`, { title, prose: 'On second thoughts.', measure });
+  expect((await browsers.oren.open(at)).text).toMatch(
+    /changed after Oren.* supported it\. That support must be given again\. .* Mara.* changed the text or its files\./,
+  );
+});
+
 describe('admitting a proposal and opening its vote in one tap', () => {
   const BOTH = { ...READ, 'opensVote:boolean': 'true' };
   const stateOf = async (at: string) => (await mara.reads(at, await town.head())).body.state;

@@ -34,7 +34,7 @@ describe('an idea', () => {
     await nils.send(`${at}/comments`, { text: 'An electric one?' });
     expect((await zara.open('/proposals')).text).toMatch(/Ideas A pallet truck Idea from Mara, [^.]+\. 1 comment\./);
     expect((await zara.open('/')).text).toContain('A pallet truck New idea from Mara');
-    expect((await mara.open('/')).text).toContain('A pallet truck 1 new comment on your idea');
+    expect((await mara.open('/')).text).toContain('A pallet truck 1 recent comment on your idea');
     const { text } = await nils.open(at);
     expect(text).toMatch(/Ours is worn out\..* An electric one\?/);
     expect(text).not.toMatch(/Timeline|What would change|Make it a proposal|will be public/);

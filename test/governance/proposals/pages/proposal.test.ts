@@ -142,7 +142,7 @@ describe('what comes next', () => {
 
   test('is the late swing, and then the close', () => {
     expect(ahead(inVoting).map((step) => step.text)).toEqual([
-      'If the result changes after this, the vote stays open longer.',
+      'From this time on, a ballot that turns the result extends the vote.',
       'The vote closes. If it passes, it takes effect as soon as it is counted.',
     ]);
   });
@@ -192,7 +192,7 @@ describe('a proposal’s status', () => {
     const { tables, row } = seen(statement, ...passed.slice(1), concluded);
     expect(describeProposalState(reader(), row, tables)).toBe('Adopted as a resolution');
     expect(describeProposalEffect(reader(), tables, row).sentences).toEqual([
-      'There is nothing in it for Biolithic to enforce.',
+      'The decision goes on record. Carrying it out is up to the members.',
     ]);
   });
 

@@ -147,7 +147,7 @@ describe('a quota', () => {
   test('names each answer that is missing', async () => {
     const { status, text } = await send(await form('kind=quota'), WORDS);
     expect(status).toBe(400);
-    expect(text).toMatch(/Which materials\? Name at least one.* How much at most\? .* For whom\? /);
+    expect(text).toMatch(/Which materials\? Name at least one.* How much at most\? .* For which buyer\? /);
     expect(text).not.toContain('Add a clause.');
   });
 

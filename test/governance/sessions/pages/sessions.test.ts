@@ -118,7 +118,7 @@ describe('an ordinary session', () => {
 
   test('gives members a text for the chat, with its time, place and link', async () => {
     const message = new RegExp(
-      `Meeting: Spring council .*\\d\\d:\\d\\d \\(\\w+ time\\) Main hall ${town.service.url}${at}`,
+      `Please come to “Spring council”. .*\\d\\d:\\d\\d \\(\\w+ time\\) Main hall ${town.service.url}${at}`,
     );
     expect((await (member as Browser).open(at)).text).toMatch(message);
     expect((await (passer as Browser).open(at)).text).not.toMatch(message);
@@ -275,8 +275,14 @@ describe('an urgent proposal', () => {
     const measure = { kind: 'mandate-rally', purpose: 'Pumps', place: 'The cellar', until: town.in({ days: 50 }) };
     const { id } = (await town.oren.posts('/proposals', { title: 'Pumps', prose: 'Now.', measure })).body;
     await town.oren.posts(`/proposals/${id}/submission`);
-    expect(await textFor(member, id)).toContain('A steward must admit it for discussion first.');
-    expect(await textFor(steward, id)).toContain('An emergency meeting can then decide it. Admit it Decline it');
+    expect(await textFor(member, id)).toContain('A steward must admit it first.');
+    expect(await textFor(steward, id)).toMatch(
+      /What would change .* Urgent: admit it for an emergency meeting Admit it Decline it/,
+    );
+    const urgent = { 'textRevision:number': '1', 'isUrgent:boolean': 'true' };
+    expect((await (steward as Browser).send(`/proposals/${id}/admission`, urgent)).location).toBe(
+      `/sessions/new?kind=emergency&proposal=${id}`,
+    );
   });
 
   test('leads a steward to the call with itself ticked, and then to the meeting', async () => {
@@ -288,6 +294,20 @@ describe('an urgent proposal', () => {
     at = (await chair.send('/sessions', { ...filled, place: 'The slip', [`proposals.${pumps}:boolean`]: 'true' }))
       .location as string;
     expect(await textFor(member, lifeboat)).toContain('An emergency meeting will decide Man the lifeboat');
+  });
+
+  test('once its meeting is called, is not led to an ordinary vote', async () => {
+    const { text } = await (steward as Browser).open('/');
+    expect(text).toContain('“Pumps” is ready for its vote');
+    expect(text).not.toContain('“Man the lifeboat” is ready for its vote');
+    expect(await textFor(steward, lifeboat)).toMatch(
+      /will decide .* Hold an ordinary vote instead This takes it off the emergency meeting.* Bring it to a vote/,
+    );
+  });
+
+  test('has its meeting shared first by the convener, who learns that nobody was told', async () => {
+    expect((await (steward as Browser).open(at)).text).toMatch(/Share Nobody has been told yet.* Agenda/);
+    expect((await (member as Browser).open(at)).text).not.toContain('Nobody has been told');
   });
 
   test('warns its proposer before any change that the meeting could not decide, and says so afterwards', async () => {

@@ -150,7 +150,9 @@ export function ProposalPreviewPage({
               </ButtonLink>
             </div>
           </PostForm>
-          <p class="soft apart">{decisions.step.admission}</p>
+          <p class="soft apart">
+            {visit.viewer.roles.includes('steward') ? decisions.ownAdmission : decisions.step.admission}
+          </p>
           <p class="foot">
             <a href={`${at}/revisions`}>{decisions.revise}</a>
             <a href={`${at}/idea/withdrawal`}>{decisions.withdraw}</a>

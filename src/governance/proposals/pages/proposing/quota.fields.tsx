@@ -101,7 +101,7 @@ export function withQuotaForm(sheet: Sheet, other: Input<Clause>): Input<Clause>
   const fields = groupInput<Answers>(sheet, {
     materials: materialsInput(sheet, { label: words.which }),
     ...quotaInputs(sheet),
-    party: outsiderInput(sheet, { label: words.quota.party }),
+    party: outsiderInput(sheet, { label: words.quota.buyer }, words.quota.adding),
   });
   const isQuota = (at: string): boolean => sheet.get(fieldPath(at, 'kind')) === QUOTA;
   function readAnswers(at: string, before?: Clause): Answers | undefined {
@@ -133,6 +133,7 @@ export function withQuotaForm(sheet: Sheet, other: Input<Clause>): Input<Clause>
               <ChangeInsteadOffer sheet={sheet} answers={answers} {...one} />
             ))}
           {fields.show(at, answersOf(before))}
+          <p class="soft apart">{words.quota.products}</p>
         </>
       );
     },

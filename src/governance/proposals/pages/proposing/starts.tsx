@@ -15,10 +15,17 @@ export type StartingPoint = Measure['kind'] | 'keep' | 'quota' | 'election';
 
 export const STARTING_POINTS = {
   common: ['keep', 'quota', 'grant-role', 'election', 'resolution', 'choose-one', 'change-rules'],
-  materials: ['adopt-protocol', 'repeal-protocol', 'raise-barrier', 'lift-barrier'],
+  materials: ['adopt-protocol', 'repeal-protocol'],
   people: ['recall-role', 'expel-member'],
   parties: ['register-party', 'ally-party', 'expel-party'],
-  emergencies: ['mandate-rally', 'ratify-emergency', 'ratify-suspension', 'repeat-hold'],
+  emergencies: [
+    'raise-barrier',
+    'lift-barrier',
+    'mandate-rally',
+    'ratify-emergency',
+    'ratify-suspension',
+    'repeat-hold',
+  ],
 } as const satisfies Readonly<Record<string, readonly StartingPoint[]>>;
 
 export const measureKindOfStart = (start: StartingPoint): Measure['kind'] =>

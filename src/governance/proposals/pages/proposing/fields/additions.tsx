@@ -73,20 +73,28 @@ function mayAdd({ visit: { viewer } }: Sheet, what: Addition): boolean {
   return viewer.roles.includes('steward') || viewer.roles.includes('keeper');
 }
 
+export interface AdditionLabels {
+  readonly title: string;
+  readonly name: string;
+}
+
 /** The fields for adding a material or party. They are not folded away if there is nothing else to choose. */
 export function AdditionFields({
   sheet,
   at,
   what,
+  labels,
   isOnlyWay = what === 'material' && sheet.choices.materials.length === 0,
 }: {
   readonly sheet: Sheet;
   readonly at: string;
   readonly what: Addition;
+  /** For a form that has its own word for what is added, such as "buyer". */
+  readonly labels?: AdditionLabels | undefined;
   readonly isOnlyWay?: boolean;
 }) {
   const { visit } = sheet;
-  const words = sheet.words.adding[what];
+  const words = { ...sheet.words.adding[what], ...labels };
   const fields = additionFieldPrefix(at, what);
   const isPending = findAddedId(sheet, at, what) === undefined;
   const field = (name: string) => ({

@@ -5,7 +5,7 @@ import { isUuid, ROLES, type Role } from '#kernel';
 import { humaniseCode } from '#web/kit/clause.ts';
 import { FieldGroup, Select } from '#web/kit/form.tsx';
 import { listActiveParties, type Named } from '#web/kit/members.ts';
-import { findAddedId, AdditionFields, existingChoicesFor, type Addition } from './additions.tsx';
+import { findAddedId, AdditionFields, existingChoicesFor, type Addition, type AdditionLabels } from './additions.tsx';
 import { fieldPath, type Input, type Sheet } from './sheet.ts';
 import type { FieldSpec, Options } from './values.tsx';
 
@@ -113,17 +113,20 @@ export function boundPartiesInput(sheet: Sheet): Input<readonly string[] | 'all-
 }
 
 /** Chooses one outside party. A newly typed name overrides the selection in the list. */
-export function outsiderInput(sheet: Sheet, { label }: FieldSpec): Input<string> {
+export function outsiderInput(sheet: Sheet, { label }: FieldSpec, labels?: AdditionLabels): Input<string> {
   const chosenPartyAt = (at: string): string => findAddedId(sheet, at, 'external') ?? sheet.get(fieldPath(at, 'id'));
   return {
     fill: (id, at) => [[fieldPath(at, 'id'), id]],
-    read: (at) => (isUuid(chosenPartyAt(at)) ? chosenPartyAt(at) : sheet.addError(fieldPath(at, 'id'), label, 'isIn')),
+    read(at) {
+      if (isUuid(chosenPartyAt(at))) return chosenPartyAt(at);
+      return sheet.addError(fieldPath(at, 'id'), label, sheet.choices.outsiders.length === 0 ? 'missing' : 'isIn');
+    },
     show(at, before) {
       const ids = new Set([...sheet.choices.outsiders.map(({ id }) => id), ...(before ? [before] : [])]);
       if (ids.size === 0)
         return (
           <FieldGroup visit={sheet.visit} name={fieldPath(at, 'id')} label={label}>
-            <AdditionFields sheet={sheet} at={at} what="external" isOnlyWay />
+            <AdditionFields sheet={sheet} at={at} what="external" labels={labels} isOnlyWay />
           </FieldGroup>
         );
       const options = [['', sheet.words.choose] as const, ...[...ids].map((id) => [id, sheet.visit.name(id)] as const)];
@@ -136,7 +139,7 @@ export function outsiderInput(sheet: Sheet, { label }: FieldSpec): Input<string>
             value={chosenPartyAt(at)}
             options={options}
           />
-          <AdditionFields sheet={sheet} at={at} what="external" />
+          <AdditionFields sheet={sheet} at={at} what="external" labels={labels} />
         </>
       );
     },
