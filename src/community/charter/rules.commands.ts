@@ -290,8 +290,9 @@ export class StatedRules {
   readonly token?: StatedDuration;
 
   @Doc(
-    'The wait before a new sign-in replaces a lost one: 1 to 90 days. Once it is set, a member confirms if there is no ' +
-      'second steward, and the new sign-in cannot change earlier ballots. Unset, the wait is 7 days.',
+    'The wait before a new sign-in replaces a lost one: 1 to 90 days. Once it is set, every member sees it, a member ' +
+      'confirms if there is no second steward, and the new sign-in cannot change earlier ballots. ' +
+      'Unset, the wait is 7 days.',
   )
   @Optional()
   @Nested(() => StatedDuration)

@@ -67,8 +67,9 @@ export interface Rules extends EnactmentRules {
   /** How long an access token is valid. */
   readonly token: Duration;
   /**
-   * The wait before a new sign-in replaces a lost one. Setting it also lets a member confirm where there is no second
-   * steward, and keeps the new sign-in from changing earlier ballots. Read the wait with `recoveryWaitOf`.
+   * The wait before a new sign-in replaces a lost one. Setting it also shows that wait to every member, lets a member
+   * confirm where there is no second steward, and keeps the new sign-in from changing earlier ballots. Read the wait
+   * with `recoveryWaitOf`.
    */
   readonly recovery?: Duration;
   /** The number of members, besides the reporter, needed to confirm a sabotage report. */

@@ -137,7 +137,7 @@ export const charter = {
     invitation: message<{ time: string }>('An invitation is valid for {time}.'),
     token: message<{ time: string }>('An unused device stays signed in for up to {time}.'),
     recovery: message<{ time: string; isSet: boolean }>(
-      'Two stewards let somebody who has lost every device back in, after a wait of {time}.{isSet, select, true { If there is no second steward, another member confirms. The new sign-in cannot change ballots cast before it.} other {}}',
+      'Two stewards let somebody who has lost every device back in, after a wait of {time}.{isSet, select, true { Every member sees it on Today. If there is no second steward, another member confirms. The new sign-in cannot change ballots cast before it.} other {}}',
     ),
     publicity: message<{ totals: boolean; names: boolean; pictures: boolean }>(
       '{totals, select, true {Totals of material may be published.} other {Totals of material are not published.}} {names, select, true {Outside parties may be named.} other {Outside parties are not named in stories, but the public record lists them.}} {pictures, select, true {Pictures, sound and film may be published, if the people in them agree.} other {Pictures, sound and film are not published.}} Where material is stored is never published.',

@@ -108,8 +108,11 @@ export const standing = {
       electHow: 'The members can elect another steward, who can then confirm.',
       elect: 'Propose another steward',
       support: message<{ count: number }>(
-        'A steward cannot admit their own proposal. So ask {count, plural, =1 {a member} other {<spelled>{count}</spelled> members}} to support yours, or let a member propose it. If the link expires before the vote ends, make a new one.',
+        'A steward cannot admit their own proposal, so ask {count, plural, =1 {a member} other {<spelled>{count}</spelled> members}} to support it.',
       ),
+      charterHow:
+        'The charter can also let any member confirm when there is no second steward, such as after a recall. That comes with setting the wait after a lost phone.',
+      charter: 'Propose this setting',
       nobody: 'Nobody can confirm this, because there is no second steward.',
       operator: 'Whoever runs the service can give them a sign-in link at once.',
     },
@@ -119,11 +122,13 @@ export const standing = {
       vouched: message<{ names: string; name: string; when: string }>(
         '{names} have recognised {name} on a new device. From {when}, it replaces the old ones.',
       ),
-      tell: message<{ name: string }>('If that is wrong, tell {name} or a steward before then. Either can stop it.'),
+      tell: message<{ name: string }>(
+        'If that is wrong, tell {name} or a steward before then. Any steward can stop it.',
+      ),
       yours: 'If that is wrong, you can stop it until then.',
     },
     confirmed: message<{ names: string; name: string; when: string }>(
-      '{names} have recognised {name}, who can use the new device {when}. Until then {name}, or any steward, can stop it.',
+      '{names} have recognised {name}, who can use the new device {when}. Until then, any steward can stop it.',
     ),
     stop: 'Stop it',
     stopFor: message<{ name: string }>('Stop it for {name}'),

@@ -21,6 +21,10 @@ export const findConfirmers = (
     { rules: readCommunity(tables)?.rules, stewards: listActiveStewards(tables) },
   );
 
+/** A suspended or expelled person cannot stop their own relinking, because their old device may be a thief's. */
+export const mayStopOwnRelinking = ({ member }: CommunityTables, person: string): boolean =>
+  !['suspended', 'expelled'].includes(member.get(person)?.status ?? '');
+
 export interface AvailableRelinkingActions {
   /** Show the person's relinking link again. */
   readonly show: boolean;
@@ -45,7 +49,7 @@ export function availableRelinkingActions(
     show: isSteward && isOpen && movedBy === actor,
     renew: isSteward && identity === null && !isOpen && person !== actor,
     confirm: awaitsSecond && (isSteward || (member && findConfirmers(tables, relinking).isAnyMember)),
-    stop: isSteward || person === actor,
+    stop: isSteward || (person === actor && mayStopOwnRelinking(tables, person)),
   };
 }
 
@@ -82,9 +86,9 @@ export const announcementOf = ({
 }: RelinkingShown): AnnouncedRelinking | undefined =>
   confirmedBy === null || effectiveAt === null ? undefined : { person, vouchedBy: [movedBy, confirmedBy], effectiveAt };
 
-/** Lists the confirmed relinkings of people other than the viewer. Only members see them. */
+/** Lists the confirmed relinkings of people other than the viewer. Members see them if the charter sets `recovery`. */
 export function listAnnouncedRelinkings(tables: CommunityTables, viewer: Viewer, limit: number): AnnouncedRelinking[] {
-  if (!viewer.member) return [];
+  if (!viewer.member || readCommunity(tables)?.rules.recovery === undefined) return [];
   return takeMatching(
     tables.relinking.scan({ letterHash: null }),
     limit,

@@ -17,7 +17,7 @@ export const signIn = {
   otherwise: 'Other ways to sign in',
   otherDevice: 'Are you signed in on another device? Open My page there to get a code that you can scan with this one.',
   lostAll: message<{ time: string }>(
-    'Otherwise ask a steward to let you back in. That takes a second person, and a wait of {time}. If you are the only steward, ask whoever runs the service: they can give anybody a link at once.',
+    'Otherwise ask a steward to let you back in. That takes a second person, and a wait of {time}. If you are the only steward, ask whoever runs the service for a sign-in link.',
   ),
   notAMember: 'Not a member yet? Then you need an invitation.',
   broken: 'This link is not complete',
@@ -263,6 +263,7 @@ export const joining = {
       '{names} have recognised you on another device. From {when}, only that device will work, and this one will be signed out.',
     ),
     notMe: 'That was not me. Stop it',
+    askToStop: 'If that was not you, ask a steward to stop it.',
     gone: 'Are you still there?',
     goneFrom: message<{ when: string }>(
       'Two stewards believe that you have died or moved away. Your membership ends {when}.',

@@ -211,7 +211,8 @@ export const decisions = {
   statusQuo: 'Everything stays as it is',
   needsScript:
     'This ballot is encrypted in your browser before it is sent. That takes scripts, HTTPS and a browser from the last two years. Without them, vote from the command line: biolithic ballot.',
-  fixed: 'You voted before your new sign-in took effect. That ballot stands, and cannot be changed or withdrawn.',
+  fixed:
+    'A ballot was cast from your old device. That ballot stands, and cannot be changed or withdrawn. If it was not you, tell a steward, and dispute the result if the charter allows it.',
   fixedReceipt: 'See your receipt',
   whyNot: {
     'no-member': 'Members vote on this.',

@@ -1,5 +1,11 @@
 // Tells the members, and the person's old devices, that somebody is being let back in, while it can still be stopped.
-import { announcementOf, listAnnouncedRelinkings, relinkingOf, type AnnouncedRelinking } from '#community';
+import {
+  announcementOf,
+  listAnnouncedRelinkings,
+  mayStopOwnRelinking,
+  relinkingOf,
+  type AnnouncedRelinking,
+} from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -21,9 +27,13 @@ export function renderOwnRelinking(visit: Visit, action?: string) {
   return (
     <Section class="yours" title={mine.relinked}>
       <p>{mine.relinkedFrom(describeWhoAndWhen(visit, announced))}</p>
-      <ActionButton action={action ?? `/persons/${person}/relinking/end`} values={{ person }} wide>
-        {mine.notMe}
-      </ActionButton>
+      {mayStopOwnRelinking(visit.people, person) ? (
+        <ActionButton action={action ?? `/persons/${person}/relinking/end`} values={{ person }} wide>
+          {mine.notMe}
+        </ActionButton>
+      ) : (
+        <p>{mine.askToStop}</p>
+      )}
     </Section>
   );
 }

@@ -39,6 +39,17 @@ function VoteOnStewards({ visit, steward }: { readonly visit: Visit; readonly st
   );
 }
 
+/** Leads to the setting that lets a member confirm, if the charter lacks it and it would help. */
+function OrChangeCharter({ visit, of }: Props) {
+  if (visit.community?.rules.recovery !== undefined || awaitsFirstIdentity(visit.people, of.person)) return null;
+  const { second: words } = visit.words.standing.relinking;
+  return (
+    <p>
+      {words.charterHow} <a href="/charter/rules/recovery">{words.charter}</a>
+    </p>
+  );
+}
+
 export function WhoConfirms({ visit, of }: Props) {
   const { second: words } = visit.words.standing.relinking;
   const { stewards, isAnyMember } = findConfirmers(visit.people, of);
@@ -52,6 +63,7 @@ export function WhoConfirms({ visit, of }: Props) {
           <b>{words.nobody}</b> {!awaitsFirstIdentity(visit.people, of.person) && words.operator}
         </p>
         <VoteOnStewards visit={visit} steward={undefined} />
+        <OrChangeCharter visit={visit} of={of} />
       </>
     );
   const steward = visit.name(only);
@@ -61,6 +73,7 @@ export function WhoConfirms({ visit, of }: Props) {
       <details class="vanished">
         <summary>{words.vanished({ steward })}</summary>
         <VoteOnStewards visit={visit} steward={wouldRecallHelp(visit, of.person) ? only : undefined} />
+        <OrChangeCharter visit={visit} of={of} />
       </details>
     </>
   );

@@ -4,6 +4,7 @@ import { disclosureStream } from '#community';
 import { instantOf } from '#kernel';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import type { Person } from '../../../support/person.ts';
+import { positionOf } from '../../../support/requests.ts';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 
@@ -58,18 +59,26 @@ test('another steward recognises her by that number, but the one who gave the li
   expect((await fresh.send(back)).status).toBe(403);
 });
 
-test('meanwhile every member sees it on Today, and her old device can stop it', async () => {
+test('meanwhile her old device can stop it, and without the charter’s setting other members are not told', async () => {
   const nora = await browserOf(town.service, (await town.member('Nora')).id);
-  const { text, html } = await nora.open('/');
-  expect(text).toMatch(/Mara is being let back in Zara and Oren have recognised Mara .* tell Mara or a steward/);
-  const [{ identity }] = (await town.zara.reads('/relinkings')).body.rows;
-  for (const seen of [html, (await nora.open('/relinkings')).html]) {
-    expect(seen).not.toContain(identity);
-    expect(seen).not.toContain('/relinking/end');
-  }
-  expect((await new Browser(town.service.url).open('/')).text).not.toContain('let back in');
-  for (const who of [lost, zara]) expect((await who.open('/')).html).toContain(`/persons/${mara.id}/relinking/end`);
-  expect((await lost.open('/')).text).toContain('That was not me. Stop it');
+  for (const path of ['/', '/relinkings']) expect((await nora.open(path)).text).not.toContain('recognised Mara');
+  expect((await zara.open('/relinkings')).html).toContain(`/persons/${mara.id}/relinking/end`);
+  const { text, html } = await lost.open('/');
+  expect(text).toContain('That was not me. Stop it');
+  expect(html).toContain(`/persons/${mara.id}/relinking/end`);
+});
+
+test('while she is suspended, her old device is told to ask a steward to stop it', async () => {
+  const path = `/members/${mara.id}/suspension`;
+  const charge = { ground: 'impersonation', reasons: 'A thief has her phone.' };
+  const motion = positionOf(await town.does(town.zara, `POST ${path}`, charge));
+  await town.does(town.oren, `POST ${path}/confirmation`, { motion });
+  await town.passes({});
+  for (const page of ['/', '/my-page'])
+    expect((await lost.open(page)).text).toContain('If that was not you, ask a steward to stop it.');
+  for (const page of ['/', '/my-page', '/relinkings'])
+    expect((await lost.open(page)).html).not.toContain('/relinking/end');
+  await town.does(town.oren, `DELETE ${path}`);
 });
 
 test('a week later her new device is signed in as her, and the lost one is signed out', async () => {
@@ -107,5 +116,8 @@ test('without the charter’s setting, a steward who has no second one is told w
     /<(option|input)(?=[^>]*value="steward")[^>]* (selected|checked)/,
   );
   // A recall would leave nobody who may confirm.
-  expect((await zara.open(`/persons/${mara.id}/relinking`)).html).not.toContain('recall-role');
+  const { html: waiting } = await zara.open(`/persons/${mara.id}/relinking`);
+  expect(waiting).not.toContain('recall-role');
+  for (const page of [html, waiting]) expect(page).toContain('href="/charter/rules/recovery"');
+  expect((await zara.open('/charter/rules/recovery')).status).toBe(200);
 });

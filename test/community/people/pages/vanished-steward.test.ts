@@ -49,9 +49,19 @@ test('a recall lets a member confirm, even if the first link expires during the 
   const identity = /name="identity" value="([^"]+)"/.exec((await member.open('/relinkings')).html)?.[1] ?? '';
   expect((await member.send(`${relinking}/confirmation`, { identity })).status).toBe(303);
 
+  const iva = await browserOf(town.service, town.iva.id);
+  const today = await iva.open('/');
+  expect(today.text).toMatch(/Mara is being let back in Zara and Nils have recognised Mara .* tell Mara or a steward/);
+  for (const seen of [today.html, (await iva.open('/relinkings')).html]) {
+    expect(seen).not.toContain(identity);
+    expect(seen).not.toContain('/relinking/end');
+  }
+  expect((await zara.open('/')).html).toContain(`${relinking}/end`);
+  expect((await new Browser(town.service.url).open('/')).text).not.toContain('let back in');
+
   await town.passes({ days: 1 });
   expect(await phone.send(back)).toMatchObject({ status: 303, location: '/' });
-  expect((await phone.open(`/proposals/${other}`)).text).toContain('That ballot stands');
+  expect((await phone.open(`/proposals/${other}`)).text).toMatch(/That ballot stands.* If it was not you/);
   expect((await phone.open(`/proposals/${other}/receipt`)).html).not.toContain('#ballot');
   expect((await phone.send(`/proposals/${other}/ballot`, { choice: 'yes' })).status).toBe(409);
   expect((await phone.send(`/proposals/${other}/ballot/withdrawal`)).status).toBe(409);
