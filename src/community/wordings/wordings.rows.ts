@@ -1,6 +1,7 @@
 // The table in which a view keeps every wording of the texts that can be corrected.
 import { instantOf } from '#kernel';
-import { facts, type Columns } from '#runtime';
+import { facts, type Columns, type Page } from '#runtime';
+import { MOST_CORRECTIONS } from './correction.ts';
 
 /** @param columns those that hold what was written */
 export const wordingsTable = <const C extends Columns>(columns: C) =>
@@ -9,15 +10,22 @@ export const wordingsTable = <const C extends Columns>(columns: C) =>
 /** The columns that every wording has. `of` is the key of the text that it belongs to. */
 export const wordingColumns = (of: string, by: string, time: number) => ({ of, by, at: instantOf(time) });
 
-/** Every wording of a text that was corrected, oldest first. The last one is the present text. Otherwise empty. */
-export function listWordings<W>(table: { scan(where: { of: string }): Iterable<W> }, of: string): W[] {
-  const wordings = [...table.scan({ of })];
-  return wordings.length > 1 ? wordings : [];
+interface WordingsReader<W> {
+  list(options: { where: { of: string }; order: 'newest'; limit: number }): Page<W>;
+}
+
+/**
+ * The wordings of a text, oldest first and ending with the present one. Empty if it was never corrected. The limit
+ * matters only for a complaint about a vote, which can be corrected more often.
+ */
+export function listWordings<W>(table: WordingsReader<W>, of: string): W[] {
+  const { rows } = table.list({ where: { of }, order: 'newest', limit: MOST_CORRECTIONS + 1 });
+  return rows.length > 1 ? rows.toReversed() : [];
 }
 
 /** Like `listWordings`, for a personal text. Each `text` is decrypted, or null if its author's key was destroyed. */
 export const listPersonalWordings = <W extends { readonly text: string }>(
-  table: { scan(where: { of: string }): Iterable<W> },
+  table: WordingsReader<W>,
   of: string,
   open: (sealed: string) => string | undefined,
 ) => listWordings(table, of).map(({ text, ...row }) => ({ ...row, text: open(text) ?? null }));

@@ -1,5 +1,5 @@
 // Deciders for an incident after the alarm: adding notes and photos, closing it, and correcting the closing note.
-import { checkCorrection, evidenceRejections, holdsRole, isMember, isSameText, type Membership } from '#community';
+import { checkCorrection, evidenceRejections, holdsRole, isMember, type Membership } from '#community';
 import { accept, decider, defined, refuse, type Act, type Decision } from '#kernel';
 import type {
   AddIncidentNote,
@@ -53,9 +53,6 @@ function decideClosing(state: Incident, context: ClosingContext, ending: Closing
   return accept(...all.map(({ incident }): IncidentEvent => ({ type: 'IncidentClosed', data: { incident, ...data } })));
 }
 
-const isSameNote = (one: ClosingNote, other: ClosingNote): boolean =>
-  (['cause', 'lost', 'change'] as const).every((part) => isSameText(one[part], other[part]));
-
 /** An incident's parts were closed with the same note, so they are corrected with it. */
 function decideCorrection(
   state: Incident,
@@ -69,7 +66,7 @@ function decideCorrection(
   const all = [state, ...parts];
   if (closing.by !== by && !mayClose(all, outcome, context))
     return refuse(incidentRejections.MayNotCorrectClosingNote());
-  const fault = checkCorrection(closing, isSameNote(note, closing.note));
+  const fault = checkCorrection(closing);
   if (fault) return refuse(fault);
   return accept(
     ...all.map(({ incident }): IncidentEvent => ({ type: 'ClosingNoteCorrected', data: { incident, by, ...note } })),

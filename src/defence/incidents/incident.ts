@@ -1,14 +1,7 @@
 // The state of an incident, folded from its events, and who is alerted by its alarms.
 import type { CommunityTables, Correctable } from '#community';
 import { defined, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
-import {
-  OUTCOMES,
-  type Alarm,
-  type ClosingNote,
-  type IncidentEvent,
-  type IncidentKind,
-  type Site,
-} from './incident.events.ts';
+import { OUTCOMES, type Alarm, type IncidentEvent, type IncidentKind, type Site } from './incident.events.ts';
 
 export const INCIDENT_STATES = ['open', ...OUTCOMES] as const;
 export type IncidentState = (typeof INCIDENT_STATES)[number];
@@ -32,8 +25,8 @@ export interface KnownIncident extends Site {
   readonly partOf?: string | undefined;
   /** The incidents that have become part of this one, including any that were moved away again. */
   readonly joinedBy: readonly string[];
-  /** Who closed it, and the present wording of the note. Undefined while it is open. */
-  readonly closing?: Correctable & { readonly by: string; readonly note: ClosingNote };
+  /** Who closed it, and how often the note was corrected. Undefined while it is open. */
+  readonly closing?: Correctable & { readonly by: string };
 }
 
 export type Incident = { readonly status: 'absent' } | KnownIncident;
@@ -79,10 +72,10 @@ function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>):
     case 'IncidentLocated':
       return relocate(state, data);
     case 'IncidentClosed':
-      return { ...state, status: data.outcome, closing: { by: data.by, note: data, corrections: 0 } };
+      return { ...state, status: data.outcome, closing: { by: data.by, corrections: 0 } };
     case 'ClosingNoteCorrected': {
       const { closing } = state;
-      return closing ? { ...state, closing: { ...closing, note: data, corrections: closing.corrections + 1 } } : state;
+      return closing ? { ...state, closing: { ...closing, corrections: closing.corrections + 1 } } : state;
     }
     default:
       return state;

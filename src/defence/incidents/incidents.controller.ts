@@ -1,7 +1,7 @@
 // Routes for alarms, incidents, alarm plans and the emergency number.
 import { Controller, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { listWordings, NOT_CORRECTED } from '#community';
+import { listWordings } from '#community';
 import {
   Acting,
   answer,
@@ -55,7 +55,7 @@ class IncidentListing extends Paging {
 }
 
 const NOT_CLOSED = ['NoSuchIncident', 'IncidentOver', 'PartOfAnotherIncident', 'MayNotCloseIncident'];
-const NOTE_KEPT = ['NoSuchIncident', 'NoSuchClosingNote', 'MayNotCorrectClosingNote', ...NOT_CORRECTED];
+const NOTE_KEPT = ['NoSuchIncident', 'NoSuchClosingNote', 'MayNotCorrectClosingNote', 'TooManyCorrections'];
 
 @Controller('incidents')
 export class IncidentsController {

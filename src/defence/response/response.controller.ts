@@ -1,6 +1,6 @@
 // Routes for who is coming to an incident, and for its countdown and tasks.
 import { Controller, Get, Post, Put } from '@nestjs/common';
-import { listWordings, NOT_CORRECTED } from '#community';
+import { listWordings } from '#community';
 import {
   Acting,
   answer,
@@ -89,7 +89,7 @@ export class ResponseController {
   @Put('tasks/:task')
   @ForLinkedPersons()
   @Describes('Correct a task', 'For members. It keeps its status and the person who has it. Earlier wordings are kept.')
-  @Rejects('MayNotRespond', 'NoSuchTask', ...NOT_CORRECTED)
+  @Rejects('MayNotRespond', 'NoSuchTask', 'TooManyCorrections')
   correct(@Command(CorrectIncidentTask) command: CorrectIncidentTask, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

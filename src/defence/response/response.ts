@@ -1,6 +1,6 @@
 // The decider for who is coming to an incident, its countdown and its tasks. A task reopens if the person who took it
 // does not report in time.
-import { checkCorrection, isMember, isSameText, type Correctable, type Membership } from '#community';
+import { checkCorrection, isMember, type Correctable, type Membership } from '#community';
 import {
   accept,
   after,
@@ -164,7 +164,7 @@ export const responseDecider = decider<ResponseEvent, Response>()({
       if (!isMember(context.membership)) throw rejections.MayNotRespond();
       const task = tasks[id];
       if (!task) throw rejections.NoSuchTask();
-      const fault = checkCorrection(task, isSameText(title, task.title));
+      const fault = checkCorrection(task);
       if (fault) return refuse(fault);
       const data = { incident, task: id, title: title.trim(), by: context.actor };
       return accept({ type: 'IncidentTaskCorrected', data });

@@ -4,7 +4,7 @@ import { findBrokenGuard, type Guard, type LogReader } from '#event-log';
 import { msOf, type Event, type Fold, type Instant } from '#kernel';
 import type { Load } from './command-binding.ts';
 import type { Inquire } from './inquiries/index.ts';
-import type { Encrypted, KeyPurpose, Secrets } from './secrets.ts';
+import type { KeyPurpose, Secrets } from './secrets.ts';
 import type { Folded, StreamCache } from './stream-cache.ts';
 import type { Views } from './view.ts';
 
@@ -15,7 +15,7 @@ interface DecisionBasisParts {
   readonly log: Pick<LogReader, 'positionAt'>;
   readonly cache: StreamCache;
   readonly views: Views;
-  readonly secrets: Pick<Secrets, 'key' | 'open'>;
+  readonly secrets: Pick<Secrets, 'key'>;
   readonly inquire: Inquire;
 }
 
@@ -45,7 +45,6 @@ export class DecisionBasis {
       inquire,
       positionAt: (instant: Instant) => log.positionAt(msOf(instant)),
       key: (purpose: KeyPurpose) => secrets.key(purpose),
-      open: (sealed: Encrypted) => secrets.open(sealed),
     });
   }
 

@@ -1,13 +1,13 @@
 // Rules for correcting a complaint about a vote, or an answer to it. Only its author can.
-import { checkCorrection, type PersonalTextComparison } from '#community';
+import { checkCorrection } from '#community';
 import { accept, decider, refuse, type Act, type Decision, type Instant, type Rejection } from '#kernel';
 import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
 import type { CorrectDispute, CorrectDisputeAnswer } from './dispute.commands.ts';
 import type { DisputeEvent } from './dispute.events.ts';
-import { checkRemedy, disputes, findClaim, isAwaitingRuling, type Dispute, type Disputes } from './dispute.ts';
+import { checkRemedy, claimantOf, disputes, isAwaitingRuling, type Dispute, type Disputes } from './dispute.ts';
 import { disputeRejections } from './rejections.ts';
 
-interface Context extends PersonalTextComparison, Act {
+interface Context extends Act {
   readonly proposal: Proposal;
 }
 
@@ -24,38 +24,42 @@ export const disputeCorrectionDecider = decider<DisputeEvent, Disputes>()({
   ...disputes,
   name: 'correcting-disputes',
   decide: {
+    /** Unlike other texts, a complaint can be corrected any number of times, because API clients rely on that. */
     CorrectDispute(
       { dispute: claim, affected, reasons }: CorrectDispute,
       state,
-      { proposal, isSamePersonalText, actor: by, now }: Context,
+      { proposal, actor: by, now }: Context,
     ): Decision<DisputeEvent> {
-      const dispute = state.find((one) => findClaim(one, claim));
-      const made = dispute && findClaim(dispute, claim);
-      if (!dispute || !made || proposal.status === 'absent') return refuse(disputeRejections.NoSuchDispute());
-      if (made.by !== by) return refuse(disputeRejections.NotTheDisputant());
+      const dispute = state.find((one) => claimantOf(one, claim) !== undefined);
+      if (!dispute || proposal.status === 'absent') return refuse(disputeRejections.NoSuchDispute());
+      if (claimantOf(dispute, claim) !== by) return refuse(disputeRejections.NotTheDisputant());
       const fault =
-        checkNotJudged(dispute, proposal, now) ??
-        checkRemedy(dispute.remedy, affected, proposal.certificate) ??
-        checkCorrection(made, affected === made.affected && isSamePersonalText(reasons, made.reasons));
+        checkNotJudged(dispute, proposal, now) ?? checkRemedy(dispute.remedy, affected, proposal.certificate);
       if (fault) return refuse(fault);
       return accept({
         type: 'DisputeCorrected',
-        data: { proposal: proposal.proposal, dispute: dispute.dispute, claim, by, affected, reasons },
+        data: {
+          proposal: proposal.proposal,
+          dispute: dispute.dispute,
+          claim,
+          by,
+          affected,
+          reasons,
+          keepsEarlier: true,
+        },
       });
     },
 
     CorrectDisputeAnswer(
       { dispute: id, statement }: CorrectDisputeAnswer,
       state,
-      { proposal, isSamePersonalText, actor: by, now }: Context,
+      { proposal, actor: by, now }: Context,
     ): Decision<DisputeEvent> {
       const dispute = state.find((one) => one.dispute === id);
       if (!dispute || proposal.status === 'absent') return refuse(disputeRejections.NoSuchDispute());
       const given = dispute.answers[by];
       if (!given) return refuse(disputeRejections.NoAnswerToCorrect());
-      const fault =
-        checkNotJudged(dispute, proposal, now) ??
-        checkCorrection(given, isSamePersonalText(statement, given.statement));
+      const fault = checkNotJudged(dispute, proposal, now) ?? checkCorrection(given);
       if (fault) return refuse(fault);
       return accept({
         type: 'DisputeAnswerCorrected',

@@ -1,6 +1,6 @@
 // Routes for disputes about votes.
 import { Controller, Get, Post, Put } from '@nestjs/common';
-import { NOT_CORRECTED, toListOptions } from '#community';
+import { toListOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -71,14 +71,7 @@ export class DisputeController {
     'You can change the number affected and your reasons until an arbiter gives an opinion. ' +
       'The irregularity and remedy are fixed, because others may have joined. Earlier wordings are kept.',
   )
-  @Rejects(
-    'NoSuchDispute',
-    'NotTheDisputant',
-    'DisputeSettled',
-    'HeardAlready',
-    'CouldNotChangeOutcome',
-    ...NOT_CORRECTED,
-  )
+  @Rejects('NoSuchDispute', 'NotTheDisputant', 'DisputeSettled', 'HeardAlready', 'CouldNotChangeOutcome')
   correct(@Command(CorrectDispute) command: CorrectDispute, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -97,7 +90,7 @@ export class DisputeController {
     'Correct your answer in a dispute',
     'Possible until an arbiter gives an opinion. Earlier wordings are kept.',
   )
-  @Rejects('NoSuchDispute', 'NoAnswerToCorrect', 'DisputeSettled', 'HeardAlready', ...NOT_CORRECTED)
+  @Rejects('NoSuchDispute', 'NoAnswerToCorrect', 'DisputeSettled', 'HeardAlready', 'TooManyCorrections')
   correctSide(@Command(CorrectDisputeAnswer) command: CorrectDisputeAnswer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

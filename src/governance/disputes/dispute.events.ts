@@ -78,7 +78,16 @@ export type DisputeEvent =
    * The claimant corrected their claim, and this version replaces the earlier one. `dispute` is the id of the dispute
    * that the claim opened or joined.
    */
-  | Event<'DisputeCorrected', Claim & { readonly proposal: string; readonly dispute: string; readonly claim: string }>
+  | Event<
+      'DisputeCorrected',
+      Claim & {
+        readonly proposal: string;
+        readonly dispute: string;
+        readonly claim: string;
+        /** Absent in older events, whose authors were promised that the earlier wording would be replaced. */
+        readonly keepsEarlier?: true;
+      }
+    >
   /** Somebody whom the complaint names gave their side. */
   | Event<'DisputeAnswered', Answer>
   /** They corrected their answer, and this version replaces the earlier one. */

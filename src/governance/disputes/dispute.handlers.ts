@@ -1,6 +1,6 @@
 // Handlers for commands on disputes.
 import { CommandHandler } from '@nestjs/cqrs';
-import { loadPersonalTextComparison, membership, memberStream } from '#community';
+import { membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
 import { provisionalBallotFold } from '../polling/provisional.ts';
@@ -53,10 +53,7 @@ export class OpenDisputeHandler extends DeciderHandler(disputeDecider, OpenDispu
 
 const correctionStreams: StreamsOf<typeof disputeCorrectionDecider> = {
   stream: (command) => disputesStream(command.proposal),
-  context: (command, load) => ({
-    ...loadPersonalTextComparison(load),
-    proposal: load(proposalFold, proposalStream(command.proposal)),
-  }),
+  context: (command, load) => ({ proposal: load(proposalFold, proposalStream(command.proposal)) }),
 };
 
 @CommandHandler(CorrectDispute)

@@ -12,6 +12,7 @@ const pool = {
 const wordings = wordingsOf(disputesView.tables.wording, {
   text: PERSONAL_WORDING,
   affected: 'How many ballots a complaint said were affected; null for an answer.',
+  hidesEarlier: 'Whether this is a correction from before wordings were kept, so that no earlier one is listed.',
 });
 
 const finding = { type: 'string', enum: FINDINGS };

@@ -12,7 +12,6 @@ import {
   type Rejection,
 } from '#kernel';
 import type { Correctable, Membership } from '#community';
-import type { Encrypted } from '#runtime';
 import { hasVote } from '../voting/on-roll.ts';
 import type { OpenDispute, RecountVote } from './dispute.commands.ts';
 import { effectOfResult } from '../voting/election.ts';
@@ -37,26 +36,10 @@ const NOBODY: Persons = emptyBuckets([]);
 const withPerson = (persons: Persons, person: string): Persons =>
   withBucket(persons, person, [...bucketOf(persons, person), person]);
 
-const correctionsAfter = (replaced: Correctable | undefined): number => (replaced ? replaced.corrections + 1 : 0);
-
-/** A claim in its present wording. */
-interface Claim extends Correctable {
-  readonly by: string;
-  readonly affected: number;
-  readonly reasons: Encrypted;
-}
-
-/** Claims by their ids. */
-type Claims = PersonBuckets<Readonly<Record<string, Claim>>>;
-
-/** Adds a claim, or replaces it with its correction. */
-function withClaim(claims: Claims, id: string, { by, affected, reasons }: Omit<Claim, 'corrections'>): Claims {
-  const bucket = bucketOf(claims, id);
-  return withBucket(claims, id, {
-    ...bucket,
-    [id]: { by, affected, reasons, corrections: correctionsAfter(bucket[id]) },
-  });
-}
+/** Maps each claim's id to its claimant's PersonId. */
+type Claims = PersonBuckets<Readonly<Record<string, string>>>;
+const withClaim = (claims: Claims, claim: string, by: string): Claims =>
+  withBucket(claims, claim, { ...bucketOf(claims, claim), [claim]: by });
 
 export interface Dispute {
   readonly dispute: string;
@@ -71,8 +54,8 @@ export interface Dispute {
   readonly named: readonly string[];
   /** Those of them who have not given their side. The arbiters wait for them until `answerBy`. */
   readonly unheard: readonly string[];
-  /** The others' answers in their present wording, by author. */
-  readonly answers: Readonly<Record<string, Correctable & { readonly statement: Encrypted }>>;
+  /** The others' answers, by author. */
+  readonly answers: Readonly<Record<string, Correctable>>;
   readonly answerBy: Instant;
   readonly until: Instant;
   /** True if the deadline was extended after an outage. */
@@ -106,8 +89,8 @@ export const isDisputedBy = ({ by }: Pick<Dispute, 'by'>, person: string): boole
 export const isAwaitingRuling = ({ status, until, round }: Dispute, vote: ExistingProposal, now: Instant): boolean =>
   status === 'open' && now < until && vote.status !== 'annulled' && vote.round === round;
 
-/** Returns undefined if the claim is not part of this dispute. */
-export const findClaim = ({ claims }: Pick<Dispute, 'claims'>, claim: string): Claim | undefined =>
+/** The person who made a claim; undefined if the claim is not part of this dispute. */
+export const claimantOf = ({ claims }: Pick<Dispute, 'claims'>, claim: string): string | undefined =>
   bucketOf(claims, claim)[claim];
 
 /** Adds an opinion, replacing any earlier one by the same arbiter. */
@@ -128,7 +111,7 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
           dispute,
           round,
           by: withPerson(NOBODY, by),
-          claims: withClaim(emptyBuckets({}), dispute, event.data),
+          claims: withClaim(emptyBuckets({}), dispute, by),
           irregularity,
           remedy,
           named,
@@ -148,20 +131,18 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
       const { claim, by, until } = event.data;
       return updateDispute((one) => ({
         by: withPerson(one.by, by),
-        claims: withClaim(one.claims, claim, event.data),
+        claims: withClaim(one.claims, claim, by),
         until,
         again: false,
         opinions: one.opinions.map((given) => ({ ...given, earlier: true })),
       }));
     }
-    case 'DisputeCorrected':
-      return updateDispute(({ claims }) => ({ claims: withClaim(claims, event.data.claim, event.data) }));
     case 'DisputeAnswered':
     case 'DisputeAnswerCorrected': {
-      const { by, statement } = event.data;
+      const { by } = event.data;
       return updateDispute(({ unheard, answers }) => ({
         unheard: unheard.filter((one) => one !== by),
-        answers: { ...answers, [by]: { statement, corrections: correctionsAfter(answers[by]) } },
+        answers: { ...answers, [by]: { corrections: answers[by] ? answers[by].corrections + 1 : 0 } },
       }));
     }
     case 'ArbitersDrawn': {

@@ -81,7 +81,7 @@ const tables = {
   /** Disputes in the order in which they were ruled on or lapsed. */
   ending: facts({ dispute: 'text', at: 'instant' }, []),
   /** Every wording of each claim and each answer. The text is encrypted, and `affected` is null for an answer. */
-  wording: wordingsTable({ text: 'text', affected: 'integer?' }),
+  wording: wordingsTable({ text: 'text', affected: 'integer?', hidesEarlier: 'boolean' }),
 };
 
 type Rows = RowsOf<typeof tables>;
@@ -91,11 +91,13 @@ type EventOf<T> = Recorded<Extract<DisputeEvent, { type: T }>>;
 const answerKey = (dispute: string, by: string): string => `${dispute}/${by}`;
 
 function addClaimWording(
-  { data, time }: EventOf<'DisputeOpened' | 'DisputeJoined' | 'DisputeCorrected'>,
+  { type, data, time }: EventOf<'DisputeOpened' | 'DisputeJoined' | 'DisputeCorrected'>,
   rows: Rows,
 ): void {
   const claim = 'claim' in data ? data.claim : data.dispute;
-  rows.wording.add({ ...wordingColumns(claim, data.by, time), text: data.reasons, affected: data.affected });
+  const { by, reasons: text, affected } = data;
+  const hidesEarlier = type === 'DisputeCorrected' && !data.keepsEarlier;
+  rows.wording.add({ ...wordingColumns(claim, by, time), text, affected, hidesEarlier });
 }
 
 /** Adds an answer, or replaces its text with the correction. */
@@ -107,7 +109,12 @@ function writeAnswer({ type, data, time }: EventOf<'DisputeAnswered' | 'DisputeA
       ? [...before, { by, statement, at: instantOf(time) }]
       : before.map((one) => (one.by === by ? { ...one, statement } : one));
   rows.dispute.change(dispute, { answers });
-  rows.wording.add({ ...wordingColumns(answerKey(dispute, by), by, time), text: statement, affected: null });
+  rows.wording.add({
+    ...wordingColumns(answerKey(dispute, by), by, time),
+    text: statement,
+    affected: null,
+    hidesEarlier: false,
+  });
 }
 
 export const disputesView = view<DisputeEvent>()({
@@ -228,9 +235,17 @@ function hearingTimesOf({ dispute }: DisputeTables, { key, until }: Pick<Dispute
   return { joinedAt: last?.openedAt ?? null, until: last && last.until > until ? last.until : until };
 }
 
-/** Every wording of a corrected claim or answer, decrypted. */
-export const listDisputeWordings = ({ wording }: DisputeTables, secrets: Pick<Secrets, 'open'>, of: string) =>
-  listPersonalWordings(wording, of, (sealed) => secrets.open(sealed));
+/** The wordings of a corrected claim or answer, decrypted, without those that their author took back for good. */
+export function listDisputeWordings({ wording }: DisputeTables, secrets: Pick<Secrets, 'open'>, of: string) {
+  const all = listPersonalWordings(wording, of, (sealed) => secrets.open(sealed));
+  const kept = all.slice(
+    Math.max(
+      0,
+      all.findLastIndex(({ hidesEarlier }) => hidesEarlier),
+    ),
+  );
+  return kept.length > 1 ? kept : [];
+}
 
 interface WithWordings {
   readonly wordings: ReturnType<typeof listDisputeWordings>;

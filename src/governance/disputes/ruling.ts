@@ -14,9 +14,9 @@ import type {
   StepAsideFromDispute,
 } from './dispute.commands.ts';
 import {
+  claimantOf,
   disputes,
   drawTermsFor,
-  findClaim,
   isDisputedBy,
   isAwaitingRuling,
   resumesFieldAfterSettling,
@@ -70,7 +70,7 @@ function withOpenDispute(
 ): Decision<DisputeEvent> {
   const dispute = state.find((one) => one.dispute === id);
   if (!dispute || of.status === 'absent') {
-    const heardIn = state.find((one) => findClaim(one, id))?.dispute;
+    const heardIn = state.find((one) => claimantOf(one, id) !== undefined)?.dispute;
     return refuse(disputeRejections.NoSuchDispute(heardIn === undefined ? {} : { heardIn }));
   }
   if (dispute.status !== 'open') return refuse(disputeRejections.DisputeSettled());

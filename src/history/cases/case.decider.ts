@@ -8,7 +8,6 @@ import {
   type Evidence,
   type EvidenceEvent,
   type PartyId,
-  type PersonalTextComparison,
 } from '#community';
 import { checkNames, disputeRejections, type Candidates, type Holds } from '#governance';
 import {
@@ -171,18 +170,14 @@ export const caseCorrectionDecider = decider<CaseEvent, Case>()({
   ...caseFold,
   decide: {
     /** The text that a judge has judged must not change, so any opinion blocks a correction. */
-    CorrectCaseStatement: (
-      { key, statement }: CorrectCaseStatement,
-      state,
-      context: StatingContext & PersonalTextComparison,
-    ) =>
+    CorrectCaseStatement: ({ key, statement }: CorrectCaseStatement, state, context: StatingContext) =>
       decideIfOpen(state, context.now, (open) => {
-        const { isSamePersonalText, actor: by } = context;
+        const { actor: by } = context;
         if (!hasPartIn(open, context)) return refuse(rejections.NotInTheCase());
         const given = open.statements.find(({ entry }) => String(entry) === key);
         if (given?.by !== by) return refuse(rejections.NotYourStatement());
         if (Object.keys(open.opinions).length > 0) return refuse(disputeRejections.HeardAlready());
-        const fault = checkCorrection(given, isSamePersonalText(statement, given.statement));
+        const fault = checkCorrection(given);
         if (fault) return refuse(fault);
         return accept({
           type: 'CaseStatementCorrected',

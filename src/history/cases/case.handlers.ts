@@ -1,13 +1,5 @@
 import { CommandHandler } from '@nestjs/cqrs';
-import {
-  charter,
-  CHARTER_STREAM,
-  evidenceStream,
-  membership,
-  memberStream,
-  loadPersonalTextComparison,
-  loadViewer,
-} from '#community';
+import { charter, CHARTER_STREAM, evidenceStream, membership, memberStream, loadViewer } from '#community';
 import { createRoleCheck, drawSecretOf, loadCandidatesAt, loadCandidatesForNames, NO_CANDIDATES } from '#governance';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
@@ -68,7 +60,6 @@ export class CorrectCaseStatementHandler extends DeciderHandler(caseCorrectionDe
   stream: caseStreamForCommand,
   context: (_, load, act, state) => ({
     ...loadStatementContext(state.status === 'absent' ? [] : state.parties, [], load, act),
-    ...loadPersonalTextComparison(load),
     acted: loadPeopleInvolved(state, load),
   }),
 }) {}

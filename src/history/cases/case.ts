@@ -2,18 +2,15 @@
 import type { Correctable } from '#community';
 import { answerDeadline, type Finding, type Pool } from '#governance';
 import { defined, type Fold, type Instant, type Recorded } from '#kernel';
-import type { Encrypted } from '#runtime';
 import type { CaseEvent, OfCase, SubjectKind } from './case.events.ts';
 
 export const CASE_STATES = ['open', 'upheld', 'rejected', 'withdrawn', 'lapsed'] as const;
 export type CaseState = (typeof CASE_STATES)[number];
 
-/** A statement in its present wording. */
 interface Statement extends Correctable {
   /** The log position at which it was first given. */
   readonly entry: number;
   readonly by: string;
-  readonly statement: Encrypted;
 }
 
 export interface KnownCase extends OfCase {
@@ -63,24 +60,24 @@ export const heardAfter = (
 
 function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent>): Case {
   if (type === 'CaseOpened') {
-    const { subject, parties, about, lot, party, panel, until, by, statement, named = [] } = data;
+    const { subject, parties, about, lot, party, panel, until, by, named = [] } = data;
     const terms = { case: data.case, subject, parties, about, ...defined({ lot }), party, panel, until };
     const hearing = {
       answerBy: answerDeadline(time, until),
       named,
       heard: heardAfter({ heard: [], named }, data),
-      statements: [{ entry: position, by, statement, corrections: 0 }],
+      statements: [{ entry: position, by, corrections: 0 }],
     };
     return { ...terms, ...hearing, status: 'open', openedAt: position, steppedAside: [], opinions: {} };
   }
   if (state.status === 'absent') return state;
   switch (type) {
     case 'CaseStatementAdded': {
-      const added = { entry: position, by: data.by, statement: data.statement, corrections: 0 };
+      const added = { entry: position, by: data.by, corrections: 0 };
       return { ...state, heard: heardAfter(state, data), statements: [...state.statements, added] };
     }
     case 'CaseStatementCorrected': {
-      const correct = (one: Statement) => ({ ...one, statement: data.statement, corrections: one.corrections + 1 });
+      const correct = (one: Statement) => ({ ...one, corrections: one.corrections + 1 });
       return { ...state, statements: state.statements.map((one) => (one.entry === data.entry ? correct(one) : one)) };
     }
     case 'CaseJudgesDrawn':

@@ -3,7 +3,7 @@ import { Controller, Get, Header, Post, Put, Res, type StreamableFile } from '@n
 import { IsIn, IsUUID } from 'class-validator';
 import type { FastifyReply } from 'fastify';
 import { defenceLogView } from '#defence/defence-log';
-import { canStripMetadata, NOT_CORRECTED } from '#community';
+import { canStripMetadata } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { FiledEvidence } from '#defence/defence-log/evidence.controller.ts';
 import {
@@ -121,7 +121,7 @@ export class CasesController {
     'Correct your complaint or statement in a case',
     'Possible until a judge gives an opinion. Earlier wordings are kept.',
   )
-  @Rejects(...NOT_OPEN, 'NotInTheCase', 'NotYourStatement', 'HeardAlready', ...NOT_CORRECTED)
+  @Rejects(...NOT_OPEN, 'NotInTheCase', 'NotYourStatement', 'HeardAlready', 'TooManyCorrections')
   correct(@Command(CorrectCaseStatement) command: CorrectCaseStatement, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -68,6 +68,8 @@ interface FormSpec<C, P extends string, S, H> {
   readonly initial?: (subject: S, visit: Visit) => Partial<C>;
   /** Use instead of `initial` if the form edits existing values. The form then detects concurrent changes. */
   readonly saved?: (subject: S) => Partial<C>;
+  /** If the texts and numbers sent are the `saved` ones, go back to the subject without running the command. */
+  readonly skipsUnchanged?: true;
   /**
    * Valid sample values, used for a dry run before the form is shown. If the decider refuses even these, the page
    * explains why instead of showing the form. A form without fields needs no sample.
@@ -92,6 +94,13 @@ async function loadPickerOptions<S>(
   );
   return Object.fromEntries(await Promise.all(lists));
 }
+
+/** Browsers send line breaks as CRLF, however they were stored. */
+const normalise = (value: unknown): unknown =>
+  typeof value === 'string' ? value.replaceAll('\r\n', '\n').trim() : value;
+
+const isUnchanged = (fields: readonly { readonly name: string }[], filled: object, saved: object): boolean =>
+  fields.every(({ name }) => normalise(Reflect.get(filled, name)) === normalise(Reflect.get(saved, name)));
 
 /**
  * Creates a controller that shows a command's form and runs the command. The form bypasses the API controller, so use
@@ -159,8 +168,10 @@ export function commandForm<
       const body = { ...hidden, ...readFields(fields, typed, visit), ...visit.params };
       const filled = (await validation.transform(body, { type: 'custom' })) as C;
       const redirectTargetFor = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;
-      return spec.saved
-        ? this.forms.edit(sends(filled, subject), acting, redirectTargetFor, { visit, saved: spec.saved(subject) })
+      const saved = spec.saved?.(subject);
+      if (saved && spec.skipsUnchanged && isUnchanged(fields, filled, saved)) return new SeeOther(subject.href);
+      return saved
+        ? this.forms.edit(sends(filled, subject), acting, redirectTargetFor, { visit, saved })
         : this.forms.carryOut(sends(filled, subject), acting, redirectTargetFor);
     }
   }

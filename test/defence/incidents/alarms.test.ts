@@ -116,14 +116,13 @@ describe('an incident', () => {
 
   test('has its closing note corrected by whoever could have closed it, and stays closed', async () => {
     const { incident } = await raises('mara');
-    const corrects = (by: string, cause = 'Frost') => town.does(by, CorrectClosingNote, { incident, cause });
+    const corrects = (by: string) => town.does(by, CorrectClosingNote, { incident, cause: 'Frost' });
     expect(await refused(corrects('zara'))).toBe('NoSuchClosingNote');
     await town.does('kaito', CloseIncident, { incident, cause: 'Rust', lost: '40 litres' });
     const next = await raises('nils');
     expect(await refused(corrects('mara'))).toBe('MayNotCorrectClosingNote');
     expect(await refused(corrects('works-agent'))).toBe('NoSuchIncident');
     expect((await corrects('zara')).events).toMatchObject([{ type: 'ClosingNoteCorrected' }]);
-    expect(await refused(corrects('kaito', 'Frost\r\n'))).toBe('NothingCorrected');
     expect(incidents()[0]).toMatchObject({ state: 'closed', closedBy: idOf('kaito'), cause: 'Frost', lost: null });
     expect(await raises('iva')).toMatchObject({ type: 'AlarmJoined', incident: next.incident });
   });

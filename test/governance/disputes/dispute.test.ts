@@ -20,6 +20,7 @@ import {
   countElection,
   disputes,
   listDisputesAwaitingOpinion,
+  listDisputeWordings,
   findDispute,
   disputesView,
   disputeCorrectionDecider,
@@ -99,7 +100,6 @@ const context = (more: object = {}) => ({
   members: () => [],
   holds: () => true,
   hands: [],
-  isSamePersonalText: (one: string, other: string) => one === other,
   secret: '',
   recount: undefined,
   ...more,
@@ -264,7 +264,7 @@ describe('a dispute', () => {
     };
     const corrected = (by = NOOR, id = D): DisputeEvent => ({
       type: 'DisputeCorrected',
-      data: { proposal: P, dispute: D, claim: id, by, affected: 3, reasons: 'better' },
+      data: { proposal: P, dispute: D, claim: id, by, affected: 3, reasons: 'better', keepsEarlier: true },
     });
     const correct = (
       past: readonly Past<DisputeEvent>[],
@@ -286,10 +286,7 @@ describe('a dispute', () => {
     correct([opened(), joined], { id: OTHER }).thenRefused('NotTheDisputant');
     correct([opened()], { id: OTHER }).thenRefused('NoSuchDispute');
     correct([opened(), drawn(), opinion('a', 'upheld')]).thenRefused('HeardAlready');
-    correct([opened(), corrected()]).thenRefused('NothingCorrected');
-    expect(correct([opened(), corrected()], { affected: 4 }).decision.accepted).toBe(true);
-    const many = Array.from({ length: MOST_CORRECTIONS }, () => corrected());
-    correct([opened(), ...many], { affected: 4 }).thenRefused('TooManyCorrections');
+    correct([opened(), ...Array.from({ length: MOST_CORRECTIONS }, () => corrected())]).then(corrected());
     // What was found before somebody joined still counts.
     correct([opened(), drawn(), opinion('a', 'upheld'), joined]).thenRefused('HeardAlready');
     correct([opened(), lapsed('NoRuling')]).thenRefused('DisputeSettled');
@@ -476,7 +473,9 @@ describe('a complaint that names people', () => {
       );
     correct('m').then(corrected);
     correct('s').thenRefused('NoAnswerToCorrect');
-    correct('m', corrected).thenRefused('NothingCorrected');
+    const many = Array.from({ length: MOST_CORRECTIONS }, () => corrected);
+    correct('m', ...many.slice(1)).then(corrected);
+    correct('m', ...many).thenRefused('TooManyCorrections');
     correct('m', opinion('a', 'upheld')).thenRefused('HeardAlready');
     correct('m', lapsed('NoRuling')).thenRefused('DisputeSettled');
   });
@@ -974,6 +973,28 @@ test('disputes are shown with their draw, opinions and outcome', () => {
   onPage(opened(), opened(ZARA, OTHER)).thenRow('proposal', P, { state: 'contestable', disputes: 2 });
   onPage(opened(), ruled('upheld', [2, 0])).thenRow('proposal', P, { disputes: 1 });
   onPage(opened(), ruled('rejected', [0, 2])).thenRow('proposal', P, { disputes: 0 });
+});
+
+describe('the earlier wordings of a complaint', () => {
+  const corrected = (reasons: string, more: { keepsEarlier?: true } = { keepsEarlier: true }): DisputeEvent => ({
+    type: 'DisputeCorrected',
+    data: { proposal: P, dispute: D, claim: D, by: NOOR, affected: 1, reasons, ...more },
+  });
+  const shownAfter = (...corrections: DisputeEvent[]) => {
+    const tables = new RememberedView(disputesView, recorded([opened(), ...corrections])).at(corrections.length + 1);
+    return listDisputeWordings(tables, { open: (sealed) => sealed }, D).map((one) => one.text);
+  };
+
+  test('stay hidden if they were replaced before wordings were kept', () => {
+    expect(shownAfter(corrected('milder'))).toEqual(['sealed', 'milder']);
+    expect(shownAfter(corrected('milder', {}))).toEqual([]);
+    expect(shownAfter(corrected('milder', {}), corrected('clearer'))).toEqual(['milder', 'clearer']);
+  });
+
+  test('are only the latest twenty, however often it was corrected', () => {
+    const texts = Array.from({ length: 30 }, (_, n) => `wording ${n}`);
+    expect(shownAfter(...texts.map((one) => corrected(one)))).toEqual(texts.slice(-21));
+  });
 });
 
 describe('the margin', () => {

@@ -106,7 +106,6 @@ describe('correcting a statement', () => {
       isMember: false,
       filers: [],
       acted: [],
-      isSamePersonalText: (one: string, other: string) => one === other,
       ...context,
     }).when('CorrectCaseStatement', { ...on, key, statement: 'Too wet' }, { actor, now });
 
@@ -122,9 +121,8 @@ describe('correcting a statement', () => {
     corrects({ now: UNTIL }).thenRefused('CaseClosed');
   });
 
-  test('must change the text, and has a limit', () => {
+  test('has a limit', () => {
     const many = Array.from({ length: MOST_CORRECTIONS }, (_, n) => corrected(`Short by ${n} kg`));
-    corrects({}, corrected('Too wet')).thenRefused('NothingCorrected');
     corrects({}, ...many.slice(1)).then(corrected('Too wet'));
     corrects({}, ...many).thenRefused('TooManyCorrections');
   });

@@ -38,14 +38,16 @@ export const correctionForms = [
     text: ({ incidents: { correct, close } }) => ({ ...correct, fields: close.fields }),
     saved: ({ row: { cause, lost, change } }) =>
       defined({ cause: cause ?? undefined, lost: lost ?? undefined, change: change ?? undefined }),
-    sample: ({ row }) => ({ cause: `${row.cause}?` }),
+    skipsUnchanged: true,
+    sample: () => ({ cause: '?' }),
   }),
   commandForm(CorrectFalseAlarmReason, {
     path: 'incidents/:incident/false-alarm/correction',
     subject: requireIncident,
     text: ({ incidents: { correct, falseAlarm } }) => ({ ...correct, fields: falseAlarm.fields }),
     saved: ({ row }) => ({ reason: row.cause ?? '' }),
-    sample: ({ row }) => ({ reason: `${row.cause}?` }),
+    skipsUnchanged: true,
+    sample: () => ({ reason: '?' }),
   }),
 ];
 

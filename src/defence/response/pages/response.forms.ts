@@ -84,7 +84,8 @@ export const responseForms = [
     path: 'incidents/:incident/tasks/:task/correction',
     text: ({ response: { correct, add } }) => ({ ...correct, fields: add.fields }),
     saved: ({ title }) => ({ title }),
-    sample: ({ title }) => ({ title: `${title}…` }),
+    skipsUnchanged: true,
+    sample: () => ({ title: '…' }),
   }),
   commandForm(TakeIncidentTask, {
     ...taskFormOptions,

@@ -96,7 +96,8 @@ export const correctionForm = commandForm(CorrectDispute, {
     fields: { reasons: open.fields.reasons, affected: open.fields.affected },
   }),
   saved: ({ claim, reasons }) => ({ affected: claim.affected, reasons }),
-  sample: ({ claim, reasons }) => ({ affected: claim.affected, reasons: `${reasons}-` }),
+  skipsUnchanged: true,
+  sample: ({ claim }) => ({ affected: claim.affected, reasons: '-' }),
 });
 
 export const answerForm = commandForm(AnswerDispute, {
@@ -118,7 +119,8 @@ export const answerCorrectionForm = commandForm(CorrectDisputeAnswer, {
   },
   text: ({ disputes: { correct, answer } }) => ({ ...correct, title: correct.statementTitle, fields: answer.fields }),
   saved: ({ statement }) => ({ statement }),
-  sample: ({ statement }) => ({ statement: `${statement}-` }),
+  skipsUnchanged: true,
+  sample: () => ({ statement: '-' }),
 });
 
 export const stepAsideForm = commandForm(StepAsideFromDispute, {

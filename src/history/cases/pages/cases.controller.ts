@@ -161,7 +161,8 @@ export const correctionForm = commandForm(CorrectCaseStatement, {
     fields: { statement: { label: statement.label, hint: statement.hint } },
   }),
   saved: ({ statement }) => ({ statement }),
-  sample: ({ statement }) => ({ statement: `${statement}?` }),
+  skipsUnchanged: true,
+  sample: () => ({ statement: '?' }),
 });
 
 export const stepAsideForm = commandForm(StepAsideFromCase, {

@@ -96,6 +96,25 @@ test('a corrected closing note is shown and found, and a form that is out of dat
   expect((await kim.open(`${path}?asOf=${closed}`)).text).not.toMatch(/skylight|Correct/);
 });
 
+test('the reason for a false alarm is corrected by whoever gave it, and an unchanged form adds no wording', async () => {
+  const path = await taps(mara, '/alarm', 'other');
+  await town.does(town.mara, `POST ${path}/false-alarm`, { reason: 'It was steam.\nSorry.' });
+  await town.shown();
+  const form = `${path}/false-alarm/correction`;
+  expect((await mara.open(path)).html).toContain(`href="${form}"`);
+  const fields = fieldsOn((await mara.open(form)).html, form);
+  expect(fields).toMatchObject({ reason: 'It was steam.\nSorry.' });
+  expect((await mara.send(form, { ...fields, reason: 'It was steam.\r\nSorry.' })).location).toBe(path);
+  expect((await mara.open(path)).text).not.toContain('Corrected by');
+  expect((await mara.send(form, { ...fields, reason: '' })).status).toBe(400);
+  expect((await rana.send(form, { ...fields, reason: 'It was smoke.' })).status).toBe(404);
+
+  await mara.send(form, { ...fields, reason: 'It was fog.' });
+  expect((await kim.open(path)).text).toMatch(
+    /False alarm Closed by Mara .* It was fog\. Correct Corrected by Mara .* Earlier wording, by Mara .* It was steam/,
+  );
+});
+
 test('an alarm from Today asks for its place, and joins the incident there with its notes, tasks and helpers', async () => {
   const there = await taps(kim, `/alarm/${town.place}`, 'leak');
   const path = await taps(mara, '/alarm', 'hurt');

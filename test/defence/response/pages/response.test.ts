@@ -104,7 +104,7 @@ describe('a task', () => {
     await mara.send(`${task}/take`, { minutes: '10' });
     const form = `${task}/correction`;
     const fields = fieldsOn((await zara.open(form)).html, form);
-    expect((await zara.send(form, fields)).text).toContain('This correction changes nothing');
+    expect((await zara.send(form, fields)).status).toBe(303);
     await zara.send(form, { ...fields, title: 'Open the red tap' });
     expect((await mara.open('/')).text).toContain('Your task: Open the red tap');
     await town.passes({ minutes: 10 });

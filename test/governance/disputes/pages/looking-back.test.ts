@@ -37,9 +37,8 @@ describe('a dispute', () => {
     const correction = `${dispute}/correction`;
     expect((await iva.open(dispute)).html).toContain(`href="${correction}"`);
     expect((await mara.open(correction)).status).toBe(403);
-    expect((await iva.send(correction, { affected: '1', reasons: COMPLAINT.reasons })).text).toContain(
-      'changes nothing',
-    );
+    expect((await iva.send(correction, { affected: '1', reasons: COMPLAINT.reasons })).location).toBe(dispute);
+    expect((await iva.open(dispute)).text).not.toContain('Corrected by');
     await iva.send(correction, { affected: '2', reasons: 'Two <b>tellers</b> were cousins.' });
 
     const joining = fieldsOn((await mara.open(`${form}?join=${dispute.split('/').at(-1)}`)).html, form);

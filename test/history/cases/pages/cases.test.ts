@@ -108,7 +108,8 @@ test('a corrected complaint keeps its place, and both sides and the case file se
   expect((await kim.open(path)).html).not.toContain(form);
   expect((await kim.open(form)).status).toBe(403);
   const fields = fieldsOn((await rana.open(form)).html, form);
-  expect((await rana.send(form, fields)).text).toContain('This correction changes nothing');
+  expect((await rana.send(form, fields)).location).toBe(path);
+  expect((await rana.open(path)).text).not.toContain('Corrected by');
   await rana.send(form, { ...fields, statement: 'It was 80 kg.' });
 
   const history = /It was 80 kg\. (Correct )?Corrected by Rana .* It was <b>90<\/b> kg\..* Our scale is old/;
