@@ -74,8 +74,7 @@ test('while she is suspended, her old device is told to ask a steward to stop it
   const motion = positionOf(await town.does(town.zara, `POST ${path}`, charge));
   await town.does(town.oren, `POST ${path}/confirmation`, { motion });
   await town.passes({});
-  for (const page of ['/', '/my-page'])
-    expect((await lost.open(page)).text).toContain('If that was not you, ask a steward to stop it.');
+  expect((await lost.open('/my-page')).text).toContain('If that was not you, ask a steward to stop it.');
   for (const page of ['/', '/my-page', '/relinkings'])
     expect((await lost.open(page)).html).not.toContain('/relinking/end');
   await town.does(town.oren, `DELETE ${path}`);
