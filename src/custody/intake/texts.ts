@@ -105,6 +105,7 @@ export const intake = {
     hasLeftHint: 'If this is ticked and the entry is refused, it stays on record as an open matter.',
     act: message<{ goods: string }>('Hand over {goods}'),
     addLoad: 'Add a load to this heap',
+    lend: 'Lend it instead',
     lotPage: message<{ number: string }>('Open lot {number}'),
   },
   request: {

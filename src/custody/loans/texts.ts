@@ -6,10 +6,11 @@ export const loans = {
     title: 'Lend',
     amount: 'How much?',
     until: 'When is it due back?',
-    untilHint: 'Optional for members. An outside party needs a day.',
+    untilHint: 'You can leave this empty if the borrower is a member.',
     note: 'The owner stays the same. The borrower accepts it on their Today page. For an outside party without an account, a keeper records it.',
     act: 'Lend it',
   },
+  amountHint: message<{ amount: string }>('Up to {amount}.'),
   /** The lot's location while a member has it. It stays in the record, so it cannot name them. */
   location: 'With the borrower',
   terms: message<{ lender: string | undefined; borrower: string; day: string | undefined }>(
@@ -31,6 +32,7 @@ export const loans = {
     act: 'I have given it back',
   },
   givenBack: 'Its return has yet to be confirmed.',
+  undoGivingBack: { title: 'You have given it back', act: 'I still have it' },
   acceptBack: {
     title: 'Is it back?',
     text: message<{ borrower: string }>('{borrower} has given it back. Accepting puts it where it was before.'),
@@ -53,6 +55,7 @@ export const loans = {
       'A loan of {goods} ended on {day}. It was never confirmed by {borrower}.',
     ),
   },
+  onLoan: 'On loan',
   overdue: 'Overdue',
   isOverdue: 'It is overdue',
   tasks: {
@@ -62,6 +65,7 @@ export const loans = {
     getBack: message<{ goods: string; borrower: string; day: string }>(
       'Overdue: {goods}, lent to {borrower} until {day}',
     ),
+    confirm: message<{ goods: string; borrower: string }>('{borrower} has given back {goods}'),
     act: 'Open',
   },
   list: {

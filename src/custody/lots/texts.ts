@@ -53,7 +53,7 @@ export const materials = {
     catalogue: 'All materials',
     takeIn: 'Take in a load',
     search: 'Find a lot',
-    searchHint: 'Lot number, material or place',
+    searchHint: 'Lot, material or place',
     material: 'Material',
     holder: 'Held by',
     owner: 'Owned by',

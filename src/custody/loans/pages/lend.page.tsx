@@ -1,10 +1,11 @@
 // The form for lending all or part of a lot.
-import { dayOf, quantityOf } from '#kernel';
+import { dayOf } from '#kernel';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import { onBehalfOf, type LotActionData } from '../../lots/pages/acts.ts';
-import { LoadAmountField, MemberSearch, RecipientField } from '../../lots/pages/acts.page.tsx';
+import { MemberSearch, RecipientField } from '../../lots/pages/acts.page.tsx';
 import type { Recipients } from '../../lots/pages/recipients.ts';
 import { SaleFormLayout, SubmitWithNote, type SaleFormProps } from '../../sales/pages/sale.page.tsx';
+import { LoanAmountField } from './amount-field.tsx';
 
 /** Members first, since they borrow most. The owner cannot borrow. */
 function listBorrowers({ row }: SaleFormProps, { groups, areMany }: Recipients): Recipients {
@@ -27,7 +28,7 @@ export function LendPage(seen: SaleFormProps & { readonly acts: LotActionData | 
       {recipients && (
         <PostForm action={action} onBehalfOf={onBehalfOf(visit, row.custodian)}>
           <RecipientField visit={visit} recipients={recipients} mayAddFacility={false} />
-          <LoadAmountField visit={visit} label={words.amount} held={quantityOf(row)} />
+          <LoanAmountField visit={visit} row={row} label={words.amount} />
           <Field
             visit={visit}
             name="until"

@@ -31,6 +31,7 @@ function LoanSection({
   title,
   rows,
 }: Props & { readonly title: string; readonly rows: readonly LoanRow[] }) {
+  const { overdue, givenBack } = visit.words.custody.loans;
   return rows.length === 0 ? null : (
     <Section title={title}>
       <List>
@@ -41,9 +42,13 @@ function LoanSection({
               <ListItem
                 href={visit.to(`/lots/${loan.key}`)}
                 title={describeMaterialAmount(visit, custody, lot)}
-                detail={describeLoan(visit, loan)}
+                detail={
+                  lot.offeredTo === loan.lender
+                    ? `${describeLoan(visit, loan)} ${givenBack}`
+                    : describeLoan(visit, loan)
+                }
               >
-                {isLoanOverdue(loan, visit.now) && <Badge tone="alarm">{visit.words.custody.loans.overdue}</Badge>}
+                {isLoanOverdue(loan, visit.now) && <Badge tone="alarm">{overdue}</Badge>}
               </ListItem>
             )
           );

@@ -142,6 +142,21 @@ export function GiveBackForm(seen: LoanOnLot) {
   );
 }
 
+export function GivenBackPanel({ visit, row }: LoanOnLot) {
+  const { givenBack, undoGivingBack: words } = visit.words.custody.loans;
+  const action = `${offersPathOf(row, row.transfer ?? '')}/withdrawal`;
+  return (
+    <Section class="deed" title={words.title}>
+      <p>{givenBack}</p>
+      <div class="acts">
+        <ActionButton action={action} variant="secondary" onBehalfOf={onBehalfOf(visit, row.custodian)}>
+          {words.act}
+        </ActionButton>
+      </div>
+    </Section>
+  );
+}
+
 export function RecordReturnForm(seen: LoanOnLot) {
   const { visit, row, loan } = seen;
   const { loans, sales } = visit.words.custody;

@@ -1,13 +1,12 @@
 // The form for recording that a part of a loan came back, or that it went to another place.
 import { hasNoAccount, viewerActsFor, type LoanRow, type LotRow } from '#custody';
-import { quantityOf } from '#kernel';
 import { PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
-import { LoadAmountField } from '../../lots/pages/acts.page.tsx';
 import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
 import { isCommunityOrFacility, isKeeper } from '../../sales/pages/sale-options.ts';
 import { SaleFormLayout, SubmitWithNote, type SaleFormProps } from '../../sales/pages/sale.page.tsx';
+import { LoanAmountField } from './amount-field.tsx';
 import { describeLoan } from './describe-loan.ts';
 
 /** The command still checks for itself. */
@@ -33,7 +32,7 @@ export function ReturnPage(seen: SaleFormProps & { readonly loan: LoanRow | unde
       {loan && (
         <PostForm action={`/lots/${row.key}/loan/return`}>
           <p>{describeLoan(visit, loan)}</p>
-          <LoadAmountField visit={visit} label={loans.back.amount} held={quantityOf(row)} />
+          <LoanAmountField visit={visit} row={row} label={loans.back.amount} />
           <Select
             visit={visit}
             name="place"

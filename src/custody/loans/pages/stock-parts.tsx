@@ -17,6 +17,7 @@ import {
   AcceptReturnForm,
   EndUnacceptedLoanForm,
   GiveBackForm,
+  GivenBackPanel,
   LoanNotice,
   PutBackNotice,
   RecordReturnForm,
@@ -43,6 +44,12 @@ function mayEndUnacceptedLoan({ visit, row, loan }: LoanOnLot): boolean {
   return viewerActsFor(visit, loan.lender, 'transfers') || mayRecordLoanReturn(visit, row, loan);
 }
 
+const hasGivenBack = ({ visit, row, loan }: LoanOnLot): boolean =>
+  row.offeredTo === loan.lender &&
+  row.container === null &&
+  viewerActsFor(visit, row.custodian, 'transfers') &&
+  !viewerActsFor(visit, loan.lender, 'transfers');
+
 async function showLoan(seen: LoanOnLot): Promise<LotParts> {
   const { visit, row, loan } = seen;
   const notice = <LoanNotice {...seen} />;
@@ -54,6 +61,7 @@ async function showLoan(seen: LoanOnLot): Promise<LotParts> {
     };
   if (mayEndUnacceptedLoan(seen))
     return { notice: <EndUnacceptedLoanForm {...seen} />, hasMainButton: true, answersOffer: true };
+  if (hasGivenBack(seen)) return { notice: <GivenBackPanel {...seen} />, answersOffer: true };
   if (!loan.accepted || row.transfer !== null) return { notice };
   if (mayRecordLoanReturn(visit, row, loan)) return { notice: <RecordReturnForm {...seen} />, hasMainButton: true };
   const { waitsFor } = visit.words.custody.loans;

@@ -1,6 +1,6 @@
 // The Stock tab: how much there is of each material, then the lots in short pages.
 import type { VNode } from 'preact';
-import type { CustodyTables, LotRow, LotSearch } from '#custody';
+import type { CustodyTables, LotRow, LotSearch, LoanTables } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -17,6 +17,7 @@ import { ownFacilityLinks } from '../../runs/pages/facilities/own-facility-links
 import { mayUpload } from '../../tickets/pages/start.page.tsx';
 import { isOutsider } from './community-stock.ts';
 import type { Link } from './custody-pages.ts';
+import { LoanBadge } from '../../loans/pages/loan-badge.tsx';
 import { formatLotName, describeMaterialAmount, partyAsObject } from './naming.ts';
 import { StockSearchForm } from './stock-filters.tsx';
 import { hasFilters, stockListAddress, stockListHref, type Stock, type Sum } from './stock.ts';
@@ -24,6 +25,7 @@ import { hasFilters, stockListAddress, stockListHref, type Stock, type Sum } fro
 export interface StockPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
+  readonly loans: LoanTables;
   readonly asked: LotSearch;
   readonly stock: Stock;
   readonly rows: readonly LotRow[];
@@ -87,7 +89,7 @@ function describeLotInList(visit: Visit, { key, custodian, owner, offeredTo, pro
 
 /** The totals and one page of lots, for the whole stock or for one place. */
 export function StockAndLots(seen: StockPageProps) {
-  const { visit, tables, asked, rows, next } = seen;
+  const { visit, tables, loans, asked, rows, next } = seen;
   const { stock: words } = visit.words.materials;
   return (
     <div class="halves">
@@ -100,7 +102,9 @@ export function StockAndLots(seen: StockPageProps) {
                 href={visit.to(`/lots/${row.key}`)}
                 title={describeMaterialAmount(visit, tables, row)}
                 detail={describeLotInList(visit, row)}
-              />
+              >
+                <LoanBadge visit={visit} loans={loans} lot={row.key} />
+              </ListItem>
             ))}
           </List>
           <Pager visit={visit} next={next} {...stockListAddress(asked)} anchor="lots" label={words.next} />

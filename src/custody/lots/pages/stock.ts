@@ -2,6 +2,7 @@
 import type { Sentence } from '#messages';
 import { heapsView, isMixed } from '../../heaps/index.ts';
 import {
+  loansView,
   searchLots,
   sumBalances,
   type Balance,
@@ -141,5 +142,5 @@ export async function buildStockList(
   const shown = rows.map((row) =>
     isMixed(heaps, row.key) ? { ...row, provenance: visit.words.materials.severalLoads } : row,
   );
-  return { visit, tables, asked, stock, rows: shown, next };
+  return { visit, tables, loans: await visit.read(loansView), asked, stock, rows: shown, next };
 }

@@ -1,5 +1,5 @@
 // Tasks that come from offers, requests and the yard.
-import { materialCustodyView, listOpenOffersTo, type CustodyTables } from '#custody';
+import { loansView, materialCustodyView, listOpenOffersTo, type CustodyTables } from '#custody';
 import type { Task, Waiting } from '#personal/my-page';
 import { createTaskListMapper } from '#web/tasks.ts';
 import { Visit } from '#web/visit.ts';
@@ -27,16 +27,23 @@ export async function materialsTasks(visit: Visit, waiting: Waiting): Promise<Ta
     listOpenOffersTo(custody, facility, MAX_OFFERS),
   );
   const offers = offersOfUnpackedLots(custody, [...waiting.offers, ...toFacilities]);
+  const { loan: loans } = await visit.read(loansView);
   const { waits } = visit.words.today;
   const from = createTaskListMapper(visit, { ...waiting, offers });
   return [
     ...from('offers', 'normal', ({ lot, from: giver, to, expiresAt }) => ({
       href: `/lots/${lot}`,
-      title: waits.offers.title({
-        lot: describeLotOrRequest(visit, custody, lot),
-        giver: visit.name(giver),
-        receiver: nameUnlessReader(to),
-      }),
+      title:
+        loans.get(lot)?.lender === to
+          ? visit.words.custody.loans.tasks.confirm({
+              goods: describeLotOrRequest(visit, custody, lot),
+              borrower: visit.name(giver),
+            })
+          : waits.offers.title({
+              lot: describeLotOrRequest(visit, custody, lot),
+              giver: visit.name(giver),
+              receiver: nameUnlessReader(to),
+            }),
       deadline: expiresAt ?? undefined,
     })),
     ...from('requests', 'normal', ({ key, party, lot }) => ({

@@ -119,7 +119,10 @@ export function OfferForm({
       <p class="foot">
         <a href={`/yard/take-in?material=${material}&into=${id}`}>{words.addLoad}</a>
         {!isOffline && !id.startsWith(TEMPORARY_LOT_PREFIX) && (
-          <a href={`/lots/${id}`}>{words.lotPage({ number: say.label(id) })}</a>
+          <>
+            <a href={`/lots/${id}/loan`}>{words.lend}</a>
+            <a href={`/lots/${id}`}>{words.lotPage({ number: say.label(id) })}</a>
+          </>
         )}
       </p>
     </form>

@@ -32,19 +32,22 @@ describe('a loan', () => {
     const lot = await ladders();
     expect((await kim.open(lot)).html).toContain(`<a class="btn line" href="${lot}/loan">Lend</a>`);
     expect((await mara.open(lot)).html).not.toContain(`${lot}/loan`);
+    expect(/<input[^>]*name="amount"[^>]*>/.exec((await kim.open(`${lot}/loan`)).html)?.[0]).toContain('required');
     const lent = (await kim.send(`${lot}/loan`, { to: town.mara.id, amount: '2', until: inDays(30) })).location ?? '';
     expect((await kim.open('/loans')).text).toMatch(
       /2 pieces of ladders Offered to Mara as a loan until .*, and not yet/,
     );
     await mara.send(actionIn((await mara.open(lent)).html, 'acceptance'), { location: 'With the borrower' });
     expect((await mara.open('/loans')).text).toMatch(/You have borrowed 2 pieces of ladders Lent to you until/);
+    expect((await kim.open('/lots')).text).toMatch(/2 pieces of ladders Held by Mara.*? On loan/);
     expect((await mara.open('/')).text).not.toContain('Give back');
     const rana = await browserOf(town.service, town.rana.id);
     expect((await rana.open('/loans')).text).toContain('Nothing is on loan.');
 
     expect((await mara.open(lent)).text).toContain('I have given it back');
     await mara.send(`${lent}/offers`, { to: town.community, passes: 'custody' });
-    expect((await mara.open(lent)).text).toContain('Its return has yet to be confirmed.');
+    expect((await mara.open(lent)).text).toContain('Its return has yet to be confirmed. I still have it');
+    expect((await kim.open('/')).text).toContain('Mara has given back 2 pieces of ladders');
     expect((await kim.open(lent)).text).toMatch(/^(?!.*Record the return).*Mara has given it back/);
     expect(await kim.send(actionIn((await kim.open(lent)).html, 'acceptance'))).toMatchObject({ location: lot });
     expect((await kim.open('/loans')).text).toContain('Nothing is on loan.');
