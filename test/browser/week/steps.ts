@@ -5,7 +5,7 @@ import { PHONE } from '../../support/browser.ts';
 import { follow, sees, submit } from '../founders.ts';
 import { TRUCK, type Group } from './group.ts';
 
-export const QUOTA = 'Brass for the foundry';
+const QUOTA = 'Brass for the foundry';
 const BARRIER = 'Nothing leaves the yard';
 
 /** Opens an address, as from a link in the group's chat. */
