@@ -4,6 +4,7 @@
 // explain counts. `meetings-and-sales.json.br` has the first early close, show of hands, sales and corrected names, and
 // `cases-and-defence.json.br` the first cases, incidents and gatherings, and `chronicle-and-erasure.json.br` the first stories and erasures.
 // `private-and-recused.json.br` has the first private decisions, named people, recusals and alarms placed later.
+// `jobs-of-a-week.json.br` has the first attachments, reminder, loan, corrected texts and changed charter text.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -227,4 +228,33 @@ test('private decisions, judges who stepped aside and alarms placed later read a
   expect(await rows('/cases')).toMatchObject([{ state: 'upheld', steppedAside: somebody }, { state: 'withdrawn' }]);
   expect((await rows('/incidents')).at(-1)).toMatchObject({ state: 'false-alarm', location: 'Boiler room' });
   expect(await rows('/sabotage')).toMatchObject([{ facility: null, location: 'East yard' }]);
+});
+
+test('attachments, a loan, corrected texts and a changed charter read as before', async () => {
+  const { url, service: running } = await opened(Number.MAX_SAFE_INTEGER, 'jobs-of-a-week.json.br');
+  const { log, clock } = running.stores;
+  const history = log.readAll(0);
+  const { firstFounder } = history.find(({ type }) => type === 'community.founded.v2')!.data as {
+    firstFounder: string;
+  };
+  const token = (await running.issuer?.mint(firstFounder, randomUUID(), instantOf(clock.now() + 60_000)))?.token;
+  const read = async (path: string) =>
+    (await done(url, 'GET', `${path}?waitFor=${log.head().position}`, { token })).body;
+  const rows = async (path: string) => (await read(path))['rows'] as { key: string; title?: string }[];
+
+  expect(history.filter((stored) => !toRecordedEvent(catalogue, stored))).toMatchObject([{ type: 'log.opened.v1' }]);
+  const truck = (await rows('/proposals')).find(({ title }) => title === 'A new pallet truck');
+  expect(await rows(`/proposals/${truck!.key}/attachments`)).toMatchObject([{ name: 'Quote £850.pdf', size: 48_001 }]);
+  expect(await read(`/proposals/${truck!.key}/recount`)).toMatchObject({ agrees: true });
+  expect(await rows('/loans')).toEqual([]);
+  expect(await rows('/lots')).toMatchObject([{ material: 'ladders', amount: '10' }, { material: 'slate' }]);
+  expect(await rows('/incidents')).toMatchObject([{ cause: 'A loose clamp.' }]);
+  const [dispute] = await rows('/cases');
+  expect(await read(`/cases/${dispute!.key}`)).toMatchObject({
+    statements: [{ wordings: [{ text: 'Half of it is concrete.' }, { text: 'A third of it is concrete.' }] }],
+  });
+  expect(await read('/community')).toMatchObject({
+    charterText: 'What we reclaim is ours to decide on. We lend our tools to each other.',
+    rules: { recovery: { days: 1 }, emergency: { rollCall: true } },
+  });
 });
