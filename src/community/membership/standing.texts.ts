@@ -85,7 +85,7 @@ export const standing = {
     how: 'If somebody cannot sign in, open their page under Members and look under More.',
     howForMembers:
       'If somebody cannot sign in, a steward lets them back in. If it is the only steward, whoever runs the service gives them a sign-in link.',
-    moved: message<{ steward: string; name: string }>('{steward} has a link for {name} to sign in again.'),
+    moved: message<{ steward: string; name: string }>('{steward} made a link to let {name} back in.'),
     unclaimed: message<{ name: string; day: string }>('{name} has not opened it yet. It works until {day}.'),
     recognise: message<{ name: string }>('Have you met {name}, or spoken to them?'),
     compare: 'Ask them to read out the number that their new device shows. Confirm only if it is this one:',
@@ -94,6 +94,10 @@ export const standing = {
     confirm: message<{ number: string }>('I recognise them: {number}'),
     expired: message<{ name: string }>('The link for {name} has expired.'),
     renew: 'Make a new link',
+    unconfirmed: {
+      title: message<{ name: string }>('{name} is waiting for a second person to let them back in'),
+      act: 'See who can',
+    },
     /** Who has to confirm, and what to do if they cannot. */
     second: {
       stewards: 'Another steward has to recognise them, too.',
@@ -102,7 +106,7 @@ export const standing = {
       only: message<{ steward: string }>('Only {steward} can confirm this, because there is no other steward.'),
       vanished: message<{ steward: string }>('Has {steward} vanished?'),
       recallHow: message<{ steward: string }>(
-        'You need not wait. The members can vote to take the role of steward away from {steward}. Then any other member can confirm.',
+        'The members can vote to take the role of steward away from {steward}. Then any other member can confirm.',
       ),
       recall: message<{ steward: string }>('Propose to recall {steward}'),
       electHow: 'The members can elect another steward, who can then confirm.',
@@ -151,6 +155,8 @@ export const standing = {
         'They can sign in after {time}',
         'They keep their name, roles and votes. Their lost devices are signed out.',
       ),
+      fixesBallots:
+        'The new device cannot change ballots cast before then, so that nobody can undo votes by taking over an account.',
       signsInAtOnce: ['They can sign in at once', 'They have no old devices that could object.'] as readonly [
         string,
         string,

@@ -305,7 +305,7 @@ export const joining = {
   },
   post: {
     nowhere: 'Emails are not being sent',
-    so: 'They are only saved as files, so people do not hear about votes by email, and cannot get a sign-in link if they lose a device.',
+    so: 'They are only saved as files, so people do not hear about votes by email. Somebody who loses their phone has to ask a steward to let them back in.',
     operator: 'Whoever runs the service can set up a mail server with the --mail option.',
     try: 'Send a test email',
     test: 'Is email working?',

@@ -75,6 +75,9 @@ export const proposal = {
     adopted: 'It was adopted.',
     talked: 'Members can discuss it and suggest changes until a steward brings it to a vote.',
     admission: 'Next, a steward checks it and admits it for discussion.',
+    support: message<{ count: number }>(
+      'Next, it needs the support of {count, plural, =1 {one member} other {<spelled>{count}</spelled> members}}.',
+    ),
     opens: 'The vote opens.',
     hands: 'The meeting begins, and decides it by a show of hands.',
     handsCounted: 'The hands were counted.',

@@ -135,6 +135,7 @@ export const decisions = {
   called: 'Votes about to open',
   counting: 'Being counted',
   drafts: 'Ideas',
+  awaitsSupport: 'Waiting for support',
   toAdmit: 'Waiting for a steward or for support',
   none: 'No proposals yet. Any member can make one.',
   arePrivate: 'Only members can read this community’s proposals, votes and minutes.',

@@ -100,6 +100,8 @@ export const cases = {
     judge: 'Judge the dispute',
     opened: message<{ party: string; subject: string }>('{party} opened a dispute: {subject}.'),
     named: message<{ party: string; subject: string }>('{party} opened a dispute that names you: {subject}.'),
+    corrected: message<{ name: string; subject: string }>('{name} corrected their statement: {subject}.'),
+    reread: 'Read it',
     read: 'Read the outcome',
     recorded: message<{ subject: string }>('Recorded for you: {subject}.'),
     check: 'Check the handover',

@@ -32,7 +32,7 @@ export const form = {
     next: 'Your version is below. Add what you want to keep from this one, because saving replaces it.',
   },
   corrected: {
-    link: 'Correct',
+    link: 'Correct this',
     by: message<{ name: string; when: string }>('Corrected by {name} on {when}'),
     earlier: message<{ name: string; when: string }>('Earlier wording, by {name} on {when}:'),
   },

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { follow, home, sees, submit, takeIn, turnTo, unfold } from '../founders.ts';
 import type { Group } from './group.ts';
 
-const CORRECT = /^Correct$/;
+const CORRECT = /^Correct this$/;
 
 /** The form opens with the present text. */
 async function correct(page: Page, label: string, from: string, to: string): Promise<void> {

@@ -125,6 +125,7 @@ function NextSteps({ visit, person, done }: { readonly visit: Visit; readonly pe
   return (
     <Section title={words.next}>
       <ProgressSteps steps={[words.opens, words.recognises({ isAnyMember }), signsIn]} done={done} />
+      {visit.community?.rules.recovery && !awaitsFirstIdentity(visit.people, person) && <p>{words.fixesBallots}</p>}
       {stewards.length < 2 && <WhoConfirms visit={visit} of={of} />}
     </Section>
   );

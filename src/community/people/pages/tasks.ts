@@ -1,4 +1,5 @@
 // Builds the reader's to-do items for the founding, for memberships and for parties.
+import { listLostDeviceRelinkings } from '#community';
 import type { Task, Waiting } from '#personal/my-page';
 import { createTaskListMapper } from '#web/tasks.ts';
 import { Visit } from '#web/visit.ts';
@@ -16,6 +17,27 @@ function partyRenameTasks(visit: Visit): Task[] {
       href: `/parties/${party}`,
       title: proposed.title({ oldName: visit.name(party), newName: name }),
       action: proposed.act,
+    }));
+}
+
+const MOST = 200;
+
+/** Reminds the steward who made a link that nobody has confirmed it yet. Its page says what to do about that. */
+function unconfirmedRelinkingTasks(visit: Visit): Task[] {
+  const { viewer, people, now } = visit;
+  if (!viewer.roles.includes('steward')) return [];
+  const { unconfirmed } = visit.words.standing.relinking;
+  return listLostDeviceRelinkings(people, viewer, MOST)
+    .filter(
+      ({ movedBy, claimedBy, effectiveAt, expiresAt }) =>
+        movedBy === viewer.person && claimedBy.length > 0 && effectiveAt === null && now < expiresAt,
+    )
+    .map(({ person }) => ({
+      kind: 'unconfirmed-relinkings',
+      urgency: 'normal',
+      href: '/relinkings',
+      title: unconfirmed.title({ name: visit.name(person) }),
+      action: unconfirmed.act,
     }));
 }
 
@@ -49,6 +71,7 @@ export function peopleTasks(visit: Visit, waiting: Waiting): Task[] {
       href: '/relinkings',
       title: waits.relinkings.title({ name: visit.name(person) }),
     })),
+    ...unconfirmedRelinkingTasks(visit),
     ...from('strikings', 'normal', (person) => ({
       href: `/members/${person}`,
       title: waits.strikings.title({ name: visit.name(person) }),

@@ -63,6 +63,7 @@ export function SafetyAdvice({ visit, kind, number }: EmergencyProps & { readonl
 export function PlanAdvice({ visit, plan }: { readonly visit: Visit; readonly plan?: PlanRow | undefined }) {
   const { advice } = visit.words.incidents;
   const { firstStep = null, call = null, phone = null } = plan ?? {};
+  const isOfficer = visit.viewer.roles.some((role) => role === 'keeper' || role === 'steward');
   return (
     <>
       {firstStep !== null && (
@@ -71,7 +72,11 @@ export function PlanAdvice({ visit, plan }: { readonly visit: Visit; readonly pl
         </p>
       )}
       {phone === null ? (
-        <p>{call === null ? advice.callAnybody : `${advice.call({ whom: call })}.`}</p>
+        call === null ? (
+          !isOfficer && <p>{advice.callAnybody}</p>
+        ) : (
+          <p>{advice.call({ whom: call })}.</p>
+        )
       ) : (
         <CallButtons
           variant="secondary"

@@ -1,27 +1,14 @@
 // The actions on a proposal's page that move it towards a vote. If the reader cannot take one, the page says who can.
 import { requiredSponsors } from '#community';
-import {
-  measureConcerns,
-  proposerMayFreezeFrom,
-  TAKEOVER_STATES,
-  type Measure,
-  type ProposalRow,
-  type ProposalState,
-} from '#governance';
+import { proposerMayFreezeFrom, TAKEOVER_STATES, type ProposalState } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
-import type { Visit } from '#web/visit.ts';
 import { AdmitForm } from './admit.page.tsx';
+import { admittersOf, impartialStewardsOf } from './admitters.ts';
 import { CallVoteForm, RivalsWarning } from './freeze.page.tsx';
 import type { ProposalProps } from './proposal.ts';
 import { isAboutReader } from './state.ts';
-
-/** The active stewards, except any whom the proposal is about. */
-const impartialStewardsOf = ({ people }: Visit, { measure }: ProposalRow): string[] =>
-  [...people.role.scan({ role: 'steward' })]
-    .filter(({ person, resting }) => !resting && !measureConcerns(measure as Measure, person, []))
-    .map(({ person }) => person);
 
 function describeWhoCanAct({ visit, seen: { row, possible } }: ProposalProps): string[] {
   const { viewer, say } = visit;
@@ -30,7 +17,7 @@ function describeWhoCanAct({ visit, seen: { row, possible } }: ProposalProps): s
   const formatNamesWithOr = (people: readonly string[]): string =>
     say.list(people.map((one) => visit.name(one)).toSorted(), 'disjunction');
   if (row.state === 'submitted' && !possible.admit) {
-    const others = impartialStewardsOf(visit, row).filter((one) => one !== row.proposer);
+    const others = admittersOf(visit, row);
     return [
       ...(isOwn && viewer.roles.includes('steward') ? [words.notOwn] : []),
       others.length === 0 ? words.nobody : words.admit({ names: formatNamesWithOr(others) }),

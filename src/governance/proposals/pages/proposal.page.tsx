@@ -18,6 +18,7 @@ import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
 import { BallotForm } from '../../voting/pages/ballot.tsx';
 import { CommentsSection } from '../../deliberation/pages/comments.tsx';
 import { explainUnopenedVote } from './admit.page.tsx';
+import { admittersOf, describeSupportNeeded } from './admitters.ts';
 import { leadsWithEffect, ProposalEffect } from './effect.page.tsx';
 import { writtenProseOf } from './effect.ts';
 import type { ProposalProps as Props } from './proposal.ts';
@@ -68,8 +69,10 @@ function ProposalButtons({ visit, seen: { row, possible, rareLinks } }: Props) {
 
 function ProposalHeader(props: Props) {
   const { visit } = props;
-  const { row, headline, stage, state, explanation, possible } = props.seen;
+  const { row, headline, stage, explanation, possible } = props.seen;
   const { decisions } = visit.words;
+  const needsSupport = row.state === 'submitted' && admittersOf(visit, row).length === 0;
+  const state = needsSupport ? decisions.awaitsSupport : props.seen.state;
   const prose = writtenProseOf(visit, row);
   // Once the vote is over, its result is the headline.
   const [above, heading] =
@@ -133,7 +136,10 @@ export function ProposalPage({ visit, seen }: Props) {
     isPast,
   } = visit;
   const isEffectFirst = leadsWithEffect(seen);
-  const waitingNote = { submitted: decisions.step.admission, deliberation: decisions.step.talked }[seen.row.state];
+  const waitingNote = {
+    submitted: describeSupportNeeded(visit, seen.row) ?? decisions.step.admission,
+    deliberation: decisions.step.talked,
+  }[seen.row.state];
   return (
     <>
       <ProposalHeader visit={visit} seen={seen} />

@@ -1,4 +1,5 @@
 // Tasks on the Today page for cases: judging one, giving a statement, or reading the outcome.
+import { listWordings } from '#community';
 import { answerDeadline } from '#governance';
 import {
   casesView,
@@ -23,6 +24,18 @@ export const OUTCOME_SHOWN_FOR = { days: 7 };
  * given an account only weeks later, when they question the invoice.
  */
 const SALE_SHOWN_FOR = { days: 30 };
+
+/** Somebody who has corrected a statement since the reader last wrote, so that the reader's words may no longer fit. */
+function findCorrectorSince({ statement, wording }: CaseTables, id: string, reader: string | undefined) {
+  const written = [...statement.scan({ case: id })].map(({ key, by, at }) => {
+    const correctedAt = listWordings(wording, key).at(-1)?.at;
+    return { by, at: correctedAt ?? at, isCorrected: correctedAt !== undefined };
+  });
+  const own = written.filter(({ by }) => by === reader);
+  if (own.length === 0) return undefined;
+  return written.find(({ by, at, isCorrected }) => isCorrected && by !== reader && own.every((one) => one.at <= at))
+    ?.by;
+}
 
 function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row: CaseRow): Task | undefined {
   const { viewer, people, now } = visit;
@@ -51,7 +64,12 @@ function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row
     side === undefined || isNamed
       ? [...cases.statement.scan({ case: row.key })].some(({ by }) => by === viewer.person)
       : row.heard.includes(side);
-  if (isHeard) return undefined;
+  if (isHeard) {
+    const corrector = row.opinions.length === 0 ? findCorrectorSince(cases, row.key, viewer.person) : undefined;
+    if (corrector === undefined) return undefined;
+    const corrected = tasks.corrected({ name: visit.capitalisedName(corrector), subject: title });
+    return { kind: 'corrected-statements', urgency: 'normal', href, title: corrected, action: tasks.reread };
+  }
   const answerBy = answerDeadline(msOf(row.openedAt), row.until);
   return {
     ...pressing,

@@ -23,6 +23,7 @@ test('a recall lets a member confirm, even if the first link expires during the 
   }
 
   await opensNewLink();
+  expect((await zara.open('/?waits=all')).text).toContain('Mara is waiting for a second person');
   expect((await zara.open('/relinkings')).html).toContain(
     `kind=recall-role&amp;person=${town.oren.id}&amp;role=steward`,
   );
@@ -32,6 +33,10 @@ test('a recall lets a member confirm, even if the first link expires during the 
   const draft = { title: 'Recall Oren', prose: 'He has vanished.', measure, writtenAgainst: 1 };
   const recall = `/proposals/${await town.makes(town.zara, 'POST /proposals', draft)}`;
   await town.does(town.zara, `POST ${recall}/submission`);
+  await town.passes({});
+  const { text: submitted } = await member.open(recall);
+  expect(submitted).toMatch(/Waiting for support.* it needs the support of two members\./);
+  expect(submitted).not.toMatch(/Waiting for a steward|a steward checks it/);
   for (const sponsor of [town.iva, nils]) await town.does(sponsor, `PUT ${recall}/sponsorship`);
   await town.passes({});
   await town.does(town.zara, `POST ${recall}/freeze`);
@@ -56,6 +61,7 @@ test('a recall lets a member confirm, even if the first link expires during the 
     expect(seen).not.toContain(identity);
     expect(seen).not.toContain('/relinking/end');
   }
+  expect((await zara.open('/?waits=all')).text).not.toContain('waiting for a second person');
   expect((await zara.open('/')).html).toContain(`${relinking}/end`);
   expect((await new Browser(town.service.url).open('/')).text).not.toContain('let back in');
 

@@ -111,7 +111,7 @@ test('the reason for a false alarm is corrected by whoever gave it, and an uncha
 
   await mara.send(form, { ...fields, reason: 'It was fog.' });
   expect((await kim.open(path)).text).toMatch(
-    /False alarm Closed by Mara .* It was fog\. Correct Corrected by Mara .* Earlier wording, by Mara .* It was steam/,
+    /False alarm Closed by Mara .* It was fog\. Correct this Corrected by Mara .* Earlier wording, by Mara .* It was steam/,
   );
 });
 

@@ -110,9 +110,13 @@ test('a corrected complaint keeps its place, and both sides and the case file se
   const fields = fieldsOn((await rana.open(form)).html, form);
   expect((await rana.send(form, fields)).location).toBe(path);
   expect((await rana.open(path)).text).not.toContain('Corrected by');
+  const told = 'Rana corrected their statement';
+  expect((await kim.open('/?waits=all')).text).not.toContain(told);
   await rana.send(form, { ...fields, statement: 'It was 80 kg.' });
+  expect((await kim.open('/?waits=all')).text).toContain(told);
+  expect((await rana.open('/?waits=all')).text).not.toContain(told);
 
-  const history = /It was 80 kg\. (Correct )?Corrected by Rana .* It was <b>90<\/b> kg\..* Our scale is old/;
+  const history = /It was 80 kg\. (Correct this )?Corrected by Rana .* It was <b>90<\/b> kg\..* Our scale is old/;
   for (const reader of [rana, kim]) expect((await reader.open(path)).text).toMatch(history);
   expect((await kim.open(`${path}?asOf=${before}`)).text).not.toMatch(/80 kg|Correct/);
   const { text, html } = await kim.open(`${path.replace('/cases', '/case-files/case')}?with=names`);

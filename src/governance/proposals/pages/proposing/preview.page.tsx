@@ -17,6 +17,7 @@ import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import { describeSupportNeeded } from '../admitters.ts';
 
 /** Counts the refusals for each party, highest first. */
 function countRefusalsByParty({ cases }: Preview): readonly (readonly [party: string, times: number])[] {
@@ -151,7 +152,8 @@ export function ProposalPreviewPage({
             </div>
           </PostForm>
           <p class="soft apart">
-            {visit.viewer.roles.includes('steward') ? decisions.ownAdmission : decisions.step.admission}
+            {describeSupportNeeded(visit, row) ??
+              (visit.viewer.roles.includes('steward') ? decisions.ownAdmission : decisions.step.admission)}
           </p>
           <p class="foot">
             <a href={`${at}/revisions`}>{decisions.revise}</a>

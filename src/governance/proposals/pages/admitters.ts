@@ -1,0 +1,19 @@
+// Which stewards can move a proposal on, and what it needs if none can.
+import { requiredSponsors } from '#community';
+import { measureConcerns, type Measure, type ProposalRow } from '#governance';
+import type { Visit } from '#web/visit.ts';
+
+/** The active stewards, except any whom the proposal is about. */
+export const impartialStewardsOf = ({ people }: Visit, { measure }: ProposalRow): string[] =>
+  [...people.role.scan({ role: 'steward' })]
+    .filter(({ person, resting }) => !resting && !measureConcerns(measure as Measure, person, []))
+    .map(({ person }) => person);
+
+export const admittersOf = (visit: Visit, row: ProposalRow): string[] =>
+  impartialStewardsOf(visit, row).filter((one) => one !== row.proposer);
+
+/** Says how much support the proposal needs. Undefined if a steward can admit it. */
+export const describeSupportNeeded = (visit: Visit, row: ProposalRow): string | undefined =>
+  admittersOf(visit, row).length === 0
+    ? visit.words.decisions.step.support({ count: requiredSponsors(visit.community?.rules ?? {}) })
+    : undefined;
