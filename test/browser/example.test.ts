@@ -245,7 +245,7 @@ inBrowser('the example', (browser) => {
       await page.getByRole('button', { name: 'Submit it' }).click();
       const steward = await as('Zara Telos', DESK);
       await openProposal(steward, 'Timber is counted');
-      await steward.getByRole('button', { name: 'Admit it' }).click();
+      await steward.getByRole('button', { name: 'Admit it', exact: true }).click();
       const other = await as('Emre Castellanos');
       await openProposal(other, 'Timber is counted');
       await other.getByRole('link', { name: 'Suggest a change' }).click();
@@ -306,7 +306,7 @@ inBrowser('the example', (browser) => {
   test('a steward admits one proposal and calls the vote on another', async () => {
     const page = await as('Zara Telos', DESK);
     await openProposal(page, 'Bicycles on the dyke');
-    await page.getByRole('button', { name: 'Admit it' }).click();
+    await page.getByRole('button', { name: 'Admit it', exact: true }).click();
     await page.getByRole('button', { name: 'Bring it to a vote' }).click();
     await page.getByText('The vote opens.').waitFor();
   });
