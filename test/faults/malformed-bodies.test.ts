@@ -16,6 +16,7 @@ const NAMED: Readonly<Record<string, string>> = {
   medium: 'a1'.repeat(32),
   attachment: 'a1'.repeat(32),
   number: '1',
+  key: '1',
 };
 
 const AT_ONCE = 8;
