@@ -190,7 +190,7 @@ describe('a sealed ballot', () => {
   test('opens as the documented test vector says', async () => {
     const [, vector = '{}'] =
       /```json\n(\{\s+"vote"[^`]*\})\n```/.exec(
-        readFileSync(new URL('../../../docs/api.md', import.meta.url), 'utf8'),
+        readFileSync(new URL('../../../docs/formats.md', import.meta.url), 'utf8'),
       ) ?? [];
     const {
       vote,

@@ -49,7 +49,7 @@ test('a receipt is the same each time, and no other statement fits its signature
 test('a receipt in the documented format stays valid, and can be checked from the documentation alone', () => {
   const [, shown = '{}'] =
     /```json\n(\{\s+"statement"[^`]+)```/.exec(
-      readFileSync(new URL('../../../docs/api.md', import.meta.url), 'utf8'),
+      readFileSync(new URL('../../../docs/formats.md', import.meta.url), 'utf8'),
     ) ?? [];
   const receipt = JSON.parse(shown) as Receipt;
   expect(hasValidSignature(receipt)).toBe(true);

@@ -33,7 +33,7 @@ describe('a filled ballot says', () => {
 test('the browser seals it as the service does, and as the documented vector says', async () => {
   const [, vector = '{}'] =
     /```json\n(\{\s+"vote"[^`]*\})\n```/.exec(
-      readFileSync(new URL('../../../../docs/api.md', import.meta.url), 'utf8'),
+      readFileSync(new URL('../../../../docs/formats.md', import.meta.url), 'utf8'),
     ) ?? [];
   const { vote, voter, length, threshold, keys, ballot, contentKey, choice } = JSON.parse(vector) as Vector;
   const key = Uint8Array.from(Buffer.from(contentKey, 'base64url'));
