@@ -289,12 +289,13 @@ describe('the figures', () => {
 });
 
 test('every list that a member can read has headings in CSV, even when it is empty', async () => {
-  type Answers = Record<number, { content?: Record<string, { schema: JsonSchema }> }>;
-  const { paths } = (await (await get('/openapi.json')).json()) as {
+  type Answers = Record<number, { content?: Record<string, { schema: { $ref?: string } }> }>;
+  const { paths, components } = (await (await get('/openapi.json')).json()) as {
     paths: Record<string, { get?: { responses: Answers } }>;
+    components: { schemas: Record<string, JsonSchema> };
   };
-  const hasRows = (path: string) =>
-    paths[path]?.get?.responses[200]?.content?.['application/json']?.schema.properties?.['rows'];
+  const answerOf = (path: string) => paths[path]?.get?.responses[200]?.content?.['application/json']?.schema.$ref;
+  const hasRows = (path: string) => components.schemas[answerOf(path)?.split('/').at(-1) ?? '']?.properties?.['rows'];
   const lists = Object.keys(paths).filter((path) => !path.includes('{') && hasRows(path));
   expect(lists).toEqual(expect.arrayContaining(['/lots', '/sessions', '/barriers']));
   const withoutHeadings: string[] = [];

@@ -51,7 +51,7 @@ export class AdoptionController {
     'A protocol as a file for other communities',
     'Its latest text, even if that is no longer in force. Everybody gets the same file, and it never names a facility.',
   )
-  @Answers(sharedProtocolAnswer)
+  @Answers('SharedProtocol', sharedProtocolAnswer)
   async file(
     @PathId('protocol') protocol: string,
     @Reading() at: Reading,
@@ -89,7 +89,7 @@ export class AdoptionController {
     'Puts our materials and parties in the place of theirs, and lists what was left out. Nothing is saved: ' +
       'send the draft to `POST /proposals`, then preview it and put it to the vote like any other.',
   )
-  @Answers(matchedAnswer)
+  @Answers('ProtocolMatch', matchedAnswer)
   @Rejects('MatchMissing', 'PartyMatchedTwice', 'NothingLeftToAdopt')
   match(@Command(MatchProtocol) command: MatchProtocol) {
     return applyMatches(command.file, command);

@@ -88,7 +88,7 @@ export class DashboardsController {
     'One measure over time',
     `${PERIOD} Empty steps are zero. Visitors get the measures of \`/totals\` if the charter makes totals public, and votes if decisions are public.`,
   )
-  @Answers(seriesSchema)
+  @Answers('Series', seriesSchema)
   @Rejects(...BAD_PERIOD, 'MeasureNotKeptThatWay', 'FigureNotPublic', 'UnknownSeriesFilter', 'SeriesTooLong')
   async series(@Reading() at: Reading, @Listing(SeriesListing) listing: SeriesListing, @Viewing() viewer: Viewer) {
     const { position, read, period, clearance } = await this.open(at, listing, viewer);
@@ -107,7 +107,7 @@ export class DashboardsController {
   @Public()
   @ForAccessKeys('read')
   @Describes('Protocol status and material custody in a period', `${PERIOD} What the caller may not see is null.`)
-  @Answers(dashboardSchema)
+  @Answers('Dashboard', dashboardSchema)
   @Rejects(...BAD_PERIOD, 'TooManyYears')
   async dashboard(@Reading() at: Reading, @Listing(PeriodQuery) asked: PeriodQuery, @Viewing() viewer: Viewer) {
     const { position, read, ...query } = await this.open(at, asked, viewer);

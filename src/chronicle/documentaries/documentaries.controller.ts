@@ -83,7 +83,7 @@ export class DocumentariesController {
   @Get()
   @Public()
   @Describes('Documentaries', 'Newest first.')
-  @Answers(documentaryRow, 'page')
+  @Answers('Documentary', documentaryRow, 'page')
   async list(@Reading() at: Reading, @Listing() { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(documentariesView, at);
     const present = await this.views.read(documentariesView);
@@ -93,7 +93,7 @@ export class DocumentariesController {
   @Get(':documentary')
   @Public()
   @Describes('One documentary')
-  @Answers(documentaryRow)
+  @Answers('Documentary', documentaryRow)
   @Rejects('NoSuchDocumentary')
   async one(@PathId('documentary', 'The documentary’s id.') id: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(documentariesView, at);

@@ -86,7 +86,7 @@ export class LiveController {
     'Live pages',
     'The most recently opened first, including those that have ended. Each has its delay applied.',
   )
-  @Answers(liveHeading, 'page')
+  @Answers('LiveReportSummary', liveHeading, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const moment = await this.resolveMoment(at);
     return timeDependentAnswer(moment.position, await this.reports.list(moment, { after: cursor, limit }));
@@ -99,7 +99,7 @@ export class LiveController {
     'One live page, with its figures and latest lines',
     'The same for every reader, with the delay applied. Without a token or a query, it may be a second old, is not rate-limited, and has an ETag that changes only when it does.',
   )
-  @Answers(liveReport)
+  @Answers('LiveReport', liveReport)
   @Rejects('NoSuchLivePage')
   async one(
     @PathId('page', 'The id of the gathering or incident.') page: string,

@@ -54,7 +54,7 @@ export class MediaController {
     'Add a picture, a sound or a film',
     'For chroniclers. Send the file as the body. A picture is turned upright, scaled and stripped of its metadata. Sound and film are not converted. Nothing is public until a story or a live page shows it.',
   )
-  @Answers(addedMedium)
+  @Answers('UploadedMedium', addedMedium)
   @Rejects(
     'NotAChronicler',
     'PicturesNotPublic',
@@ -79,7 +79,7 @@ export class MediaController {
   @Get(':medium')
   @Public()
   @Describes('A medium’s description', 'What is withdrawn or unpublished now cannot be read as of any moment.')
-  @Answers(availableMedium)
+  @Answers('Medium', availableMedium)
   @Rejects('NoSuchMedium', 'MediumIsWithdrawn')
   async one(@MediumIdParam() medium: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(mediaView, at);

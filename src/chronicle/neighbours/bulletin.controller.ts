@@ -18,7 +18,7 @@ export class BulletinController {
   @Get()
   @Public()
   @Describes('The latest rules, stories and rallies', 'Neighbours read this. Everything in it is public elsewhere too.')
-  @Answers(bulletin)
+  @Answers('Bulletin', bulletin)
   @Rejects('NotFound')
   async read(@Reading() at: Reading, @Viewing() { decisionsArePublic }: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);

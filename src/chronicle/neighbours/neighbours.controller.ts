@@ -56,7 +56,7 @@ export class NeighboursController {
   @Get()
   @Public()
   @Describes('Neighbours, with their latest news', 'In the order in which they were first added.')
-  @Answers(neighbourRow, 'page')
+  @Answers('Neighbour', neighbourRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(neighboursView, at);
     return answer(position, listNeighbours(tables, { after: cursor, limit }));
@@ -65,7 +65,7 @@ export class NeighboursController {
   @Get(':neighbour')
   @Public()
   @Describes('One neighbour', 'Also one that was removed.')
-  @Answers(neighbourRow)
+  @Answers('Neighbour', neighbourRow)
   async one(@PathId('neighbour', 'The neighbour’s id.') id: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(neighboursView, at);
     return answer(position, neighbourById(tables, id) ?? notFound('neighbour', id));

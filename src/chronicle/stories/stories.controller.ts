@@ -128,7 +128,7 @@ export class StoriesController {
   @Get('stories')
   @Public()
   @Describes('Published stories', 'The most recently published first.')
-  @Answers(storyRow, 'page')
+  @Answers('StorySummary', storyRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(storiesView, at);
     const page = mapPage(listPublishedStories(tables, { after: cursor, limit }), (story) =>
@@ -140,7 +140,7 @@ export class StoriesController {
   @Get('stories/:story')
   @Public()
   @Describes('One story, with its quotes as they were and as they are')
-  @Answers(resolvedStorySchema)
+  @Answers('Story', resolvedStorySchema)
   async one(@StoryIdParam() id: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(storiesView, at);
     const story = findPublishedStory(tables, id) ?? notFound('story', id);
@@ -151,7 +151,7 @@ export class StoriesController {
   @Get('story-drafts')
   @ForLinkedPersons()
   @Describes('Drafts of stories', 'For chroniclers, stewards and auditors. The most recently changed first.')
-  @Answers(draftRow, 'page')
+  @Answers('StoryDraftSummary', draftRow, 'page')
   async drafts(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(storiesView, at);
     return answer(position, { rows: listStoryDrafts(tables, viewer) });
@@ -160,7 +160,7 @@ export class StoriesController {
   @Get('stories/:story/draft')
   @ForLinkedPersons()
   @Describes('A story’s draft', 'For chroniclers, stewards and auditors.')
-  @Answers(resolvedDraftSchema)
+  @Answers('StoryDraft', resolvedDraftSchema)
   async oneDraft(@StoryIdParam() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(storiesView, at);
     const draft = findStoryDraft(tables, viewer, id) ?? notFound('story', id);
@@ -174,7 +174,7 @@ export class StoriesController {
     'The community’s totals',
     'For members and read keys, and for everybody if the charter makes totals public. For a period, use `/series`.',
   )
-  @Answers(totalsSchema)
+  @Answers('Totals', totalsSchema)
   @Rejects('TotalsNotPublic')
   async totals(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position } = await this.views.read(storiesView, at);

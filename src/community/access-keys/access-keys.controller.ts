@@ -87,7 +87,7 @@ export class AccessKeysController {
   @Get()
   @ForRoles('member')
   @Describes('Screen links and read keys', 'Those that have not been revoked, oldest first, without their secrets.')
-  @Answers(ACCESS_KEY, 'list')
+  @Answers('AccessKey', ACCESS_KEY, 'list')
   async list(@Reading() at: Reading) {
     const { position, tables } = await this.views.read(accessKeysView, at);
     const recentUses = at.asOf === undefined ? this.keys.recentUses : undefined;

@@ -138,7 +138,7 @@ export class FoundingController {
   @Get('community')
   @Public()
   @Describes('The community, its charter and rules')
-  @Answers(COMMUNITY)
+  @Answers('Community', COMMUNITY)
   @Rejects('NotFound')
   async read(@Reading() at: Reading) {
     const { position, tables } = await this.views.read(communityView, at);

@@ -161,7 +161,7 @@ export class MemberController {
   @Get()
   @ForLinkedPersons()
   @Describes('Members, applicants and former members', 'For members. Others see their own membership only.')
-  @Answers(MEMBER, 'page')
+  @Answers('Member', MEMBER, 'page')
   async list(@Reading() at: Reading, @Listing(MemberFilter) filter: MemberFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(
@@ -173,7 +173,7 @@ export class MemberController {
   @Get(':person')
   @ForLinkedPersons()
   @Describes('A member or applicant')
-  @Answers(MEMBER)
+  @Answers('Member', MEMBER)
   async one(@PathId('person') person: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(
@@ -247,7 +247,7 @@ export class PartyController {
   @Get()
   @Public()
   @Describes('Parties', 'Only members and the party itself see its representatives.')
-  @Answers(PARTY, 'page')
+  @Answers('Party', PARTY, 'page')
   async list(@Reading() at: Reading, @Listing(PartyFilter) filter: PartyFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(
@@ -259,7 +259,7 @@ export class PartyController {
   @Get(':party')
   @Public()
   @Describes('A party')
-  @Answers(PARTY)
+  @Answers('Party', PARTY)
   async one(@PathId('party') party: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(

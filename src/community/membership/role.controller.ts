@@ -60,7 +60,7 @@ export class RoleController {
     'Roles with their holders and terms',
     'For members. Others see their own only. Every member is a `member`: that role is not listed.',
   )
-  @Answers(HOLDER, 'page')
+  @Answers('RoleHolder', HOLDER, 'page')
   async list(@Reading() at: Reading, @Listing(RoleFilter) filter: RoleFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(

@@ -187,7 +187,7 @@ export class SuspensionOfMemberController {
     'A member’s suspension, with its appeal',
     'For members and the person concerned. Only officers and that person see an unconfirmed motion.',
   )
-  @Answers(SUSPENSION)
+  @Answers('Suspension', SUSPENSION)
   async one(@PathId('person') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     const shown =

@@ -49,7 +49,7 @@ export class DisclosureController {
     'Newest first, with one entry per day. Auditors see everything. ' +
       'Others see entries about themselves, or can ask for a `matter` that concerns everyone.',
   )
-  @Answers(disclosureRow, 'page')
+  @Answers('Disclosure', disclosureRow, 'page')
   async list(@Reading() at: Reading, @Listing(DisclosureFilter) filter: DisclosureFilter, @Viewing() viewer: Somebody) {
     if (viewer.roles.includes('auditor')) await this.disclosures.record(viewer, 'disclosures');
     const { position, tables } = await this.views.read(disclosuresView, at);

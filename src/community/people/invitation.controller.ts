@@ -122,7 +122,7 @@ export class InvitationController {
   @Get()
   @ForLinkedPersons()
   @Describes('Open invitations', 'Stewards, guardians and auditors see them all. Others see their own.')
-  @Answers(INVITATION, 'page')
+  @Answers('Invitation', INVITATION, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) filter: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(position, listOpenInvitations(tables, viewer, toListOptions(filter)));
@@ -143,7 +143,7 @@ export class InvitationController {
     'Read an invitation',
     'Shows who is inviting you, and as what. The code goes in the body to keep it out of access logs.',
   )
-  @Answers(READ)
+  @Answers('InvitationPreview', READ)
   @Rejects('InvitationNotValid')
   async read(@Command(ReadInvitation) { invitation, code }: ReadInvitation) {
     const isProven = isSameCode(code, deriveInvitationCode(this.secrets.key(INVITATION_KEY), invitation));

@@ -55,7 +55,7 @@ export class RelinkingsController {
     'Relinkings in progress',
     'Stewards and guardians see them all. Others see their own, which they can stop until `effectiveAt`.',
   )
-  @Answers(RELINKING, 'page')
+  @Answers('Relinking', RELINKING, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) filter: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     const page = listRelinkings(tables, viewer, toListOptions(filter));

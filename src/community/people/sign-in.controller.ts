@@ -61,7 +61,7 @@ export class SignInController {
   @Get()
   @ForLinkedPersons()
   @Describes('Browsers you are signed in on')
-  @Answers(device, 'list')
+  @Answers('SignedInDevice', device, 'list')
   list(@Viewing() { person }: Somebody) {
     return this.standing.devicesOf(person).map(({ identity: _identity, renewedAt: _renewedAt, ...shown }) => shown);
   }

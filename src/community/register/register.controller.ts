@@ -88,7 +88,7 @@ export class RegisterController {
       `The meanings for \`column\` are ${REGISTER_MEANINGS.join(', ')}. ` +
       'A dry run shows who is new, renamed or missing, and records nothing. Resend with the same key to resume an interrupted import.',
   )
-  @Answers(IMPORT_RESULT)
+  @Answers('UploadedRegister', IMPORT_RESULT)
   @Rejects(
     'CommunityNotInForce',
     'StewardRequired',
@@ -115,7 +115,7 @@ export class RegisterController {
   @Get('imports/:import')
   @ForLinkedPersons()
   @Describes('An import that has not taken effect yet', 'Shows stewards what it would change, including the quorum.')
-  @Answers(IMPORT)
+  @Answers('RegisterImport', IMPORT)
   @Rejects('StewardRequired', 'NotFound')
   async underWay(@PathId('import') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
@@ -150,7 +150,7 @@ export class RegisterController {
     'The people affected by an import',
     'Shows stewards who is new, renamed, missing or given a number, a thousand people at a time.',
   )
-  @Answers(AFFECTED_PEOPLE)
+  @Answers('ImportedPersonPage', AFFECTED_PEOPLE)
   @Rejects('StewardRequired', 'NotFound', 'TooMuchContention', 'ShuttingDown')
   async persons(
     @PathId('import') id: string,
@@ -168,7 +168,7 @@ export class RegisterController {
     'Find a person by their number on the register',
     'For members. Polling stations use this to look up voters.',
   )
-  @Answers(ON_REGISTER)
+  @Answers('RegisterEntry', ON_REGISTER)
   @Rejects('NotFound')
   async person(@Reading() at: Reading, @Listing(NumberAsked) { number }: NumberAsked, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);

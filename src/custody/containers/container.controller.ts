@@ -166,7 +166,7 @@ export class ContainerController {
   @Get()
   @ForLinkedPersons()
   @Describes('Containers, newest first', 'Members see them all. Others see the containers they hold or are offered.')
-  @Answers(containerRow, 'page')
+  @Answers('Container', containerRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(containersView, at);
     return this.names.answerPage(
@@ -181,6 +181,7 @@ export class ContainerController {
   @ForLinkedPersons()
   @Describes('One container, with its lots')
   @Answers(
+    'ContainerDetail',
     withProperties(containerRow, {
       lots: { type: 'array', items: { type: 'string' }, description: 'Ids of the lots inside.' },
     }),

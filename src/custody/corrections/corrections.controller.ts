@@ -110,7 +110,7 @@ export class CorrectionsController {
     'A lot’s entries that can be corrected',
     'Its intake, arrivals, write-offs and finds, and the loads that went into it. Newest first.',
   )
-  @Answers(entryRow, 'page')
+  @Answers('LotEntry', entryRow, 'page')
   async entries(
     @PathId('lot') lot: string,
     @Reading() at: Reading,
@@ -124,7 +124,7 @@ export class CorrectionsController {
   @Get('corrections')
   @ForLinkedPersons()
   @Describes('Corrections', 'Newest first. Members see them all. Others see those that concern them.')
-  @Answers(correctionRow, 'page')
+  @Answers('Correction', correctionRow, 'page')
   async list(
     @Reading() at: Reading,
     @Listing(CorrectionListing) { cursor, limit, state, lot }: CorrectionListing,
@@ -137,7 +137,7 @@ export class CorrectionsController {
   @Get('corrections/:correction')
   @ForLinkedPersons()
   @Describes('One correction')
-  @Answers(correctionRow)
+  @Answers('Correction', correctionRow)
   async one(
     @PathId('correction', 'The correction’s id.') id: string,
     @Reading() at: Reading,

@@ -103,7 +103,7 @@ export class StockCountController {
   @Get()
   @ForLinkedPersons()
   @Describes('Counts of stock, newest first', 'Members see them all. Others see their own.')
-  @Answers(countRow, 'page')
+  @Answers('StockCount', countRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(stockCountsView, at);
     return answer(position, listVisibleCounts(tables, viewer, { after: cursor, limit }));
@@ -113,6 +113,7 @@ export class StockCountController {
   @ForLinkedPersons()
   @Describes('One count of stock, compared with the books')
   @Answers(
+    'StockCountDetail',
     withProperties(countRow, { lots: { type: 'array', items: lineRow, description: 'The lots that were counted.' } }),
   )
   async one(@PathId('count', 'The count’s id.') count: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {

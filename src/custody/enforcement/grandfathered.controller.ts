@@ -47,7 +47,7 @@ export class GrandfatheredController {
     'Holdings that predate a protocol forbidding them',
     'Members see them all. Others see those of the parties they represent.',
   )
-  @Answers(row, 'page')
+  @Answers('GrandfatheredHolding', row, 'page')
   async list(
     @Reading() at: Reading,
     @Listing(GrandfatheredListing) { cursor, ...filter }: GrandfatheredListing,

@@ -125,7 +125,7 @@ export class PreviewController {
     'Try a proposal’s clauses on recent activity',
     'For members. Checks recent intakes, requests, offers and acceptances against the clauses, each as things stood at the time.',
   )
-  @Answers(previewAnswer)
+  @Answers('ProposalPreview', previewAnswer)
   @Rejects('MembersOnly', 'NothingToPreview', 'TooMuchContention', 'ShuttingDown')
   async preview(
     @PathId('proposal') proposal: string,

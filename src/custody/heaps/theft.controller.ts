@@ -35,7 +35,7 @@ export class TheftController {
   @Get()
   @ForLinkedPersons()
   @Describes('Material taken without right', 'Newest first. Members see it all. Others see what they owned or held.')
-  @Answers(theftRow, 'page')
+  @Answers('Theft', theftRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(heapsView, at);
     return answer(position, listThefts(tables, viewer, { after: cursor, limit }));

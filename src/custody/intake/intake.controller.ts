@@ -116,7 +116,7 @@ export class IntakeController {
   @Get('tares')
   @ForRoles('member')
   @Describes('Empty weights of containers and vehicles')
-  @Answers(tareRow, 'page')
+  @Answers('Tare', tareRow, 'page')
   async tares(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(yardView, at);
     return answer(position, tables.tare.list(toPageOptions({ after: cursor, limit })));
@@ -141,7 +141,7 @@ export class IntakeController {
   @Get('open-matters')
   @ForRoles('member')
   @Describes('Refused entries whose material moved anyway', 'Oldest first.')
-  @Answers(matterRow, 'page')
+  @Answers('Matter', matterRow, 'page')
   async matters(@Reading() at: Reading, @Listing(MatterListing) { cursor, limit, state = 'open' }: MatterListing) {
     const { position, tables } = await this.views.read(yardView, at);
     return answer(position, tables.matter.list({ where: { state }, ...toPageOptions({ after: cursor, limit }) }));

@@ -114,7 +114,7 @@ export class LedgerController {
     'Covers everything that was ever in the lot. What leaves a lot comes from all that is in it at that moment, in proportion. ' +
       'Runs pass material on in proportion to mass. Outsiders see only the stretch in which they owned or held it.',
   )
-  @Answers(TRACE)
+  @Answers('LotTrace', TRACE)
   @Rejects('TraceTooLarge')
   async trace(@PathId('lot') lot: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(ledgerView, at);
@@ -127,7 +127,7 @@ export class LedgerController {
     'Whether it adds up, by material, owner and dimension',
     'intake + found + received + made = held + used + disposed + given + lost + taken. Members see every account, and others their own.',
   )
-  @Answers(ACCOUNT, 'page')
+  @Answers('LedgerAccount', ACCOUNT, 'page')
   async accounts(
     @Reading() at: Reading,
     @Listing(LedgerListing) { cursor, ...filter }: LedgerListing,
@@ -149,7 +149,7 @@ export class LedgerController {
     'Newest first or, with `from`, `to` or `measure`, latest `day` first. A split or merge has an entry for each of its two lots. ' +
       'With `measure`, a correction has a row for each amount that it counts. Members see every entry, and others those that name them.',
   )
-  @Answers(ENTRY, 'page')
+  @Answers('Movement', ENTRY, 'page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async movements(
     @Reading() at: Reading,
@@ -166,7 +166,7 @@ export class LedgerController {
   @Get('lots/:lot/epcis')
   @ForLinkedPersons()
   @Describes('A lot’s history as EPCIS 2.0', AS_EPCIS)
-  @Answers(EPCIS)
+  @Answers('EpcisDocument', EPCIS)
   @Rejects('HistoryTooLong')
   ofLot(
     @PathId('lot') lot: string,
@@ -180,7 +180,7 @@ export class LedgerController {
   @Get('parties/:party/epcis')
   @ForLinkedPersons()
   @Describes('The history of all that a party has owned or held, as EPCIS 2.0', AS_EPCIS)
-  @Answers(EPCIS)
+  @Answers('EpcisDocument', EPCIS)
   @Rejects('HistoryTooLong')
   ofParty(
     @PathId('party') party: string,

@@ -60,7 +60,7 @@ export class QuotaController {
     'Quotas in force, and how much of each is left',
     'Members see them all. Others see the quotas available to the parties they represent.',
   )
-  @Answers(quota, 'page')
+  @Answers('Quota', quota, 'page')
   async quotas(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, protocols, now } = await this.readAccountsAndProtocols(at);
     const { tables: community } = await this.views.read(communityView, { asOf: position, waitFor: position });
@@ -73,7 +73,7 @@ export class QuotaController {
     'Shares of the intake, and how much of each is left',
     'Members see them all. Others see those of the parties they represent.',
   )
-  @Answers(share, 'page')
+  @Answers('Share', share, 'page')
   async shares(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, protocols, now } = await this.readAccountsAndProtocols(at);
     return timeDependentAnswer(position, { rows: listVisibleShares(tables, protocols, viewer, now) });

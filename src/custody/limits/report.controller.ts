@@ -73,7 +73,7 @@ export class ReportController {
   @Get()
   @ForLinkedPersons()
   @Describes('Reports, newest first', 'Members see them all. Others see those of the parties they represent.')
-  @Answers(report, 'page')
+  @Answers('Report', report, 'page')
   async list(
     @Reading() at: Reading,
     @Listing(ReportListing) { cursor, ...filter }: ReportListing,
@@ -89,7 +89,7 @@ export class ReportController {
     'Reports due, overdue ones first',
     'Up to 500. Members see them all. Others see those of the parties they represent.',
   )
-  @Answers(duty, 'page')
+  @Answers('DueReport', duty, 'page')
   async due(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(accountsView, at);
     return answer(position, { rows: listDueReports(tables, viewer, MOST_DUE) });

@@ -47,7 +47,7 @@ export class LoanController {
   @Get()
   @ForLinkedPersons()
   @Describes('What is on loan, oldest first', 'Members see every loan. Others see those that they are a party to.')
-  @Answers(loanRow, 'page')
+  @Answers('Loan', loanRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(loansView, at);
     return this.names.answerPage(position, viewer, NAMED, listLoans(tables, viewer, { after: cursor, limit }));

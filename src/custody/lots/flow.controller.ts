@@ -51,7 +51,7 @@ export class FlowController {
   @Get()
   @ForLinkedPersons()
   @Describes('Where the stock came from, and who holds it', 'For members. For the figures of a period, use `/series`.')
-  @Answers(FLOWS)
+  @Answers('Flows', FLOWS)
   @Rejects('MembersOnly')
   async all(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     assertMembersOnly(viewer);

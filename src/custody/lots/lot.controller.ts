@@ -258,7 +258,7 @@ export class LotController {
     'Lots, with their owners, holders and locations',
     'Members see them all. Others see the lots they own, hold or are offered. Oldest first; search results are newest first.',
   )
-  @Answers(lotRow, 'counted page')
+  @Answers('Lot', lotRow, 'counted page')
   async list(
     @Reading() at: Reading,
     @Listing(LotListing) { cursor, ...filter }: LotListing,
@@ -280,7 +280,7 @@ export class LotController {
     'Lots that have stayed too long',
     'The most overdue first, up to 500. Members see them all. Others see the lots they own, hold or are offered.',
   )
-  @Answers(lotRow, 'page')
+  @Answers('Lot', lotRow, 'counted page')
   async overdue(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
     return this.names.answerPage(position, viewer, NAMED, { rows: listOverdueLots(tables, viewer, MOST_OVERDUE) });
@@ -289,7 +289,7 @@ export class LotController {
   @Get(':lot')
   @ForLinkedPersons()
   @Describes('One lot')
-  @Answers(withProperties(lotRow, { may: LOT_MAY }))
+  @Answers('LotDetail', withProperties(lotRow, { may: LOT_MAY }))
   async one(@PathId('lot') lot: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
     const row = lotById(tables, viewer, lot) ?? notFound('lot', lot);
@@ -326,7 +326,7 @@ export class BalanceController {
     'How much of each material there is, in kilograms',
     'Lots not measured by mass are listed separately, and never converted. A read key can filter only by `material`.',
   )
-  @Answers({
+  @Answers('Balances', {
     type: 'object',
     properties: {
       balanced: { type: 'array', items: balance, description: 'Totals by material, in kilograms.' },

@@ -54,7 +54,7 @@ export class MaterialController {
   @Public()
   @ForAccessKeys('read')
   @Describes('The catalogue of materials')
-  @Answers(materialRow, 'page')
+  @Answers('Material', materialRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
     return answer(position, listMaterials(tables, { after: cursor, limit }));
@@ -63,7 +63,7 @@ export class MaterialController {
   @Get(':material')
   @Public()
   @Describes('One material, by its code')
-  @Answers(materialRow)
+  @Answers('Material', materialRow)
   async one(@PathId('material') material: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
     return answer(position, tables.material.get(material) ?? notFound('material', material));

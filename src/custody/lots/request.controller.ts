@@ -104,7 +104,7 @@ export class RequestController {
     'Requests and what became of them, newest first',
     'Members see them all. Others see their own, and those for lots they hold.',
   )
-  @Answers(requestRow, 'counted page')
+  @Answers('MaterialRequest', requestRow, 'counted page')
   async list(
     @Reading() at: Reading,
     @Listing(RequestListing) { cursor, ...filter }: RequestListing,
@@ -123,7 +123,7 @@ export class RequestController {
   @Get(':request')
   @ForLinkedPersons()
   @Describes('One request')
-  @Answers(requestRow)
+  @Answers('MaterialRequest', requestRow)
   async one(@PathId('request') request: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
     return this.names.answerRow(

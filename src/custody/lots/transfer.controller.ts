@@ -75,7 +75,7 @@ export class TransferController {
     'Offers and what became of them, newest first',
     'Members see them all. Others see the transfers they are a party to.',
   )
-  @Answers(transferRow, 'counted page')
+  @Answers('Transfer', transferRow, 'counted page')
   async list(
     @Reading() at: Reading,
     @Listing(TransferListing) { cursor, ...filter }: TransferListing,
@@ -97,7 +97,7 @@ export class TransferController {
     'Transfers with a difference that the giver has yet to answer for',
     'Oldest first. Members see them all. Others see their own.',
   )
-  @Answers(transferRow, 'page')
+  @Answers('Transfer', transferRow, 'counted page')
   async unexplained(
     @Reading() at: Reading,
     @Listing(DifferenceListing) { cursor, ...filter }: DifferenceListing,
@@ -115,7 +115,7 @@ export class TransferController {
   @Get(':transfer')
   @ForLinkedPersons()
   @Describes('One transfer')
-  @Answers(transferRow)
+  @Answers('Transfer', transferRow)
   async one(@PathId('transfer') transfer: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
     return this.names.answerRow(

@@ -45,7 +45,7 @@ export class PlaceController {
   @Get()
   @ForLinkedPersons()
   @Describes('Places where material is kept', 'Members see them all. Others see their own.')
-  @Answers(placeRow, 'page')
+  @Answers('Place', placeRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
     const readPlacePage = (later?: string) => tables.place.list(toPageOptions({ after: cursor, limit }, later));

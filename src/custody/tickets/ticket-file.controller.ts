@@ -46,7 +46,7 @@ export class TicketFileController {
       'names the parameter that answers it. A dry run lists the intakes and columns. Once recording has begun, it finishes even after a crash. ' +
       `The meanings for \`column\` are ${TICKET_MEANINGS.join(', ')}; perMaterial is the amount of the material that the heading names.`,
   )
-  @Answers(UPLOAD_ANSWER)
+  @Answers('UploadedTicketFile', UPLOAD_ANSWER)
   @Rejects(
     'MayNotTakeInFile',
     'InvalidTicketFile',
@@ -103,7 +103,7 @@ export class TicketFileController {
     'Files of tickets that were taken in',
     'Newest first, with their progress and skipped lines. Only members see any.',
   )
-  @Answers(FILE_ROW, 'page')
+  @Answers('TicketFile', FILE_ROW, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(ticketFilesView, at);
     return answer(
@@ -118,7 +118,7 @@ export class TicketFileController {
     'The tickets recorded from a file',
     'For members. Amounts are as the file had them, without later corrections.',
   )
-  @Answers(TICKET_ROW, 'page')
+  @Answers('Ticket', TICKET_ROW, 'page')
   @Rejects('NotFound')
   async tickets(
     @PathId('file', 'The file’s id.') file: string,

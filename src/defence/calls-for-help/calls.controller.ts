@@ -111,7 +111,7 @@ export class CallsController {
   @Get()
   @ForLinkedPersons()
   @Describes('Calls for help', 'For members. Newest first, including those that have ended.')
-  @Answers(callRow, 'page')
+  @Answers('CallForHelp', callRow, 'page')
   @Rejects('MembersOnly')
   async list(
     @Reading() at: Reading,
@@ -127,7 +127,7 @@ export class CallsController {
   @Get(':call')
   @ForLinkedPersons()
   @Describes('One call for help, with its link and its pledges', 'For members.')
-  @Answers(callWithPledges)
+  @Answers('CallForHelpDetail', callWithPledges)
   @Rejects('MembersOnly')
   async one(@PathId('call', 'The call’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     assertMembersOnly(viewer);

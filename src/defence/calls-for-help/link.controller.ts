@@ -43,7 +43,7 @@ export class CallLinkController {
   @Get()
   @Public()
   @Describes('A call for help, by its link', 'Shows only the needs and what the organiser wrote.')
-  @Answers(board)
+  @Answers('HelpBoard', board)
   @Rejects('NoSuchCall')
   async board(@CallIdParam() call: string, @LinkCodeParam() code: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(callsView, at);
@@ -78,7 +78,7 @@ export class CallLinkController {
   @Get('pledges/:receipt')
   @Public()
   @Describes('Your pledge, by its receipt')
-  @Answers(ownPledge)
+  @Answers('OwnPledge', ownPledge)
   @Rejects('NoSuchPledge')
   async own(
     @CallIdParam() call: string,

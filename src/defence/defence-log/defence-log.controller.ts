@@ -52,7 +52,7 @@ export class RefusedRequestController {
     'Refused requests, newest first',
     'A party’s own requests and acceptances that a protocol denied. Members see all; a party sees its own.',
   )
-  @Answers(namedRefusal, 'counted page')
+  @Answers('RefusedRequest', namedRefusal, 'counted page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async list(
     @Reading() at: Reading,
@@ -81,7 +81,7 @@ export class RefusedRequestController {
   @Get(':attempt')
   @ForLinkedPersons()
   @Describes('One refused request, with the clauses that denied it')
-  @Answers(namedRefusal)
+  @Answers('RefusedRequest', namedRefusal)
   async one(@PathId('attempt') attempt: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(defenceLogView, at);
     return this.names.answerRow(
@@ -103,7 +103,7 @@ export class DeniedOfferController {
     'Offers that a protocol denied, newest first',
     'For members. A denied offer is not held against its intended recipient.',
   )
-  @Answers(deniedRow, 'page')
+  @Answers('DeniedOffer', deniedRow, 'page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async list(
     @Reading() at: Reading,
@@ -126,7 +126,7 @@ export class DefenceLogController {
   @Get()
   @ForLinkedPersons()
   @Describes('The defence log at a glance', 'The newest of each kind; their own routes have the rest.')
-  @Answers({
+  @Answers('DefenceLog', {
     type: 'object',
     properties: {
       refusedRequests: { ...pageSchema(refusedRow), description: 'The latest refused requests.' },

@@ -77,7 +77,7 @@ export class RefusalController {
     'Explains a recorded refusal: the rule, the clauses as they stood, and what would have been needed. ' +
       'For members and the party concerned.',
   )
-  @Answers(refusal)
+  @Answers('RecordedRefusal', refusal)
   async why(
     @PathId('refusal', 'The refusal’s log position, or the attempt’s id.') asked: string,
     @Reading() at: Reading,

@@ -103,7 +103,7 @@ export class GatheringsController {
   @Get()
   @Public()
   @Describes('Gatherings', 'The most recently planned first, including past and cancelled ones.')
-  @Answers(gatheringRow, 'page')
+  @Answers('Gathering', gatheringRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(gatheringsView, at);
     return timeDependentAnswer(
@@ -115,7 +115,7 @@ export class GatheringsController {
   @Get(':gathering')
   @Public()
   @Describes('One gathering, with what is on now and next')
-  @Answers(gatheringRow)
+  @Answers('Gathering', gatheringRow)
   async one(@GatheringIdParam() id: string, @Reading() at: Reading) {
     const { position, gathering } = await this.readGathering(id, at);
     return timeDependentAnswer(position, gathering);
@@ -145,7 +145,7 @@ export class GatheringsController {
     'The material that came in, went out and was refused at a gathering',
     'For members. Covers what was recorded at its site between its start and its end.',
   )
-  @Answers(materialReport)
+  @Answers('GatheringMaterial', materialReport)
   @Rejects('MembersOnly')
   async report(@GatheringIdParam() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     assertMembersOnly(viewer);

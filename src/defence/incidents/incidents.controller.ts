@@ -166,7 +166,7 @@ export class IncidentsController {
   @Get()
   @ForLinkedPersons()
   @Describes('Incidents', 'Newest first. Only members see them.')
-  @Answers(incidentRow, 'page')
+  @Answers('Incident', incidentRow, 'page')
   async list(
     @Reading() at: Reading,
     @Listing(IncidentListing) { cursor, limit, state }: IncidentListing,
@@ -179,7 +179,7 @@ export class IncidentsController {
   @Get('plans/:site')
   @ForLinkedPersons()
   @Describes('The alarm plan of a place or facility', 'For members.')
-  @Answers(planRow)
+  @Answers('AlarmPlan', planRow)
   async plan(
     @PathId('site', 'Id of the place or facility.') site: string,
     @Reading() at: Reading,
@@ -195,7 +195,7 @@ export class IncidentsController {
   @Get('emergency-number')
   @Public()
   @Describes('The public emergency number')
-  @Answers(emergencyNumberShown)
+  @Answers('EmergencyNumber', emergencyNumberShown)
   async number(@Reading() at: Reading) {
     const { position, tables } = await this.views.read(incidentsView, at);
     return answer(position, { number: findEmergencyNumber(tables) });
@@ -204,7 +204,7 @@ export class IncidentsController {
   @Get(':incident')
   @ForLinkedPersons()
   @Describes('One incident, with its alarms and notes')
-  @Answers(incidentInFull)
+  @Answers('IncidentDetail', incidentInFull)
   async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(incidentsView, at);
     const row = incidentById(tables, viewer, id) ?? notFound('incident', id);

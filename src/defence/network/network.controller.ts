@@ -61,7 +61,7 @@ export class NetworkController {
     'The network of places',
     'For members. Each place with its routes and materials. Outsiders’ places are left out.',
   )
-  @Answers(networkPlace, 'page')
+  @Answers('NetworkPlace', networkPlace, 'page')
   @Rejects('MembersOnly')
   async places(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     assertMembersOnly(viewer);
@@ -82,7 +82,7 @@ export class NetworkController {
     'For members. It is judged by the rules that a handover would meet, and nothing is recorded. Unless the lot is on offer, ' +
       'both a sale and a change of custody are checked. A lot that an outsider owns or holds may leave only with them.',
   )
-  @Answers(gateCheck)
+  @Answers('GateCheck', gateCheck)
   @Rejects('MembersOnly', 'NoSuchLabel', 'LabelNotUnique', 'TooMuchContention', 'ShuttingDown')
   async check(@Reading() at: Reading, @Listing(LabelAtGate) { label, to }: LabelAtGate, @Viewing() viewer: Viewer) {
     assertMembersOnly(viewer);

@@ -71,7 +71,7 @@ export class HoldsController {
   @Get('holds')
   @ForLinkedPersons()
   @Describes('Holds', 'Newest first. For members.')
-  @Answers(holdRow, 'page')
+  @Answers('Hold', holdRow, 'page')
   async list(
     @Reading() at: Reading,
     @Listing(HoldListing) { cursor, limit, incident }: HoldListing,
@@ -94,7 +94,7 @@ export class HoldsController {
   @Get('holds/:hold')
   @ForLinkedPersons()
   @Describes('One hold, with its lots', 'For members.')
-  @Answers(holdWithLots)
+  @Answers('HoldDetail', holdWithLots)
   async one(@PathId('hold', 'The hold’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(holdsView, at);
     const row = (maySeeIncidents(viewer) ? tables.hold.get(id) : undefined) ?? notFound('hold', id);

@@ -129,7 +129,7 @@ export class ResponseController {
   @Get('response')
   @ForLinkedPersons()
   @Describes('An incident’s countdown and tasks, and who is coming', 'For members.')
-  @Answers(incidentResponse)
+  @Answers('IncidentResponse', incidentResponse)
   async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(responseView, at);
     const incidents = await this.views.read(incidentsView, { asOf: position, waitFor: position });

@@ -97,7 +97,7 @@ export class SabotageController {
     'Reports of sabotage, newest first',
     'For members and the facility’s representatives. A period selects and orders reports by the day on which it happened.',
   )
-  @Answers(reportRow, 'page')
+  @Answers('SabotageReport', reportRow, 'page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async list(
     @Reading() at: Reading,
@@ -112,7 +112,7 @@ export class SabotageController {
   @Get(':sabotage')
   @ForLinkedPersons()
   @Describes('One sabotage report, with its corroborations')
-  @Answers(reportPage)
+  @Answers('SabotageReportDetail', reportPage)
   async one(
     @PathId('sabotage') sabotage: string,
     @Reading() at: Reading,

@@ -47,7 +47,7 @@ export class SummariesController {
     'One summary for each outside party and its affiliates',
     'Parties that were refused or reported come first. Members see all; a representative sees their own party alone.',
   )
-  @Answers(summary, 'page')
+  @Answers('SiphoningParty', summary, 'page')
   async all(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, people, trendOf } = await this.readSummarySources(at);
     const groups = listActiveGroups(tables, people, viewer);
@@ -61,7 +61,7 @@ export class SummariesController {
     'The summary that includes a party, with the entries behind each pattern',
     'For members and the party’s representatives.',
   )
-  @Answers(summaryWithEntries)
+  @Answers('SiphoningPartyDetail', summaryWithEntries)
   async one(@PathId('party') party: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, people, trendOf } = await this.readSummarySources(at);
     const group = findGroup(tables, people, viewer, party) ?? notFound('party', party);
@@ -111,7 +111,7 @@ export class ReportedAttemptsController {
     'Attempts that members reported, newest first',
     'For members. The party that is named cannot see them. A period selects and orders reports by the day on which it happened.',
   )
-  @Answers(reportRow, 'page')
+  @Answers('ReportedAttempt', reportRow, 'page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async list(
     @Reading() at: Reading,

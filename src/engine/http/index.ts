@@ -9,7 +9,7 @@
 // A typical read:
 //   @Get(':proposal')
 //   @ForLinkedPersons()
-//   @Answers(ProposalRow)
+//   @Answers('Proposal', proposalRow)
 //   async one(@PathId('proposal') id: string, @Reading() at: Reading) {
 //     const { position, tables } = await this.views.read(view, at);
 //     return answer(position, tables.proposal.get(id) ?? notFound('proposal', id));
@@ -28,8 +28,8 @@
 // `cursor` and `limit`. Query values are text, so numbers need `@Type(() => Number)`.
 // - `answer(position, body)` sets ETag and `Biolithic-Position`, and handles If-None-Match. Use `timeDependentAnswer` if the
 // read depends on the clock.
-// - `@Answers` takes a class with class-validator decorators, or `rowOf(table, columns)`, where you describe JSON
-// columns and enums. Add 'page' for a paged list.
+// - `@Answers` takes a class with class-validator decorators, or a name and `rowOf(table, columns)`, where you
+// describe JSON columns and enums. Add 'page' for a paged list.
 // - Before returning data that not every member may see, call `await disclosures.record(viewer, 'claim', persons)` with
 // the people it concerns.
 // Access

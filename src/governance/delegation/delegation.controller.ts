@@ -142,7 +142,7 @@ export class DelegationController {
   @Get()
   @ForLinkedPersons()
   @Describes('Your delegations')
-  @Answers(DELEGATION, 'page')
+  @Answers('Delegation', DELEGATION, 'page')
   async own(@Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(delegationsView, at);
     return answer(position, delegationsOf(tables, viewer.person, toListOptions(paging)));
@@ -151,7 +151,7 @@ export class DelegationController {
   @Get('named')
   @ForLinkedPersons()
   @Describes('Delegations that members have chosen to disclose', 'For members.')
-  @Answers(DELEGATION, 'page')
+  @Answers('Delegation', DELEGATION, 'page')
   @Rejects('MembersOnly')
   async named(@Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Somebody) {
     assertMembersOnly(viewer);
@@ -175,7 +175,7 @@ export class DelegateController {
     'To protect individual members, counts are rounded down to multiples of five and date from the start of the week (Monday, UTC). ' +
       'Delegates with fewer than five are left out.',
   )
-  @Answers(DELEGATE, 'page')
+  @Answers('Delegate', DELEGATE, 'page')
   async list(@Reading() at: Reading, @Listing(DelegateFilter) filter: DelegateFilter) {
     const asked = await this.views.read(delegationsView, at);
     const time = at.asOf === undefined ? this.clock.now() : createPositionTimeLookup(this.log)(asked.position);
@@ -200,7 +200,7 @@ export class CarriedController {
     'What happens to your delegated vote on a proposal',
     'Shows the chain of delegates and how the vote was cast. After the vote closes, it shows the chain at closing time.',
   )
-  @Answers(CHAIN)
+  @Answers('DelegationChain', CHAIN)
   @Rejects('TooMuchContention', 'ShuttingDown')
   async chain(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
@@ -240,7 +240,7 @@ export class CarriedController {
     'How many votes each delegate carried',
     'Highest first. Available once the vote is certified, because live figures would reveal who delegated to whom.',
   )
-  @Answers(LOAD, 'page')
+  @Answers('DelegateLoad', LOAD, 'page')
   @Rejects('NotCertified', 'TooMuchContention', 'ShuttingDown')
   async delegates(
     @PathId('proposal') proposal: string,

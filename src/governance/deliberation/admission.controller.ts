@@ -98,7 +98,7 @@ export class AdmissionController {
   @Get('sponsors')
   @ForLinkedPersons()
   @Describes('A proposal’s sponsors', 'For members.')
-  @Answers(sponsorRow, 'page')
+  @Answers('Sponsor', sponsorRow, 'page')
   @Rejects('MembersOnly')
   async sponsors(
     @PathId('proposal') proposal: string,

@@ -121,7 +121,7 @@ export class AmendmentController {
   @Get()
   @Public()
   @Describes('Amendments to a proposal, oldest first')
-  @Answers(amendmentRow, 'page')
+  @Answers('Amendment', amendmentRow, 'page')
   async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(amendmentsView, at);
     const { tables: proposals } = await this.views.read(protocolStatusView, { asOf: position, waitFor: position });
@@ -131,7 +131,7 @@ export class AmendmentController {
   @Get(':amendment')
   @Public()
   @Describes('One amendment, and what it would change')
-  @Answers(amendmentPage)
+  @Answers('AmendmentDetail', amendmentPage)
   async one(@PathId('proposal') proposal: string, @PathId('amendment') amendment: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(amendmentsView, at);
     const same = { asOf: position, waitFor: position };

@@ -80,7 +80,7 @@ export class AttachmentController {
   @Get()
   @ForLinkedPersons()
   @Describes('The files attached to a proposal’s current text', 'Members only, even if the proposal is public.')
-  @Answers(attachmentRow, 'page')
+  @Answers('Attachment', attachmentRow, 'page')
   @Rejects('MembersOnly')
   async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     if (!maySeeAttachments(viewer)) throw proposalRejections.MembersOnly();

@@ -156,7 +156,7 @@ export class CommentController {
   @Get()
   @Public()
   @Describes('Comments on a proposal, oldest first', 'Anyone who could read a hidden comment sees who hid it and why.')
-  @Answers(commentRow, 'page')
+  @Answers('Comment', commentRow, 'page')
   async list(
     @PathId('proposal') proposal: string,
     @Reading() at: Reading,
@@ -172,7 +172,7 @@ export class CommentController {
   @Get(':comment')
   @Public()
   @Describes('One comment, with its earlier versions')
-  @Answers(commentPage)
+  @Answers('CommentDetail', commentPage)
   async one(
     @PathId('proposal') proposal: string,
     @PathId('comment') comment: string,

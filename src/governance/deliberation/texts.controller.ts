@@ -176,7 +176,7 @@ export class RevisionController {
   @Get('revisions')
   @Public()
   @Describes('A proposal’s revisions', 'Oldest first. Non-members see only the public ones.')
-  @Answers(revisionRow, 'page')
+  @Answers('Revision', revisionRow, 'page')
   async list(
     @PathId('proposal') proposal: string,
     @Reading() at: Reading,
@@ -190,7 +190,7 @@ export class RevisionController {
   @Get('revisions/:revision')
   @Public()
   @Describes('One revision of a proposal')
-  @Answers(revisionRow)
+  @Answers('Revision', revisionRow)
   async one(
     @PathId('proposal') proposal: string,
     @PathId('revision', 'The revision’s number, counting from 1.') revision: string,
@@ -207,7 +207,7 @@ export class RevisionController {
   @Get('diff')
   @Public()
   @Describes('Compare two revisions of a proposal')
-  @Answers(diffAnswer)
+  @Answers('TextDiff', diffAnswer)
   async diff(
     @PathId('proposal') proposal: string,
     @Reading() at: Reading,
@@ -228,7 +228,7 @@ export class ProtocolHistoryController {
   @Get('history')
   @Public()
   @Describes('Every version of a protocol', 'Oldest first, with the dates and votes that began and ended each.')
-  @Answers(protocolTextRow, 'page')
+  @Answers('ProtocolRevision', protocolTextRow, 'page')
   async history(
     @PathId('protocol') protocol: string,
     @Reading() at: Reading,
@@ -241,7 +241,7 @@ export class ProtocolHistoryController {
   @Get('diff')
   @Public()
   @Describes('Compare two versions of a protocol', 'Use the revision numbers from its history.')
-  @Answers(diffAnswer)
+  @Answers('TextDiff', diffAnswer)
   async diff(@PathId('protocol') protocol: string, @Reading() at: Reading, @Listing(Compared) { from, to }: Compared) {
     const { position, tables } = await this.views.read(textsView, at);
     return answer(

@@ -121,7 +121,7 @@ export class DisputeController {
   @Get()
   @ForLinkedPersons()
   @Describes('Disputes on a proposal’s votes, newest first', 'For members.')
-  @Answers(disputeRow, 'page')
+  @Answers('Dispute', disputeRow, 'page')
   @Rejects('MembersOnly')
   async list(
     @PathId('proposal') proposal: string,
@@ -137,7 +137,7 @@ export class DisputeController {
   @Get(':dispute')
   @ForLinkedPersons()
   @Describes('One dispute, with its arbiters, how they were drawn, and what they found', 'For members.')
-  @Answers(disputeRow)
+  @Answers('Dispute', disputeRow)
   @Rejects('MembersOnly')
   async one(
     @PathId('proposal') proposal: string,

@@ -85,7 +85,7 @@ export class ClaimController {
   @Get('provisional-ballot')
   @ForLinkedPersons()
   @Describes('The status of your provisional ballot')
-  @Answers(claimRow)
+  @Answers('ProvisionalClaim', claimRow)
   async own(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
     const { position, vote, voted, tables } = await this.readClaimTables(proposal, at, viewer);
     const row = tables.claim.get(ballotKey(vote, viewer.person)) ?? notFound('provisional ballot', viewer.person);
@@ -98,7 +98,7 @@ export class ClaimController {
     'Claims to a place on the roll of the latest vote',
     'For stewards. No one can read a provisional ballot until its claim is upheld.',
   )
-  @Answers(claimRow, 'page')
+  @Answers('ProvisionalClaim', claimRow, 'page')
   @Rejects('StewardRequired')
   async list(
     @PathId('proposal') proposal: string,

@@ -92,7 +92,7 @@ export class ObjectionController {
   @Get('provisional-roll')
   @ForLinkedPersons()
   @Describes('The provisional roll', 'Shows members who would be entitled to vote, and who would not.')
-  @Answers(LISTED, 'page')
+  @Answers('ProvisionalRollEntry', LISTED, 'page')
   @Rejects('MembersOnly', 'RollNotLaidOpen')
   async roll(
     @PathId('proposal') proposal: string,
@@ -153,7 +153,7 @@ export class ObjectionController {
   @Get('objections')
   @ForLinkedPersons()
   @Describes('Objections to the roll, with the findings on them', 'For members.')
-  @Answers(objectionRow, 'page')
+  @Answers('Objection', objectionRow, 'page')
   @Rejects('MembersOnly')
   async list(
     @PathId('proposal') proposal: string,

@@ -201,7 +201,7 @@ export class PollingController {
   @Get('stations')
   @Public()
   @Describes('Polling stations of the last vote')
-  @Answers(stationRow, 'page')
+  @Answers('PollingStation', stationRow, 'page')
   async stations(
     @PathId('proposal') proposal: string,
     @Reading() at: Reading,
@@ -216,7 +216,7 @@ export class PollingController {
   @Get('batches')
   @Public()
   @Describes('Batches of papers on which two officers have agreed')
-  @Answers(batchRow, 'page')
+  @Answers('PaperBatch', batchRow, 'page')
   async batches(
     @PathId('proposal') proposal: string,
     @Reading() at: Reading,
@@ -231,7 +231,7 @@ export class PollingController {
   @Get('voters-on-paper')
   @ForLinkedPersons()
   @Describes('Who has voted on paper in the last vote, and where', 'For members. It does not show how they voted.')
-  @Answers(markRow, 'page')
+  @Answers('PaperVoter', markRow, 'page')
   @Rejects('MembersOnly')
   async marks(
     @PathId('proposal') proposal: string,

@@ -83,7 +83,7 @@ export class PrivacyController {
     'The keys and settings for sealing a ballot',
     'Also lists the submitted keys, from which the trustees are chosen at the freeze.',
   )
-  @Answers(sealingShown)
+  @Answers('Sealing', sealingShown)
   async sealing(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
     const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);

@@ -157,7 +157,7 @@ export class ProposalController {
     'Newest first. All filters must match. Non-members see only proposals that have been admitted. ' +
       'With `from` or `to`, there is a row for each vote decided on those days, so a proposal can appear twice.',
   )
-  @Answers(listedProposal, 'counted page')
+  @Answers('Proposal', listedProposal, 'counted page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
   async list(@Reading() at: Reading, @Listing(ProposalFilter) filter: ProposalFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.readWithNames(viewer, at);
@@ -177,7 +177,7 @@ export class ProposalController {
   @Get(':proposal')
   @Public()
   @Describes('One proposal with its counts and, once certified, its certificate')
-  @Answers(withProperties(proposalPage, { may: PROPOSAL_MAY, rivals: PROPOSAL_RIVALS }))
+  @Answers('ProposalDetail', withProperties(proposalPage, { may: PROPOSAL_MAY, rivals: PROPOSAL_RIVALS }))
   async one(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.readWithNames(viewer, at);
     const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);

@@ -140,7 +140,7 @@ export class ProtocolController {
   @Public()
   @ForAccessKeys('read')
   @Describes('Protocols in force', 'With `state`, also those that were repealed or have expired, with their last text.')
-  @Answers(protocolRow, 'page')
+  @Answers('Protocol', protocolRow, 'page')
   async list(@Reading() at: Reading, @Listing(ProtocolFilter) filter: ProtocolFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
     const page = listProtocolsByState(tables, toListOptions(filter));
@@ -155,7 +155,7 @@ export class ProtocolController {
   @Public()
   @ForAccessKeys('read')
   @Describes('One protocol in force, by its code')
-  @Answers(protocolRow)
+  @Answers('Protocol', protocolRow)
   async one(@PathId('protocol') protocol: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
     const row = findEnforcedProtocol(tables, protocol) ?? notFound('protocol', protocol);
@@ -170,7 +170,7 @@ export class ResolutionController {
   @Get()
   @Public()
   @Describes('Adopted resolutions')
-  @Answers(resolutionRow, 'page')
+  @Answers('AdoptedResolution', resolutionRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
     return answer(position, tables.resolution.list(toListOptions(paging)));

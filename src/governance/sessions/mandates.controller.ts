@@ -84,7 +84,7 @@ export class BarrierController {
   @Get()
   @Public()
   @Describes('Barriers that keep materials in the community', 'Newest first, including those that have ended.')
-  @Answers(barrierRow, 'page')
+  @Answers('Barrier', barrierRow, 'page')
   async list(@Reading() at: Reading, @Listing(BarrierFilter) { state, ...paging }: BarrierFilter) {
     const { position, tables } = await this.views.read(mandatesView, at);
     return answer(
@@ -100,7 +100,7 @@ export class BarrierController {
   @Get(':barrier')
   @Public()
   @Describes('One barrier')
-  @Answers(barrierRow)
+  @Answers('Barrier', barrierRow)
   async one(@PathId('barrier') barrier: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(mandatesView, at);
     return answer(position, tables.barrier.get(barrier) ?? notFound('barrier', barrier));
@@ -124,7 +124,7 @@ export class RallyController {
   @Get()
   @Public()
   @Describes('Rallies called by a vote', 'Newest first, including those that have ended.')
-  @Answers(rallyRow, 'page')
+  @Answers('Rally', rallyRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
     const { position, tables } = await this.views.read(mandatesView, at);
     return answer(position, tables.rally.list({ ...toListOptions(paging), order: 'newest' }));
@@ -160,7 +160,7 @@ export class EmergencyController {
     'Emergency decisions and guardians’ orders',
     'Newest first. Until a decision is ratified, its subject cannot be decided in an emergency again, even after it expires.',
   )
-  @Answers(decisionRow, 'page')
+  @Answers('EmergencyDecision', decisionRow, 'page')
   async list(@Reading() at: Reading, @Listing(DecisionFilter) { ratified, ...paging }: DecisionFilter) {
     const { position, tables } = await this.views.read(mandatesView, at);
     return answer(

@@ -279,7 +279,7 @@ export class SessionController {
   @Get()
   @Public()
   @Describes('Council sessions, most recently convened first')
-  @Answers(sessionRow, 'page')
+  @Answers('Session', sessionRow, 'page')
   async list(@Reading() at: Reading, @Listing(SessionFilter) { state, kind, ...paging }: SessionFilter) {
     const { position, tables } = await this.views.read(sessionsView, at);
     const where = { ...(state === undefined ? {} : { state }), ...(kind === undefined ? {} : { kind }) };
@@ -297,7 +297,7 @@ export class SessionController {
   @Get(':session')
   @Public()
   @Describes('One session')
-  @Answers(sessionRow)
+  @Answers('Session', sessionRow)
   async one(@PathId('session') session: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(sessionsView, at);
     return answer(position, findSessionWithAttendance(tables, session) ?? notFound('session', session));

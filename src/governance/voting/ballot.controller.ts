@@ -105,7 +105,7 @@ export class BallotController {
     'Ballots in the latest vote, by voter',
     'For members. If the ballots are secret or still sealed, it shows only who voted and when.',
   )
-  @Answers(ballotRow, 'page')
+  @Answers('Ballot', ballotRow, 'page')
   @Rejects('MembersOnly')
   async ballots(
     @PathId('proposal') proposal: string,

@@ -185,7 +185,7 @@ export class CheckingController {
   @Get('ballot')
   @ForLinkedPersons()
   @Describes('Your ballot in the latest vote, and whether it counts')
-  @Answers(ownBallotAnswer)
+  @Answers('OwnBallot', ownBallotAnswer)
   async own(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
     const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
@@ -209,7 +209,7 @@ export class CheckingController {
     'Your entry on the sealed roll, with its proof',
     'A leaf is SHA-256(0x00 ‖ salt ‖ PersonId), a node SHA-256(0x01 ‖ left ‖ right): RFC 6962. The root is the one that was sealed.',
   )
-  @Answers(rollEntryAnswer)
+  @Answers('RollEntry', rollEntryAnswer)
   @Rejects('RollNotSealed', 'NotOnRoll', 'RollDiffers', 'TooMuchContention', 'ShuttingDown')
   async rollEntry(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
@@ -228,7 +228,7 @@ export class CheckingController {
     'How an open vote stands, and what it needs to pass',
     'For members. Use the parameters to try a different decision rule. If there are several options, it shows which would win.',
   )
-  @Answers(outlook)
+  @Answers('Outlook', outlook)
   @Rejects('MembersOnly', 'VotingNotOpen', 'InvalidRules', 'CountsNotTold', 'TooMuchContention', 'ShuttingDown')
   async outlook(
     @PathId('proposal') proposal: string,
@@ -256,7 +256,7 @@ export class CheckingController {
     'For members. Rebuilds the ballots, roll and outcome from the log and compares them with the certificate. ' +
       'Use the parameters to try a different rule or method.',
   )
-  @Answers(recountAnswer)
+  @Answers('Recount', recountAnswer)
   @Rejects(
     'MembersOnly',
     'NotCertified',

@@ -81,7 +81,7 @@ export class TallyOverTimeController {
     'The tally of the latest vote over time',
     'Runs from the opening to the close, or to now. Only members can see it until the vote is certified.',
   )
-  @Answers(overTime)
+  @Answers('TallyOverTime', overTime)
   @Rejects('MembersOnly', 'VotingNotOpen', 'CountsNotTold', 'TooMuchContention', 'ShuttingDown')
   async overTime(
     @PathId('proposal') proposal: string,

@@ -160,7 +160,7 @@ export class CasesController {
   @Get()
   @ForLinkedPersons()
   @Describes('Cases', 'Newest first. Members see them all. Others see those of the parties they represent.')
-  @Answers(caseRow, 'page')
+  @Answers('Case', caseRow, 'page')
   async list(
     @Reading() at: Reading,
     @Listing(CaseListing) { cursor, limit, state, subject }: CaseListing,
@@ -173,7 +173,7 @@ export class CasesController {
   @Get(':case')
   @ForLinkedPersons()
   @Describes('One case, with its statements')
-  @Answers(caseWithStatements)
+  @Answers('CaseDetail', caseWithStatements)
   async one(@PathId('case', 'The case’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(casesView, at);
     const row = caseById(tables, viewer, id) ?? notFound('case', id);

@@ -71,7 +71,7 @@ export class ProofsController {
     'The community’s public key',
     'Checks its checkpoints, proofs, receipts and case files. Get it before you need it, and compare it with the minutes.',
   )
-  @Answers(publicKey)
+  @Answers('RecordKey', publicKey)
   @Rejects('CommunityNotFounded')
   async key(@Reading() at: Reading) {
     return timeDependentAnswer(await this.resolveLogSize(at), { key: formatPublicKey(this.proofs.publicKey()) });
@@ -97,7 +97,7 @@ export class ProofsController {
     'Proof that the log has only grown',
     'Shows that the log with `to` entries begins with the log with `from` entries. A replica catches up before it refuses `to`.',
   )
-  @Answers(consistency)
+  @Answers('ConsistencyProof', consistency)
   @Rejects('CommunityNotFounded', 'PositionBeyondHead')
   async consistency(@Listing(Sizes) { from, to }: Sizes, @Reading() at: Reading) {
     if (from > to)

@@ -71,7 +71,7 @@ export class RecordController {
     'The events you may see, by thing, person and time. Sign-ins, tokens, mail and the service’s own bookkeeping are left out; ' +
       '`/events` has them.',
   )
-  @Answers(PUBLISHED_EVENT, 'page')
+  @Answers('RecordEntry', PUBLISHED_EVENT, 'page')
   @Rejects('InvalidCursor')
   async list(@Reading() at: Reading, @Listing(RecordFilter) filter: RecordFilter, @Viewing() viewer: Viewer) {
     const { about, by, from, to, cursor, limit = PAGE } = filter;

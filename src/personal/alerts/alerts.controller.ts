@@ -50,7 +50,7 @@ export class AlertsController {
   @Get('my-page/push')
   @ForLinkedPersons()
   @Describes('Your push subscriptions, and the key to subscribe with', 'Endpoints and their keys are never shown.')
-  @Answers(myPush)
+  @Answers('PushSettings', myPush)
   async mine(@Reading() at: Reading, @Viewing() { person }: Somebody, @Req() request: FastifyRequest) {
     const { position, tables } = await this.views.read(alertsView, at);
     const subscriptions = pushDevicesOf(tables, person).map((one) => ({
@@ -95,7 +95,7 @@ export class AlertsController {
   @Get('alerts')
   @ForRoles('member', 'auditor')
   @Describes('Alerts that were not delivered, newest first', 'One that gets through on a later try leaves the list.')
-  @Answers(undeliveredAlert, 'page')
+  @Answers('UndeliveredAlert', undeliveredAlert, 'page')
   async list(@Reading() at: Reading, @Listing(UndeliveredListing) asked: UndeliveredListing) {
     const { position, tables } = await this.views.read(alertsView, at);
     return answer(position, listUndeliveredAlerts(tables, toListOptions(asked)));
@@ -104,7 +104,7 @@ export class AlertsController {
   @Get('alerts/reach/:subject')
   @ForRoles('member', 'auditor')
   @Describes('How many people and webhooks the alerts about something have reached')
-  @Answers(reach)
+  @Answers('AlertReach', reach)
   async reach(@Reading() at: Reading, @PathId('subject', SUBJECT) subject: string) {
     const { position, tables } = await this.views.read(alertsView, at);
     return answer(position, countAlertReach(tables, subject));

@@ -55,7 +55,7 @@ export class OwnDataController {
     'Download your data',
     'Your personal texts are decrypted. Those of other people, and secret ballots, are not.',
   )
-  @Answers(ownData)
+  @Answers('OwnData', ownData)
   async download(@Reading() at: Reading, @Viewing() viewer: Somebody, @Res({ passthrough: true }) reply: FastifyReply) {
     const { views, log, catalogue, secrets } = this;
     const { position, tables: acts } = await views.read(actsView, { waitFor: log.head().position, ...at });

@@ -53,7 +53,7 @@ export class DeadlineController {
     'The next deadline of each frozen proposal and the end dates of protocols, barriers and rallies, up to 50 of each kind. ' +
       'Also lists expiring offers to you.',
   )
-  @Answers(DEADLINE, 'page')
+  @Answers('Deadline', DEADLINE, 'page')
   async list(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables: governance } = await this.views.read(protocolStatusView, at);
     const same = { asOf: position, waitFor: position };

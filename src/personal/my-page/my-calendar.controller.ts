@@ -127,7 +127,7 @@ export class MyCalendarController {
   @Get('my-page/calendar/addresses')
   @ForLinkedPersons()
   @Describes('Your calendar’s secret addresses', 'The secret codes are not stored, so they are not shown.')
-  @Answers(ADDRESS, 'list')
+  @Answers('CalendarAddress', ADDRESS, 'list')
   async addresses(@Reading() at: Reading, @Viewing() { person }: Somebody) {
     const { position, tables } = await this.views.read(calendarAddressesView, at);
     const { rows } = tables.address.list({ where: { person } });

@@ -50,7 +50,7 @@ export class MyPageController {
   @Get()
   @ForLinkedPersons()
   @Describes('Your membership, to-do list and recent acts', 'All parts reflect the same log position.')
-  @Answers(page)
+  @Answers('MyPage', page)
   async mine(@Reading() at: Reading, @Viewing() viewer: Somebody, @Req() request: FastifyRequest) {
     const { position, tables: community } = await this.views.read(communityView, at);
     const same = { asOf: position, waitFor: position };
@@ -110,7 +110,7 @@ export class MyPageController {
   @Get('acts')
   @ForLinkedPersons()
   @Describes('Acts by you or in your name, newest first')
-  @Answers(act, 'page')
+  @Answers('Act', act, 'page')
   async acts(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(actsView, at);
     return answer(position, listActsOfPerson(tables, viewer.person, toPageOptions({ after: cursor, limit })));

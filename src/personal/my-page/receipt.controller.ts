@@ -47,7 +47,7 @@ export class ReceiptController {
     'A receipt for something you did',
     'Signed proof that your entry is in the log, without its contents. A ballot’s receipt shows that you voted, but not how.',
   )
-  @Answers(receipt)
+  @Answers('Receipt', receipt)
   async one(
     @PathId('position', 'The log position of your entry.') position: string,
     @Reading() at: Reading,

@@ -91,7 +91,7 @@ export class NoticesController {
   @Get('my-page/notices')
   @ForLinkedPersons()
   @Describes('Your email address and notice settings', 'The address is stored encrypted and shown only to you.')
-  @Answers(mine)
+  @Answers('NoticeSettings', mine)
   async mine(@Reading() at: Reading, @Viewing() { person }: Somebody) {
     const { position, tables } = await this.views.read(noticesView, at);
     return answer(position, readOwnNotices(tables, this.secrets, person));
@@ -153,7 +153,7 @@ export class NoticesController {
     'Individually recorded notices, newest first',
     'Lists binding and undelivered notices, so that you can reach people another way.',
   )
-  @Answers(service, 'page')
+  @Answers('NoticeDelivery', service, 'page')
   async list(
     @Reading() at: Reading,
     @Listing(NoticeFilter) { state, ...paging }: NoticeFilter,

@@ -183,7 +183,7 @@ class NoteController {
   @Get()
   @Public()
   @Describes('Notes')
-  @Answers(NOTE, 'page')
+  @Answers('Note', NOTE, 'page')
   list(@Reading() { asOf }: Reading, @Listing(NoteFilter) filter: NoteFilter, @Viewing() viewer: Viewer) {
     return answer(asOf ?? this.log.head().position, { rows: [], filter, viewer });
   }
@@ -191,7 +191,7 @@ class NoteController {
   @Get(':note')
   @ForLinkedPersons()
   @Describes('A note')
-  @Answers(NOTE)
+  @Answers('Note', NOTE)
   one(@PathId('note') id: string, @Reading() { asOf }: Reading) {
     return answer(asOf ?? this.log.head().position, { id });
   }
@@ -200,7 +200,7 @@ class NoteController {
   @ForRoles('keeper')
   @TakesFile()
   @Describes('Hang a picture')
-  @Answers({ type: 'object' })
+  @Answers('Picture', { type: 'object' })
   async picture(@FileContent() { mediaType, content }: FileContent) {
     let size = 0;
     for await (const chunk of content) size += (chunk as Buffer).length;

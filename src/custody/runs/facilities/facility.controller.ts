@@ -69,7 +69,7 @@ export class FacilityController {
   @Get()
   @ForLinkedPersons()
   @Describes('Facilities', 'Members see them all. Others see those they represent.')
-  @Answers(facilitySchema, 'page')
+  @Answers('Facility', facilitySchema, 'page')
   async list(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, people } = await this.readProductionAndPeople(at);
     return answer(position, { rows: listVisibleFacilities(tables, people, viewer) });
@@ -78,7 +78,7 @@ export class FacilityController {
   @Get(':facility')
   @ForLinkedPersons()
   @Describes('A facility and its recipes')
-  @Answers(facilitySchema)
+  @Answers('Facility', facilitySchema)
   async one(@PathId('facility') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, people } = await this.readProductionAndPeople(at);
     return answer(position, facilityById(tables, people, viewer, id) ?? notFound('facility', id));
@@ -90,7 +90,7 @@ export class FacilityController {
     'A facility’s runs, newest first',
     'Members see them all. Others see runs of their own facility or material.',
   )
-  @Answers(runSchema, 'page')
+  @Answers('Run', runSchema, 'page')
   async runs(
     @PathId('facility') facility: string,
     @Reading() at: Reading,

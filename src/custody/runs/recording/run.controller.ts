@@ -141,7 +141,7 @@ export class RunController {
   @Get(':run')
   @ForLinkedPersons()
   @Describes('A run and its mass balance')
-  @Answers(runSchema)
+  @Answers('Run', runSchema)
   async one(@PathId('run', 'The run’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(productionView, at);
     return answer(position, runById(tables, viewer, id) ?? notFound('run', id));

@@ -35,7 +35,7 @@ export class YieldsController {
     'What is due to each district and purpose',
     'Members see every account. Others see those of the parties they represent.',
   )
-  @Answers(yieldSchema, 'page')
+  @Answers('Yield', yieldSchema, 'page')
   async shares(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const asked = await this.buildYieldsQuery(at, viewer);
     return timeDependentAnswer(asked.position, { rows: await listYieldShares(asked) });
@@ -44,7 +44,7 @@ export class YieldsController {
   @Get(':account')
   @ForLinkedPersons()
   @Describes('What the community has offered to a district or purpose, newest first')
-  @Answers(deliverySchema, 'page')
+  @Answers('YieldDelivery', deliverySchema, 'page')
   async deliveries(
     @PathId('account', 'A party’s id, or the code of a purpose.') account: string,
     @Reading() at: Reading,

@@ -9,18 +9,27 @@ export const Describes =
   (target, name) =>
     describeRoute(target, name, { summary, ...(description === undefined ? {} : { description }) });
 
+type Body = [
+  of: ResponseShape['of'] | (abstract new (...args: never[]) => object),
+  as?: ResponseShape['as'],
+  rest?: Pick<ResponseShape, 'status' | 'mediaType'>,
+];
+
+const startsWithName = (args: Body | [string, ...Body]): args is [string, ...Body] => typeof args[0] === 'string';
+
 /**
  * Describes the 2xx response. 'page' means `{ rows, next? }`, 'counted page' adds `total?`, and 'list' is an array. A
  * command that returns a plain Acknowledgement does not need this.
+ *
+ * A JSON schema needs a name, which generated clients give to its type: `@Answers('Lot', lotRow, 'page')` declares
+ * `Lot` and `LotPage`. A class has its own name, and a file needs none.
  */
 export const Answers =
-  (
-    of: ResponseShape['of'] | (abstract new (...args: never[]) => object),
-    as: ResponseShape['as'] = 'one',
-    rest: Pick<ResponseShape, 'status' | 'mediaType'> = {},
-  ): MethodDecorator =>
-  (target, name) =>
-    describeRoute(target, name, { answers: { of: of as ResponseShape['of'], as, ...rest } });
+  (...args: Body | [name: string, ...Body]): MethodDecorator =>
+  (target, method) => {
+    const [name, of, as = 'one', rest] = startsWithName(args) ? args : [undefined, ...args];
+    describeRoute(target, method, { answers: { name, of: of as ResponseShape['of'], as, ...rest } });
+  };
 
 /** Declares another status that has the same body as the one in `Answers`. */
 export const AlsoAnswers =

@@ -27,6 +27,8 @@ export interface RouteMetadata {
 }
 
 export interface ResponseShape {
+  /** The name of the schema in `of`. */
+  readonly name: string | undefined;
   /** The body's shape: a class with class-validator decorators, or a JSON schema. */
   readonly of: (new () => object) | Readonly<Record<string, unknown>>;
   readonly as: 'one' | 'page' | 'counted page' | 'list';

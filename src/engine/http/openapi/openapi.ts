@@ -308,11 +308,14 @@ const isConditional = ({ reading, answers }: RouteMetadata): boolean =>
   reading === true &&
   [undefined, 'application/atom+xml', 'text/calendar', 'text/markdown', 'text/plain'].includes(answers?.mediaType);
 
-function responseSchemaOf({ of, as }: ResponseShape, schemas: ApiSchemas): Schema {
-  const one = schemas.resolveSchema(of);
-  if (as === 'list') return { type: 'array', items: one };
+function responseSchemaOf({ name, of, as }: ResponseShape, schemas: ApiSchemas): Schema {
+  const resolved = schemas.resolveSchema(of);
+  const one = name === undefined ? resolved : schemas.registerSchema(name, resolved);
   if (as === 'one') return one;
-  return {
+  const rowName = one.$ref?.split('/').at(-1);
+  if (rowName === undefined) throw new Error('the rows of a list need a name');
+  if (as === 'list') return schemas.registerSchema(`${rowName}List`, { type: 'array', items: one });
+  return schemas.registerSchema(`${rowName}Page`, {
     type: 'object',
     properties: withTermDescriptions({
       rows: { type: 'array', items: one, description: 'The entries on this page.' },
@@ -320,7 +323,7 @@ function responseSchemaOf({ of, as }: ResponseShape, schemas: ApiSchemas): Schem
       ...(as === 'counted page' ? { total: TOTAL } : {}),
     }),
     required: ['rows'],
-  };
+  });
 }
 
 function toProblemSources(

@@ -51,7 +51,7 @@ export class ClockController {
   @Get()
   @Public()
   @Describes('What the simulated clock shows')
-  @Answers(READING)
+  @Answers('Clock', READING)
   read(): { now: Instant } {
     return { now: instantOf(this.dial.now()) };
   }
@@ -60,7 +60,7 @@ export class ClockController {
   @HttpCode(200)
   @ForOperator()
   @Describes('Move the simulated clock forward', 'Answers when everything that fell due on the way is done.')
-  @Answers(MOVED)
+  @Answers('MovedClock', MOVED)
   @Rejects('ClockMovesForward')
   async move(@Command(MoveClock) { to }: MoveClock): Promise<{ now: Instant; position: number }> {
     const ms = Number.isNaN(Date.parse(to)) ? Number.NaN : msOf(to);

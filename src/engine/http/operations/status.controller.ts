@@ -67,7 +67,7 @@ export class StatusController {
 
   @Get('health/live')
   @Describes('Whether the process is alive')
-  @Answers({
+  @Answers('Liveness', {
     type: 'object',
     properties: { live: { const: true, description: 'Always true: the process is responding.' } },
     required: ['live'],
@@ -78,7 +78,7 @@ export class StatusController {
 
   @Get('health/ready')
   @Describes('Whether the service is ready for requests', 'If it is not, the same report comes with status 503.')
-  @Answers(REPORT)
+  @Answers('Readiness', REPORT)
   @AlsoAnswers(503, 'The service is not ready. The report says why.')
   ready(@Res({ passthrough: true }) reply: FastifyReply): ReadinessReport {
     const report = this.readiness.report();
@@ -98,7 +98,7 @@ export class StatusController {
   @Get('openapi.json')
   @HttpCode(200)
   @Describes('This document')
-  @Answers({
+  @Answers('OpenApiDocument', {
     type: 'object',
     properties: {
       openapi: { type: 'string', pattern: '^3\\.1\\.', description: 'The OpenAPI version.' },

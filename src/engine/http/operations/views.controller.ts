@@ -114,7 +114,7 @@ export class ViewsController {
 
   @Get()
   @Describes('The status of the views', 'Includes the progress or result of the latest rebuild.')
-  @Answers(KEPT)
+  @Answers('Views', KEPT)
   @Header('cache-control', 'no-store')
   read(): KeptViews {
     // This response has no ETag, because a rebuild advances even while the log's position stays the same.
@@ -131,7 +131,7 @@ export class ViewsController {
     'Rebuild views from the log',
     'The current views keep serving until the new ones catch up. `GET /views` shows the progress.',
   )
-  @Answers(REBUILD, 'one', { status: 202 })
+  @Answers('Rebuild', REBUILD, 'one', { status: 202 })
   @Rejects('RebuildUnderWay', 'NotFound')
   rebuild(@Command(RebuildViews) { views: chosen }: RebuildViews): Rebuild {
     if (this.last?.running) throw edgeRejections.RebuildUnderWay({ views: this.last.views });
