@@ -48,7 +48,7 @@ export class AdoptionController {
   @Get('protocols/:protocol/file')
   @Public()
   @Describes(
-    'A protocol as a file for other communities',
+    'Export a protocol as a file for other communities',
     'Its latest text, even if that is no longer in force. Everybody gets the same file, and it never names a facility.',
   )
   @Answers('SharedProtocol', sharedProtocolAnswer)
@@ -75,7 +75,10 @@ export class AdoptionController {
 
   @Get('adoption/models')
   @Public()
-  @Describes('Model protocols for new communities', 'Each is a protocol file that needs no matches.')
+  @Describes(
+    'List model protocols for new communities',
+    'Each is a protocol file that you can adopt without matching any materials or parties.',
+  )
   @Answers(StatedProtocolFile, 'list')
   models(@Listing(ModelListing) { language = 'en' }: ModelListing) {
     return listModelProtocols(language);
@@ -86,8 +89,8 @@ export class AdoptionController {
   @ForLinkedPersons()
   @Describes(
     'Turn another community’s protocol into a draft',
-    'Puts our materials and parties in the place of theirs, and lists what was left out. Nothing is saved: ' +
-      'send the draft to `POST /proposals`, then preview it and put it to the vote like any other.',
+    'Replaces their materials and parties with yours, and lists what was left out. Nothing is saved: send the ' +
+      'draft to `POST /proposals`, then preview it and put it to the vote like any other.',
   )
   @Answers('ProtocolMatch', matchedAnswer)
   @Rejects('MatchMissing', 'PartyMatchedTwice', 'NothingLeftToAdopt')

@@ -70,7 +70,8 @@ class SeriesListing extends PeriodQuery {
 }
 
 const PERIOD =
-  'An entry counts on the day on which it happened. Without `from` and `to`, the period is the last twelve months.';
+  'An entry counts on the day it happened, even if it was recorded later. Without `from` and `to`, the period ' +
+  'is the last twelve months.';
 const BAD_PERIOD = ['InvalidDay', 'PeriodEndsBeforeStart'];
 
 @Controller()
@@ -85,8 +86,9 @@ export class DashboardsController {
   @Public()
   @ForAccessKeys('read')
   @Describes(
-    'One measure over time',
-    `${PERIOD} Empty steps are zero. Visitors get the measures of \`/totals\` if the charter makes totals public, and votes if decisions are public.`,
+    'Get a time series, such as stock, intake or siphon attempts',
+    `Returns one \`measure\` for each day, week, month, quarter or year, ready to chart. ${PERIOD} ` +
+      `Steps in which nothing happened are included. Without a token, you get the measures of \`/totals\` if the charter makes totals public, and votes if decisions are public.`,
   )
   @Answers('Series', seriesSchema)
   @Rejects(...BAD_PERIOD, 'MeasureNotKeptThatWay', 'FigureNotPublic', 'UnknownSeriesFilter', 'SeriesTooLong')
@@ -106,7 +108,10 @@ export class DashboardsController {
   @Get('dashboard')
   @Public()
   @ForAccessKeys('read')
-  @Describes('Protocol status and material custody in a period', `${PERIOD} What the caller may not see is null.`)
+  @Describes(
+    'Get protocol status and material custody for a period',
+    `${PERIOD} Figures that you may not see are null.`,
+  )
   @Answers('Dashboard', dashboardSchema)
   @Rejects(...BAD_PERIOD, 'TooManyYears')
   async dashboard(@Reading() at: Reading, @Listing(PeriodQuery) asked: PeriodQuery, @Viewing() viewer: Viewer) {

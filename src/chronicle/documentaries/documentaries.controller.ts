@@ -54,7 +54,7 @@ export class DocumentariesController {
   @ForLinkedPersons()
   @Describes(
     'Publish a documentary',
-    'For chroniclers, or stewards while there is none. It needs stories, a period to report on, or both.',
+    'For chroniclers, or stewards while there is no chronicler. It needs stories, a period to report on, or both.',
   )
   @Rejects(...BAD_CONTENTS)
   publish(@Command(PublishDocumentary) command: PublishDocumentary, @Acting() acting: Acting) {
@@ -74,7 +74,7 @@ export class DocumentariesController {
 
   @Delete(':documentary')
   @ForLinkedPersons()
-  @Describes('Withdraw a documentary', 'It goes from past moments too. Its stories stay.')
+  @Describes('Withdraw a documentary', 'It disappears even from reads with `asOf`. Its stories stay published.')
   @Rejects('NoSuchDocumentary', 'NotAChronicler')
   withdraw(@Command(WithdrawDocumentary) command: WithdrawDocumentary, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -82,7 +82,7 @@ export class DocumentariesController {
 
   @Get()
   @Public()
-  @Describes('Documentaries', 'Newest first.')
+  @Describes('List documentaries', 'Newest first.')
   @Answers('Documentary', documentaryRow, 'page')
   async list(@Reading() at: Reading, @Listing() { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(documentariesView, at);
@@ -92,7 +92,7 @@ export class DocumentariesController {
 
   @Get(':documentary')
   @Public()
-  @Describes('One documentary')
+  @Describes('Get a documentary')
   @Answers('Documentary', documentaryRow)
   @Rejects('NoSuchDocumentary')
   async one(@PathId('documentary', 'The documentary’s id.') id: string, @Reading() at: Reading) {

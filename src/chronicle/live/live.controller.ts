@@ -41,7 +41,7 @@ export class LiveController {
   @ForLinkedPersons()
   @Describes(
     'Open a live page',
-    'For chroniclers, or stewards while there is no chronicler. It also opens a page again that has ended.',
+    'For chroniclers, or stewards while there is no chronicler. This also reopens a page that has ended.',
   )
   @Rejects('NotAChronicler', 'NothingToReportOn', 'LivePageAlreadyOpen')
   open(@Command(OpenLivePage) command: OpenLivePage, @Acting() acting: Acting) {
@@ -50,7 +50,10 @@ export class LiveController {
 
   @Put(':page')
   @ForLinkedPersons()
-  @Describes('Change a live page’s sentence or delay', 'A new delay applies at once, also to lines that are waiting.')
+  @Describes(
+    'Change a live page’s status sentence or delay',
+    'A new delay applies at once, even to lines that are not public yet.',
+  )
   @Rejects(...NOT_WRITING)
   change(@Command(ChangeLivePage) command: ChangeLivePage, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -74,7 +77,10 @@ export class LiveController {
 
   @Delete(':page/lines/:line')
   @ForLinkedPersons()
-  @Describes('Take down a line', 'It goes at once, also from past moments. Chroniclers and stewards keep its event.')
+  @Describes(
+    'Remove a line from a live page',
+    'It disappears at once, even from reads with `asOf`. Chroniclers and stewards can still see its event.',
+  )
   @Rejects('NotAChronicler', 'NoSuchLiveLine')
   takeDown(@Command(TakeDownLiveLine) command: TakeDownLiveLine, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -83,7 +89,7 @@ export class LiveController {
   @Get()
   @Public()
   @Describes(
-    'Live pages',
+    'List live pages',
     'The most recently opened first, including those that have ended. Each has its delay applied.',
   )
   @Answers('LiveReportSummary', liveHeading, 'page')
@@ -96,7 +102,7 @@ export class LiveController {
   @ForCrowds()
   @Shared()
   @Describes(
-    'One live page, with its figures and latest lines',
+    'Get a live page, with its figures and latest lines',
     'The same for every reader, with the delay applied. Without a token or a query, it may be a second old, is not rate-limited, and has an ETag that changes only when it does.',
   )
   @Answers('LiveReport', liveReport)

@@ -51,8 +51,10 @@ export class MediaController {
   @ForLinkedPersons()
   @TakesFile()
   @Describes(
-    'Add a picture, a sound or a film',
-    'For chroniclers. Send the file as the body. A picture is turned upright, scaled and stripped of its metadata. Sound and film are not converted. Nothing is public until a story or a live page shows it.',
+    'Upload a picture, sound recording or film',
+    'For chroniclers. Send the file as the body. A picture is turned upright, scaled and stripped of its ' +
+      'metadata. Sound and film are not converted. Nothing is public until a story or a live page shows it. Next, ' +
+      'describe it with `PUT /media/{medium}/description`.',
   )
   @Answers('UploadedMedium', addedMedium)
   @Rejects(
@@ -70,7 +72,10 @@ export class MediaController {
 
   @Put(':medium/description')
   @ForLinkedPersons()
-  @Describes('Describe a medium, and record consent', 'It cannot be shown before. This applies wherever it is shown.')
+  @Describes(
+    'Describe a media file, and record consent',
+    'A file cannot be shown until it is described. The description and consent apply wherever it is shown.',
+  )
   @Rejects('NotAChronicler', 'PicturesNotPublic', 'NoSuchMedium', 'MediumIsWithdrawn')
   describe(@Command(DescribeMedium) command: DescribeMedium, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -78,7 +83,10 @@ export class MediaController {
 
   @Get(':medium')
   @Public()
-  @Describes('A medium’s description', 'What is withdrawn or unpublished now cannot be read as of any moment.')
+  @Describes(
+    'Get a media file’s description',
+    'A file that is now withdrawn or unpublished cannot be read with `asOf` either.',
+  )
   @Answers('Medium', availableMedium)
   @Rejects('NoSuchMedium', 'MediumIsWithdrawn')
   async one(@MediumIdParam() medium: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
@@ -95,7 +103,7 @@ export class MediaController {
 
   @Get(':medium/file')
   @ForCrowds()
-  @Describes('A medium’s file', 'Public while a published page shows it. One byte range can be asked for.')
+  @Describes('Download a media file', 'Public while a published page shows it. You can ask for a single byte range.')
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
   @Rejects('NoSuchMedium', 'MediumIsWithdrawn', 'RangeBeyondFile', 'MediaStoreUnavailable')
   async file(
@@ -119,7 +127,7 @@ export class MediaController {
 
   @Post(':medium/withdrawal/:code')
   @Public()
-  @Describes('Withdraw a medium', 'For anybody with the link. The file is deleted, and cannot be published again.')
+  @Describes('Withdraw a media file', 'For anybody with the link. The file is deleted, and cannot be published again.')
   @Rejects('NoSuchMedium', 'MediumIsWithdrawn', 'MediaStoreUnavailable')
   withdraw(@Command(WithdrawMedium) command: WithdrawMedium, @Acting() acting: Acting) {
     return this.library.withdraw(command, acting);

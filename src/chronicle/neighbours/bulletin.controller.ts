@@ -17,7 +17,10 @@ export class BulletinController {
 
   @Get()
   @Public()
-  @Describes('The latest rules, stories and rallies', 'Neighbours read this. Everything in it is public elsewhere too.')
+  @Describes(
+    'Get the bulletin of the latest protocols, stories and rallies',
+    'Neighbours read this. Everything in it is public elsewhere too.',
+  )
   @Answers('Bulletin', bulletin)
   @Rejects('NotFound')
   async read(@Reading() at: Reading, @Viewing() { decisionsArePublic }: Viewer) {

@@ -36,7 +36,7 @@ export class NeighboursController {
   @Post()
   @ForLinkedPersons()
   @Describes(
-    'Add a neighbour',
+    'Add another community as a neighbour',
     'For stewards. The service reads the other community’s key now, and its checkpoint and bulletin every hour.',
   )
   @Answers(NeighbourAnswer)
@@ -55,7 +55,7 @@ export class NeighboursController {
 
   @Get()
   @Public()
-  @Describes('Neighbours, with their latest news', 'In the order in which they were first added.')
+  @Describes('List neighbours, with their latest news', 'In the order in which they were first added.')
   @Answers('Neighbour', neighbourRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(neighboursView, at);
@@ -64,7 +64,7 @@ export class NeighboursController {
 
   @Get(':neighbour')
   @Public()
-  @Describes('One neighbour', 'Also one that was removed.')
+  @Describes('Get a neighbour', 'This also works for a neighbour that was removed.')
   @Answers('Neighbour', neighbourRow)
   async one(@PathId('neighbour', 'The neighbour’s id.') id: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(neighboursView, at);

@@ -60,7 +60,11 @@ export class StoriesController {
 
   @Post('stories')
   @ForLinkedPersons()
-  @Describes('Draft a story', 'For chroniclers, or stewards while there is no chronicler. A draft is not public.')
+  @Describes(
+    'Draft a story',
+    'For chroniclers, or stewards while there is no chronicler. A draft is not public. Next, add quotes and ' +
+      'media, and publish it with `POST /stories/{story}/publication`.',
+  )
   @Rejects('NotAChronicler', ...NOT_QUOTABLE)
   draft(@Command(DraftStory) command: DraftStory, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -79,7 +83,11 @@ export class StoriesController {
 
   @Post('stories/:story/draft/quotes')
   @ForLinkedPersons()
-  @Describes('Quote something in a draft', 'It gets the next number. Its figures are read from the log, never sent.')
+  @Describes(
+    'Quote a vote, protocol, total or refusal in a draft',
+    'The quote gets the next number, which you cite in the text as `[1]`, `[2]` and so on. The service reads its ' +
+      'figures from the log: you cannot supply them.',
+  )
   @Rejects(...NOT_WRITING, ...NOT_QUOTABLE, 'StoryFull')
   quote(@Command(QuoteInStory) command: QuoteInStory, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -87,7 +95,10 @@ export class StoriesController {
 
   @Post('stories/:story/draft/media')
   @ForLinkedPersons()
-  @Describes('Add a picture, sound or film to a draft', 'It gets the next number.')
+  @Describes(
+    'Add a picture, sound recording or film to a draft',
+    'It gets the next number, which you cite in the text as `[1]`, `[2]` and so on.',
+  )
   @Rejects(...NOT_WRITING, 'PicturesNotPublic', 'NoSuchMedium', 'MediumNotDescribed', 'StoryFull')
   illustrate(@Command(AddStoryMedium) command: AddStoryMedium, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -95,7 +106,7 @@ export class StoriesController {
 
   @Delete('stories/:story/draft/items/:number')
   @ForLinkedPersons()
-  @Describes('Remove a quote or medium from a draft')
+  @Describes('Remove a quote or media file from a draft')
   @Rejects(...NOT_WRITING, 'NoSuchStoryItem')
   remove(@Command(RemoveStoryItem) command: RemoveStoryItem, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -127,7 +138,7 @@ export class StoriesController {
 
   @Get('stories')
   @Public()
-  @Describes('Published stories', 'The most recently published first.')
+  @Describes('List published stories', 'The most recently published first.')
   @Answers('StorySummary', storyRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(storiesView, at);
@@ -139,7 +150,7 @@ export class StoriesController {
 
   @Get('stories/:story')
   @Public()
-  @Describes('One story, with its quotes as they were and as they are')
+  @Describes('Get a story, with its quoted figures then and now')
   @Answers('Story', resolvedStorySchema)
   async one(@StoryIdParam() id: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(storiesView, at);
@@ -150,7 +161,7 @@ export class StoriesController {
 
   @Get('story-drafts')
   @ForLinkedPersons()
-  @Describes('Drafts of stories', 'For chroniclers, stewards and auditors. The most recently changed first.')
+  @Describes('List drafts of stories', 'For chroniclers, stewards and auditors. The most recently changed first.')
   @Answers('StoryDraftSummary', draftRow, 'page')
   async drafts(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(storiesView, at);
@@ -159,7 +170,7 @@ export class StoriesController {
 
   @Get('stories/:story/draft')
   @ForLinkedPersons()
-  @Describes('A story’s draft', 'For chroniclers, stewards and auditors.')
+  @Describes('Get a story’s draft', 'For chroniclers, stewards and auditors.')
   @Answers('StoryDraft', resolvedDraftSchema)
   async oneDraft(@StoryIdParam() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(storiesView, at);
@@ -171,7 +182,7 @@ export class StoriesController {
   @Public()
   @ForAccessKeys('read')
   @Describes(
-    'The community’s totals',
+    'Get the community’s totals since its founding',
     'For members and read keys, and for everybody if the charter makes totals public. For a period, use `/series`.',
   )
   @Answers('Totals', totalsSchema)

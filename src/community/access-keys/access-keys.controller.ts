@@ -72,8 +72,9 @@ export class AccessKeysController {
   @ForLinkedPersons()
   @Describes(
     'Create a screen link or a read key',
-    'For stewards. The secret appears only in this answer, and works until a steward revokes it. ' +
-      'A screen link opens the wall. A read key opens the routes that say so here. Every other route refuses them.',
+    'For stewards. The secret appears only in this response, and works until a steward revokes it. A screen link ' +
+      'opens only the wall, which is the dashboard for a public screen. A read key works only on the routes whose ' +
+      'description says that they accept it.',
   )
   @Answers(AccessKeyAnswer)
   @Rejects('StewardRequired', 'TooManyAccessKeys')
@@ -86,7 +87,10 @@ export class AccessKeysController {
 
   @Get()
   @ForRoles('member')
-  @Describes('Screen links and read keys', 'Those that have not been revoked, oldest first, without their secrets.')
+  @Describes(
+    'List screen links and read keys',
+    'Those that have not been revoked, oldest first, without their secrets.',
+  )
   @Answers('AccessKey', ACCESS_KEY, 'list')
   async list(@Reading() at: Reading) {
     const { position, tables } = await this.views.read(accessKeysView, at);

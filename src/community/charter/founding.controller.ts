@@ -137,7 +137,7 @@ export class FoundingController {
 
   @Get('community')
   @Public()
-  @Describes('The community, its charter and rules')
+  @Describes('Get the community, with its charter and rules')
   @Answers('Community', COMMUNITY)
   @Rejects('NotFound')
   async read(@Reading() at: Reading) {
@@ -168,7 +168,8 @@ export class FoundingController {
   @ForLinkedPersons()
   @Describes(
     'Accept the charter as a founder',
-    'Certificate no. 1. When all founders have accepted it, the community is in force.',
+    'Once all founders have accepted it, the community is in force. The accepted charter counts as its first ' +
+      'certificate.',
   )
   @Rejects('CommunityNotFounded', 'CharterAlreadyAccepted', 'NoFoundersSeat')
   async accept(@Command(AcceptCharter) command: AcceptCharter, @Acting() acting: Acting) {

@@ -160,7 +160,7 @@ export class MemberController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Members, applicants and former members', 'For members. Others see their own membership only.')
+  @Describes('List members, applicants and former members', 'For members. Others see their own membership only.')
   @Answers('Member', MEMBER, 'page')
   async list(@Reading() at: Reading, @Listing(MemberFilter) filter: MemberFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
@@ -172,7 +172,7 @@ export class MemberController {
 
   @Get(':person')
   @ForLinkedPersons()
-  @Describes('A member or applicant')
+  @Describes('Get a member or applicant')
   @Answers('Member', MEMBER)
   async one(@PathId('person') person: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
@@ -211,7 +211,7 @@ export class MemberController {
 
   @Post(':person/refusal')
   @ForLinkedPersons()
-  @Describes('Refuse an application', 'Stewards only. The applicant can appeal to another steward.')
+  @Describes('Refuse an application for membership', 'Stewards only. The applicant can appeal to another steward.')
   @Rejects('StewardRequired', 'NotAnApplicant', 'RefusedBefore')
   refuse(@Command(RefuseApplication) command: RefuseApplication, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -246,7 +246,10 @@ export class PartyController {
 
   @Get()
   @Public()
-  @Describes('Parties', 'Only members and the party itself see its representatives.')
+  @Describes(
+    'List parties: outsiders, carriers and facilities',
+    'Only members and the party itself see its representatives.',
+  )
   @Answers('Party', PARTY, 'page')
   async list(@Reading() at: Reading, @Listing(PartyFilter) filter: PartyFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
@@ -258,7 +261,7 @@ export class PartyController {
 
   @Get(':party')
   @Public()
-  @Describes('A party')
+  @Describes('Get a party')
   @Answers('Party', PARTY)
   async one(@PathId('party') party: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
@@ -270,7 +273,11 @@ export class PartyController {
 
   @Post(':party/invitations')
   @ForLinkedPersons()
-  @Describes('Invite a representative of a party', 'The invitation’s code appears only in this answer.')
+  @Describes(
+    'Invite a representative of a party',
+    'The invitation’s code appears only in this response. Pass it on to the person, who accepts it with `POST ' +
+      '/invitations/{invitation}/acceptance`.',
+  )
   @Answers(InvitationAnswer)
   @Rejects('CommunityNotInForce', 'StewardRequired', 'PartyNotRegistered', 'InvalidTerm')
   async invite(
@@ -283,7 +290,7 @@ export class PartyController {
 
   @Delete(':party/representatives/:person')
   @ForLinkedPersons()
-  @Describes('Remove a representative')
+  @Describes('Remove a party’s representative')
   @Rejects('StewardRequired', 'NotRepresented')
   remove(@Command(RemoveRepresentative) command: RemoveRepresentative, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -301,7 +308,7 @@ export class PartyController {
 
   @Delete(':party/affiliates/:affiliate')
   @ForLinkedPersons()
-  @Describes('Remove an affiliate')
+  @Describes('Remove a party’s affiliate')
   @Rejects('StewardRequired', 'NotAffiliated')
   strikeOff(@Command(StrikeOffAffiliate) command: StrikeOffAffiliate, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -57,7 +57,7 @@ export class RoleController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Roles with their holders and terms',
+    'List roles, with their holders and terms',
     'For members. Others see their own only. Every member is a `member`: that role is not listed.',
   )
   @Answers('RoleHolder', HOLDER, 'page')

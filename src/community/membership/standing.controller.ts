@@ -146,7 +146,10 @@ export class StrikingController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Report that a member has died or moved away', 'Stewards only. A second steward must confirm it.')
+  @Describes(
+    'Report that a member has died or moved away',
+    'Stewards only. A second steward must confirm it. The member is struck off two weeks later.',
+  )
   @Rejects('StewardRequired', 'NotAMember', 'StrikingUnderWay')
   move(@Command(MoveStriking) command: MoveStriking, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -155,7 +158,7 @@ export class StrikingController {
   @Post('confirmation')
   @ForLinkedPersons()
   @Describes(
-    'Confirm that a member is gone',
+    'Confirm that a member has died or moved away',
     'The membership ends after two weeks, unless the member or a steward stops it.',
   )
   @Rejects('StewardRequired', 'NoStriking', 'AnotherSteward')
@@ -184,7 +187,7 @@ export class SuspensionOfMemberController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'A member’s suspension, with its appeal',
+    'Get a member’s suspension, with its appeal',
     'For members and the person concerned. Only officers and that person see an unconfirmed motion.',
   )
   @Answers('Suspension', SUSPENSION)
@@ -230,7 +233,7 @@ export class SuspensionOfMemberController {
 
   @Delete()
   @ForLinkedPersons()
-  @Describes('Lift a suspension', 'Only a steward who imposed it can lift it.')
+  @Describes('Lift a member’s suspension', 'Only a steward who imposed it can lift it.')
   @Rejects('NotSuspended', 'NotTheirSuspension')
   lift(@Command(LiftSuspension) command: LiftSuspension, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

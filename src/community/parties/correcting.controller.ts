@@ -11,8 +11,9 @@ export class PartyCorrectionController {
   @ForLinkedPersons()
   @Describes(
     'Correct a party’s name',
-    'For stewards; keepers can correct an outsider’s name too. If a protocol in force names the party, one steward ' +
-      'proposes the name and it takes effect when another sends the same name. Sending the present name drops a proposal.',
+    'For stewards; keepers can correct an outsider’s name too. If a protocol in force names the party, one ' +
+      'steward proposes the name and it takes effect when another sends the same name. Sending the current name ' +
+      'cancels the proposed change.',
   )
   @Rejects('PartyNotRegistered', 'StewardRequired', 'PartyRetired', 'NameUnchanged', 'AnotherSteward')
   rename(@Command(RenameParty) command: RenameParty, @Acting() acting: Acting) {

@@ -45,7 +45,7 @@ export class DisclosureController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Who has read confidential information',
+    'List who has read confidential information',
     'Newest first, with one entry per day. Auditors see everything. ' +
       'Others see entries about themselves, or can ask for a `matter` that concerns everyone.',
   )

@@ -110,7 +110,8 @@ export class InvitationController {
   @ForLinkedPersons()
   @Describes(
     'Invite a member',
-    'The invitation’s code appears only in this answer. Set `several` to get a code for a poster.',
+    'The invitation’s code appears only in this response. Pass it on to the person, who joins with `POST ' +
+      '/invitations/{invitation}/acceptance`. Set `several` to get a code that many people can use, as on a poster.',
   )
   @Answers(InvitationAnswer)
   @Rejects('CommunityNotInForce', 'StewardRequired')
@@ -121,7 +122,7 @@ export class InvitationController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Open invitations', 'Stewards, guardians and auditors see them all. Others see their own.')
+  @Describes('List open invitations', 'Stewards, guardians and auditors see them all. Others see their own.')
   @Answers('Invitation', INVITATION, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) filter: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
@@ -140,7 +141,7 @@ export class InvitationController {
   @HttpCode(200)
   @Public()
   @Describes(
-    'Read an invitation',
+    'Look up an invitation with its code',
     'Shows who is inviting you, and as what. The code goes in the body to keep it out of access logs.',
   )
   @Answers('InvitationPreview', READ)

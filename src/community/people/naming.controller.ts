@@ -31,7 +31,8 @@ export class NamingController {
   @ForLinkedPersons()
   @Describes(
     'Correct a person’s name',
-    'Your own. A steward can also correct the name of a member who came by a register and has no account.',
+    'You can correct your own name. A steward can also correct the name of a member who was imported from a ' +
+      'register and has no account.',
   )
   @Rejects('NotFound', 'PersonNotLinked', 'NotYourName')
   async correct(@Command(CorrectName) command: CorrectName, @Acting() acting: Acting, @Viewing() viewer: Viewer) {

@@ -52,7 +52,7 @@ export class RelinkingsController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Relinkings in progress',
+    'List relinkings in progress',
     'Stewards and guardians see them all. Others see their own, which they can stop until `effectiveAt`.',
   )
   @Answers('Relinking', RELINKING, 'page')
@@ -79,8 +79,9 @@ export class RelinkingController {
   @Post()
   @ForLinkedPersons()
   @Describes(
-    'Start linking a person to a new identity',
-    'A steward does this at the person’s request. The code to give them appears only in this answer.',
+    'Start restoring a person’s access with a new identity',
+    'This is called relinking. A steward starts it at the person’s request. The code to give them appears only ' +
+      'in this response. Next, the person claims their account with the code, and a second steward confirms it.',
   )
   @Answers(InvitationAnswer)
   @Rejects('StewardRequired', 'PersonNotLinked', 'RelinkingUnderWay', 'LetterNotNeeded')
@@ -115,8 +116,9 @@ export class RelinkingController {
   @ForLinkedPersons()
   @Describes(
     'Confirm a person’s new identity',
-    'A second steward does this after recognising the person. If there is none and the charter sets `recovery`, another member does. ' +
-      'It takes effect after that wait, or else seven days, unless the person or a steward stops it.',
+    'A second steward does this after recognising the person. If there is no second steward and the charter sets ' +
+      '`recovery`, another member does. The new identity takes over after the `recovery` period, or seven days if ' +
+      'none is set, unless the person or a steward stops it.',
   )
   @Rejects('StewardRequired', 'NoRelinking', 'AnotherSteward', 'AnotherMember')
   confirm(@Command(ConfirmRelinking) command: ConfirmRelinking, @Acting() acting: Acting) {

@@ -60,7 +60,7 @@ export class SignInController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Browsers you are signed in on')
+  @Describes('List the browsers you are signed in on')
   @Answers('SignedInDevice', device, 'list')
   list(@Viewing() { person }: Somebody) {
     return this.standing.devicesOf(person).map(({ identity: _identity, renewedAt: _renewedAt, ...shown }) => shown);

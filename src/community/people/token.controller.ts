@@ -81,7 +81,7 @@ export class TokenController {
   @Delete()
   @ForLinkedPersons()
   @Describes(
-    'End all your tokens',
+    'Revoke all your tokens',
     'Every token issued for you so far stops working at once, including the one that you send. Your browsers stay signed in.',
   )
   @Rejects('TokensFromElsewhere')

@@ -114,7 +114,10 @@ export class RegisterController {
 
   @Get('imports/:import')
   @ForLinkedPersons()
-  @Describes('An import that has not taken effect yet', 'Shows stewards what it would change, including the quorum.')
+  @Describes(
+    'Get a register import that has not taken effect yet',
+    'Shows stewards what it would change, including the quorum.',
+  )
   @Answers('RegisterImport', IMPORT)
   @Rejects('StewardRequired', 'NotFound')
   async underWay(@PathId('import') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
@@ -127,7 +130,7 @@ export class RegisterController {
   @Post('imports/:import/confirmation')
   @ForLinkedPersons()
   @Describes(
-    'Confirm an import',
+    'Confirm a register import',
     'More than half of the stewards, and at least three, must agree, counting the one who uploaded it. ' +
       'People become members when the objection period ends. No proposal can be frozen while they are being added.',
   )
@@ -138,7 +141,7 @@ export class RegisterController {
 
   @Post('imports/:import/rejection')
   @ForLinkedPersons()
-  @Describes('Reject an import', 'Any steward can do this until the people are added.')
+  @Describes('Reject a register import', 'Any steward can do this until the people are added.')
   @Rejects('CommunityNotInForce', 'StewardRequired', 'NoSuchImport')
   reject(@Command(RejectImport) command: RejectImport, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -147,7 +150,7 @@ export class RegisterController {
   @Get('imports/:import/persons')
   @ForLinkedPersons()
   @Describes(
-    'The people affected by an import',
+    'List the people affected by a register import',
     'Shows stewards who is new, renamed, missing or given a number, a thousand people at a time.',
   )
   @Answers('ImportedPersonPage', AFFECTED_PEOPLE)

@@ -115,7 +115,8 @@ export class ContainerController {
   @ForLinkedPersons()
   @Describes(
     'Offer a container',
-    'The protocols judge each lot. If one is refused, none is offered, and the refusal names that lot.',
+    'Each lot is checked against the protocols. If one is refused, none is offered, and the refusal names that ' +
+      'lot.',
   )
   @Rejects(
     'NoSuchContainer',
@@ -132,8 +133,9 @@ export class ContainerController {
   @Post(':container/offers/:offer/acceptance')
   @ForLinkedPersons()
   @Describes(
-    'Accept a container',
-    'For the recipient. The protocols now in force judge each lot, and all pass or none.',
+    'Accept the offer of a container',
+    'For the recipient. Each lot is checked against the protocols now in force. If one is refused, none changes ' +
+      'hands.',
   )
   @Rejects(
     ...ANSWER_REJECTIONS,
@@ -149,7 +151,7 @@ export class ContainerController {
 
   @Post(':container/offers/:offer/refusal')
   @ForLinkedPersons()
-  @Describes('Decline a container', 'For the recipient.')
+  @Describes('Decline the offer of a container', 'For the recipient.')
   @Rejects(...ANSWER_REJECTIONS, 'NotTheRecipient')
   decline(@Command(DeclineContainer) command: DeclineContainer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -165,7 +167,10 @@ export class ContainerController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Containers, newest first', 'Members see them all. Others see the containers they hold or are offered.')
+  @Describes(
+    'List containers',
+    'Newest first. Members see them all. Others see the containers they hold or are offered.',
+  )
   @Answers('Container', containerRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(containersView, at);
@@ -179,7 +184,7 @@ export class ContainerController {
 
   @Get(':container')
   @ForLinkedPersons()
-  @Describes('One container, with its lots')
+  @Describes('Get a container, with its lots')
   @Answers(
     'ContainerDetail',
     withProperties(containerRow, {

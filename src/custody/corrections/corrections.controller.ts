@@ -63,9 +63,11 @@ export class CorrectionsController {
   @ForLinkedPersons()
   @Describes(
     'Correct or strike out an intake, a write-off or a find',
-    'For keepers, and anyone acting for the party that held the lot then. It takes effect at once if you made the entry, nothing rests on it ' +
-      'and the change is within the charter’s `largeDifference`. Otherwise it waits for a second keeper: see the correction’s `state`. ' +
-      'A keeper or the receiver can also correct the weight of any accepted handover. That waits too. A town’s only officer never waits.',
+    'For keepers, and anyone acting for the party that held the lot at the time. The correction takes effect at ' +
+      'once if you made the entry, no later entry depends on it and the change is within the charter’s ' +
+      '`largeDifference`. Otherwise it waits for a second keeper: see its `state`. A keeper or the receiver can ' +
+      'also correct the weight of any accepted handover, which needs a second keeper too. If the community has ' +
+      'only one officer, their corrections never wait.',
   )
   @Rejects(
     'NoSuchLot',
@@ -107,7 +109,7 @@ export class CorrectionsController {
   @Get('lots/:lot/entries')
   @ForLinkedPersons()
   @Describes(
-    'A lot’s entries that can be corrected',
+    'List a lot’s entries that can be corrected',
     'Its intake, arrivals, write-offs and finds, and the loads that went into it. Newest first.',
   )
   @Answers('LotEntry', entryRow, 'page')
@@ -123,7 +125,7 @@ export class CorrectionsController {
 
   @Get('corrections')
   @ForLinkedPersons()
-  @Describes('Corrections', 'Newest first. Members see them all. Others see those that concern them.')
+  @Describes('List corrections of entries', 'Newest first. Members see them all. Others see those that concern them.')
   @Answers('Correction', correctionRow, 'page')
   async list(
     @Reading() at: Reading,
@@ -136,7 +138,7 @@ export class CorrectionsController {
 
   @Get('corrections/:correction')
   @ForLinkedPersons()
-  @Describes('One correction')
+  @Describes('Get a correction')
   @Answers('Correction', correctionRow)
   async one(
     @PathId('correction', 'The correction’s id.') id: string,

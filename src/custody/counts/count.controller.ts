@@ -81,8 +81,9 @@ export class StockCountController {
   @Post(':count/lots/:lot/confirmation')
   @ForLinkedPersons()
   @Describes(
-    'Confirm a count that differs widely from the books',
-    'For another keeper, or a steward if there is none. Whatever late entries and corrections have not explained is booked.',
+    'Confirm a large difference between a count and the books',
+    'For a keeper who did not do the count, or a steward if there is none. The part of the difference that late ' +
+      'entries and corrections have not explained is booked as lost or found.',
   )
   @Rejects('NoDifferenceWaiting', 'MayNotReviewCount', 'CountTooOld', 'AlreadyOffered', 'HeldInTrust')
   confirm(@Command(ConfirmCountedLot) command: ConfirmCountedLot, @Acting() acting: Acting) {
@@ -92,7 +93,7 @@ export class StockCountController {
   @Post(':count/lots/:lot/dismissal')
   @ForLinkedPersons()
   @Describes(
-    'Dismiss a large difference',
+    'Dismiss a large difference between a count and the books',
     'For the person who counted, and anyone who could confirm it. The books stay as they are.',
   )
   @Rejects('NoDifferenceWaiting', 'MayNotReviewCount')
@@ -102,7 +103,7 @@ export class StockCountController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Counts of stock, newest first', 'Members see them all. Others see their own.')
+  @Describes('List stock counts', 'Newest first. Members see them all. Others see their own.')
   @Answers('StockCount', countRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(stockCountsView, at);
@@ -111,7 +112,7 @@ export class StockCountController {
 
   @Get(':count')
   @ForLinkedPersons()
-  @Describes('One count of stock, compared with the books')
+  @Describes('Get a stock count, compared with the books')
   @Answers(
     'StockCountDetail',
     withProperties(countRow, { lots: { type: 'array', items: lineRow, description: 'The lots that were counted.' } }),

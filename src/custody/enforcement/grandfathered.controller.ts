@@ -44,7 +44,7 @@ export class GrandfatheredController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Holdings that predate a protocol forbidding them',
+    'List holdings that predate a protocol forbidding them',
     'Members see them all. Others see those of the parties they represent.',
   )
   @Answers('GrandfatheredHolding', row, 'page')

@@ -122,7 +122,7 @@ export class PreviewController {
   @Get('preview')
   @ForLinkedPersons()
   @Describes(
-    'Try a proposal’s clauses on recent activity',
+    'Preview what a proposal’s clauses would have refused',
     'For members. Checks recent intakes, requests, offers and acceptances against the clauses, each as things stood at the time.',
   )
   @Answers('ProposalPreview', previewAnswer)

@@ -10,8 +10,9 @@ export class DifferenceController {
   @Post(':lot/offers/:transfer/explanation')
   @ForLinkedPersons()
   @Describes(
-    'Answer for a difference',
-    'For the giver, when what arrived differs from the offer by more than the tolerance. The answer changes no quantity.',
+    'Explain a difference between what was offered and what arrived',
+    'For the giver, when the difference is more than 2%, or the lot is counted in pieces. The explanation ' +
+      'changes no quantity.',
   )
   @Rejects('NoOpenDifference', 'NotTheGiver', 'InAnotherName')
   explain(@Command(ExplainDifference) command: ExplainDifference, @Acting() acting: Acting) {

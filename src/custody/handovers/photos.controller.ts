@@ -9,7 +9,10 @@ export class ArrivalPhotosController {
 
   @Post(':lot/offers/:transfer/evidence')
   @ForLinkedPersons()
-  @Describes('Add photos of a load', 'For the receiver, after accepting it. File the photos as evidence first.')
+  @Describes(
+    'Add photos of a load',
+    'For the receiver, after accepting it. Upload the photos with `POST /evidence` first.',
+  )
   @Rejects('NotYourArrival', 'InAnotherName', 'EvidenceNotFiled', 'PhotoAttachedAlready', 'TooManyPhotos')
   add(@Command(AddArrivalPhotos) command: AddArrivalPhotos, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -25,7 +25,8 @@ export class HeapsController {
   @ForLinkedPersons()
   @Describes(
     'Split parts off a lot',
-    'For its holder. The lot keeps its id. `id` names the first part, and the events name them all.',
+    'For its holder. The lot keeps its id. Each part becomes a new lot: the response’s `id` is the first, and ' +
+      'its events name them all.',
   )
   @Rejects(...HOLDER_REJECTIONS, ...AMOUNT_REJECTIONS, 'NotEnoughInLot', 'NotInLotThen', 'NothingWouldStay')
   split(@Command(SplitLot) command: SplitLot, @Acting() acting: Acting) {
@@ -57,9 +58,10 @@ export class HeapsController {
   @Post(':lot/write-offs')
   @ForLinkedPersons()
   @Describes(
-    'Record material as used up, disposed of, lost or taken',
-    'For its holder, or its owner while it is on loan. To use or dispose of it you must also act for its owner, unless a facility holds it for the community. ' +
-      'A part that was taken becomes a lot of its own, named by `id`.',
+    'Write off material as used up, disposed of, lost or stolen',
+    'For its holder, or its owner while it is on loan. To use or dispose of it you must also act for its owner, ' +
+      'unless a facility holds it for the community. If only part of the lot was stolen (`taken`), that part ' +
+      'becomes a new lot, whose `id` is in the response.',
   )
   @Rejects(
     ...HOLDER_REJECTIONS,
@@ -90,7 +92,7 @@ export class HeapsController {
   @Post(':lot/recoveries')
   @ForLinkedPersons()
   @Describes(
-    'Record that taken material has come back',
+    'Record that stolen material has come back',
     'For the holder it was taken from. Protocols apply as they do to an intake.',
   )
   @Rejects(...HOLDER_REJECTIONS, ...AMOUNT_REJECTIONS, ...INCREASE_REJECTIONS, 'NothingIsMissing', 'MoreThanWasTaken')

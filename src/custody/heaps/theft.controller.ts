@@ -34,7 +34,10 @@ export class TheftController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Material taken without right', 'Newest first. Members see it all. Others see what they owned or held.')
+  @Describes(
+    'List thefts of material',
+    'Newest first. Members see them all. Others see thefts of what they owned or held.',
+  )
   @Answers('Theft', theftRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(heapsView, at);

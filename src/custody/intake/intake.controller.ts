@@ -68,8 +68,9 @@ export class IntakeController {
   @ForLinkedPersons()
   @Describes(
     'Take in a load',
-    'For keepers, and for anyone acting for the member or facility that holds it. The answer’s `id` is the load’s lot. ' +
-      'Over 40 t net, or over a hundred times the median of the material’s last 15 loads, it needs `confirmed`.',
+    'For keepers, and for anyone acting for the member or facility that holds the load. The `id` in the response ' +
+      'is the load’s lot. Set `confirmed` if the load is over 40 t net, or over a hundred times the median of the ' +
+      'material’s last 15 loads.',
   )
   @Rejects(
     'ImprobableLoad',
@@ -99,7 +100,10 @@ export class IntakeController {
 
   @Post('tares')
   @ForRoles('keeper', 'steward')
-  @Describes('Record the empty weight of a container or vehicle', 'It replaces an earlier one of the same name.')
+  @Describes(
+    'Record a tare: the empty weight of a container or vehicle',
+    'It replaces an earlier tare of the same name.',
+  )
   @Rejects('TareNeedsMass', 'NothingThere', 'PiecesAreWhole')
   recordTare(@Command(RecordTare) command: RecordTare, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -115,7 +119,7 @@ export class IntakeController {
 
   @Get('tares')
   @ForRoles('member')
-  @Describes('Empty weights of containers and vehicles')
+  @Describes('List tares: the empty weights of containers and vehicles')
   @Answers('Tare', tareRow, 'page')
   async tares(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(yardView, at);
@@ -124,7 +128,11 @@ export class IntakeController {
 
   @Post('open-matters')
   @ForRoles('member')
-  @Describes('Record that material moved although its entry was refused', 'It changes no quantity.')
+  @Describes(
+    'Record that material moved although its entry was refused',
+    'Use this if the service refused an entry, but the material moved anyway. It opens a matter for a keeper or ' +
+      'steward to resolve, and changes no quantity.',
+  )
   @Rejects('NotInTheCatalogue', 'NotHappenedYet')
   openMatter(@Command(OpenMatter) command: OpenMatter, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -132,7 +140,7 @@ export class IntakeController {
 
   @Post('open-matters/:matter/resolution')
   @ForRoles('keeper', 'steward')
-  @Describes('Resolve an open matter', 'Put the books right first, then say here what was done.')
+  @Describes('Resolve an open matter', 'Correct the books first, then say here what was done.')
   @Rejects('NoSuchMatter', 'MatterResolvedAlready')
   resolveMatter(@Command(ResolveMatter) command: ResolveMatter, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -140,7 +148,7 @@ export class IntakeController {
 
   @Get('open-matters')
   @ForRoles('member')
-  @Describes('Refused entries whose material moved anyway', 'Oldest first.')
+  @Describes('List open matters: refused entries whose material moved anyway', 'Oldest first.')
   @Answers('Matter', matterRow, 'page')
   async matters(@Reading() at: Reading, @Listing(MatterListing) { cursor, limit, state = 'open' }: MatterListing) {
     const { position, tables } = await this.views.read(yardView, at);

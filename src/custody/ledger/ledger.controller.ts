@@ -110,9 +110,10 @@ export class LedgerController {
   @Get('lots/:lot/trace')
   @ForLinkedPersons()
   @Describes(
-    'Where a lot came from, and where it went',
-    'Covers everything that was ever in the lot. What leaves a lot comes from all that is in it at that moment, in proportion. ' +
-      'Runs pass material on in proportion to mass. Outsiders see only the stretch in which they owned or held it.',
+    'Trace where a lot came from, and where it went',
+    'Covers everything that was ever in the lot. Material that leaves a lot is taken to come proportionally from ' +
+      'everything in it at that moment. Runs pass material on in proportion to mass. Outsiders see only the period ' +
+      'in which they owned or held it.',
   )
   @Answers('LotTrace', TRACE)
   @Rejects('TraceTooLarge')
@@ -124,8 +125,9 @@ export class LedgerController {
   @Get('ledger')
   @ForLinkedPersons()
   @Describes(
-    'Whether it adds up, by material, owner and dimension',
-    'intake + found + received + made = held + used + disposed + given + lost + taken. Members see every account, and others their own.',
+    'Get the ledger’s balance by material, owner and unit',
+    'The books add up when intake + found + received + made = held + used + disposed + given + lost + taken. ' +
+      'Members see every account, and others their own.',
   )
   @Answers('LedgerAccount', ACCOUNT, 'page')
   async accounts(
@@ -145,9 +147,10 @@ export class LedgerController {
   @Get('movements')
   @ForLinkedPersons()
   @Describes(
-    'Every change to a lot’s quantity, owner, holder or place',
-    'Newest first or, with `from`, `to` or `measure`, latest `day` first. A split or merge has an entry for each of its two lots. ' +
-      'With `measure`, a correction has a row for each amount that it counts. Members see every entry, and others those that name them.',
+    'List changes to lots’ quantities, owners, holders and places',
+    'Newest first. With `from`, `to` or `measure`, they are ordered by `day`, latest first. A split or merge has ' +
+      'an entry for each of its two lots. With `measure`, a correction has a row for each amount that it counts. ' +
+      'Members see every entry, and others those that name them.',
   )
   @Answers('Movement', ENTRY, 'page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
@@ -165,7 +168,7 @@ export class LedgerController {
 
   @Get('lots/:lot/epcis')
   @ForLinkedPersons()
-  @Describes('A lot’s history as EPCIS 2.0', AS_EPCIS)
+  @Describes('Export a lot’s history as EPCIS 2.0', AS_EPCIS)
   @Answers('EpcisDocument', EPCIS)
   @Rejects('HistoryTooLong')
   ofLot(
@@ -179,7 +182,7 @@ export class LedgerController {
 
   @Get('parties/:party/epcis')
   @ForLinkedPersons()
-  @Describes('The history of all that a party has owned or held, as EPCIS 2.0', AS_EPCIS)
+  @Describes('Export the history of everything a party has owned or held as EPCIS 2.0', AS_EPCIS)
   @Answers('EpcisDocument', EPCIS)
   @Rejects('HistoryTooLong')
   ofParty(

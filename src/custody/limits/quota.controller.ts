@@ -57,7 +57,7 @@ export class QuotaController {
   @Get('quotas')
   @ForLinkedPersons()
   @Describes(
-    'Quotas in force, and how much of each is left',
+    'List the quotas in force, and how much of each is left',
     'Members see them all. Others see the quotas available to the parties they represent.',
   )
   @Answers('Quota', quota, 'page')
@@ -70,7 +70,7 @@ export class QuotaController {
   @Get('shares')
   @ForLinkedPersons()
   @Describes(
-    'Shares of the intake, and how much of each is left',
+    'List shares of the intake, and how much of each is left',
     'Members see them all. Others see those of the parties they represent.',
   )
   @Answers('Share', share, 'page')

@@ -72,7 +72,10 @@ export class ReportController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Reports, newest first', 'Members see them all. Others see those of the parties they represent.')
+  @Describes(
+    'List the reports filed under a clause',
+    'Newest first. Members see them all. Others see those of the parties they represent.',
+  )
   @Answers('Report', report, 'page')
   async list(
     @Reading() at: Reading,
@@ -86,8 +89,8 @@ export class ReportController {
   @Get('due')
   @ForLinkedPersons()
   @Describes(
-    'Reports due, overdue ones first',
-    'Up to 500. Members see them all. Others see those of the parties they represent.',
+    'List the reports that are due',
+    'Overdue ones first, up to 500. Members see them all. Others see those of the parties they represent.',
   )
   @Answers('DueReport', duty, 'page')
   async due(@Reading() at: Reading, @Viewing() viewer: Viewer) {

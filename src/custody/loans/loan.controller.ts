@@ -46,7 +46,7 @@ export class LoanController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('What is on loan, oldest first', 'Members see every loan. Others see those that they are a party to.')
+  @Describes('List lots on loan', 'Oldest first. Members see every loan. Others see those that they are a party to.')
   @Answers('Loan', loanRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(loansView, at);
@@ -56,7 +56,7 @@ export class LoanController {
   @Post(':lot/return')
   @ForLinkedPersons()
   @Describes(
-    'Record that a loan came back',
+    'Record the return of a loan',
     'For keepers. The lot goes back to its lender in one step, and the transfer’s `enteredFor` names who did not confirm it. ' +
       'Every clause applies. Under a two-person clause the lot stays on offer until the second person confirms. ' +
       'A loan that was never accepted is withdrawn. A lent part is merged back into its lot where that is possible.',

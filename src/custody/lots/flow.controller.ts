@@ -50,7 +50,7 @@ export class FlowController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Where the stock came from, and who holds it', 'For members. For the figures of a period, use `/series`.')
+  @Describes('Get the stock by source and by holder', 'For members. For the figures of a period, use `/series`.')
   @Answers('Flows', FLOWS)
   @Rejects('MembersOnly')
   async all(@Reading() at: Reading, @Viewing() viewer: Viewer) {

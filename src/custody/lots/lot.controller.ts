@@ -118,7 +118,10 @@ export class LotController {
   @ForLinkedPersons()
   @Describes(
     'Register a lot',
-    'For keepers, and for anyone acting for the custodian if that is the community, a member or a facility.',
+    'A lot is a quantity of one material, with an owner and a custodian, who holds it. For keepers, and for ' +
+      'anyone acting for the custodian if that is the community, a member or a facility. The material must be in ' +
+      'the catalogue: see `POST /materials`. To record a load with a tare, or add it to a heap, use `POST ' +
+      '/intakes`.',
   )
   @Rejects(
     'MayNotTakeIn',
@@ -140,8 +143,9 @@ export class LotController {
   @ForLinkedPersons()
   @Describes(
     'Offer a lot, or part of it',
-    'You must act for the holder to offer custody, and also for the owner to offer ownership. ' +
-      'An offer that a protocol denies is refused and recorded.',
+    'You must act for the holder to offer custody, and also for the owner to offer ownership. An offer that a ' +
+      'protocol denies is refused and recorded. Otherwise the recipient accepts it next, with `POST ' +
+      '/lots/{lot}/offers/{transfer}/acceptance`, or declines it.',
   )
   @Rejects(
     'NoSuchLot',
@@ -181,9 +185,10 @@ export class LotController {
   @Post(':lot/offers/:transfer/acceptance')
   @ForLinkedPersons()
   @Describes(
-    'Accept an offer',
-    'For the recipient. A difference from the amount offered is booked on the giver’s side. Above 2%, or by any number of pieces, it waits for ' +
-      'the giver’s answer. If a protocol now in force denies the transfer, it is recorded as a refused request.',
+    'Accept the offer of a lot',
+    'For the recipient. If the amount that arrived differs from the offer, the difference is booked to the ' +
+      'giver. If it is more than 2%, or the lot is counted in pieces, the giver is asked to explain it. If a ' +
+      'protocol now in force denies the transfer, the acceptance is refused and recorded as a refused request.',
   )
   @Rejects(
     'NoSuchLot',
@@ -235,7 +240,7 @@ export class LotController {
 
   @Post(':lot/offers/:transfer/refusal')
   @ForLinkedPersons()
-  @Describes('Decline an offer', 'For the recipient.')
+  @Describes('Decline the offer of a lot', 'For the recipient.')
   @Rejects('NoSuchLot', 'NoSuchOffer', 'NotTheRecipient', 'InAnotherName', 'LotIsPacked')
   decline(@Command(DeclineOffer) command: DeclineOffer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -244,8 +249,9 @@ export class LotController {
   @Post(':lot/offers/:transfer/withdrawal')
   @ForLinkedPersons()
   @Describes(
-    'Withdraw an offer',
-    'For the lot’s holder, or for its owner if it was offered to its holder. Any keeper can withdraw a recorded handover that still waits.',
+    'Withdraw the offer of a lot',
+    'For the lot’s holder, or for its owner if it was offered to its holder. Any keeper can withdraw a recorded ' +
+      'handover that is still waiting for confirmation.',
   )
   @Rejects('NoSuchLot', 'NoSuchOffer', 'NotTheCustodian', 'NotTheOwner', 'InAnotherName', 'LotIsPacked')
   withdraw(@Command(WithdrawOffer) command: WithdrawOffer, @Acting() acting: Acting) {
@@ -255,7 +261,7 @@ export class LotController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Lots, with their owners, holders and locations',
+    'List or search lots, with their owners, holders and locations',
     'Members see them all. Others see the lots they own, hold or are offered. Oldest first; search results are newest first.',
   )
   @Answers('Lot', lotRow, 'counted page')
@@ -277,7 +283,7 @@ export class LotController {
   @Get('overdue')
   @ForLinkedPersons()
   @Describes(
-    'Lots that have stayed too long',
+    'List lots that have stayed with their holder too long',
     'The most overdue first, up to 500. Members see them all. Others see the lots they own, hold or are offered.',
   )
   @Answers('Lot', lotRow, 'counted page')
@@ -288,7 +294,7 @@ export class LotController {
 
   @Get(':lot')
   @ForLinkedPersons()
-  @Describes('One lot')
+  @Describes('Get a lot, with its owner, holder and location')
   @Answers('LotDetail', withProperties(lotRow, { may: LOT_MAY }))
   async one(@PathId('lot') lot: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
@@ -323,7 +329,7 @@ export class BalanceController {
   @ForLinkedPersons()
   @ForAccessKeys('read')
   @Describes(
-    'How much of each material there is, in kilograms',
+    'Get the stock of each material, in kilograms',
     'Lots not measured by mass are listed separately, and never converted. A read key can filter only by `material`.',
   )
   @Answers('Balances', {

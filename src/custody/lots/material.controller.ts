@@ -53,7 +53,7 @@ export class MaterialController {
   @Get()
   @Public()
   @ForAccessKeys('read')
-  @Describes('The catalogue of materials')
+  @Describes('List the materials in the catalogue')
   @Answers('Material', materialRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
@@ -62,7 +62,7 @@ export class MaterialController {
 
   @Get(':material')
   @Public()
-  @Describes('One material, by its code')
+  @Describes('Get a material by its code')
   @Answers('Material', materialRow)
   async one(@PathId('material') material: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(materialCustodyView, at);

@@ -71,7 +71,10 @@ export class RequestController {
   @ForLinkedPersons()
   @Describes(
     'Request a lot, or an amount of a material',
-    'For representatives of a registered party. A request that a protocol denies is refused and recorded.',
+    'For representatives of a registered party. If a protocol denies the request, it is refused with ' +
+      '`DeniedByProtocol` and recorded: from an outside party, that is a siphon attempt. Otherwise the holder ' +
+      'answers next, by declining it or by making an offer with `POST /lots/{lot}/offers` that names it in ' +
+      '`request`.',
   )
   @Rejects('MayNotRequest', 'InAnotherName', 'NoSuchLot', 'HeldAlready', 'DeniedByProtocol', 'DeniedByBarrier')
   @Rejects('LotIsEmpty', 'AskForLotOrMaterial', 'NotInTheCatalogue', 'NothingThere', 'PiecesAreWhole')
@@ -82,8 +85,9 @@ export class RequestController {
   @Post(':request/refusal')
   @ForLinkedPersons()
   @Describes(
-    'Decline a request',
-    'For the lot’s holder, or a keeper if no lot is named. To grant it, make an offer that names it.',
+    'Decline a request for material',
+    'For the lot’s holder, or a keeper if no lot is named. To grant a request instead, make an offer that names ' +
+      'it in `request`.',
   )
   @Rejects('NoSuchRequest', 'NotTheCustodian', 'InAnotherName', 'RequestSettled', 'RequestBeingAnswered')
   decline(@Command(DeclineRequest) command: DeclineRequest, @Acting() acting: Acting) {
@@ -92,7 +96,7 @@ export class RequestController {
 
   @Post(':request/withdrawal')
   @ForLinkedPersons()
-  @Describes('Withdraw a request', 'For representatives of the party that made it.')
+  @Describes('Withdraw a request for material', 'For representatives of the party that made it.')
   @Rejects('NoSuchRequest', 'MayNotRequest', 'InAnotherName', 'RequestSettled', 'RequestBeingAnswered')
   withdraw(@Command(WithdrawRequest) command: WithdrawRequest, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -101,8 +105,9 @@ export class RequestController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Requests and what became of them, newest first',
-    'Members see them all. Others see their own, and those for lots they hold.',
+    'List requests for material, and what became of them',
+    'Newest first. Members see them all. Others see their own, and those for lots they hold. Requests that a ' +
+      'protocol denied are at `/refused-requests`.',
   )
   @Answers('MaterialRequest', requestRow, 'counted page')
   async list(
@@ -122,7 +127,7 @@ export class RequestController {
 
   @Get(':request')
   @ForLinkedPersons()
-  @Describes('One request')
+  @Describes('Get a request for material')
   @Answers('MaterialRequest', requestRow)
   async one(@PathId('request') request: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);

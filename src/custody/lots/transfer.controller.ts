@@ -72,8 +72,8 @@ export class TransferController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Offers and what became of them, newest first',
-    'Members see them all. Others see the transfers they are a party to.',
+    'List transfers: offers and what became of them',
+    'Newest first. Members see them all. Others see the transfers they are a party to.',
   )
   @Answers('Transfer', transferRow, 'counted page')
   async list(
@@ -94,7 +94,7 @@ export class TransferController {
   @Get('unexplained')
   @ForLinkedPersons()
   @Describes(
-    'Transfers with a difference that the giver has yet to answer for',
+    'List transfers with a difference that the giver has yet to explain',
     'Oldest first. Members see them all. Others see their own.',
   )
   @Answers('Transfer', transferRow, 'counted page')
@@ -114,7 +114,7 @@ export class TransferController {
 
   @Get(':transfer')
   @ForLinkedPersons()
-  @Describes('One transfer')
+  @Describes('Get a transfer')
   @Answers('Transfer', transferRow)
   async one(@PathId('transfer') transfer: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);

@@ -44,7 +44,7 @@ export class PlaceController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Places where material is kept', 'Members see them all. Others see their own.')
+  @Describes('List the places where material is kept', 'Members see them all. Others see their own.')
   @Answers('Place', placeRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustodyView, at);

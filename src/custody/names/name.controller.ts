@@ -11,8 +11,8 @@ export class CustodyNamesController {
   @ForLinkedPersons()
   @Describes(
     'Correct a material’s name',
-    'For keepers and stewards. If a protocol in force names the material, a steward proposes the name and another steward sends the same ' +
-      'name again. Sending the present name drops the proposal.',
+    'For keepers and stewards. If a protocol in force names the material, a steward proposes the name and ' +
+      'another steward sends the same name again. Sending the current name cancels the proposed change.',
   )
   @Rejects('MayNotRename', 'NotInTheCatalogue', 'StewardRequired', 'AnotherSteward', 'NameUnchanged', 'NameTaken')
   renameMaterial(@Command(RenameMaterial) command: RenameMaterial, @Acting() acting: Acting) {
@@ -32,7 +32,10 @@ export class CustodyNamesController {
 
   @Put('lots/:lot/source')
   @ForLinkedPersons()
-  @Describes('Correct a load’s source', 'For keepers and the person who entered it. Parts that were split off follow.')
+  @Describes(
+    'Correct a load’s source',
+    'For keepers and the person who entered it. Parts that were split off get the new source too.',
+  )
   @Rejects('MayNotCorrectSource', 'NotALoad', 'NameUnchanged')
   correctSource(@Command(CorrectSource) command: CorrectSource, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -40,7 +40,7 @@ export class TicketFileController {
   @TakesFile()
   @TriesFile()
   @Describes(
-    'Take in a file of tickets',
+    'Import a file of weighbridge tickets',
     'Keepers only. Send a CSV or .xlsx file from a weighbridge or a spreadsheet. Each new ticket becomes a lot, which can go into a `heap`. ' +
       'Nothing is recorded while the file has `faults` or leaves `questions` open: the refusal lists them by line, and each question ' +
       'names the parameter that answers it. A dry run lists the intakes and columns. Once recording has begun, it finishes even after a crash. ' +
@@ -100,7 +100,7 @@ export class TicketFileController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Files of tickets that were taken in',
+    'List imported files of tickets',
     'Newest first, with their progress and skipped lines. Only members see any.',
   )
   @Answers('TicketFile', FILE_ROW, 'page')
@@ -115,7 +115,7 @@ export class TicketFileController {
   @Get(':file/tickets')
   @ForLinkedPersons()
   @Describes(
-    'The tickets recorded from a file',
+    'List the tickets recorded from a file',
     'For members. Amounts are as the file had them, without later corrections.',
   )
   @Answers('Ticket', TICKET_ROW, 'page')

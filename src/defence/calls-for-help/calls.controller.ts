@@ -61,8 +61,9 @@ export class CallsController {
   @ForLinkedPersons()
   @Describes(
     'Call for help',
-    'Any member can call for help with an open incident or a voted rally, and organisers with their gathering. ' +
-      'The call’s organisers are that member, and all stewards and keepers. Read the call to get its link.',
+    'Any member can call for help with an open incident or a rally called by a vote. A gathering’s organisers ' +
+      'can call for help with it. You become an organiser of the call, along with all stewards and keepers. Next, ' +
+      'get the link to share with `GET /calls-for-help/{call}`.',
   )
   @Rejects(
     'MayNotCallForHelp',
@@ -110,7 +111,7 @@ export class CallsController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Calls for help', 'For members. Newest first, including those that have ended.')
+  @Describes('List calls for help', 'For members. Newest first, including those that have ended.')
   @Answers('CallForHelp', callRow, 'page')
   @Rejects('MembersOnly')
   async list(
@@ -126,7 +127,7 @@ export class CallsController {
 
   @Get(':call')
   @ForLinkedPersons()
-  @Describes('One call for help, with its link and its pledges', 'For members.')
+  @Describes('Get a call for help, with its link and its pledges', 'For members.')
   @Answers('CallForHelpDetail', callWithPledges)
   @Rejects('MembersOnly')
   async one(@PathId('call', 'The call’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {

@@ -42,7 +42,7 @@ export class CallLinkController {
 
   @Get()
   @Public()
-  @Describes('A call for help, by its link', 'Shows only the needs and what the organiser wrote.')
+  @Describes('Get a call for help by its shared link', 'Shows only the needs and what the organiser wrote.')
   @Answers('HelpBoard', board)
   @Rejects('NoSuchCall')
   async board(@CallIdParam() call: string, @LinkCodeParam() code: string, @Reading() at: Reading) {
@@ -53,7 +53,7 @@ export class CallLinkController {
 
   @Post('pledges')
   @Public()
-  @Describes('Pledge help', `For anybody with the link. One address can pledge ${PLEDGES_AN_HOUR} times an hour.`)
+  @Describes('Pledge help', `For anybody with the link. One IP address can pledge ${PLEDGES_AN_HOUR} times an hour.`)
   @Answers(PledgeAnswer)
   @Rejects(
     'NoSuchCall',
@@ -77,7 +77,7 @@ export class CallLinkController {
 
   @Get('pledges/:receipt')
   @Public()
-  @Describes('Your pledge, by its receipt')
+  @Describes('Get your pledge by its receipt')
   @Answers('OwnPledge', ownPledge)
   @Rejects('NoSuchPledge')
   async own(

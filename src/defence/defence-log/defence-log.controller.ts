@@ -49,8 +49,9 @@ export class RefusedRequestController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Refused requests, newest first',
-    'A party’s own requests and acceptances that a protocol denied. Members see all; a party sees its own.',
+    'List refused requests and siphon attempts',
+    'Requests and acceptances that a protocol or a barrier denied, newest first. Those of outside parties are ' +
+      'siphon attempts: use `outsiders` to list only these. Members see them all, and a party sees its own.',
   )
   @Answers('RefusedRequest', namedRefusal, 'counted page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
@@ -80,7 +81,7 @@ export class RefusedRequestController {
 
   @Get(':attempt')
   @ForLinkedPersons()
-  @Describes('One refused request, with the clauses that denied it')
+  @Describes('Get a refused request, with the clauses that denied it')
   @Answers('RefusedRequest', namedRefusal)
   async one(@PathId('attempt') attempt: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(defenceLogView, at);
@@ -100,8 +101,8 @@ export class DeniedOfferController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Offers that a protocol denied, newest first',
-    'For members. A denied offer is not held against its intended recipient.',
+    'List offers that a protocol denied',
+    'For members. Newest first. A denied offer is not held against its intended recipient.',
   )
   @Answers('DeniedOffer', deniedRow, 'page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
@@ -125,7 +126,10 @@ export class DefenceLogController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('The defence log at a glance', 'The newest of each kind; their own routes have the rest.')
+  @Describes(
+    'Get the latest refused requests, denied offers and sabotage reports',
+    'For the full lists, use `/refused-requests`, `/denied-offers` and `/sabotage`.',
+  )
   @Answers('DefenceLog', {
     type: 'object',
     properties: {

@@ -54,8 +54,9 @@ export class EvidenceController {
   @ForLinkedPersons()
   @TakesFile()
   @Describes(
-    'File evidence',
-    'Members only. Send the file as the body. If anyone has filed it before, you get the original record.',
+    'Upload an evidence file',
+    'Members only. Send the file as the body, then use the `hash` in the response to refer to it. If anyone has ' +
+      'uploaded the same file before, you get the original record.',
   )
   @Answers(FiledEvidence)
   @Rejects('MayNotFileEvidence', 'MediaTypeNotTaken', 'EvidenceEmpty', 'EvidenceIncomplete', 'EvidenceStoreUnavailable')
@@ -69,7 +70,7 @@ export class EvidenceController {
 
   @Get(':hash')
   @ForLinkedPersons()
-  @Describes('An evidence file, by the hash of its content')
+  @Describes('Download an evidence file by its hash')
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
   @Rejects('EvidenceStoreUnavailable')
   @Header('cache-control', 'private, no-cache')
@@ -86,7 +87,7 @@ export class EvidenceController {
   @Get(':hash/picture')
   @ForLinkedPersons()
   @Describes(
-    'A photo without its GPS position',
+    'Download a photo without its GPS position',
     'A copy of a JPEG, PNG or WebP file of up to 64 MiB, with no metadata but its orientation and colours. Pages show this copy. Its hash differs from the original’s.',
   )
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })

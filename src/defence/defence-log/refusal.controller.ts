@@ -73,9 +73,9 @@ export class RefusalController {
   @Get(':refusal')
   @ForLinkedPersons()
   @Describes(
-    'Why was this refused?',
-    'Explains a recorded refusal: the rule, the clauses as they stood, and what would have been needed. ' +
-      'For members and the party concerned.',
+    'Get the explanation of a recorded refusal',
+    'Gives the rule, the clauses as they stood, and the conditions under which they would have allowed it. Pass ' +
+      'the `position` that came with the refusal. For members and the party concerned.',
   )
   @Answers('RecordedRefusal', refusal)
   async why(

@@ -86,7 +86,7 @@ export class GatheringsController {
 
   @Post(':gathering/announcements')
   @ForLinkedPersons()
-  @Describes('Post an announcement', 'For the organisers. It appears above the programme.')
+  @Describes('Post an announcement for a gathering', 'For the organisers. It appears above the programme.')
   @Rejects(...NOT_ORGANISING, 'TooManyAnnouncements')
   announce(@Command(PostAnnouncement) command: PostAnnouncement, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -102,7 +102,7 @@ export class GatheringsController {
 
   @Get()
   @Public()
-  @Describes('Gatherings', 'The most recently planned first, including past and cancelled ones.')
+  @Describes('List gatherings', 'The most recently planned first, including past and cancelled ones.')
   @Answers('Gathering', gatheringRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(gatheringsView, at);
@@ -114,7 +114,7 @@ export class GatheringsController {
 
   @Get(':gathering')
   @Public()
-  @Describes('One gathering, with what is on now and next')
+  @Describes('Get a gathering, with what is on now and next')
   @Answers('Gathering', gatheringRow)
   async one(@GatheringIdParam() id: string, @Reading() at: Reading) {
     const { position, gathering } = await this.readGathering(id, at);
@@ -123,7 +123,7 @@ export class GatheringsController {
 
   @Get(':gathering/calendar')
   @Public()
-  @Describes('A gathering as a calendar entry', 'In iCalendar format. Subscribe to it to get changes, too.')
+  @Describes('Get a gathering as a calendar entry', 'In iCalendar format. Subscribe to it to get changes, too.')
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
   async calendar(@GatheringIdParam() id: string, @Reading() at: Reading) {
     const { position, gathering } = await this.readGathering(id, at);
@@ -142,7 +142,7 @@ export class GatheringsController {
   @Get(':gathering/material')
   @ForLinkedPersons()
   @Describes(
-    'The material that came in, went out and was refused at a gathering',
+    'Get the material that came in, went out and was refused at a gathering',
     'For members. Covers what was recorded at its site between its start and its end.',
   )
   @Answers('GatheringMaterial', materialReport)

@@ -98,7 +98,10 @@ export class IncidentsController {
 
   @Post(':incident/notes')
   @ForLinkedPersons()
-  @Describes('Add words or photos to an incident', 'For members. File any photos first. The text is stored encrypted.')
+  @Describes(
+    'Add a note or photos to an incident',
+    'For members. Upload any photos with `POST /evidence` first. The text is stored encrypted.',
+  )
   @Rejects('NoSuchIncident', 'EmptyNote', 'EvidenceNotFiled')
   note(@Command(AddIncidentNote) command: AddIncidentNote, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -137,7 +140,7 @@ export class IncidentsController {
 
   @Put(':incident/false-alarm')
   @ForLinkedPersons()
-  @Describes('Correct why it was a false alarm', 'For the member who closed it, and those who could have.')
+  @Describes('Correct the reason given for a false alarm', 'For the member who closed it, and those who could have.')
   @Rejects(...NOTE_KEPT)
   correctReason(@Command(CorrectFalseAlarmReason) command: CorrectFalseAlarmReason, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -165,7 +168,7 @@ export class IncidentsController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Incidents', 'Newest first. Only members see them.')
+  @Describes('List incidents', 'Newest first. Only members see them.')
   @Answers('Incident', incidentRow, 'page')
   async list(
     @Reading() at: Reading,
@@ -178,7 +181,7 @@ export class IncidentsController {
 
   @Get('plans/:site')
   @ForLinkedPersons()
-  @Describes('The alarm plan of a place or facility', 'For members.')
+  @Describes('Get the alarm plan of a place or facility', 'For members.')
   @Answers('AlarmPlan', planRow)
   async plan(
     @PathId('site', 'Id of the place or facility.') site: string,
@@ -194,7 +197,7 @@ export class IncidentsController {
 
   @Get('emergency-number')
   @Public()
-  @Describes('The public emergency number')
+  @Describes('Get the public emergency number')
   @Answers('EmergencyNumber', emergencyNumberShown)
   async number(@Reading() at: Reading) {
     const { position, tables } = await this.views.read(incidentsView, at);
@@ -203,7 +206,7 @@ export class IncidentsController {
 
   @Get(':incident')
   @ForLinkedPersons()
-  @Describes('One incident, with its alarms and notes')
+  @Describes('Get an incident, with its alarms and notes')
   @Answers('IncidentDetail', incidentInFull)
   async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(incidentsView, at);

@@ -57,10 +57,7 @@ export class NetworkController {
 
   @Get('network')
   @ForLinkedPersons()
-  @Describes(
-    'The network of places',
-    'For members. Each place with its routes and materials. Outsiders’ places are left out.',
-  )
+  @Describes('List places, with their routes and materials', 'For members. Outsiders’ places are left out.')
   @Answers('NetworkPlace', networkPlace, 'page')
   @Rejects('MembersOnly')
   async places(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
@@ -78,9 +75,10 @@ export class NetworkController {
   @Get('network/gate')
   @ForLinkedPersons()
   @Describes(
-    'Whether a lot or container may leave',
-    'For members. It is judged by the rules that a handover would meet, and nothing is recorded. Unless the lot is on offer, ' +
-      'both a sale and a change of custody are checked. A lot that an outsider owns or holds may leave only with them.',
+    'Check whether a lot or container may leave',
+    'For members. The check uses the same rules as a handover, and nothing is recorded. Unless the lot is on ' +
+      'offer, both a sale and a change of custody are checked. A lot that an outsider owns or holds may leave only ' +
+      'with them.',
   )
   @Answers('GateCheck', gateCheck)
   @Rejects('MembersOnly', 'NoSuchLabel', 'LabelNotUnique', 'TooMuchContention', 'ShuttingDown')
@@ -100,7 +98,7 @@ export class NetworkController {
 
   @Put('places/:place/gate')
   @ForLinkedPersons()
-  @Describes('Mark a place as a gate, or take that back', 'For keepers and stewards. It changes the map, but no rule.')
+  @Describes('Mark or unmark a place as a gate', 'For keepers and stewards. It changes the map, but no rule.')
   @Rejects('MayNotMarkGates', 'NoSuchPlace', 'NotOurPlace')
   mark(@Command(MarkGate) command: MarkGate, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -62,7 +62,7 @@ export class HoldsController {
 
   @Post('holds/:hold/lifting')
   @ForLinkedPersons()
-  @Describes('Lift a hold', 'For stewards.')
+  @Describes('Lift a hold on lots', 'For stewards.')
   @Rejects('MayNotLiftHold', 'NoSuchHold', 'HoldOver')
   lift(@Command(LiftHold) command: LiftHold, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -70,7 +70,7 @@ export class HoldsController {
 
   @Get('holds')
   @ForLinkedPersons()
-  @Describes('Holds', 'Newest first. For members.')
+  @Describes('List holds on lots', 'Newest first. For members.')
   @Answers('Hold', holdRow, 'page')
   async list(
     @Reading() at: Reading,
@@ -93,7 +93,7 @@ export class HoldsController {
 
   @Get('holds/:hold')
   @ForLinkedPersons()
-  @Describes('One hold, with its lots', 'For members.')
+  @Describes('Get a hold, with its lots', 'For members.')
   @Answers('HoldDetail', holdWithLots)
   async one(@PathId('hold', 'The hold’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(holdsView, at);

@@ -56,7 +56,7 @@ export class ResponseController {
 
   @Post('responders/withdrawal')
   @ForLinkedPersons()
-  @Describes('Say that you cannot come after all')
+  @Describes('Say that you cannot come to an incident after all')
   @Rejects(...RESPONDING, 'NotOnYourWay')
   turnBack(@Command(TurnBackFromIncident) command: TurnBackFromIncident, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -88,7 +88,10 @@ export class ResponseController {
 
   @Put('tasks/:task')
   @ForLinkedPersons()
-  @Describes('Correct a task', 'For members. It keeps its status and the person who has it. Earlier wordings are kept.')
+  @Describes(
+    'Correct an incident’s task',
+    'For members. It keeps its status and the person who has it. Earlier wordings are kept.',
+  )
   @Rejects('MayNotRespond', 'NoSuchTask', 'TooManyCorrections')
   correct(@Command(CorrectIncidentTask) command: CorrectIncidentTask, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -128,7 +131,7 @@ export class ResponseController {
 
   @Get('response')
   @ForLinkedPersons()
-  @Describes('An incident’s countdown and tasks, and who is coming', 'For members.')
+  @Describes('Get an incident’s countdown and tasks, and who is coming', 'For members.')
   @Answers('IncidentResponse', incidentResponse)
   async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(responseView, at);

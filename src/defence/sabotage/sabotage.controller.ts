@@ -38,7 +38,9 @@ export class SabotageController {
   @ForLinkedPersons()
   @Describes(
     'Report sabotage at a place or a facility',
-    'Members only. File any evidence first. The statement is stored encrypted. It also opens or joins an incident, but the answer lists only the report and any new place.',
+    'Members only. Upload any files with `POST /evidence` first. The statement is stored encrypted. Next, other ' +
+      'members confirm the report with `POST /sabotage/{sabotage}/corroborations`. Reporting also opens an ' +
+      'incident or joins one, but the response lists only the events for the report and any new place.',
   )
   @Rejects('MayNotReport', 'NeedsOnePlace', 'NoSuchSite', 'NotAFacility', 'EvidenceNotFiled', 'NotYetHappened')
   async report(@Command(ReportSabotage) command: ReportSabotage, @Acting() acting: Acting) {
@@ -49,7 +51,10 @@ export class SabotageController {
 
   @Post(':sabotage/evidence')
   @ForLinkedPersons()
-  @Describes('Add evidence to a report', 'For the reporter and those who corroborated it. File the evidence first.')
+  @Describes(
+    'Add evidence to a sabotage report',
+    'For the reporter and those who corroborated it. Upload the files with `POST /evidence` first.',
+  )
   @Rejects(
     'MayNotReport',
     'NoSuchReport',
@@ -65,7 +70,7 @@ export class SabotageController {
   @Post(':sabotage/corroborations')
   @ForLinkedPersons()
   @Describes(
-    'Corroborate a report',
+    'Corroborate a sabotage report',
     'Any member but the reporter can do this once. Enough corroborations confirm the report.',
   )
   @Rejects('MayNotReport', 'NoSuchReport', 'OwnReport', 'CorroboratedAlready', 'SabotageConfirmedAlready')
@@ -76,8 +81,9 @@ export class SabotageController {
   @Post(':sabotage/saw-nothing')
   @ForLinkedPersons()
   @Describes(
-    'Say that you saw nothing',
-    'The report leaves your tasks, and you can still corroborate it later. Only you and auditors see this event.',
+    'Say that you did not witness the reported sabotage',
+    'The report is removed from your tasks, but you can still corroborate it later. Only you and auditors see ' +
+      'this event.',
   )
   @Rejects(
     'MayNotReport',
@@ -94,8 +100,9 @@ export class SabotageController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Reports of sabotage, newest first',
-    'For members and the facility’s representatives. A period selects and orders reports by the day on which it happened.',
+    'List sabotage reports',
+    'Newest first. For members and the facility’s representatives. With `from` or `to`, reports are selected and ' +
+      'ordered by the day on which the sabotage happened.',
   )
   @Answers('SabotageReport', reportRow, 'page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
@@ -111,7 +118,7 @@ export class SabotageController {
 
   @Get(':sabotage')
   @ForLinkedPersons()
-  @Describes('One sabotage report, with its corroborations')
+  @Describes('Get a sabotage report, with its corroborations')
   @Answers('SabotageReportDetail', reportPage)
   async one(
     @PathId('sabotage') sabotage: string,

@@ -44,8 +44,9 @@ export class SummariesController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'One summary for each outside party and its affiliates',
-    'Parties that were refused or reported come first. Members see all; a representative sees their own party alone.',
+    'List what each outside party has asked for, received and been refused',
+    'One summary for each party, including its affiliates. Parties that were refused or reported come first. ' +
+      'Members see all; a representative sees their own party alone.',
   )
   @Answers('SiphoningParty', summary, 'page')
   async all(@Reading() at: Reading, @Viewing() viewer: Viewer) {
@@ -58,7 +59,7 @@ export class SummariesController {
   @Get('parties/:party')
   @ForLinkedPersons()
   @Describes(
-    'The summary that includes a party, with the entries behind each pattern',
+    'Get an outside party’s summary, with the entries behind each pattern',
     'For members and the party’s representatives.',
   )
   @Answers('SiphoningPartyDetail', summaryWithEntries)
@@ -89,7 +90,7 @@ export class ReportedAttemptsController {
   @Post()
   @ForLinkedPersons()
   @Describes(
-    'Record an attempt made at the gate or by phone',
+    'Report a siphon attempt made at the gate or by phone',
     'Members only. It is shown as your report. It never shuts a party out, and does not count as a refused request.',
   )
   @Rejects('MayNotReportAttempt', 'NotAnOutsideParty', 'NotInTheCatalogue', 'NotYetHappened')
@@ -99,7 +100,7 @@ export class ReportedAttemptsController {
 
   @Post(':report/withdrawal')
   @ForLinkedPersons()
-  @Describes('Withdraw your report of an attempt', 'It is no longer listed or counted, but stays in the history.')
+  @Describes('Withdraw your report of a siphon attempt', 'It is no longer listed or counted, but stays in the history.')
   @Rejects('NoSuchAttemptReport', 'NotYourAttemptReport')
   withdraw(@Command(WithdrawAttemptReport) command: WithdrawAttemptReport, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -108,8 +109,9 @@ export class ReportedAttemptsController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'Attempts that members reported, newest first',
-    'For members. The party that is named cannot see them. A period selects and orders reports by the day on which it happened.',
+    'List the siphon attempts that members reported',
+    'For members. Newest first. The party that is named cannot see them. With `from` or `to`, reports are ' +
+      'selected and ordered by the day on which the attempt happened.',
   )
   @Answers('ReportedAttempt', reportRow, 'page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')

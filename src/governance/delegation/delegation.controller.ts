@@ -141,7 +141,7 @@ export class DelegationController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Your delegations')
+  @Describes('List your delegations')
   @Answers('Delegation', DELEGATION, 'page')
   async own(@Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(delegationsView, at);
@@ -150,7 +150,7 @@ export class DelegationController {
 
   @Get('named')
   @ForLinkedPersons()
-  @Describes('Delegations that members have chosen to disclose', 'For members.')
+  @Describes('List the delegations that members have chosen to disclose', 'For members.')
   @Answers('Delegation', DELEGATION, 'page')
   @Rejects('MembersOnly')
   async named(@Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Somebody) {
@@ -171,7 +171,7 @@ export class DelegateController {
   @Get()
   @Public()
   @Describes(
-    'Delegates, and how many delegated to each directly',
+    'List delegates, and how many members delegate to each directly',
     'To protect individual members, counts are rounded down to multiples of five and date from the start of the week (Monday, UTC). ' +
       'Delegates with fewer than five are left out.',
   )
@@ -197,7 +197,7 @@ export class CarriedController {
   @Get('delegation')
   @ForLinkedPersons()
   @Describes(
-    'What happens to your delegated vote on a proposal',
+    'Get what happens to your delegated vote on a proposal',
     'Shows the chain of delegates and how the vote was cast. After the vote closes, it shows the chain at closing time.',
   )
   @Answers('DelegationChain', CHAIN)
@@ -237,7 +237,7 @@ export class CarriedController {
   @Get('delegates')
   @Public()
   @Describes(
-    'How many votes each delegate carried',
+    'List how many votes each delegate carried on a proposal',
     'Highest first. Available once the vote is certified, because live figures would reveal who delegated to whom.',
   )
   @Answers('DelegateLoad', LOAD, 'page')

@@ -60,7 +60,8 @@ export class AdmissionController {
   @ForLinkedPersons()
   @Describes(
     'Sponsor a proposal awaiting admission',
-    'For members other than the proposer. The charter says how many sponsors admit it. A revised text must be sponsored again.',
+    'For members other than the proposer. The charter says how many sponsors it takes to admit a proposal ' +
+      'without a steward. A revised text must be sponsored again.',
   )
   @Rejects(
     'NoSuchProposal',
@@ -97,7 +98,7 @@ export class AdmissionController {
 
   @Get('sponsors')
   @ForLinkedPersons()
-  @Describes('A proposal’s sponsors', 'For members.')
+  @Describes('List a proposal’s sponsors', 'For members.')
   @Answers('Sponsor', sponsorRow, 'page')
   @Rejects('MembersOnly')
   async sponsors(

@@ -59,7 +59,8 @@ export class AmendmentController {
   @ForLinkedPersons()
   @Describes(
     'Propose an amendment',
-    'For members other than the proposer, during deliberation. Send the whole text as it should read. Its subject must stay the same.',
+    'For members other than the proposer, during deliberation. Send the whole text as it should read. Its ' +
+      'subject must stay the same. Next, the proposer accepts or rejects it.',
   )
   @Rejects(
     'NoSuchProposal',
@@ -120,7 +121,7 @@ export class AmendmentController {
 
   @Get()
   @Public()
-  @Describes('Amendments to a proposal, oldest first')
+  @Describes('List the amendments to a proposal', 'Oldest first.')
   @Answers('Amendment', amendmentRow, 'page')
   async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(amendmentsView, at);
@@ -130,7 +131,7 @@ export class AmendmentController {
 
   @Get(':amendment')
   @Public()
-  @Describes('One amendment, and what it would change')
+  @Describes('Get an amendment, and what it would change')
   @Answers('AmendmentDetail', amendmentPage)
   async one(@PathId('proposal') proposal: string, @PathId('amendment') amendment: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(amendmentsView, at);

@@ -61,8 +61,8 @@ export class AttachmentController {
   @ForLinkedPersons()
   @Describes(
     'Attach a file to your proposal',
-    'Upload it as evidence first. This raises `textRevision`, and is possible while the text can be revised. ' +
-      'Revisions, amendments and rebases keep the files.',
+    'Upload it with `POST /evidence` first. Possible while the text can be revised. This increases ' +
+      '`textRevision`. Revisions, amendments and rebases keep the files.',
   )
   @Rejects(...REVISION_REJECTIONS, 'EvidenceNotFiled', 'AttachedAlready', 'TooManyAttachments')
   attach(@Command(AttachFile) command: AttachFile, @Acting() acting: Acting) {
@@ -71,7 +71,7 @@ export class AttachmentController {
 
   @Delete(':attachment')
   @ForLinkedPersons()
-  @Describes('Remove a file from your proposal', 'This raises `textRevision`. Earlier revisions keep the file.')
+  @Describes('Remove a file from your proposal', 'This increases `textRevision`. Earlier revisions keep the file.')
   @Rejects(...REVISION_REJECTIONS)
   remove(@Command(RemoveAttachment) command: RemoveAttachment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -79,7 +79,7 @@ export class AttachmentController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('The files attached to a proposal’s current text', 'Members only, even if the proposal is public.')
+  @Describes('List the files attached to a proposal’s current text', 'Members only, even if the proposal is public.')
   @Answers('Attachment', attachmentRow, 'page')
   @Rejects('MembersOnly')
   async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
@@ -91,7 +91,10 @@ export class AttachmentController {
 
   @Get(':attachment')
   @ForLinkedPersons()
-  @Describes('Download an attached file under its name', 'Members only. It may belong to an earlier revision.')
+  @Describes(
+    'Download a file attached to a proposal',
+    'Members only. The file keeps the name it was attached under, and may belong to an earlier revision.',
+  )
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
   @Rejects('EvidenceStoreUnavailable')
   @Header('cache-control', 'private, no-cache')

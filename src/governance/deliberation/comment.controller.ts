@@ -147,7 +147,10 @@ export class CommentController {
 
   @Post(':comment/appeal-decision')
   @ForLinkedPersons()
-  @Describes('Decide an appeal', 'For stewards who did not hide the comment and are not otherwise involved.')
+  @Describes(
+    'Decide an appeal against hiding a comment',
+    'For stewards who did not hide the comment and are not otherwise involved.',
+  )
   @Rejects('NoSuchComment', 'StewardRequired', 'NotImpartial', 'CommentIsWithdrawn', 'NoAppeal')
   decide(@Command(DecideAppeal) command: DecideAppeal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -155,7 +158,10 @@ export class CommentController {
 
   @Get()
   @Public()
-  @Describes('Comments on a proposal, oldest first', 'Anyone who could read a hidden comment sees who hid it and why.')
+  @Describes(
+    'List the comments on a proposal',
+    'Oldest first. If a comment is hidden, those who could otherwise read it see who hid it and why.',
+  )
   @Answers('Comment', commentRow, 'page')
   async list(
     @PathId('proposal') proposal: string,
@@ -171,7 +177,7 @@ export class CommentController {
 
   @Get(':comment')
   @Public()
-  @Describes('One comment, with its earlier versions')
+  @Describes('Get a comment, with its earlier versions')
   @Answers('CommentDetail', commentPage)
   async one(
     @PathId('proposal') proposal: string,

@@ -175,7 +175,7 @@ export class RevisionController {
 
   @Get('revisions')
   @Public()
-  @Describes('A proposal’s revisions', 'Oldest first. Non-members see only the public ones.')
+  @Describes('List a proposal’s revisions', 'Oldest first. Non-members see only the public ones.')
   @Answers('Revision', revisionRow, 'page')
   async list(
     @PathId('proposal') proposal: string,
@@ -189,7 +189,7 @@ export class RevisionController {
 
   @Get('revisions/:revision')
   @Public()
-  @Describes('One revision of a proposal')
+  @Describes('Get a revision of a proposal')
   @Answers('Revision', revisionRow)
   async one(
     @PathId('proposal') proposal: string,
@@ -227,7 +227,7 @@ export class ProtocolHistoryController {
 
   @Get('history')
   @Public()
-  @Describes('Every version of a protocol', 'Oldest first, with the dates and votes that began and ended each.')
+  @Describes('List every version of a protocol', 'Oldest first, with the dates and votes that began and ended each.')
   @Answers('ProtocolRevision', protocolTextRow, 'page')
   async history(
     @PathId('protocol') protocol: string,

@@ -120,7 +120,7 @@ export class DisputeController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Disputes on a proposal’s votes, newest first', 'For members.')
+  @Describes('List the disputes of a proposal’s votes', 'For members. Newest first.')
   @Answers('Dispute', disputeRow, 'page')
   @Rejects('MembersOnly')
   async list(
@@ -136,7 +136,7 @@ export class DisputeController {
 
   @Get(':dispute')
   @ForLinkedPersons()
-  @Describes('One dispute, with its arbiters, how they were drawn, and what they found', 'For members.')
+  @Describes('Get a dispute, with its arbiters, their draw and their findings', 'For members.')
   @Answers('Dispute', disputeRow)
   @Rejects('MembersOnly')
   async one(

@@ -84,7 +84,7 @@ export class ClaimController {
 
   @Get('provisional-ballot')
   @ForLinkedPersons()
-  @Describes('The status of your provisional ballot')
+  @Describes('Get the status of your provisional ballot')
   @Answers('ProvisionalClaim', claimRow)
   async own(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
     const { position, vote, voted, tables } = await this.readClaimTables(proposal, at, viewer);
@@ -95,7 +95,7 @@ export class ClaimController {
   @Get('claims')
   @ForLinkedPersons()
   @Describes(
-    'Claims to a place on the roll of the latest vote',
+    'List claims to a place on the roll of the latest vote',
     'For stewards. No one can read a provisional ballot until its claim is upheld.',
   )
   @Answers('ProvisionalClaim', claimRow, 'page')
@@ -123,7 +123,7 @@ export class ClaimController {
   @Post('claims/:voter/findings')
   @ForLinkedPersons()
   @Describes(
-    'Rule on a claim',
+    'Rule on a claim to a place on the roll',
     'For stewards, until the canvass ends. Two matching findings decide it. If it is still undecided then, the ballot does not count.',
   )
   @Rejects('NoSuchProposal', 'StewardRequired', 'OwnCase', 'CanvassOver', 'NoSuchClaim', 'ClaimIsSettled')

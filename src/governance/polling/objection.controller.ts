@@ -91,7 +91,7 @@ export class ObjectionController {
 
   @Get('provisional-roll')
   @ForLinkedPersons()
-  @Describes('The provisional roll', 'Shows members who would be entitled to vote, and who would not.')
+  @Describes('Get the provisional roll', 'For members. Shows who would be entitled to vote, and who would not.')
   @Answers('ProvisionalRollEntry', LISTED, 'page')
   @Rejects('MembersOnly', 'RollNotLaidOpen')
   async roll(
@@ -142,7 +142,7 @@ export class ObjectionController {
   @Post('objections/:objection/findings')
   @ForLinkedPersons()
   @Describes(
-    'Rule on an objection',
+    'Rule on an objection to the roll',
     'For stewards who are not involved. Two matching findings decide it. An objection that is not decided in time changes nothing.',
   )
   @Rejects('NoSuchProposal', 'WrongPhase', 'StewardRequired', 'NoSuchObjection', 'OwnCase', 'ObjectionIsSettled')
@@ -152,7 +152,7 @@ export class ObjectionController {
 
   @Get('objections')
   @ForLinkedPersons()
-  @Describes('Objections to the roll, with the findings on them', 'For members.')
+  @Describes('List objections to the roll, with the findings on them', 'For members.')
   @Answers('Objection', objectionRow, 'page')
   @Rejects('MembersOnly')
   async list(

@@ -129,7 +129,7 @@ export class PollingController {
   @Delete('stations/:station/voters/:voter')
   @ForLinkedPersons()
   @Describes(
-    'Remove a mark made by mistake',
+    'Unmark a person who was marked as having voted on paper',
     'Two of the station’s officers must each do this before the polls close. The person can then vote again.',
   )
   @Rejects(
@@ -149,7 +149,7 @@ export class PollingController {
   @Put('stations/:station/batches/:batch')
   @ForLinkedPersons()
   @Describes(
-    'Enter the count for a batch of papers',
+    'Enter the count for a batch of paper ballots',
     'Two officers count separately, without seeing each other’s figures. The batch counts once their figures match.',
   )
   @Rejects(
@@ -170,7 +170,7 @@ export class PollingController {
   @Put('stations/:station/batches/:batch/correction')
   @ForLinkedPersons()
   @Describes(
-    'Correct an agreed batch',
+    'Correct the agreed count for a batch of paper ballots',
     'Two officers must each enter their count and a reason before the canvass ends. ' +
       'If a batch was entered twice, correct one to zero papers.',
   )
@@ -192,7 +192,11 @@ export class PollingController {
 
   @Post('canvass/closure')
   @ForLinkedPersons()
-  @Describes('End the canvass early', 'An officer can do this once every station has as many papers as marked voters.')
+  @Describes(
+    'End the canvass early',
+    'The canvass is the time after a vote for counting paper ballots and deciding claims. An officer can end it ' +
+      'once every station has as many papers as marked voters.',
+  )
   @Rejects('NoSuchProposal', 'WrongPhase', 'NotAnOfficer', 'OwnCase', 'CanvassIncomplete')
   close(@Command(CloseCanvass) command: CloseCanvass, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -200,7 +204,7 @@ export class PollingController {
 
   @Get('stations')
   @Public()
-  @Describes('Polling stations of the last vote')
+  @Describes('List the polling stations of the latest vote')
   @Answers('PollingStation', stationRow, 'page')
   async stations(
     @PathId('proposal') proposal: string,
@@ -215,7 +219,7 @@ export class PollingController {
 
   @Get('batches')
   @Public()
-  @Describes('Batches of papers on which two officers have agreed')
+  @Describes('List the batches of paper ballots that two officers have agreed on')
   @Answers('PaperBatch', batchRow, 'page')
   async batches(
     @PathId('proposal') proposal: string,
@@ -230,7 +234,7 @@ export class PollingController {
 
   @Get('voters-on-paper')
   @ForLinkedPersons()
-  @Describes('Who has voted on paper in the last vote, and where', 'For members. It does not show how they voted.')
+  @Describes('List who voted on paper in the latest vote, and where', 'For members. It does not show how they voted.')
   @Answers('PaperVoter', markRow, 'page')
   @Rejects('MembersOnly')
   async marks(

@@ -80,7 +80,7 @@ export class PrivacyController {
   @Get('sealing')
   @Public()
   @Describes(
-    'The keys and settings for sealing a ballot',
+    'Get the keys and settings for sealing a ballot',
     'Also lists the submitted keys, from which the trustees are chosen at the freeze.',
   )
   @Answers('Sealing', sealingShown)

@@ -59,7 +59,9 @@ export class ProposalController {
   @ForLinkedPersons()
   @Describes(
     'Draft a proposal',
-    'Its measure says what happens if it passes, such as adopting a protocol, changing the rules or electing someone.',
+    'For members. A proposal is drafted, submitted, admitted, frozen and then voted on. Its `measure` says what ' +
+      'happens if it passes, such as adopting a protocol, changing the rules or electing someone. Next, submit it ' +
+      'with `POST /proposals/{proposal}/submission`, using the `id` in the response.',
   )
   @Rejects(
     'CommunityNotInForce',
@@ -75,7 +77,10 @@ export class ProposalController {
 
   @Post(':proposal/submission')
   @ForLinkedPersons()
-  @Describes('Submit your draft')
+  @Describes(
+    'Submit your draft proposal',
+    'Next, a steward admits it with `POST /proposals/{proposal}/admission`, or enough members sponsor it.',
+  )
   @Rejects('NoSuchProposal', 'WrongPhase', 'NotTheProposer', 'MembersOnly')
   submit(@Command(SubmitProposal) command: SubmitProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -83,7 +88,11 @@ export class ProposalController {
 
   @Post(':proposal/admission')
   @ForLinkedPersons()
-  @Describes('Admit a proposal', 'For stewards other than the proposer, after reading the current text.')
+  @Describes(
+    'Admit a proposal for deliberation',
+    'For stewards other than the proposer. Send the `textRevision` that you read. Members can then suggest ' +
+      'amendments. Next, call the vote with `POST /proposals/{proposal}/freeze`.',
+  )
   @Rejects('NoSuchProposal', 'WrongPhase', 'StewardRequired', 'OwnProposal', 'OwnCase', 'TextChanged')
   admit(@Command(AdmitProposal) command: AdmitProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -91,7 +100,7 @@ export class ProposalController {
 
   @Post(':proposal/withdrawal')
   @ForLinkedPersons()
-  @Describes('Withdraw your proposal', 'Possible before the freeze, or when it needs a rebase.')
+  @Describes('Withdraw your proposal', 'Possible until it is frozen, or when it needs a rebase.')
   @Rejects('NoSuchProposal', 'NotTheProposer', 'WrongPhase', 'NoLongerWithdrawable', 'NotOnesOwn')
   withdrawProposal(@Command(WithdrawProposal) command: WithdrawProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -100,9 +109,10 @@ export class ProposalController {
   @Post(':proposal/freeze')
   @ForLinkedPersons()
   @Describes(
-    'Freeze a proposal and schedule its vote',
-    'For stewards, or the proposer once the text has been unchanged for 30 days. ' +
-      'Fixes the text, charter revision, roll, decision rule and deadlines. The vote then runs automatically.',
+    'Freeze a proposal and call its vote',
+    'For stewards, or the proposer once the text has been unchanged for 30 days. From now on the text, charter ' +
+      'revision, roll of voters, decision rule and deadlines are fixed. The vote opens and closes automatically: ' +
+      'between `opensAt` and `closesAt`, members vote with `PUT /proposals/{proposal}/ballot`.',
   )
   @Rejects(
     'NoSuchProposal',
@@ -130,8 +140,9 @@ export class ProposalController {
   @Post(':proposal/rebase')
   @ForLinkedPersons()
   @Describes(
-    'Rewrite your proposal against the current charter',
-    'Use this if the rules or protocol it affects have changed since you wrote it. It returns to deliberation.',
+    'Rebase your proposal on the current charter',
+    'Rewrite it if the rules or the protocol that it affects have changed since you wrote it. It returns to ' +
+      'deliberation, and must be frozen again.',
   )
   @Rejects(
     'NoSuchProposal',
@@ -153,7 +164,7 @@ export class ProposalController {
   @Get()
   @Public()
   @Describes(
-    'Proposals, open and decided',
+    'List or search proposals',
     'Newest first. All filters must match. Non-members see only proposals that have been admitted. ' +
       'With `from` or `to`, there is a row for each vote decided on those days, so a proposal can appear twice.',
   )
@@ -176,7 +187,11 @@ export class ProposalController {
 
   @Get(':proposal')
   @Public()
-  @Describes('One proposal with its counts and, once certified, its certificate')
+  @Describes(
+    'Get a proposal, with its state and result',
+    '`state` says which phase it is in, `may` what you can do now, and `certificate` holds the result once the ' +
+      'vote is certified.',
+  )
   @Answers('ProposalDetail', withProperties(proposalPage, { may: PROPOSAL_MAY, rivals: PROPOSAL_RIVALS }))
   async one(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.readWithNames(viewer, at);

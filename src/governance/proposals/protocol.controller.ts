@@ -139,7 +139,11 @@ export class ProtocolController {
   @Get()
   @Public()
   @ForAccessKeys('read')
-  @Describes('Protocols in force', 'With `state`, also those that were repealed or have expired, with their last text.')
+  @Describes(
+    'List protocols and their status',
+    'By default, those in force. Use `state` to list those that were repealed or have expired, with their last ' +
+      'text.',
+  )
   @Answers('Protocol', protocolRow, 'page')
   async list(@Reading() at: Reading, @Listing(ProtocolFilter) filter: ProtocolFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
@@ -154,7 +158,7 @@ export class ProtocolController {
   @Get(':protocol')
   @Public()
   @ForAccessKeys('read')
-  @Describes('One protocol in force, by its code')
+  @Describes('Get a protocol in force by its code')
   @Answers('Protocol', protocolRow)
   async one(@PathId('protocol') protocol: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
@@ -169,7 +173,7 @@ export class ResolutionController {
 
   @Get()
   @Public()
-  @Describes('Adopted resolutions')
+  @Describes('List adopted resolutions')
   @Answers('AdoptedResolution', resolutionRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
     const { position, tables } = await this.views.read(protocolStatusView, at);

@@ -65,7 +65,8 @@ export class BarrierController {
   @ForLinkedPersons()
   @Describes(
     'Order a barrier',
-    'For guardians, once per subject. It lasts up to 72 hours, unless a session or an ordinary vote extends it.',
+    'A barrier temporarily stops materials from leaving the community. For guardians, once per subject. It lasts ' +
+      'up to 72 hours, unless a session or an ordinary vote extends it.',
   )
   @Rejects(
     'GuardianRequired',
@@ -83,7 +84,7 @@ export class BarrierController {
 
   @Get()
   @Public()
-  @Describes('Barriers that keep materials in the community', 'Newest first, including those that have ended.')
+  @Describes('List barriers', 'Newest first, including those that have ended.')
   @Answers('Barrier', barrierRow, 'page')
   async list(@Reading() at: Reading, @Listing(BarrierFilter) { state, ...paging }: BarrierFilter) {
     const { position, tables } = await this.views.read(mandatesView, at);
@@ -99,7 +100,7 @@ export class BarrierController {
 
   @Get(':barrier')
   @Public()
-  @Describes('One barrier')
+  @Describes('Get a barrier')
   @Answers('Barrier', barrierRow)
   async one(@PathId('barrier') barrier: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(mandatesView, at);
@@ -123,7 +124,7 @@ export class RallyController {
 
   @Get()
   @Public()
-  @Describes('Rallies called by a vote', 'Newest first, including those that have ended.')
+  @Describes('List rallies called by a vote', 'Newest first, including those that have ended.')
   @Answers('Rally', rallyRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
     const { position, tables } = await this.views.read(mandatesView, at);
@@ -157,7 +158,7 @@ export class EmergencyController {
   @Get()
   @Public()
   @Describes(
-    'Emergency decisions and guardians’ orders',
+    'List emergency decisions and guardians’ orders',
     'Newest first. Until a decision is ratified, its subject cannot be decided in an emergency again, even after it expires.',
   )
   @Answers('EmergencyDecision', decisionRow, 'page')

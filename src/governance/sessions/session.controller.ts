@@ -135,9 +135,10 @@ export class SessionController {
   @Post()
   @ForLinkedPersons()
   @Describes(
-    'Convene a session',
-    'Stewards convene ordinary sessions. The charter says who may convene an emergency session, how often and with what notice. ' +
-      'It can decide only the admitted proposals on its agenda, as they read now.',
+    'Convene a council session',
+    'A session is a meeting of the council. Stewards convene ordinary sessions. The charter says who may convene ' +
+      'an emergency session, how often and with what notice. An emergency session can decide only the admitted ' +
+      'proposals on its agenda, with the text they have now.',
   )
   @Rejects(
     'CommunityNotInForce',
@@ -233,7 +234,8 @@ export class SessionController {
   @ForLinkedPersons()
   @Describes(
     'Record a member as present',
-    'For stewards, at a session that has begun. At an emergency session, it needs `emergency.rollCall`, and gives the member a vote.',
+    'For stewards, at a session that has begun. At an emergency session, this requires the charter’s rule ' +
+      '`emergency.rollCall`, and gives the member a vote.',
   )
   @Rejects('StewardRequired', 'NoSuchSession', 'OwnCheckInOnly', 'SessionNotBegun', 'NoVoteHere', 'CameTooOften')
   markPresent(@Command(MarkPresent) command: MarkPresent, @Acting() acting: Acting) {
@@ -278,7 +280,7 @@ export class SessionController {
 
   @Get()
   @Public()
-  @Describes('Council sessions, most recently convened first')
+  @Describes('List council sessions', 'The most recently convened first.')
   @Answers('Session', sessionRow, 'page')
   async list(@Reading() at: Reading, @Listing(SessionFilter) { state, kind, ...paging }: SessionFilter) {
     const { position, tables } = await this.views.read(sessionsView, at);
@@ -296,7 +298,7 @@ export class SessionController {
 
   @Get(':session')
   @Public()
-  @Describes('One session')
+  @Describes('Get a council session')
   @Answers('Session', sessionRow)
   async one(@PathId('session') session: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(sessionsView, at);
@@ -305,7 +307,7 @@ export class SessionController {
 
   @Get(':session/agenda')
   @Public()
-  @Describes('A session’s agenda, as Markdown')
+  @Describes('Get a session’s agenda as Markdown')
   @Answers(text(), 'one', { mediaType: 'text/markdown' })
   async agenda(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, row, paper } = await this.loadSessionDocument(session, at, viewer);
@@ -316,7 +318,7 @@ export class SessionController {
   @Get(':session/minutes')
   @Public()
   @Describes(
-    'A session’s minutes, as Markdown',
+    'Get a session’s minutes as Markdown',
     'Attendance, business and results, each with its position in the log. Only members see names.',
   )
   @Answers(text(), 'one', { mediaType: 'text/markdown' })
@@ -332,7 +334,7 @@ export class SessionController {
   @Get(':session/calendar')
   @Public()
   @Describes(
-    'A session as a calendar entry',
+    'Get a session as a calendar entry',
     'One iCalendar event, marked CANCELLED if the session is cancelled. Subscribe to `/calendar` for all sessions.',
   )
   @Answers(text(), 'one', { mediaType: 'text/calendar' })

@@ -11,8 +11,9 @@ export class MeetingController {
   @ForLinkedPersons()
   @Describes(
     'Freeze a proposal for a show of hands',
-    'For stewards, if the charter allows it. The session decides instead of an online vote, with the usual quorum of all members. ' +
-      'If it ends without a count, the proposal goes back to deliberation.',
+    'For stewards, if the charter allows it. The session decides instead of an online vote, with the usual ' +
+      'quorum of all members. If it ends without a count, the proposal goes back to deliberation. Next, stewards ' +
+      'name the tellers, who enter the count.',
   )
   @Rejects(
     'NoSuchProposal',

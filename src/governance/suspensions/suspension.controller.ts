@@ -11,9 +11,9 @@ export class SuspensionController {
   @ForLinkedPersons()
   @Describes(
     'Suspend a faulty clause',
-    'Each guardian can do this once, for up to 72 hours between them. ' +
-      'The clause then applies again, unless a vote has changed or repealed its protocol. ' +
-      'Untouchable materials stay off limits to outsiders.',
+    'For guardians. Each can suspend a clause once, and their suspensions can last 72 hours in total. The clause ' +
+      'then applies again, unless a vote has changed or repealed its protocol. Untouchable materials stay off ' +
+      'limits to outsiders.',
   )
   @Rejects('GuardianRequired', 'ProtocolNotInForce', 'NoSuchClause', 'OwnCase', 'SuspendedBefore', 'SuspensionTooLong')
   suspend(@Command(SuspendClause) command: SuspendClause, @Acting() acting: Acting) {

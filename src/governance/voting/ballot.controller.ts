@@ -41,7 +41,12 @@ export class BallotController {
 
   @Put('ballot')
   @ForLinkedPersons()
-  @Describes('Cast a ballot', 'Replaces an earlier ballot of the same voter until the polls close.')
+  @Describes(
+    'Cast or change your ballot',
+    'For members on the vote’s roll, while the vote is open. Voting again replaces your earlier ballot. After ' +
+      'the polls close, the service counts the ballots and certifies the result: read it with `GET ' +
+      '/proposals/{proposal}`.',
+  )
   @Rejects(
     'NoSuchProposal',
     'VotingNotOpen',
@@ -61,7 +66,7 @@ export class BallotController {
 
   @Delete('ballot')
   @ForLinkedPersons()
-  @Describes('Withdraw your ballot')
+  @Describes('Withdraw your ballot', 'Possible until the polls close.')
   @Rejects(
     'NoSuchProposal',
     'VotingNotOpen',
@@ -79,8 +84,10 @@ export class BallotController {
   @Post('reminders')
   @ForLinkedPersons()
   @Describes(
-    'Remind those who have not voted',
-    'For stewards and the proposer, once in 24 hours for each proposal. It goes by email and push message as a `vote-closes` notice, to those who get them, but not to webhooks. `RemindedRecently` says in `from` when the next is possible.',
+    'Remind members who have not voted',
+    'For stewards and the proposer, once in 24 hours for each proposal. The reminder is a `vote-closes` notice, ' +
+      'sent by email and push message to those who get such notices, but not to webhooks. If it is too soon, ' +
+      '`from` in the refusal `RemindedRecently` says when you can send the next.',
   )
   @Rejects('NoSuchProposal', 'NotYoursToRemind', 'VotingNotOpen', 'RemindedRecently')
   remind(@Command(RemindVoters) command: RemindVoters, @Acting() acting: Acting) {
@@ -91,8 +98,9 @@ export class BallotController {
   @ForLinkedPersons()
   @Describes(
     'Close a vote early',
-    'For stewards, if the charter allowed it at the freeze. Everybody on the roll must have cast their own ballot. ' +
-      'Unless the vote is open and unanimous, no ballot may have changed for a late-swing period. No extension follows.',
+    'For stewards, if the charter allowed it at the freeze. Everybody on the roll must have cast their own ' +
+      'ballot. Unless the vote is open and unanimous, no ballot may have changed for as long as the proposal’s ' +
+      '`earlyClose.quiet`. A vote that closes early is not extended.',
   )
   @Rejects('NoSuchProposal', 'WrongPhase', 'StewardRequired', 'NoEarlyClose', 'BallotsMissing', 'BallotsTooRecent')
   closeEarly(@Command(CloseEarly) command: CloseEarly, @Acting() acting: Acting) {
@@ -102,7 +110,7 @@ export class BallotController {
   @Get('ballots')
   @ForLinkedPersons()
   @Describes(
-    'Ballots in the latest vote, by voter',
+    'List the ballots in the latest vote, by voter',
     'For members. If the ballots are secret or still sealed, it shows only who voted and when.',
   )
   @Answers('Ballot', ballotRow, 'page')

@@ -184,7 +184,7 @@ export class CheckingController {
 
   @Get('ballot')
   @ForLinkedPersons()
-  @Describes('Your ballot in the latest vote, and whether it counts')
+  @Describes('Get your ballot in the latest vote, and whether it counts')
   @Answers('OwnBallot', ownBallotAnswer)
   async own(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
@@ -206,8 +206,9 @@ export class CheckingController {
   @Get('roll-entry')
   @ForLinkedPersons()
   @Describes(
-    'Your entry on the sealed roll, with its proof',
-    'A leaf is SHA-256(0x00 ‖ salt ‖ PersonId), a node SHA-256(0x01 ‖ left ‖ right): RFC 6962. The root is the one that was sealed.',
+    'Get proof that you are on a vote’s roll',
+    'A Merkle proof (RFC 6962) from your entry to the root that was recorded when the roll was sealed. A leaf is ' +
+      'SHA-256(0x00 ‖ salt ‖ PersonId), and a node is SHA-256(0x01 ‖ left ‖ right).',
   )
   @Answers('RollEntry', rollEntryAnswer)
   @Rejects('RollNotSealed', 'NotOnRoll', 'RollDiffers', 'TooMuchContention', 'ShuttingDown')
@@ -225,7 +226,7 @@ export class CheckingController {
   @Get('outlook')
   @ForLinkedPersons()
   @Describes(
-    'How an open vote stands, and what it needs to pass',
+    'Get the standing of an open vote, and what it needs to pass',
     'For members. Use the parameters to try a different decision rule. If there are several options, it shows which would win.',
   )
   @Answers('Outlook', outlook)

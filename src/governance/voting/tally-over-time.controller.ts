@@ -78,7 +78,7 @@ export class TallyOverTimeController {
   @Get()
   @Public()
   @Describes(
-    'The tally of the latest vote over time',
+    'Get the tally of the latest vote over time',
     'Runs from the opening to the close, or to now. Only members can see it until the vote is certified.',
   )
   @Answers('TallyOverTime', overTime)

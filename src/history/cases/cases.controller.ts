@@ -73,9 +73,10 @@ export class CasesController {
   @ForLinkedPersons()
   @Describes(
     'Open a case about a handover, a lot or a refusal',
-    'For the giver, receiver, owner, holder or refused party. Keepers and stewards speak for the community. Judges are then ' +
-      'drawn from the arbiters, or from the stewards if no arbiter can judge. A ruling is final, and moves no material. ' +
-      'A case that is opened again before any ruling keeps the names in its first complaint.',
+    'A case is a dispute about material, rather than about a vote. For the giver, receiver, owner, holder or ' +
+      'refused party. Keepers and stewards speak for the community. Judges are then drawn from the arbiters, or ' +
+      'from the stewards if no arbiter can judge. A ruling is final, and moves no material. A case that is opened ' +
+      'again before any ruling keeps the names in its first complaint.',
   )
   @Rejects('NoSuchSubject', 'MayNotOpenCase', 'CaseOpenAlready', 'CaseRuledAlready', ...BAD_EVIDENCE, ...BAD_NAMES)
   open(@Command(OpenCase) command: OpenCase, @Acting() acting: Acting) {
@@ -86,7 +87,7 @@ export class CasesController {
   @ForLinkedPersons()
   @TakesFile()
   @Describes(
-    'File evidence for a case',
+    'Upload evidence for a case',
     'For members and representatives. Send the file as the body, then name its hash in a statement.',
   )
   @Answers(FiledEvidence)
@@ -129,9 +130,10 @@ export class CasesController {
   @Post(':case/opinions')
   @ForLinkedPersons()
   @Describes(
-    'Give an opinion on a case',
-    'For its judges, who can change their opinions until a majority agrees. That is the ruling. Until half of the time has ' +
-      'passed, they must wait for everybody named to answer, and for every party unless the case is about a refusal.',
+    'Give your opinion on a case, as one of its judges',
+    'For its judges, who can change their opinions until a majority agrees, which makes the ruling. Until half ' +
+      'of the time has passed, they must wait for everybody named to answer, and for every party unless the case ' +
+      'is about a refusal.',
   )
   @Rejects(...NOT_OPEN, 'NotAJudgeOfTheCase', 'OtherSideNotHeard')
   judge(@Command(GiveCaseOpinion) command: GiveCaseOpinion, @Acting() acting: Acting) {
@@ -159,7 +161,7 @@ export class CasesController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Cases', 'Newest first. Members see them all. Others see those of the parties they represent.')
+  @Describes('List cases', 'Newest first. Members see them all. Others see those of the parties they represent.')
   @Answers('Case', caseRow, 'page')
   async list(
     @Reading() at: Reading,
@@ -172,7 +174,7 @@ export class CasesController {
 
   @Get(':case')
   @ForLinkedPersons()
-  @Describes('One case, with its statements')
+  @Describes('Get a case, with its statements')
   @Answers('CaseDetail', caseWithStatements)
   async one(@PathId('case', 'The case’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(casesView, at);
@@ -185,7 +187,10 @@ export class CasesController {
 
   @Get(':case/evidence/:hash')
   @ForLinkedPersons()
-  @Describes('A file attached to a case', 'For everybody who may see the case. Photos come without their GPS position.')
+  @Describes(
+    'Download a file attached to a case',
+    'For everybody who may see the case. Photos come without their GPS position.',
+  )
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
   @Rejects('PictureNotCleanable', 'EvidenceStoreUnavailable')
   @Header('cache-control', 'private, no-cache')

@@ -68,8 +68,9 @@ export class ProofsController {
   @Get('key')
   @Public()
   @Describes(
-    'The community’s public key',
-    'Checks its checkpoints, proofs, receipts and case files. Get it before you need it, and compare it with the minutes.',
+    'Get the community’s public key',
+    'Use it to verify the community’s checkpoints, proofs, receipts and case files. Get it before you need it, ' +
+      'and compare it with the key in the minutes.',
   )
   @Answers('RecordKey', publicKey)
   @Rejects('CommunityNotFounded')
@@ -80,7 +81,7 @@ export class ProofsController {
   @Get('checkpoint')
   @Public()
   @Describes(
-    'A signed checkpoint of the log',
+    'Get a signed checkpoint of the log',
     'A C2SP checkpoint: the number of entries and the Merkle root over them. Keep it to detect a later change to the history.',
   )
   @Answers(text(), 'one', { mediaType: 'text/plain' })
@@ -94,8 +95,9 @@ export class ProofsController {
   @Get('consistency')
   @Public()
   @Describes(
-    'Proof that the log has only grown',
-    'Shows that the log with `to` entries begins with the log with `from` entries. A replica catches up before it refuses `to`.',
+    'Get proof that the log has only been appended to',
+    'Proves that the log at size `to` begins with the log at size `from`. If a replica has fewer than `to` ' +
+      'entries, it tries to catch up before refusing.',
   )
   @Answers('ConsistencyProof', consistency)
   @Rejects('CommunityNotFounded', 'PositionBeyondHead')
@@ -111,8 +113,9 @@ export class ProofsController {
   @Get('proofs/:position')
   @Public()
   @Describes(
-    'Proof of an entry that you may see',
-    'A C2SP tlog-proof that shows the entry and ties it to a signed checkpoint. An entry that holds a secret key is proven without its contents.',
+    'Get proof that an entry is in the log',
+    'A C2SP tlog-proof that shows the entry and ties it to a signed checkpoint. An entry that holds a secret key ' +
+      'is proven without its contents. You must be allowed to see the entry.',
   )
   @Answers(text(), 'one', { mediaType: 'text/plain' })
   @Rejects('CommunityNotFounded')

@@ -67,9 +67,9 @@ export class RecordController {
   @Get()
   @Public()
   @Describes(
-    'The record, newest first',
-    'The events you may see, by thing, person and time. Sign-ins, tokens, mail and the service’s own bookkeeping are left out; ' +
-      '`/events` has them.',
+    'List the events on record, by subject, person or time',
+    'The events you may see, newest first. Sign-ins, tokens, mail and the service’s own bookkeeping are left ' +
+      'out; `/events` has them.',
   )
   @Answers('RecordEntry', PUBLISHED_EVENT, 'page')
   @Rejects('InvalidCursor')

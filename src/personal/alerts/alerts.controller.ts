@@ -49,7 +49,10 @@ export class AlertsController {
 
   @Get('my-page/push')
   @ForLinkedPersons()
-  @Describes('Your push subscriptions, and the key to subscribe with', 'Endpoints and their keys are never shown.')
+  @Describes(
+    'List your push subscriptions, with the key to subscribe with',
+    'Endpoints and their keys are never shown.',
+  )
   @Answers('PushSettings', myPush)
   async mine(@Reading() at: Reading, @Viewing() { person }: Somebody, @Req() request: FastifyRequest) {
     const { position, tables } = await this.views.read(alertsView, at);
@@ -65,7 +68,7 @@ export class AlertsController {
   @Post('my-page/push')
   @ForLinkedPersons()
   @Describes(
-    'Switch alerts on for a device',
+    'Switch push alerts on for a device',
     'Members get Web Push messages for alarms at places they look after, calls for help, and closing votes they have not voted in.',
   )
   @Rejects('TooManyAlertDevices', 'NotSignedIn')
@@ -76,7 +79,7 @@ export class AlertsController {
   @Put('my-page/push')
   @ForLinkedPersons()
   @Describes(
-    'Renew a subscription that the browser has changed',
+    'Renew a push subscription that the browser has changed',
     'It works even after the push service has reported the old one gone, but not if you switched alerts off.',
   )
   @Rejects('AlertsAlreadyOff', 'TooManyAlertDevices', 'NotSignedIn')
@@ -86,7 +89,7 @@ export class AlertsController {
 
   @Delete('my-page/push/:subscription')
   @ForLinkedPersons()
-  @Describes('Switch alerts off for a device')
+  @Describes('Switch push alerts off for a device')
   @Rejects('AlertsAlreadyOff')
   switchOff(@Command(SwitchPushOff) command: SwitchPushOff, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -94,7 +97,10 @@ export class AlertsController {
 
   @Get('alerts')
   @ForRoles('member', 'auditor')
-  @Describes('Alerts that were not delivered, newest first', 'One that gets through on a later try leaves the list.')
+  @Describes(
+    'List alerts that were not delivered',
+    'Newest first. An alert is removed from the list if a retry delivers it.',
+  )
   @Answers('UndeliveredAlert', undeliveredAlert, 'page')
   async list(@Reading() at: Reading, @Listing(UndeliveredListing) asked: UndeliveredListing) {
     const { position, tables } = await this.views.read(alertsView, at);
@@ -103,7 +109,7 @@ export class AlertsController {
 
   @Get('alerts/reach/:subject')
   @ForRoles('member', 'auditor')
-  @Describes('How many people and webhooks the alerts about something have reached')
+  @Describes('Get how many people and webhooks were alerted about something')
   @Answers('AlertReach', reach)
   async reach(@Reading() at: Reading, @PathId('subject', SUBJECT) subject: string) {
     const { position, tables } = await this.views.read(alertsView, at);

@@ -14,7 +14,9 @@ export class ErasureController {
   @ForLinkedPersons()
   @Describes(
     'Ask for a name and personal texts to be erased',
-    'Your own, which ends your membership at once. A steward can also ask for somebody who has left.',
+    'You can ask for your own erasure, which ends your membership at once. A steward can also ask on behalf of ' +
+      'somebody who has left. Next, a steward who did not make the request carries it out with `POST ' +
+      '/persons/{person}/erasure`.',
   )
   @Rejects(
     ...NOTHING_TO_ERASE,

@@ -38,7 +38,7 @@ export class CalendarController {
   @Get()
   @Public()
   @Describes(
-    'Deadlines as a calendar to subscribe to',
+    'Get the public calendar of sessions and deadlines',
     'Public dates in iCalendar format: sessions and gatherings, when votes open and close, and when protocols, ' +
       'barriers and rallies end. Your personal calendar is at `/my-page/calendar`.',
   )

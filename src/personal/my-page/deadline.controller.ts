@@ -49,9 +49,9 @@ export class DeadlineController {
   @Get()
   @Public()
   @Describes(
-    'Upcoming deadlines, soonest first',
-    'The next deadline of each frozen proposal and the end dates of protocols, barriers and rallies, up to 50 of each kind. ' +
-      'Also lists expiring offers to you.',
+    'List upcoming deadlines',
+    'Soonest first. The next deadline of each frozen proposal and the end dates of protocols, barriers and ' +
+      'rallies, up to 50 of each kind. Also lists expiring offers to you.',
   )
   @Answers('Deadline', DEADLINE, 'page')
   async list(@Reading() at: Reading, @Viewing() viewer: Viewer) {

@@ -96,7 +96,7 @@ export class MyCalendarController {
   @Get('my-page/calendar')
   @ForLinkedPersons()
   @Describes(
-    'Your calendar',
+    'Get your personal calendar',
     'Everything in `/calendar`, and the deadlines for your ballots and for offers to you, in iCalendar format.',
   )
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
@@ -126,7 +126,7 @@ export class MyCalendarController {
 
   @Get('my-page/calendar/addresses')
   @ForLinkedPersons()
-  @Describes('Your calendar’s secret addresses', 'The secret codes are not stored, so they are not shown.')
+  @Describes('List your calendar’s secret addresses', 'The secret codes are not stored, so they are not shown.')
   @Answers('CalendarAddress', ADDRESS, 'list')
   async addresses(@Reading() at: Reading, @Viewing() { person }: Somebody) {
     const { position, tables } = await this.views.read(calendarAddressesView, at);
@@ -151,7 +151,7 @@ export class MyCalendarController {
   @Get('calendars/:secret')
   @Public()
   @Describes(
-    'A personal calendar, by its secret address',
+    'Get a personal calendar by its secret address',
     'The same calendar that its owner gets from `/my-page/calendar`.',
   )
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })

@@ -49,7 +49,7 @@ export class MyPageController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Your membership, to-do list and recent acts', 'All parts reflect the same log position.')
+  @Describes('Get your membership, tasks and recent actions', 'All parts reflect the same log position.')
   @Answers('MyPage', page)
   async mine(@Reading() at: Reading, @Viewing() viewer: Somebody, @Req() request: FastifyRequest) {
     const { position, tables: community } = await this.views.read(communityView, at);
@@ -109,7 +109,7 @@ export class MyPageController {
 
   @Get('acts')
   @ForLinkedPersons()
-  @Describes('Acts by you or in your name, newest first')
+  @Describes('List what you did, and what was done in your name', 'Newest first.')
   @Answers('Act', act, 'page')
   async acts(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(actsView, at);

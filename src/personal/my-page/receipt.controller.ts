@@ -44,7 +44,7 @@ export class ReceiptController {
   @Get(':position')
   @ForLinkedPersons()
   @Describes(
-    'A receipt for something you did',
+    'Get a signed receipt for something you did',
     'Signed proof that your entry is in the log, without its contents. A ballot’s receipt shows that you voted, but not how.',
   )
   @Answers('Receipt', receipt)

@@ -90,7 +90,7 @@ export class NoticesController {
 
   @Get('my-page/notices')
   @ForLinkedPersons()
-  @Describes('Your email address and notice settings', 'The address is stored encrypted and shown only to you.')
+  @Describes('Get your email address and notice settings', 'The address is stored encrypted and shown only to you.')
   @Answers('NoticeSettings', mine)
   async mine(@Reading() at: Reading, @Viewing() { person }: Somebody) {
     const { position, tables } = await this.views.read(noticesView, at);
@@ -99,7 +99,7 @@ export class NoticesController {
 
   @Put('my-page/notices')
   @ForLinkedPersons()
-  @Describes('Choose notices and their language', 'Binding notices cannot be turned off.')
+  @Describes('Choose which notices you get, and their language', 'Binding notices cannot be turned off.')
   choose(@Command(ChooseNotices) command: ChooseNotices, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -117,7 +117,7 @@ export class NoticesController {
 
   @Post('my-page/contact/confirmation')
   @ForLinkedPersons()
-  @Describes('Confirm the address with its code')
+  @Describes('Confirm your email address with its code')
   @Rejects('NothingToConfirm', 'WrongCode')
   confirm(@Command(ConfirmContact) command: ConfirmContact, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -150,8 +150,8 @@ export class NoticesController {
   @Get('notices')
   @ForRoles('steward', 'auditor')
   @Describes(
-    'Individually recorded notices, newest first',
-    'Lists binding and undelivered notices, so that you can reach people another way.',
+    'List binding and undelivered notices',
+    'Newest first. Use it to find people whom you must reach another way.',
   )
   @Answers('NoticeDelivery', service, 'page')
   async list(

@@ -45,7 +45,10 @@ export class UnsubscriptionController {
 
   @Get(':receipt')
   @Public()
-  @Describes('The unsubscribe page', 'Emails link to this page. Nothing changes until the reader presses its button.')
+  @Describes(
+    'Get the unsubscribe page',
+    'Emails link to this page. Nothing changes until the reader presses its button.',
+  )
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/html' })
   async ask(@PathId('receipt', RECEIPT) receipt: string) {
     const { language, position } = await this.findUnsubscriber(receipt);

@@ -75,7 +75,7 @@ export class StoryPages {
 
   @Get('stories.atom')
   @Public()
-  @Describes('Published stories as a feed', `In Atom format: the latest ${STORIES_IN_FEED}, with their corrections.`)
+  @Describes('Get published stories as an Atom feed', `The latest ${STORIES_IN_FEED}, with their corrections.`)
   @Answers({ type: 'string' }, 'one', { mediaType: 'application/atom+xml' })
   async feed(@Reading() _: Reading, @Visiting() visit: Visit) {
     const { rows } = listPublishedStories(await visit.read(storiesView), { limit: STORIES_IN_FEED });

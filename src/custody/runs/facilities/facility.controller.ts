@@ -42,7 +42,11 @@ export class FacilityController {
 
   @Post(':facility/recipes')
   @ForLinkedPersons()
-  @Describes('Add a recipe', 'For stewards and anyone acting for the facility.')
+  @Describes(
+    'Add a recipe to a facility',
+    'A recipe gives the proportions that its runs are compared with. For stewards and anyone acting for the ' +
+      'facility.',
+  )
   @Rejects(
     ...MANAGEMENT_REJECTIONS,
     'TooManyRecipes',
@@ -68,7 +72,7 @@ export class FacilityController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Facilities', 'Members see them all. Others see those they represent.')
+  @Describes('List facilities', 'Members see them all. Others see those they represent.')
   @Answers('Facility', facilitySchema, 'page')
   async list(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, people } = await this.readProductionAndPeople(at);
@@ -77,7 +81,7 @@ export class FacilityController {
 
   @Get(':facility')
   @ForLinkedPersons()
-  @Describes('A facility and its recipes')
+  @Describes('Get a facility, with its recipes')
   @Answers('Facility', facilitySchema)
   async one(@PathId('facility') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, people } = await this.readProductionAndPeople(at);
@@ -87,8 +91,8 @@ export class FacilityController {
   @Get(':facility/runs')
   @ForLinkedPersons()
   @Describes(
-    'A facility’s runs, newest first',
-    'Members see them all. Others see runs of their own facility or material.',
+    'List a facility’s runs',
+    'Newest first. Members see them all. Others see runs of their own facility or material.',
   )
   @Answers('Run', runSchema, 'page')
   async runs(

@@ -72,7 +72,7 @@ export class RunController {
   @Post()
   @ForLinkedPersons()
   @Describes(
-    'Record a run',
+    'Record a run that turns lots into products',
     'Uses up the inputs and registers the products, all or nothing. For anyone acting for the facility.',
   )
   @Rejects(
@@ -107,7 +107,8 @@ export class RunController {
   @ForLinkedPersons()
   @Describes(
     'Correct a run',
-    'Waits for a second person, unless it is a small change to your own balanced run and its products are untouched.',
+    'A second person must confirm the correction, unless it is a small change to your own balanced run and its ' +
+      'products are untouched.',
   )
   @Rejects(...CORRECTION_REJECTIONS, ...BALANCE_REJECTIONS, 'NotPartOfRun', 'RunUnchanged')
   correct(@Command(CorrectRun) command: CorrectRun, @Acting() acting: Acting) {
@@ -132,7 +133,7 @@ export class RunController {
 
   @Post(':run/corrections/:correction/refusal')
   @ForLinkedPersons()
-  @Describes('Drop the correction of a run', 'For its author, and anyone who could confirm it.')
+  @Describes('Decline or withdraw the correction of a run', 'For its author, and anyone who could confirm it.')
   @Rejects(...REVIEW_REJECTIONS)
   drop(@Command(DropRunCorrection) command: DropRunCorrection, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -140,7 +141,7 @@ export class RunController {
 
   @Get(':run')
   @ForLinkedPersons()
-  @Describes('A run and its mass balance')
+  @Describes('Get a run, with its mass balance')
   @Answers('Run', runSchema)
   async one(@PathId('run', 'The run’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(productionView, at);

@@ -32,7 +32,7 @@ export class YieldsController {
   @Get()
   @ForLinkedPersons()
   @Describes(
-    'What is due to each district and purpose',
+    'List how much material is due to each district and purpose',
     'Members see every account. Others see those of the parties they represent.',
   )
   @Answers('Yield', yieldSchema, 'page')
@@ -43,7 +43,7 @@ export class YieldsController {
 
   @Get(':account')
   @ForLinkedPersons()
-  @Describes('What the community has offered to a district or purpose, newest first')
+  @Describes('List what the community has offered to a district or purpose', 'Newest first.')
   @Answers('YieldDelivery', deliverySchema, 'page')
   async deliveries(
     @PathId('account', 'A party’s id, or the code of a purpose.') account: string,

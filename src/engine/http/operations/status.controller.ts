@@ -66,7 +66,7 @@ export class StatusController {
   ) {}
 
   @Get('health/live')
-  @Describes('Whether the process is alive')
+  @Describes('Check that the process is alive')
   @Answers('Liveness', {
     type: 'object',
     properties: { live: { const: true, description: 'Always true: the process is responding.' } },
@@ -77,7 +77,7 @@ export class StatusController {
   }
 
   @Get('health/ready')
-  @Describes('Whether the service is ready for requests', 'If it is not, the same report comes with status 503.')
+  @Describes('Check that the service is ready for requests', 'If it is not, the same report comes with status 503.')
   @Answers('Readiness', REPORT)
   @AlsoAnswers(503, 'The service is not ready. The report says why.')
   ready(@Res({ passthrough: true }) reply: FastifyReply): ReadinessReport {
@@ -88,7 +88,7 @@ export class StatusController {
   }
 
   @Get('metrics')
-  @Describes('Metrics for Prometheus')
+  @Describes('Get metrics for Prometheus')
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/plain' })
   @Header('content-type', 'text/plain; version=0.0.4; charset=utf-8')
   metricsText(): Promise<string> {
@@ -97,7 +97,7 @@ export class StatusController {
 
   @Get('openapi.json')
   @HttpCode(200)
-  @Describes('This document')
+  @Describes('Get this API’s OpenAPI document')
   @Answers('OpenApiDocument', {
     type: 'object',
     properties: {

@@ -113,7 +113,10 @@ export class ViewsController {
   ) {}
 
   @Get()
-  @Describes('The status of the views', 'Includes the progress or result of the latest rebuild.')
+  @Describes(
+    'Get the status of the views',
+    'A view is a read model that is built from the log. Includes the progress or result of the latest rebuild.',
+  )
   @Answers('Views', KEPT)
   @Header('cache-control', 'no-store')
   read(): KeptViews {
