@@ -24,7 +24,7 @@ const program = new Command('biolithic')
   .showHelpAfterError('Run it with --help to see its options.')
   .addHelpText(
     'after',
-    '\nExit codes: 0 done · 1 refused, unexpected, damaged or different · 2 a mistake in the command line or configuration\n            3 the service or the data cannot be reached · 130 stopped by Ctrl-C',
+    '\nExit codes: 0 done · 1 refused, unexpected, damaged or different · 2 a mistake in the command line or configuration\n            3 the service or the data cannot be reached, or the target exists · 130 stopped by Ctrl-C',
   )
   .exitOverride();
 

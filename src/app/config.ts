@@ -207,12 +207,12 @@ export function formatOptionsHelp(): string {
     .join('\n');
 }
 
-/** The options as a Markdown table, for the operations manual. */
+/** The options as a Markdown table, for the operations manual. It leaves out the variables, which follow the flags. */
 export function formatOptionsTable(): string {
   const escapeCell = (text: string) => text.replaceAll('|', '\\|');
   const rows = entries.map(
     ([, o]) =>
-      `| \`--${escapeCell(`${o.flag} ${o.takes}`.trimEnd())}\` | \`${o.env}\` | ${o.default === undefined ? '' : `\`${o.default}\``} | ${escapeCell(o.help)} |`,
+      `| \`--${escapeCell(`${o.flag} ${o.takes}`.trimEnd())}\` | ${o.default === undefined ? '' : `\`${o.default}\``} | ${escapeCell(o.help)} |`,
   );
-  return ['| Flag | Variable | Default | What it is |', '| --- | --- | --- | --- |', ...rows].join('\n');
+  return ['| Flag | Default | What it is |', '| --- | --- | --- |', ...rows].join('\n');
 }

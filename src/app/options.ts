@@ -75,7 +75,7 @@ export const OPTIONS = {
     takes: 'sqlite | esdb://…',
     default: 'sqlite',
     secret: true,
-    help: 'Where events are stored: `sqlite` for a local file, or an EventStoreDB connection string.',
+    help: 'Where events are stored: in a local file, or in EventStoreDB.',
     parse: parseEventLog,
   }),
   namespace: defineOption({
@@ -164,7 +164,7 @@ export const OPTIONS = {
     flag: 'operator',
     takes: 'SUBJECT',
     default: undefined,
-    help: 'Subject (`sub`) allowed to inspect and rebuild views. Needs `--issuer`.',
+    help: 'Subject (`sub`) of the operator, who may rebuild views and erase people. Needs `--issuer`.',
     parse: parseNonEmpty,
   }),
   allowLocalIssuer: defineOption({
@@ -197,7 +197,7 @@ export const OPTIONS = {
     takes: 'URL',
     default: undefined,
     secret: true,
-    help: '`smtps://USER:PASSWORD@HOST?from=ADDRESS`, `smtp://…` or `file:///DIRECTORY`. Add `&certificate=self-signed` to skip certificate checks. Defaults to `mail` in the data directory.',
+    help: '`smtps://USER:PASSWORD@HOST?from=ADDRESS`, `smtp://…` or `file:///DIRECTORY`. Defaults to `mail` in the data directory.',
     parse: parseMailUrl,
   }),
   webhooks: defineOption({
@@ -206,7 +206,7 @@ export const OPTIONS = {
     takes: 'URLS',
     default: undefined,
     secret: true,
-    help: 'Where to post alerts, separated by spaces: `https://HOST/PATH#secret=whsec_…`. Add `&only=alarm` to choose among `alarm`, `call-for-help` and `vote-closes`, and `&endings=yes` to hear when they are over. A chat takes `#format=chat` instead of a secret.',
+    help: 'Where to post alerts, separated by spaces: `URL#secret=whsec_…` or `URL#format=chat`. Either may add `&only=alarm` and `&endings=yes`.',
     parse: parseWebhooks,
   }),
   privateNeighbours: defineOption({
@@ -214,7 +214,7 @@ export const OPTIONS = {
     flag: 'private-neighbours',
     takes: 'ADDRESSES',
     default: undefined,
-    help: 'Comma-separated private IP addresses of other communities that this service may contact, even over plain HTTP. By default it contacts only public HTTPS addresses.',
+    help: 'Comma-separated private IP addresses of other communities that may be contacted, even over plain HTTP.',
     parse: parseIpAddresses,
   }),
   publicUrl: defineOption({
@@ -262,7 +262,7 @@ export const OPTIONS = {
     flag: 'trust-proxy',
     takes: 'ADDRESSES',
     default: undefined,
-    help: 'Comma-separated addresses or networks whose X-Forwarded-For and X-Forwarded-Proto headers are trusted.',
+    help: 'Comma-separated addresses or networks whose X-Forwarded headers are trusted.',
     parse: parseNetworks,
   }),
   allowOrigins: defineOption({
@@ -270,7 +270,7 @@ export const OPTIONS = {
     flag: 'allow-origins',
     takes: 'ORIGINS',
     default: undefined,
-    help: 'Comma-separated origins, such as `https://town.example`, whose pages may read the API (CORS). Off by default.',
+    help: 'Comma-separated origins, such as `https://town.example`, whose pages may read the API (CORS).',
     parse: parseOrigins,
   }),
   maxLag: defineOption({

@@ -178,7 +178,13 @@ describe('the configuration', () => {
   test('lists every option in the help and in the manual', () => {
     for (const { flag, env } of Object.values(OPTIONS)) {
       expect(formatOptionsHelp()).toContain(`--${flag}`);
-      expect(formatOptionsTable()).toContain(`\`${env}\``);
+      expect(formatOptionsHelp()).toContain(`[${env}`);
+      expect(formatOptionsTable()).toContain(`\`--${flag}`);
     }
+  });
+
+  test('names every variable after its flag, as the manual says', () => {
+    for (const { flag, env } of Object.values(OPTIONS))
+      expect(env).toBe(`BIOLITHIC_${flag.toUpperCase().replaceAll('-', '_')}`);
   });
 });
