@@ -137,6 +137,12 @@ describe('given her membership', () => {
     );
   });
 
+  test.each([undefined, {}])('when she asks for a token with the body %j, then it is her own', async (body) => {
+    const { token } = (await mara.posts('/tokens', body)).body;
+    const page = await fetch(`${town.service.url}/my-page`, { headers: { authorization: `Bearer ${token}` } });
+    expect(await page.json()).toMatchObject({ person: mara.id });
+  });
+
   test('when she needs a new token, then she mints her own, no one else’s, and every minting is among her acts', async () => {
     expect(told(await mara.posts('/tokens', { person: town.zara.id }))).toBe('403 NotOwnToken');
     const minted = await mara.posts('/tokens', { person: mara.id });

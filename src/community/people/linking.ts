@@ -63,17 +63,18 @@ export const tokenDecider = decider<PersonEvent, Person>()({
   evolve: person.evolve,
   decide: {
     MintToken(command: MintToken, state, { actor, now, newId, charter, contact }: MintingContext & Act) {
-      if (actor !== command.person && actor !== OPERATOR) return refuse(rejections.NotOwnToken());
+      const holder = command.person ?? actor;
+      if (actor !== holder && actor !== OPERATOR) return refuse(rejections.NotOwnToken());
       if ((!isLinked(state) && !state.claims) || charter.status === 'absent')
         return refuse(rejections.PersonNotLinked());
       // If this identity has an unconfirmed claim to be another person, its token gives no access yet. Record the token
       // under the claimed person, so that they are notified.
       const claimed = isLinked(state) ? undefined : state.claims?.person;
-      const identity = claimed === undefined ? state.identity : command.person;
+      const identity = claimed === undefined ? state.identity : holder;
       return accept({
         type: 'TokenMinted',
         data: {
-          person: claimed ?? command.person,
+          person: claimed ?? holder,
           tokenId: newId(),
           expiresAt: after(now, charter.rules.token),
           by: actor,

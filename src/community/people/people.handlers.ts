@@ -84,10 +84,10 @@ export class AnswerPosterHandler extends DeciderHandler(
 
 @CommandHandler(MintToken)
 export class MintTokenHandler extends DeciderHandler(tokenDecider, MintToken, {
-  stream: (command) => personStream(command.person),
-  context: (command, load, _, state: Person) => ({
+  stream: (command, { actor }) => personStream(command.person ?? actor),
+  context: (command, load, { actor }, state: Person) => ({
     charter: loadCharter(load),
-    contact: load(contact, contactStream(state.claims?.person ?? command.person)),
+    contact: load(contact, contactStream(state.claims?.person ?? command.person ?? actor)),
   }),
 }) {}
 

@@ -13,9 +13,10 @@ export class LinkPerson {
 }
 
 export class MintToken {
-  @Doc('Id of the person the token is for.')
+  @Doc('Id of the person the token is for. Default: you.')
+  @Optional()
   @IsUUID()
-  readonly person!: string;
+  readonly person?: string;
 }
 
 /** Ends every token that has been issued for the sender so far. */

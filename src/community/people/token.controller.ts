@@ -65,8 +65,8 @@ export class TokenController {
   @Post()
   @ForIdentified()
   @Describes(
-    'Issue a token',
-    'You can issue one for yourself. The operator can issue one for anyone in the community, who then sees that among their acts.',
+    'Issue or renew a token',
+    'Send no body to get a new token for yourself. Your earlier ones work until they expire. The operator names a `person`, who then sees this among their acts.',
   )
   @Answers(TokenAnswer)
   @Rejects('NotOwnToken', 'PersonNotLinked', 'TokensFromElsewhere')

@@ -41,7 +41,7 @@ export async function mintToken(
 ): Promise<TokenAnswer> {
   assertOwnTokens(issuer);
   const ack = await commands.run(command, acting);
-  const { tokenId, expiresAt, identity = command.person } = ack.dataOf<Minted>('TokenMinted');
+  const { tokenId, expiresAt, person, identity = person } = ack.dataOf<Minted>('TokenMinted');
   return new TokenAnswer(ack, await issuer.mint(identity, tokenId, expiresAt, ack.position));
 }
 
