@@ -17,6 +17,9 @@ import { Pages } from './pages.ts';
 import { exportAsCsv, exportAsWorkbook, findSheetSettings } from './spreadsheets/download.ts';
 import { Visits } from './visits.ts';
 
+/** Refusals that can come before the guard has noted who is asking. */
+const BEFORE_IDENTIFYING = new Set(['NoSuchRoute', 'MethodNotAllowed', 'NoSpreadsheet', 'RoleRequired']);
+
 @Injectable()
 export class PlainPages extends BrowserPages {
   constructor(
@@ -28,8 +31,7 @@ export class PlainPages extends BrowserPages {
   }
 
   async refused(request: FastifyRequest, rejection: Rejection): Promise<Html> {
-    if (rejection.name === 'NoSuchRoute' || rejection.name === 'MethodNotAllowed' || rejection.name === 'RoleRequired')
-      await this.guard.identifyForErrorPage(request);
+    if (BEFORE_IDENTIFYING.has(rejection.name)) await this.guard.identifyForErrorPage(request);
     // Drop the query string before rendering the error page, because an invalid `asOf` in it may be what caused the
     // rejection.
     const visit = await this.visits.begin(

@@ -96,7 +96,6 @@ describe('a workbook', () => {
   test('that is refused is explained on a page', async () => {
     const refused = await get('/flows.xlsx', town.rana, { accept: 'text/html' });
     expect([refused.status, refused.headers.get('content-type')]).toEqual([403, 'text/html; charset=utf-8']);
-    expect((await get('/my-page.xlsx')).status).toBe(404);
   });
 
   test('names the rule behind a refusal, and counts the votes', async () => {
@@ -305,6 +304,42 @@ test('every list that a member can read has headings in CSV, even when it is emp
     if (!/^[A-Z][\w ]*,/.test((await csvHeadings(`${path}.csv`)) ?? '')) withoutHeadings.push(path);
   }
   expect(withoutHeadings).toEqual([]);
+});
+
+describe('an ending that a route lacks', () => {
+  const refusalOf = async (response: Response) => [response.status, ((await response.json()) as { name: string }).name];
+
+  test('is refused by every read', async () => {
+    const { paths } = (await (await get('/openapi.json')).json()) as { paths: Record<string, { get?: object }> };
+    const otherFormats: string[] = [];
+    for (const path of Object.keys(paths).filter((one) => paths[one]?.get && !one.includes('{'))) {
+      const { ok, headers, body } = await get(`${path}.csv`);
+      await body?.cancel();
+      if (ok && !headers.get('content-type')?.startsWith('text/csv')) otherFormats.push(path);
+    }
+    expect(otherFormats).toEqual([]);
+  });
+
+  test.each(['/my-page.xlsx', '/community.csv', '/feed.csv', '/events.xlsx'])('is named: %s', async (path) => {
+    expect(await refusalOf(await get(path))).toEqual([404, 'NoSpreadsheet']);
+  });
+
+  test('stops a command before it runs', async () => {
+    const headers = { authorization: `Bearer ${town.mara.token}`, 'idempotency-key': 'with-an-ending' };
+    const response = await fetch(`${town.service.url}/tokens.csv`, { method: 'POST', headers });
+    expect(await refusalOf(response)).toEqual([404, 'NoSpreadsheet']);
+  });
+
+  test('is explained to a browser on a page', async () => {
+    const page = await get('/community.csv', town.mara, { accept: 'text/html' });
+    expect([page.status, page.headers.get('content-type')]).toEqual([404, 'text/html; charset=utf-8']);
+    expect(await page.text()).toContain('no spreadsheet at this address');
+  });
+
+  test('differs from an Accept header, which still gets JSON', async () => {
+    const response = await get('/community', town.mara, { accept: 'text/csv, application/json' });
+    expect([response.status, response.headers.get('content-type')]).toEqual([200, 'application/json; charset=utf-8']);
+  });
 });
 
 test('a visitor is told when the totals are not public, rather than given an empty table', async () => {

@@ -18,6 +18,7 @@ import { ACCESS_KEY_PREFIX, OPERATOR } from '#kernel';
 import { DRY_RUN_HEADER } from '../commands/dry-run.ts';
 import { routeMetadata } from '../openapi/metadata.ts';
 import { RateLimit } from './rate-limit.ts';
+import { hasSheetExtension } from '../requests/extension.ts';
 import { asksForPage } from '../requests/representation.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 import { CallerStanding, Renewals } from './standing.ts';
@@ -60,6 +61,7 @@ export class AccessGuard implements CanActivate {
 
   canActivate(context: ExecutionContext): boolean | Promise<boolean> {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
+    if (hasSheetExtension(request.raw)) assertMayBeSheet(context);
     const key = presentedKeyOf(request);
     if (key) return this.admitKey(context, key);
     const access = this.accessOf(context);
@@ -213,4 +215,10 @@ export class AccessGuard implements CanActivate {
     this.granted.set(handler, access);
     return access;
   }
+}
+
+/** Refuses commands, files and streams before they run. For other reads, the response shows whether they have rows. */
+function assertMayBeSheet(context: ExecutionContext): void {
+  const { reading, answers } = routeMetadata(context.getHandler() as never);
+  if (!reading || answers?.mediaType !== undefined) throw edgeRejections.NoSpreadsheet();
 }

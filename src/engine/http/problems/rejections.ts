@@ -102,6 +102,11 @@ export const edgeRejections = defineRejections({
     'this address does not accept this HTTP method',
     'See /openapi.json for what each route accepts.',
   ],
+  NoSpreadsheet: [
+    404,
+    'there is no spreadsheet at this address',
+    'Only lists and figures come as .csv or .xlsx. Leave out the ending.',
+  ],
   TooManyRows: [
     422,
     'the list is too long for a spreadsheet',

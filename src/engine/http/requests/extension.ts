@@ -9,20 +9,20 @@ const TYPES: Readonly<Record<string, string>> = { csv: 'text/csv', json: 'applic
 /** Paths whose extension is part of their real name, and so must not be stripped. */
 const OWN = /^\/(openapi\.json|assets\/|docs\/)/;
 
-const downloads = new WeakSet<object>();
+/** The requests whose URL ended in .csv or .xlsx. */
+const sheets = new WeakMap<object, { readonly fromBrowser: boolean }>();
 
-/**
- * Whether this request is a browser following a link to an .xlsx file. If it is refused, the error should be shown as a
- * page.
- */
-export const isBrowserDownload = (request: IncomingMessage): boolean => downloads.has(request);
+export const hasSheetExtension = (request: IncomingMessage): boolean => sheets.has(request);
+
+/** Whether a browser is following a link to a spreadsheet. If it is refused, the error should be shown as a page. */
+export const isBrowserDownload = (request: IncomingMessage): boolean => sheets.get(request)?.fromBrowser === true;
 
 /** Strips the extension from the URL, and sets the matching Accept header instead. */
 export function moveExtensionToAcceptHeader(request: Pick<IncomingMessage, 'url' | 'headers'>): string {
   const { url = '/' } = request;
   const [, path, extension = '', query = ''] = /^([^?]+)\.(csv|json|xlsx)(\?.*)?$/.exec(url) ?? [];
   if (path === undefined || OWN.test(url)) return url;
-  if (extension === 'xlsx' && wantsPage(request.headers.accept)) downloads.add(request);
+  if (extension !== 'json') sheets.set(request, { fromBrowser: wantsPage(request.headers.accept) });
   request.headers.accept = TYPES[extension] as string;
   return path + query;
 }

@@ -1,7 +1,9 @@
 // Turns routes' return values into responses, with position headers, ETags and 304s.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { Answer, notFound, TimeDependentAnswer } from './answer.ts';
+import { Answer, TimeDependentAnswer } from './answer.ts';
 import { prepareHtmlReply, prepareRedirectReply, Html, SeeOther, type BrowserPages } from './pages.ts';
+import { edgeRejections } from '../problems/rejections.ts';
+import { hasSheetExtension } from '../requests/extension.ts';
 import { asksForPage, NEGOTIATED_BY } from '../requests/representation.ts';
 import {
   fetchAllRows,
@@ -59,7 +61,11 @@ export function installResponseHook(
   ): Promise<unknown> {
     const route = request.routeOptions.url ?? '';
     const rows = (await fetchAllRows(server, request, answer)) ?? browsers.rowsIn(route, answer.body);
-    if (!rows) return format === 'csv' ? unwrapAnswer(request, reply, answer) : notFound('list', route);
+    if (!rows) {
+      if (format === 'xlsx' || hasSheetExtension(request.raw)) throw edgeRejections.NoSpreadsheet();
+      // An Accept header for CSV is only a preference.
+      return unwrapAnswer(request, reply, answer);
+    }
     return prepareSheetDownload(
       request,
       reply,
