@@ -142,7 +142,7 @@ async function bundleAssets(out) {
   const scripts = readdirSync(join(src, 'web/browser')).filter((name) => /^[a-z-]+\.(island|worker)\.tsx?$/.test(name));
   const entries = [
     'web/assets/style.css',
-    'engine/http/openapi/api-reference.css',
+    'web/reference/api-reference.css',
     ...scripts.filter((name) => name !== YARD).map((name) => `web/browser/${name}`),
   ];
   await build({

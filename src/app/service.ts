@@ -30,6 +30,7 @@ import { readLastBackupTime } from './last-backup.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { Outbound } from '#outbound';
 import { eventMeanings } from '#web/meanings';
+import { API_GROUPS, createDocsPages } from '#web/reference';
 import { isMailProcess, createMailRunner, combineRunners, type SendingParts } from './mail-runner.ts';
 import { catalogue, processes } from '#registry.ts';
 import { ClockWatch, CommandExecutor, ObligationsRunner, passTime, type ObligationsObserver } from '#runtime';
@@ -185,6 +186,7 @@ async function assembleService(
       () => (edge as Edge).app,
       () => eventMeanings(catalogue),
       privateDecisionRejections,
+      API_GROUPS,
     ),
     viewKeeping: views,
     limit: new RateLimit(config.rateLimit),
@@ -213,6 +215,7 @@ async function assembleService(
     trustProxy: config.trustProxy,
     allowOrigins: config.allowOrigins,
     certificate: certificateFilesOf(config),
+    docs: createDocsPages(parts.document),
     logger,
     timeline: {
       positionAt: (time) => log.positionAt(time),

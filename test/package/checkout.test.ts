@@ -109,7 +109,7 @@ describe('a build', () => {
       'web/assets/yard.webmanifest',
       'web/browser/a.island.ts',
       'web/browser/yard.island.ts',
-      'engine/http/openapi/api-reference.css',
+      'web/reference/api-reference.css',
     ])
       write(`src/${file}`);
     // The build packs the yard's texts for each language.

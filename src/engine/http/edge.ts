@@ -7,7 +7,6 @@ import type { DynamicModule, INestApplication, Type } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { LogController, type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
-import { ApiDocument } from './openapi/api-document.ts';
 import { serveAssets } from './responses/assets.ts';
 import { installBodyParsers } from './requests/body.ts';
 import { CALLER } from './auth/caller.ts';
@@ -15,7 +14,7 @@ import { watchCertificate, readCertificate, type CertificateFiles } from './oper
 import { compressPages } from './responses/compression.ts';
 import { allowCrossOriginReads } from './responses/cross-origin.ts';
 import { installEmbeds } from './responses/embeds.ts';
-import { serveDocsPage } from './openapi/docs-page.ts';
+import { serveDocsPages, type DocsPages } from './openapi/docs-page.ts';
 import { moveExtensionToAcceptHeader } from './requests/extension.ts';
 import { installFormParsers } from './requests/form-body.ts';
 import { logRequests, NestLogger, type Logger } from './operations/logger.ts';
@@ -40,6 +39,8 @@ export interface EdgeSettings {
   readonly allowOrigins?: readonly string[] | undefined;
   /** Without a certificate, the server speaks plain HTTP. */
   readonly certificate?: CertificateFiles | undefined;
+  /** The API reference. */
+  readonly docs?: DocsPages;
   readonly logger: Logger;
   readonly timeline: Timeline;
   readonly onProblem: (name: string) => void;
@@ -101,7 +102,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   );
   logRequests(server, logger);
   setTimeline(server, timeline);
-  serveDocsPage(server, () => app.get(ApiDocument));
+  if (settings.docs) serveDocsPages(server, settings.docs);
   serveAssets(server);
   compressPages(server);
   installResponseCache(server);

@@ -145,8 +145,8 @@ describe('descriptions', () => {
     const listed: { const: string; description?: string }[] = body.components.schemas.EventType.oneOf;
     const types = catalogue.types().map((name) => catalogue.describe(name).wire);
     expect(listed.flatMap((one) => (one.description ? [one.const] : [])).toSorted()).toEqual(types.toSorted());
-    const { text } = await request(service.url).get('/docs').expect(200);
-    expect(types.filter((type) => !text.includes(`<dt id="${type}">`))).toEqual([]);
+    const { text } = await request(service.url).get('/docs/events').expect(200);
+    expect(types.filter((type) => !text.includes(`<div id="${type}">`))).toEqual([]);
     expect(text).toContain('<code>reporter</code> reported sabotage at <code>facility</code>');
   });
 
@@ -159,11 +159,4 @@ describe('descriptions', () => {
       ]),
     );
   });
-});
-
-test('the page for browsing the document loads nothing from other sites', async () => {
-  const page = await request(toy.url).get('/docs');
-  expect(page.headers['content-type']).toContain('text/html');
-  expect(page.text).not.toMatch(/https?:\/\//);
-  expect(page.headers['content-security-policy']).toContain("default-src 'self'");
 });

@@ -71,7 +71,7 @@ export const PUBLISHED_EVENT = {
     type: {
       type: 'string',
       description:
-        'The event’s type, such as `community.party-registered.v1`. All types are listed at `/docs#events`, and in the schema `EventType`.',
+        'The event’s type, such as `community.party-registered.v1`. All types are listed at `/docs/events`, and in the schema `EventType`.',
     },
     stream: { type: 'string', description: 'The stream the event belongs to.' },
     revision: { type: 'integer', minimum: 0, description: 'The event’s number within its stream, counting from 0.' },

@@ -1,15 +1,22 @@
 // The OpenAPI document. It is built on first request, because building it takes longer than starting the service.
 import type { INestApplication } from '@nestjs/common';
+import type { ApiGroup } from './api-groups.ts';
 import type { EventMeaning, RejectionsByPath } from './openapi.ts';
 
 export class ApiDocument {
   private readonly app: () => INestApplication;
   private readonly events: () => readonly EventMeaning[];
   private readonly byPath: RejectionsByPath;
+  private readonly groups: readonly ApiGroup[];
   private made: Promise<string> | undefined;
-  private rendered: Promise<string> | undefined;
 
-  constructor(app: () => INestApplication, events: () => readonly EventMeaning[], byPath: RejectionsByPath = () => []) {
+  constructor(
+    app: () => INestApplication,
+    events: () => readonly EventMeaning[],
+    byPath: RejectionsByPath = () => [],
+    groups: readonly ApiGroup[] = [],
+  ) {
+    this.groups = groups;
     this.byPath = byPath;
     this.app = app;
     this.events = events;
@@ -17,15 +24,8 @@ export class ApiDocument {
 
   toJsonText(): Promise<string> {
     this.made ??= import('./openapi.ts').then(({ describeApi }) =>
-      JSON.stringify(describeApi(this.app(), this.events(), this.byPath)),
+      JSON.stringify(describeApi(this.app(), this.events(), this.byPath, this.groups)),
     );
     return this.made;
-  }
-
-  toHtmlPage(): Promise<string> {
-    this.rendered ??= import('./api-reference.tsx').then(async ({ renderReference }) =>
-      renderReference(JSON.parse(await this.toJsonText())),
-    );
-    return this.rendered;
   }
 }

@@ -1,12 +1,30 @@
-// Serves the API reference at /docs.
+// Serves the API reference at /docs, to any client and without a token. The pages themselves are passed in.
 import type { FastifyInstance } from 'fastify';
-import type { ApiDocument } from './api-document.ts';
 
-const POLICY = "default-src 'self'; script-src 'none'; object-src 'none'; frame-ancestors 'none'; base-uri 'none'";
+export type DocsPage = { readonly status: number; readonly html: string } | { readonly location: string };
 
-export function serveDocsPage(server: FastifyInstance, document: () => ApiDocument): void {
-  server.get('/docs', async (_request, reply) => {
-    const page = await document().toHtmlPage();
-    return reply.header('content-security-policy', POLICY).type('text/html; charset=utf-8').send(page);
-  });
+/**
+ * @param name what follows `/docs/`, or nothing for the first page
+ * @param query what was typed into the search field
+ */
+export type DocsPages = (name: string, query: string) => Promise<DocsPage>;
+
+interface DocsRequest {
+  readonly Params: { readonly '*'?: string };
+  readonly Querystring: { readonly q?: string | readonly string[] };
+}
+
+const POLICY = "default-src 'self'; object-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
+
+export function serveDocsPages(server: FastifyInstance, pages: DocsPages): void {
+  for (const path of ['/docs', '/docs/*'])
+    server.get<DocsRequest>(path, async ({ params, query }, reply) => {
+      const page = await pages(params['*'] ?? '', [query.q ?? []].flat().join(' '));
+      if ('location' in page) return reply.redirect(page.location);
+      return reply
+        .code(page.status)
+        .header('content-security-policy', POLICY)
+        .type('text/html; charset=utf-8')
+        .send(page.html);
+    });
 }

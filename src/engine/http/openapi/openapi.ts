@@ -2,6 +2,7 @@
 // the views, and problems from the rejections.
 import type { INestApplication } from '@nestjs/common';
 import type { Access } from '../auth/access.ts';
+import { tagsOf, type ApiGroup } from './api-groups.ts';
 import { listApiRoutes, type ApiRoute } from './api-routes.ts';
 import { ApiSchemas, type Schema } from './api-schemas.ts';
 import { withTermDescription, withTermDescriptions } from './api-terms.ts';
@@ -26,7 +27,7 @@ type Parameter = ReturnType<typeof defineParameter>;
 
 export interface Operation {
   readonly operationId: string;
-  readonly tags: readonly [string];
+  readonly tags: readonly string[];
   readonly summary: string | undefined;
   readonly description: string;
   readonly security: readonly object[];
@@ -135,7 +136,12 @@ const DESCRIPTION =
 /** The rejections that a global guard adds to a route, given its path. */
 export type RejectionsByPath = (path: string) => readonly string[];
 
-export function describeApi(app: INestApplication, events: readonly EventMeaning[], byPath: RejectionsByPath) {
+export function describeApi(
+  app: INestApplication,
+  events: readonly EventMeaning[],
+  byPath: RejectionsByPath,
+  groups: readonly ApiGroup[],
+) {
   const schemas = new ApiSchemas();
   const paths: Record<string, Record<string, Operation>> = {};
   for (const { metadata, ...route } of listApiRoutes(app)) {
@@ -143,13 +149,14 @@ export function describeApi(app: INestApplication, events: readonly EventMeaning
     (paths[route.path] ??= {})[route.method] = describeOperation(
       { ...route, metadata: { ...metadata, rejects } },
       schemas,
+      tagsOf(groups, route.id),
     );
   }
   if (events.length > 0) schemas.registerSchema('EventType', buildEventTypeSchema(events));
   return {
     openapi: '3.1.0',
     info: { title: 'Biolithic', description: DESCRIPTION, version: '1', contact: {} },
-    tags: [],
+    tags: groups.map(({ name, description }) => ({ name, description })),
     servers: [],
     paths,
     components: {
@@ -176,7 +183,7 @@ const buildEventTypeSchema = (events: readonly EventMeaning[]): Schema => ({
     .map(({ name, type, meaning = '' }) => ({ const: type, title: name, description: meaning })),
 });
 
-function describeOperation(route: ApiRoute, schemas: ApiSchemas): Operation {
+function describeOperation(route: ApiRoute, schemas: ApiSchemas, tags: readonly string[]): Operation {
   const { method, path, metadata, access } = route;
   const pathNames = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name]) => name as string);
   const forPeople = access ? ACCESS_WORDS[access.to](access) : 'Open to nobody.';
@@ -185,7 +192,7 @@ function describeOperation(route: ApiRoute, schemas: ApiSchemas): Operation {
   const command = metadata.command && schemas.schemaFromClass(metadata.command);
   return {
     operationId: route.id,
-    tags: [path.split('/')[1] || 'service'],
+    tags,
     summary: metadata.summary,
     description: metadata.description === undefined ? words : `${metadata.description} ${words}`,
     security: [

@@ -1,0 +1,164 @@
+// Shows a JSON schema as a list of fields, each with its type, its limits and the fields inside it.
+import type { VNode } from 'preact';
+import type { Schema } from '#engine/http/openapi';
+import { typeHref } from './reference.ts';
+import type { Parameter } from './routes.ts';
+import { referencedName, unfoldedName } from './schemas.ts';
+
+/** Which fields get a mark. A sender looks for the required ones, and a reader for those that may be missing. */
+type Mark = 'required' | 'optional';
+
+/** Keywords that have their own layout. Any other keyword is listed as a limit, so that none is lost. */
+const LAID_OUT = new Set([
+  '$ref',
+  'unfolded',
+  'type',
+  'format',
+  'const',
+  'description',
+  'properties',
+  'required',
+  'additionalProperties',
+  'items',
+  'enum',
+  'oneOf',
+  'anyOf',
+  'allOf',
+  'discriminator',
+]);
+
+const LIMITS: Readonly<Record<string, (value: string) => string>> = {
+  minimum: (value) => `at least ${value}`,
+  maximum: (value) => `at most ${value}`,
+  exclusiveMinimum: (value) => `more than ${value}`,
+  minLength: (value) => (value === '1' ? 'not empty' : `at least ${value} characters`),
+  maxLength: (value) => `up to ${value} characters`,
+  minItems: (value) => (value === '1' ? 'not empty' : `at least ${value} items`),
+  maxItems: (value) => `up to ${value} items`,
+  uniqueItems: () => 'no item twice',
+  pattern: (value) => `matches \`${value}\``,
+};
+
+/** Renders text, turning backquoted parts into code. */
+export const TextWithInlineCode = ({ text }: { readonly text: string }) => (
+  <>{text.split('`').map((part, index) => (index % 2 ? <code>{part}</code> : part))}</>
+);
+
+const joined = (parts: readonly VNode[], separator: string) =>
+  parts.flatMap((part, at) => (at ? [separator, part] : part));
+
+const alternativesOf = ({ oneOf, anyOf }: Schema): readonly Schema[] => oneOf ?? anyOf ?? [];
+
+/** A type in a few words, such as "list of Clause". */
+export function TypeName({ schema }: { readonly schema: Schema }): VNode {
+  const { items, additionalProperties: values, type, format, allOf } = schema;
+  const linked = referencedName(schema);
+  if (linked !== undefined) return <a href={typeHref(linked)}>{linked}</a>;
+  const name = unfoldedName(schema);
+  if (name !== undefined) return <>{name}</>;
+  if ('const' in schema) return <code>{JSON.stringify(schema['const'])}</code>;
+  const inner = items ?? (typeof values === 'object' ? values : undefined);
+  if (inner)
+    return (
+      <>
+        {items ? 'list' : 'map'} of <TypeName schema={inner} />
+      </>
+    );
+  const parts = (allOf ?? alternativesOf(schema)).map((part) => <TypeName schema={part} />);
+  if (parts.length > 0) return <>{joined(parts, allOf ? ' and ' : ' or ')}</>;
+  const words = [type ?? (schema.enum ? typeof schema.enum[0] : 'any value')].flat().join(' or ');
+  return <>{typeof format === 'string' ? `${words} (${format})` : words}</>;
+}
+
+function limitsOf(schema: Schema): string {
+  const values = schema.enum?.map((value) => `\`${String(value)}\``).join(', ');
+  const limits = Object.entries(schema)
+    .filter(([keyword]) => !LAID_OUT.has(keyword))
+    .map(([keyword, value]) => {
+      const text = typeof value === 'string' ? value : JSON.stringify(value);
+      return LIMITS[keyword]?.(text) ?? `${keyword} \`${text}\``;
+    });
+  return [...(values ? [schema.enum?.length === 1 ? `always ${values}` : `one of ${values}`] : []), ...limits].join(
+    ' · ',
+  );
+}
+
+/** All that `TypeName` leaves out: the description, the limits and the fields. */
+export function Shape({ schema, mark }: { readonly schema: Schema; readonly mark: Mark }): VNode {
+  const { description, items, additionalProperties: values, required, allOf = [] } = schema;
+  const properties = Object.entries(schema.properties ?? {});
+  const limits = limitsOf(schema);
+  const inner = [items ?? [], typeof values === 'object' ? values : [], allOf].flat();
+  return (
+    <>
+      {description && (
+        <p>
+          <TextWithInlineCode text={description} />
+        </p>
+      )}
+      {limits && (
+        <p class="api-limits">
+          <TextWithInlineCode text={limits} />
+        </p>
+      )}
+      {inner.map((part) => (
+        <Shape schema={part} mark={mark} />
+      ))}
+      {properties.length > 0 && (
+        <dl class="api-fields">
+          {properties.map(([name, field]) => (
+            <Field name={name} schema={field} mark={mark} isRequired={required?.includes(name) === true} />
+          ))}
+        </dl>
+      )}
+      {alternativesOf(schema).map((part, at) => (
+        <>
+          {part.properties && <p class="api-limits">{at === 0 ? 'either' : 'or'}</p>}
+          <Shape schema={part} mark={mark} />
+        </>
+      ))}
+    </>
+  );
+}
+
+interface FieldProps {
+  readonly name: string;
+  readonly schema: Schema;
+  readonly mark: Mark;
+  readonly isRequired: boolean;
+  /** Where a parameter goes: in the path, the query or a header. */
+  readonly place?: string;
+  readonly id?: string | undefined;
+}
+
+export const Field = ({ name, schema, mark, isRequired, place, id }: FieldProps) => (
+  <div id={id}>
+    <dt>
+      <code>{name}</code>{' '}
+      <span>
+        <TypeName schema={schema} />
+        {place && ` · ${place}`}
+        {mark === 'optional' && !isRequired && ' · optional'}
+      </span>{' '}
+      {mark === 'required' && isRequired && <b>required</b>}
+    </dt>
+    <dd>
+      <Shape schema={schema} mark={mark} />
+    </dd>
+  </div>
+);
+
+export const Parameters = ({ list, anchored }: { readonly list: readonly Parameter[]; readonly anchored?: true }) => (
+  <dl class="api-fields">
+    {list.map(({ name, in: place, required, schema, description }) => (
+      <Field
+        name={name}
+        schema={{ ...schema, description }}
+        mark="required"
+        isRequired={required}
+        place={place}
+        id={anchored && name}
+      />
+    ))}
+  </dl>
+);

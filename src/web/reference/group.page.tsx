@@ -1,0 +1,109 @@
+// A group's page: a list of routes, each of which opens to show its request, its response and its refusals.
+import { Parameters, Shape, TextWithInlineCode, TypeName } from './fields.tsx';
+import { Title } from './frame.tsx';
+import type { Group } from './groups.ts';
+import type { Reference } from './reference.ts';
+import { RefusalLinks } from './refusals.page.tsx';
+import type { Body, Route } from './routes.ts';
+
+export const GroupPage = ({ group, reference }: { readonly group: Group; readonly reference: Reference }) => (
+  <>
+    <Title title={group.name}>
+      <p>{group.description}</p>
+    </Title>
+    {reference.routes
+      .filter((route) => route.group === group)
+      .map((route) => (
+        <RouteEntry route={route} refusals={reference.refusals} />
+      ))}
+  </>
+);
+
+/** The path may break after each slash. */
+export const Address = ({ route: { method, path } }: { readonly route: Route }) => (
+  <code class="api-address">
+    <b class={`api-${method.toLowerCase()}`}>{method}</b>{' '}
+    <span>{path.split(/(?=\/)/).flatMap((part) => [<wbr />, part])}</span>
+  </code>
+);
+
+const RouteEntry = ({ route, refusals }: { readonly route: Route } & Pick<Reference, 'refusals'>) => (
+  <details class="api-entry">
+    <summary>
+      <h2>{route.summary}</h2> <Address route={route} />
+    </summary>
+    <div id={route.id}>
+      <p>
+        <TextWithInlineCode text={route.description} />
+      </p>
+      <div class="api-sides">
+        <Request route={route} />
+        <Responses route={route} />
+      </div>
+      <h3>Refusals</h3>
+      <RefusalLinks refusals={route.refusals.flatMap((name) => refusals.get(name) ?? [])} />
+      <p class="api-aside">
+        <a href="/docs/shared#refusals">Refusals that routes share</a> · Operation id:{' '}
+        <a href={`#${route.id}`}>{route.id}</a>
+      </p>
+    </div>
+  </details>
+);
+
+const BodyName = ({ body: { mediaType, schema } }: { readonly body: Body }) => (
+  <span>
+    <TypeName schema={schema} />
+    {mediaType !== 'application/json' && ` · ${mediaType}`}
+  </span>
+);
+
+function Request({ route: { parameters, sharedParameters, bodies } }: { readonly route: Route }) {
+  const isEmpty = parameters.length + sharedParameters.length + bodies.length === 0;
+  return (
+    <div>
+      <h3>
+        Request{' '}
+        {bodies.map((body) => (
+          <BodyName body={body} />
+        ))}
+      </h3>
+      {isEmpty && <p class="api-aside">No parameters.</p>}
+      {parameters.length > 0 && <Parameters list={parameters} />}
+      {bodies.map(({ schema }) => (
+        <Shape schema={schema} mark="required" />
+      ))}
+      {sharedParameters.length > 0 && (
+        <p class="api-aside">
+          Takes{' '}
+          {sharedParameters.map(({ name, required }, at) => (
+            <>
+              {at > 0 && ', '}
+              <a href={`/docs/shared#${name}`}>{name}</a>
+              {required && ' (required)'}
+            </>
+          ))}
+          .
+        </p>
+      )}
+    </div>
+  );
+}
+
+const Responses = ({ route }: { readonly route: Route }) => (
+  <div>
+    {route.responses.map((response) => (
+      <>
+        <h3>
+          Response {response.status} <BodyName body={response} />
+        </h3>
+        {response.status.startsWith('2') ? (
+          <Shape schema={response.schema} mark="optional" />
+        ) : (
+          <p>
+            <TextWithInlineCode text={response.description} />
+          </p>
+        )}
+      </>
+    ))}
+  </div>
+);

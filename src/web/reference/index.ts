@@ -1,0 +1,12 @@
+// The API reference at /docs. Its pages are loaded on the first request, so that they do not slow the service's start.
+import type { ApiDocument, DocsPage, DocsPages } from '#engine/http/openapi';
+
+export { API_GROUPS } from './groups.ts';
+
+export function createDocsPages(document: ApiDocument): DocsPages {
+  let opened: Promise<(name: string, query: string) => DocsPage> | undefined;
+  return async (name, query) => {
+    opened ??= import('./pages.tsx').then(async ({ openPages }) => openPages(JSON.parse(await document.toJsonText())));
+    return (await opened)(name, query);
+  };
+}

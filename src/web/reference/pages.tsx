@@ -1,0 +1,51 @@
+// Chooses the page for an address under /docs.
+import type { VNode } from 'preact';
+import type { DocsPage, OpenApi } from '#engine/http/openapi';
+import { EventsPage } from './events.page.tsx';
+import { LONGEST_QUERY, renderPage } from './frame.tsx';
+import { GroupPage } from './group.page.tsx';
+import { API_GROUPS } from './groups.ts';
+import { addressOf, readReference } from './reference.ts';
+import { RefusalsPage } from './refusals.page.tsx';
+import { MissingPage, SearchPage } from './search.page.tsx';
+import { createSearch } from './search.ts';
+import { SharedPage } from './shared.page.tsx';
+import { StartHere } from './start-here.tsx';
+import { TypesPage } from './types.page.tsx';
+
+export function openPages(api: OpenApi): (name: string, query: string) => DocsPage {
+  const reference = readReference(api);
+  const pages: readonly { page: string; title: string; content: VNode }[] = [
+    { page: '', title: 'Start here', content: <StartHere /> },
+    ...API_GROUPS.map((group) => ({
+      page: group.page,
+      title: group.name,
+      content: <GroupPage group={group} reference={reference} />,
+    })),
+    { page: 'shared', title: 'What routes share', content: <SharedPage reference={reference} /> },
+    { page: 'types', title: 'Types', content: <TypesPage reference={reference} /> },
+    { page: 'events', title: 'Events', content: <EventsPage reference={reference} /> },
+    { page: 'refusals', title: 'Refusals', content: <RefusalsPage reference={reference} /> },
+  ];
+  const rendered = new Map<string, string>();
+  let search: ReturnType<typeof createSearch> | undefined;
+
+  function renderHits(page: string, title: string, Page: typeof SearchPage, typed: string): string {
+    const query = typed.trim().slice(0, LONGEST_QUERY).toWellFormed();
+    search ??= createSearch(reference);
+    return renderPage({ page, title, query, content: <Page query={query} hits={search(query)} /> });
+  }
+
+  return (name, query) => {
+    const page = name.replace(/\/$/, '');
+    const known = pages.find((one) => one.page === page);
+    if (known) {
+      const html = rendered.get(page) ?? renderPage(known);
+      rendered.set(page, html);
+      return { status: 200, html };
+    }
+    if (page === 'search') return { status: 200, html: renderHits(page, 'Search', SearchPage, query) };
+    const location = addressOf(reference, page);
+    return location ? { location } : { status: 404, html: renderHits(page, 'No such page', MissingPage, page) };
+  };
+}

@@ -1,0 +1,93 @@
+// Turns the document's operations into what a group's page shows. What many routes share is set apart.
+import {
+  COMMON_REFUSALS,
+  placeIn,
+  type ApiAnswer,
+  type OpenApi,
+  type Operation,
+  type Schema,
+} from '#engine/http/openapi';
+import { API_GROUPS, type Group } from './groups.ts';
+import { referencedName, unfold, type Types } from './schemas.ts';
+
+export type Parameter = Operation['parameters'][number];
+
+export interface Body {
+  readonly mediaType: string;
+  readonly schema: Schema;
+}
+
+export interface Route {
+  readonly id: string;
+  readonly group: Group;
+  readonly href: string;
+  /** In capitals. */
+  readonly method: string;
+  readonly path: string;
+  readonly summary: string;
+  readonly description: string;
+  readonly parameters: readonly Parameter[];
+  readonly sharedParameters: readonly Parameter[];
+  readonly bodies: readonly Body[];
+  readonly responses: readonly (Body & { readonly status: string; readonly description: string })[];
+  readonly headers: NonNullable<ApiAnswer['headers']>;
+  /** The names of the refusals that not every route can give. */
+  readonly refusals: readonly string[];
+}
+
+/** The parameters that are described once, on the page of what routes share. */
+export const SHARED_PARAMETERS = {
+  commands: ['Idempotency-Key', 'If-Match', 'Biolithic-On-Behalf-Of', 'Biolithic-Dry-Run'],
+  reads: ['asOf', 'waitFor', 'If-None-Match'],
+};
+
+const PROBLEM = 'application/problem+json';
+
+const isShared = ({ name }: Parameter): boolean => Object.values(SHARED_PARAMETERS).flat().includes(name);
+
+/** The routes that have a group, in the order of their pages. */
+export function listRoutes({ paths, components }: OpenApi): Route[] {
+  const placed = Object.entries(paths).flatMap(([path, methods]) =>
+    Object.entries(methods).flatMap(([method, operation]) => {
+      const place = placeIn(API_GROUPS, operation.operationId);
+      return place ? { ...place, route: toRoute(method, path, operation, place.group, components.schemas) } : [];
+    }),
+  );
+  return placed
+    .toSorted((a, b) => API_GROUPS.indexOf(a.group) - API_GROUPS.indexOf(b.group) || a.rank - b.rank)
+    .map(({ route }) => route);
+}
+
+function toRoute(method: string, path: string, operation: Operation, group: Group, types: Types): Route {
+  const { operationId: id, summary = '', description, parameters, requestBody, responses } = operation;
+  const bodiesIn = (content: ApiAnswer['content'] = {}): Body[] =>
+    Object.entries(content)
+      .filter(([mediaType, { schema }]) => mediaType !== PROBLEM && referencedName(schema) !== 'DryRun')
+      .map(([mediaType, { schema }]) => ({ mediaType, schema: unfold(schema, types) }));
+  return {
+    id,
+    group,
+    href: `/docs/${group.page}#${id}`,
+    method: method.toUpperCase(),
+    path,
+    summary,
+    description,
+    parameters: parameters.filter((one) => !isShared(one)),
+    sharedParameters: parameters.filter(isShared),
+    bodies: bodiesIn(requestBody?.content),
+    responses: Object.entries(responses).flatMap(([status, answer]) =>
+      bodiesIn(answer.content).map((body) => ({ ...body, status, description: answer.description })),
+    ),
+    headers: Object.fromEntries(Object.values(responses).flatMap(({ headers = {} }) => Object.entries(headers))),
+    refusals: Object.values(responses)
+      .flatMap(refusalNamesIn)
+      .filter((name) => !COMMON_REFUSALS.has(name)),
+  };
+}
+
+const refusalNamesIn = ({ content }: ApiAnswer): string[] =>
+  (content?.[PROBLEM]?.schema.allOf ?? []).flatMap(({ properties }) => properties?.['name']?.enum ?? []).map(String);
+
+/** Every schema that a route's entry shows. */
+export const schemasOf = ({ parameters, bodies, responses }: Route): Schema[] =>
+  [...parameters, ...bodies, ...responses].map(({ schema }) => schema);
