@@ -52,7 +52,7 @@ test('the operations manual explains exactly the metrics that the program has', 
   expect([...new Set(explained)].toSorted()).toEqual(own.toSorted());
 });
 
-test.each(['docs/architecture.md', 'CONTRIBUTING.md'])('%s quotes the code as it is', (document) => {
+test.each(['README.md', 'docs/architecture.md', 'CONTRIBUTING.md'])('%s quotes the code as it is', (document) => {
   const squeeze = (code: string) => code.replace(/\s+/g, '');
   const code = squeeze(source);
   const quotes = [...read(document).matchAll(/```ts\n([^]*?)```/g)].flatMap(([, block = '']) => block.split('// …'));
