@@ -11,7 +11,7 @@ import type { Match, Matches } from './matching.ts';
 import { FORMAT, type FileMaterial, type FileParty, type ProtocolFile } from './protocol-file.ts';
 
 const IsCode = (): PropertyDecorator =>
-  HasPattern(CODE, { message: '$property must be lower-case letters, digits and hyphens, at most 64' });
+  HasPattern(CODE, { message: '$property must be up to 64 lower-case letters, digits and hyphens' });
 
 export class StatedFileMaterial implements FileMaterial {
   @Doc('The material’s code in the clauses.')
@@ -29,7 +29,7 @@ export class StatedFileMaterial implements FileMaterial {
 }
 
 export class StatedFileParty implements FileParty {
-  @Doc('Stands for the party in the clauses. It is not the party’s real id.')
+  @Doc('A placeholder for the party in the clauses. It is not the party’s real id.')
   @IsUUID()
   readonly party!: string;
 
@@ -83,7 +83,7 @@ export class MaterialMatch implements Match {
   @IsCode()
   readonly theirs!: string;
 
-  @Doc('The code of our material that takes its place. Omit it to leave the material out.')
+  @Doc('The code of the material in your catalogue that replaces it. Omit it to leave the material out.')
   @Optional()
   @IsCode()
   readonly ours?: string;
@@ -94,7 +94,7 @@ export class PartyMatch implements Match {
   @IsUUID()
   readonly theirs!: string;
 
-  @Doc('The id of our party that takes its place. Omit it to leave the party out.')
+  @Doc('The id of the party in your community that replaces it. Omit it to leave the party out.')
   @Optional()
   @IsUUID()
   readonly ours?: string;

@@ -17,7 +17,8 @@ const record = objectOf<ProtocolRecord>({
       abstain: count('Abstentions.'),
       roll: count('How many people could vote.'),
     }),
-    'The vote that enacted this text; null if it was chosen from several options, or if decisions are kept to members.',
+    'The vote that enacted this text; null if it was chosen from several options, or if decisions are visible ' +
+      'only to members.',
   ),
   effect: orNull(
     objectOf<NonNullable<ProtocolRecord['effect']>>({
@@ -35,7 +36,7 @@ export const sharedProtocolAnswer = objectOf<SharedProtocol>({
   source: { allOf: [StatedOrigin], description: 'This community, and the protocol’s code and page here.' },
   title: text('The protocol’s title.'),
   prose: text('Its text and reasons.'),
-  clauses: listOf({ oneOf: Object.values(CLAUSES) }, 'Its clauses, with stand-ins for the ids of parties.'),
+  clauses: listOf({ oneOf: Object.values(CLAUSES) }, 'Its clauses, with placeholders for the ids of parties.'),
   materials: listOf(StatedFileMaterial, 'The materials that the clauses name.'),
   parties: listOf(StatedFileParty, 'The parties that the clauses name.'),
   record: { ...record, description: 'How the protocol has fared here.' },
@@ -44,8 +45,11 @@ export const sharedProtocolAnswer = objectOf<SharedProtocol>({
 const leftOut = objectOf<LeftOut>({
   clause: text('The clause’s id.'),
   whole: { type: 'boolean', description: 'Whether the whole clause is gone, because it would apply to nothing.' },
-  materials: listOf({ type: 'string' }, 'The file’s codes of the materials that it has lost.'),
-  parties: listOf({ type: 'string', format: 'uuid' }, 'The file’s ids of the parties that it has lost.'),
+  materials: listOf({ type: 'string' }, 'The materials that were left out of it, by their codes in the file.'),
+  parties: listOf(
+    { type: 'string', format: 'uuid' },
+    'The parties that were left out of it, by their ids in the file.',
+  ),
   protocols: listOf({ type: 'string' }, 'Codes of the protocols that its mandates depended on. Mandates are left out.'),
 });
 

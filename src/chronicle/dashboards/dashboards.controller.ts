@@ -36,12 +36,12 @@ class SeriesListing extends PeriodQuery {
   @IsIn(MEASURES)
   readonly measure!: Measure;
 
-  @Doc('The length of a step; a month by default. Weeks begin on Monday.')
+  @Doc('The time that each row covers. Default: `month`. Weeks begin on Monday.')
   @Optional()
   @IsIn(STEPS)
   readonly step?: Step;
 
-  @Doc('Gives each material, protocol or outside party its own rows, where the measure has them.')
+  @Doc('Groups the rows by material, protocol or outside party. Not every measure can be grouped in every way.')
   @Optional()
   @IsIn(DIMENSIONS)
   readonly by?: Dimension;

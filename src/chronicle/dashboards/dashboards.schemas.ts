@@ -21,7 +21,7 @@ const share = (description: string) => ({ type: ['number', 'null'], minimum: 0, 
 export const seriesSchema = objectOf<{ rows: unknown }>({
   rows: listOf(
     objectOf<SeriesRow>({
-      start: day('The first day of the step. The first step starts with the period.'),
+      start: day('The first day of the step. The first step starts on the first day of the period.'),
       group: textOrNull(
         'The code or id of the material, protocol or party. Null without `by`. Blocked offers to members and facilities are in the group `community`, which has the community’s name.',
       ),
@@ -40,7 +40,7 @@ const amounts = {
   takenIn: text('What was taken in.'),
   made: text('What runs made.'),
   found: textOrNull('What was found, for example in a count. Null for visitors.'),
-  wentOut: text('What passed into the ownership of outside parties, less what came from them.'),
+  wentOut: text('What became the property of outside parties, minus what came from them.'),
   used: textOrNull('What was used up. Null for visitors.'),
   disposed: textOrNull('What was disposed of. Null for visitors.'),
   lost: textOrNull('What was lost. Null for visitors.'),
@@ -48,7 +48,10 @@ const amounts = {
   inStock: text('The stock after the last day.'),
 };
 
-const masses = { ...amounts, keptHere: share('1 − wentOut / takenIn. Null unless that is between 0 and 1.') };
+const masses = {
+  ...amounts,
+  keptHere: share('The share of the intake that stayed: `1 − wentOut / takenIn`. Null unless that is between 0 and 1.'),
+};
 
 const material = objectOf<MaterialShown>({
   material: text('The material’s code.'),
@@ -61,9 +64,10 @@ const material = objectOf<MaterialShown>({
       community: text('What the community holds.'),
       facilities: text('What its facilities hold.'),
       members: text('What members hold.'),
-      outsiders: text('What outside parties, such as carriers, hold for us.'),
+      outsiders: text('What outside parties, such as carriers, hold for the community.'),
     }),
-    'Who holds it now, including what we keep for outside owners. Null for visitors, and for a period that is over.',
+    'Who holds it now, including what the community keeps for outside owners. Null for visitors, and for a ' +
+      'period that is over.',
   ),
   protectedBy: listOf(text(), 'The keys of the protocols and barriers in force that cover it.'),
 });
@@ -73,33 +77,40 @@ const custody = objectOf<CustodyShown>({
   bySteps: listOf(objectOf<Masses>(masses), 'The same for each step.'),
   before: orNull(
     objectOf<NonNullable<CustodyShown['before']>>({ ...period, takenIn: amounts.takenIn }),
-    'The period of the same length before. Null if the community did not exist from its start, or if the asked period ends after today.',
+    'The figures for the previous period of the same length. Null if the community was founded after that period ' +
+      'began, or if the requested period ends after today.',
   ),
   materials: listOf(material, 'One row for each material and unit.'),
 });
 
 const protocol = objectOf<ProtocolShown>({
-  kind: { enum: ['protocol', 'barrier'], description: 'Barriers are listed too, because they refuse as protocols do.' },
+  kind: {
+    enum: ['protocol', 'barrier'],
+    description: 'Whether it is a protocol or a barrier. Both can refuse requests and offers.',
+  },
   key: text('The protocol’s code, or the barrier’s id.'),
   title: text('Its title, as it was typed.'),
-  state: { enum: PROTOCOL_STATES, description: 'Its state at the moment of reading, whatever the period.' },
-  proposal: uuid('Id of the proposal of its latest text.'),
+  state: { enum: PROTOCOL_STATES, description: 'Its state now, or at `asOf`, whatever the period.' },
+  proposal: uuid('Id of the proposal that its latest text came from.'),
   materials: { anyOf: [listOf(text()), { const: 'all' }], description: 'The codes of the materials that it covers.' },
   phases: listOf(
     objectOf<Phase>({
-      kind: { enum: ['proposed', 'in-force'], description: '`proposed` lasts from admission to enactment.' },
+      kind: {
+        enum: ['proposed', 'in-force'],
+        description: 'The kind of phase. `proposed` lasts from admission to enactment.',
+      },
       proposal: uuid('Id of the proposal.'),
       start: instant('When the phase began.'),
       end: orNull(instant(), 'When it ended. Null while it lasts.'),
     }),
-    'Its course. An amendment ends one `in-force` phase and starts the next.',
+    'The phases that it has gone through. An amendment ends one `in-force` phase and starts the next.',
   ),
   refusals: orNull(count(), 'The siphon attempts that it refused in the period.'),
   refusalsOverTime: orNull(
     listOf(objectOf({ ...period, count: count('How many it refused on those days.') })),
-    'The weeks, or else the steps, in which it refused any.',
+    'The weeks, or else the steps, in which it refused siphon attempts.',
   ),
-  blockedOffers: orNull(count(), 'Our own offers that it blocked in the period.'),
+  blockedOffers: orNull(count(), 'The community’s own offers that it blocked in the period.'),
 });
 
 const counted = { count: count('How many in the period.'), bySteps: listOf(count(), 'How many in each step.') };
@@ -114,7 +125,7 @@ const attempts = objectOf<AttemptsShown>({
 
 const votes = objectOf<VotesShown>({
   votes: count('How many votes were decided.'),
-  eligible: count('The sum of their rolls.'),
+  eligible: count('The number of people on their rolls, added up over all votes.'),
   voted: count('How many of those voted.'),
   turnout: share('`voted / eligible`. Null without votes.'),
   turnoutBySteps: listOf({ type: ['number', 'null'] }, 'The turnout in each step.'),
@@ -136,13 +147,16 @@ const sabotage = objectOf<SabotageShown>({
 export const dashboardSchema = objectOf<Dashboard>({
   ...period,
   timeZone: text('The community’s time zone.'),
-  today: day('The day at the moment of reading.'),
+  today: day('Today’s date, or the date at `asOf`.'),
   step: { enum: STEPS, description: 'The length of a step.' },
-  steps: listOf(objectOf<Period>(period), 'The period, divided for charts. Lists by step follow this one.'),
+  steps: listOf(
+    objectOf<Period>(period),
+    'The steps that the period is divided into for charts. Every list by step is in the same order.',
+  ),
   custody: orNull(custody, 'The material figures. Sums over materials are in kilograms.'),
-  protocols: listOf(protocol, 'Those that were proposed or in force during the period.'),
+  protocols: listOf(protocol, 'The protocols and barriers that were proposed or in force during the period.'),
   siphonAttempts: orNull(attempts, 'Outside parties’ requests and acceptances that a protocol or a barrier refused.'),
-  blockedOffers: orNull(objectOf<Counted>(counted), 'Our own offers that a protocol or a barrier refused.'),
+  blockedOffers: orNull(objectOf<Counted>(counted), 'The community’s own offers that a protocol or a barrier refused.'),
   reportedAttempts: orNull(objectOf<Counted>(counted), 'Siphon attempts that members reported.'),
   votes: orNull(votes, 'The votes that were decided, and their turnout.'),
   sabotageReports: orNull(sabotage, 'Reports of sabotage.'),

@@ -8,13 +8,13 @@ export const dashboardRejections = defineRejections({
   FigureNotPublic: [403, 'this figure is only for members', 'Sign in, or ask a steward for a read key.'],
   MeasureNotKeptThatWay: [
     400,
-    'this measure cannot be divided or filtered that way',
+    'this measure cannot be grouped or filtered that way',
     'Use one of the choices in `possible`, or leave it out.',
   ],
   UnknownSeriesFilter: [
     404,
     'there is no such material, protocol or outside party',
-    'Use its code or id, not its name. With `by`, the series gives them as `group`.',
+    'Use its code or id, not its name. To find it, read the series with `by` and look at each row’s `group`.',
   ],
   SeriesTooLong: [
     422,

@@ -35,8 +35,9 @@ const documentaryRow = rowOf(documentariesView.tables.documentary, {
   stories: { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'Ids of its stories, in order.' },
   period: { anyOf: [period, { type: 'null' }], description: 'The period that it reports on; null if there is none.' },
   figuresAsOf:
-    'The position at which it got its period. Its figures are those of `/dashboard` as known then, or at the end of ' +
-    'the period if that is later. Null without a period, and for an older report that counts entries when they were recorded.',
+    'The log position at which its period was set. Its figures are those of `/dashboard` at that position, or at ' +
+    'the end of the period if that is later. Null without a period, and for an older report that counts entries ' +
+    'when they were recorded.',
   publishedAt: 'When it was published.',
   changedAt: 'When it was last changed; null if it never was.',
 });

@@ -3,7 +3,7 @@ import { Doc, IsText, Optional, PublicText } from '#validation';
 import { MOST_CHAPTERS } from './rejections.ts';
 
 const DAY = /^[12]\d{3}-\d{2}-\d{2}$/;
-const AS_A_DAY = { message: '$property must be a day, such as 2147-12-31' };
+const AS_A_DAY = { message: '$property must be a date, such as 2147-12-31' };
 
 /** Checks that the date exists. `@IsISO8601` is avoided because the OpenAPI document would then show a date-time. */
 const IsInCalendar = (): PropertyDecorator =>
@@ -29,7 +29,7 @@ export class PublishDocumentary {
   @IsUUID(undefined, { each: true })
   readonly stories?: readonly string[];
 
-  @Doc('The first day of a period whose decisions and tonnage it reports, in the community’s time zone.')
+  @Doc('The first day of the period to report decisions and tonnage for, in the community’s time zone.')
   @Optional()
   @Matches(DAY, AS_A_DAY)
   @IsInCalendar()

@@ -14,7 +14,7 @@ export class ChangeLivePage extends OnLivePage {
   @PublicText()
   readonly sentence!: string;
 
-  @Doc('How many minutes later the public sees everything on the page. 0 for no delay.')
+  @Doc('The delay, in minutes, before the public sees anything on the page. 0 for no delay.')
   @IsInt()
   @Min(0)
   @Max(1_440)
@@ -30,13 +30,13 @@ export class OpenLivePage extends ChangeLivePage {
 export class EndLivePage extends OnLivePage {}
 
 export class PostLiveLine extends OnLivePage {
-  @Doc('What is happening. A line needs a text, a medium or both.')
+  @Doc('What is happening. A line needs `text`, `medium` or both.')
   @Optional()
   @IsText(1_000)
   @PublicText()
   readonly text?: string;
 
-  @Doc('The hash of a picture that was added at `/media` and described.')
+  @Doc('The hash of a picture that was uploaded with `POST /media` and described.')
   @Optional()
   @Matches(/^[0-9a-f]{64}$/)
   readonly medium?: string;

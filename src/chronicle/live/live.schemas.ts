@@ -48,5 +48,5 @@ export const liveReport = objectOf<LiveReport>({
   ...heading,
   figures: orNull(figures, 'Null unless the charter makes totals public.'),
   lines: { ...lines, description: 'The lines that are public.' },
-  edition: { type: 'string', description: 'Changes whenever anything else in this answer does.' },
+  edition: { type: 'string', description: 'Changes whenever anything else in this response does.' },
 });

@@ -17,7 +17,7 @@ const pixels = {
 };
 
 export const addedMedium = objectOf<AddedMedium, 'width' | 'height'>(
-  { hash: id, ...file, position: { type: 'integer', description: 'Position of the upload.' } },
+  { hash: id, ...file, position: { type: 'integer', description: 'The log position of the upload.' } },
   pixels,
 );
 
@@ -32,7 +32,13 @@ export const availableMedium = objectOf<
   'width' | 'height' | 'withdrawal'
 >(
   { medium: id, ...described },
-  { ...pixels, withdrawal: { type: 'string', description: 'For chroniclers: the link to hand to the people in it.' } },
+  {
+    ...pixels,
+    withdrawal: {
+      type: 'string',
+      description: 'For chroniclers: the link to give to the people in it, with which they can withdraw it.',
+    },
+  },
 );
 
 /** The schema of a medium that is embedded in another response, such as a story. */

@@ -21,14 +21,15 @@ export class DescribeMedium extends OnMedium {
   readonly description!: string;
 
   @Doc(
-    '`agreed`: everybody who can be recognised was told that copies cannot be recalled, and agreed. `nobody`: nobody can be recognised.',
+    '`agreed`: everybody who can be recognised agreed, after being told that published copies cannot be taken ' +
+      'back. `nobody`: nobody can be recognised.',
   )
   @IsIn(CONSENTS)
   readonly consent!: Consent;
 }
 
 export class WithdrawMedium extends OnMedium {
-  @Doc('The code at the end of the link to withdraw.')
+  @Doc('The code at the end of the withdrawal link.')
   @IsText(100)
   readonly code!: string;
 }

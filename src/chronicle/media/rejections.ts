@@ -34,7 +34,11 @@ export const mediaRejections = defineRejections({
     'Save a smaller copy first. Up to 20 megapixels always works.',
   ],
   NoSuchMedium: [404, 'this picture or recording could not be found', 'Check the link, or add the file again.'],
-  MediumNotDescribed: [409, 'this picture or recording has no description yet', 'Describe it, and say who agreed.'],
+  MediumNotDescribed: [
+    409,
+    'this picture or recording has no description yet',
+    'Describe it, and say whether the people in it agreed.',
+  ],
   MediumIsWithdrawn: [410, 'this picture or recording was withdrawn', 'It cannot be published again.'],
   RangeBeyondFile: [416, 'the range starts after the end of the file', 'Ask for the whole file.'],
   MediaStoreUnavailable: [503, 'pictures and recordings cannot be stored or read right now', 'Try again later.'],

@@ -41,9 +41,12 @@ const checkpoint = objectOf<Checkpoint>({
 
 const conflict = objectOf<ConflictFound>({
   foundAt: instant('When this service noticed.'),
-  breach: { enum: BREACHES, description: 'Whether entries were changed, or lost as after restoring a backup.' },
+  breach: {
+    enum: BREACHES,
+    description: 'Whether entries were changed, or were lost, as happens when a backup is restored.',
+  },
   before: { ...checkpoint, description: 'The checkpoint that this service had kept.' },
-  after: { ...checkpoint, description: 'The checkpoint that does not continue it.' },
+  after: { ...checkpoint, description: 'The later checkpoint that is inconsistent with it.' },
 });
 
 export const neighbourRow = rowOf(
@@ -52,7 +55,7 @@ export const neighbourRow = rowOf(
     ...news,
     key: { format: 'uuid', description: 'The neighbour’s id here.' },
     isListed: 'False once a steward has removed it.',
-    address: 'Where its service is.',
+    address: 'The web address of its service.',
     publicKey: 'The key that it showed when it was added.',
     checkpoint: { ...checkpoint, description: 'Its latest checkpoint that this service has kept, if any.' },
     keptAt: 'When that checkpoint was kept.',

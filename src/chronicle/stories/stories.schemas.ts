@@ -17,8 +17,8 @@ const quantitySchema = (description: string) => ({
 const masses = {
   takenIn: quantitySchema('What was taken in since the founding.'),
   made: quantitySchema('What facilities have made since the founding.'),
-  handedOut: quantitySchema('What has passed to outside parties, less what came back.'),
-  inStock: quantitySchema('What is on the books, less what outside parties own.'),
+  handedOut: quantitySchema('What has gone to outside parties, minus what came back.'),
+  inStock: quantitySchema('What is on the books, minus what outside parties own.'),
 };
 
 export const totalsSchema = objectOf<Totals>({
@@ -27,7 +27,7 @@ export const totalsSchema = objectOf<Totals>({
   deniedOffers: integer('The number of sales and other offers that a protocol or a barrier has refused.'),
   materials: listOf(
     objectOf<MaterialTotals>({ material: text('The material’s code.'), name: text('Its name.'), ...masses }),
-    'The same masses for each material.',
+    'The same totals for each material.',
   ),
 });
 
@@ -70,7 +70,7 @@ const refusal = objectOf<QuotedRefusal>({
   isOffer: { type: 'boolean', description: 'Whether a sale or another offer was refused, rather than a request.' },
   at: instant('When it was refused.'),
   partyName: textOrNull(
-    'Who would have got it; null unless it is an outside party and the charter releases their names.',
+    'Who would have got it; null unless it is an outside party and the charter makes their names public.',
   ),
   materialName: text('The material’s name.'),
   quantity: quantitySchema('How much was asked for or offered.'),
@@ -93,14 +93,14 @@ const reference = {
   subject: text('A proposal’s id, a protocol’s code, the name of a total, or a refused request’s id.'),
   position: integer('The log position that it is quoted at.'),
 };
-const narrowed = { material: text('The material that a total is narrowed to.') };
+const narrowed = { material: text('The material that a total is limited to.') };
 
 const resolvedQuoteSchema = objectOf<ResolvedQuote, 'material'>(
   {
     ...reference,
     at: instant('The time of that position.'),
-    original: nullableQuoteSchema('What it showed at that position; null while the charter does not release it.'),
-    latest: nullableQuoteSchema('What it shows at the moment that is read; null if it is not released, or gone.'),
+    original: nullableQuoteSchema('What it showed at that position; null while the charter does not make it public.'),
+    latest: nullableQuoteSchema('What it shows now, or at `asOf`; null if it is not public or no longer exists.'),
   },
   narrowed,
 );
@@ -115,7 +115,10 @@ const content = {
   title: 'The story’s title.',
   text: 'The story in Markdown. `[1]` stands for the quote or medium with that number.',
   claim: { ...claim, description: 'The outside claim that the story answers, if any.' },
-  quotes: listOf(objectOf<Quote, 'material'>(reference, narrowed), 'What it quotes. Read the story for the figures.'),
+  quotes: listOf(
+    objectOf<Quote, 'material'>(reference, narrowed),
+    'What it quotes. `GET /stories/{story}` has the figures.',
+  ),
   media: listOf(
     objectOf<StoryMedium>({ number, medium: text('Its hash. `/media` has its description and its file.') }),
     'Its pictures, sound and film.',

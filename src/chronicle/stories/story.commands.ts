@@ -91,7 +91,7 @@ class OnStory {
 }
 
 export class AddStoryMedium extends OnStory {
-  @Doc('The hash of a picture, sound or film that has been added and described.')
+  @Doc('The hash of a media file that was uploaded with `POST /media` and described.')
   @Matches(/^[0-9a-f]{64}$/)
   readonly medium!: string;
 }
@@ -107,7 +107,7 @@ export class RemoveStoryItem extends OnStory {
 export class DiscardStoryDraft extends OnStory {}
 
 class OnDraftAsRead extends OnStory {
-  @Doc('The `since` of the draft as you read it. If it has changed since then, nothing is published.')
+  @Doc('The draft’s `since` when you read it. If the draft has changed in the meantime, nothing is published.')
   @Optional()
   @IsInt()
   @Min(1)

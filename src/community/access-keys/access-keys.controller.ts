@@ -43,7 +43,7 @@ const ACCESS_KEY = objectOf<ListedAccessKey>({
 
 /** The response to creating an access key. It is the only response that contains the secret. */
 export class AccessKeyAnswer extends Acknowledgement {
-  @Doc('The secret. Send that of a read key as a bearer token.')
+  @Doc('The secret. For a read key, send it as a bearer token.')
   @IsString()
   readonly secret: string;
 

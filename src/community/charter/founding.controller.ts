@@ -50,7 +50,9 @@ const COMMUNITY = responseSchemaFromRow(
     },
     charterRevision: {
       minimum: 1,
-      description: 'The current revision of the rules, protocols and barriers. Proposals quote it in `writtenAgainst`.',
+      description:
+        'The current revision of the rules, protocols and barriers. Send it as `writtenAgainst` when you draft a ' +
+        'proposal.',
     },
     // `outage`, `contest` and `disputes` are optional, because older communities were founded without these rules.
     rules: {
@@ -76,7 +78,7 @@ const COMMUNITY = responseSchemaFromRow(
 class FounderInvitation extends PickType(InvitationAnswer, ['invitation', 'code', 'expiresAt'] as const) {}
 
 class FoundingAnswer extends LinkedAnswer {
-  @Doc('Invitations for the other founders. Their codes appear only in this answer.')
+  @Doc('Invitations for the other founders. Their codes appear only in this response.')
   @IsArray()
   @ValidateNested({ each: true })
   @Type(() => FounderInvitation)

@@ -71,7 +71,8 @@ export class StatedVeto {
 
 export class StatedContest extends StatedTimes {
   @Doc(
-    'The minimum period after a narrow result. It does not apply if the voting period is shorter or disputes are turned off.',
+    'The minimum dispute period after a narrow result. It does not apply if the voting period is shorter or ' +
+      'disputes are turned off.',
   )
   @Optional()
   @Nested(() => StatedDuration)
@@ -132,7 +133,7 @@ export class StatedDelegation {
   @IsArray()
   @ArrayMaxSize(100)
   @ArrayUnique()
-  @Matches(TOPIC, { each: true, message: 'topics must be lower-case letters, digits and hyphens, at most 64 each' })
+  @Matches(TOPIC, { each: true, message: 'topics must each be up to 64 lower-case letters, digits and hyphens' })
   readonly topics: readonly string[] = [];
 
   @Doc('The most votes a delegate can carry besides their own. No limit if absent.')
@@ -290,9 +291,9 @@ export class StatedRules {
   readonly token?: StatedDuration;
 
   @Doc(
-    'The wait before a new sign-in replaces a lost one: 1 to 90 days. Once it is set, every member sees it, a member ' +
-      'confirms if there is no second steward, and the new sign-in cannot change earlier ballots. ' +
-      'Unset, the wait is 7 days.',
+    'The wait before a new sign-in replaces a lost one: 1 to 90 days, or 7 days if unset. Setting it has three ' +
+      'more effects: every member can see such a replacement, a member confirms it if there is no second steward, ' +
+      'and the new sign-in cannot change earlier ballots.',
   )
   @Optional()
   @Nested(() => StatedDuration)
@@ -375,8 +376,8 @@ export class StatedRules {
   readonly publicity?: StatedPublicity;
 
   @Doc(
-    'Whether proposals, comments, results, resolutions, agendas and minutes are kept to members. Off by default. ' +
-      'Turning it off publishes the past ones too.',
+    'Whether proposals, comments, results, resolutions, agendas and minutes are visible only to members. Off by ' +
+      'default. Turning it off publishes the past ones too.',
   )
   @Optional()
   @IsBoolean()

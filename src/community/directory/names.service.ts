@@ -13,9 +13,10 @@ type Named<R> = R & { readonly names: Readonly<Record<string, string>> };
 export const namesSchema = (columns: readonly string[]): object => ({
   type: 'object',
   description:
-    'The names behind the ids in this row. A name is left out if the caller may not know it, or if it is erased or unreadable.',
+    'The names that belong to the ids in this row. A name is left out if the caller may not know it, or if it is ' +
+    'erased or unreadable.',
   properties: Object.fromEntries(
-    columns.map((column) => [column, { type: 'string', description: `The name behind \`${column}\`.` }]),
+    columns.map((column) => [column, { type: 'string', description: `The name for the id in \`${column}\`.` }]),
   ),
 });
 

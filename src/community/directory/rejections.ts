@@ -202,8 +202,8 @@ export const communityRejections = defineRejections({
   NameUnchanged: [422, 'that is already its name', 'Enter the corrected name, or leave it as it is.'],
   NotYourName: [
     403,
-    'people with an account correct their own names, and stewards correct those of members without one',
-    'Ask this person or a steward to do it.',
+    'you cannot correct this person’s name',
+    'People with an account correct their own. For a member without one, ask a steward.',
   ],
   AlliedAlready: [422, 'this party is already an ally', 'No further vote is needed.'],
   OwnAffiliate: [422, 'a party cannot be its own affiliate', 'Choose a different party.'],

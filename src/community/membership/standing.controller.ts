@@ -51,7 +51,7 @@ const inConfidence = {
 const MOTION = {
   type: 'integer',
   minimum: 1,
-  description: 'The motion’s position in the log. Quote it to confirm the motion.',
+  description: 'The motion’s position in the log. Send it as `motion` to confirm the suspension.',
 };
 const SUSPENSION = objectOf<SuspensionShown>({
   person: uuid(),

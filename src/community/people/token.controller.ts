@@ -23,7 +23,7 @@ import { Doc, Optional } from '#validation';
 
 /** The response to a command that links a person. */
 export class LinkedAnswer extends Acknowledgement {
-  @Doc('Id of the linked person.')
+  @Doc('Id of the person that your identity is now linked to.')
   @IsUUID()
   readonly person: string;
 

@@ -40,7 +40,7 @@ import { IMPORT_RESULT, AFFECTED_PEOPLE, IMPORT, ON_REGISTER, type ImportResult 
 import { IMPORT_PART_SIZE, personIdForNumber, REGISTER_KEY } from './register.ts';
 
 class PartOfImport {
-  @Doc('Which part to return: 0 for the first, then the previous answer’s `next`.')
+  @Doc('Which part to return: 0 for the first, then the previous response’s `next`.')
   @Optional()
   @Type(() => Number)
   @IsInt()

@@ -76,7 +76,7 @@ export const IMPORT_RESULT = objectOf<ImportResult, 'columns' | 'skipped'>(
       description:
         'People in the file who were struck off, resigned or were expelled; the first thousand. The import does not readmit them.',
     },
-    position: { type: 'integer', minimum: 1, description: 'The log position this answer reflects.' },
+    position: { type: 'integer', minimum: 1, description: 'The log position that this response reflects.' },
     names: {
       anyOf: [
         objectOf<AffectedNames>({

@@ -159,7 +159,8 @@ export const registerRejections = defineRejections({
   RegisterTooLarge: [
     413,
     'this file is too large',
-    'A register can hold up to half a million people and 64 MiB, or on the pages 12 MB when zipped. Remove the columns or rows you do not need.',
+    'A register can hold up to half a million people and 64 MiB. On the upload page, the limit is 12 MB when ' +
+      'zipped. Remove the columns or rows you do not need.',
   ],
   RegisterIncomplete: [400, 'only part of the file arrived', 'Nothing was imported. Upload it again.'],
   NobodyNew: [

@@ -19,7 +19,7 @@ export const READ_COLUMNS = {
     {
       column: { type: 'integer', description: 'The column’s number, from 1.' },
       heading: { type: 'string', description: 'Its heading; empty if it has none.' },
-      samples: { type: 'array', items: { type: 'string' }, description: 'Its first different values.' },
+      samples: { type: 'array', items: { type: 'string' }, description: 'Its first few distinct values.' },
       meaning: { type: ['string', 'null'], description: 'What it is read as; `-` if it is left out.' },
     },
     {

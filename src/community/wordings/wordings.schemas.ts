@@ -13,7 +13,7 @@ export const wordingsOf = <C extends Columns>(
   type: 'array',
   items: rowOf(table, {
     key: 'A unique key for this row.',
-    of: 'The key of the text that this is a wording of.',
+    of: 'The key of the text that this wording belongs to.',
     by: 'Id of the person who wrote this wording.',
     at: 'When it was written.',
     ...columns,

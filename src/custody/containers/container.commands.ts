@@ -20,7 +20,7 @@ export class RegisterContainer extends WithLots {
   @IsText(100)
   readonly name!: string;
 
-  @Doc('Id of the place where the container stands. The lots move there.')
+  @Doc('Id of the place where the container is. The lots move there.')
   @IsUUID()
   readonly place!: string;
 }
@@ -52,7 +52,7 @@ export class OfferContainer extends OnContainer {
   @IsUUID()
   readonly to!: string;
 
-  @Doc('Whether the offer passes custody of the lots alone, or ownership too.')
+  @Doc('Whether the recipient gets only custody of the lots, or ownership too.')
   @IsIn(PASSES)
   readonly passes!: Passes;
 }
@@ -64,9 +64,7 @@ class OnContainerOffer extends OnContainer {
 }
 
 export class AcceptContainer extends OnContainerOffer {
-  @Doc(
-    'Id of the place where the container stands from now on. If left out, it keeps its place, unless an outside party takes it.',
-  )
+  @Doc('Id of the container’s new place. If left out, it keeps its place, unless an outside party takes it.')
   @Optional()
   @IsUUID()
   readonly place?: string;

@@ -39,7 +39,7 @@ const containerRow = rowOf(
     key: { format: 'uuid', description: 'The container’s id.' },
     name: 'What people call the container.',
     custodian: 'Id of the party that holds it.',
-    place: 'Id of the place where it stands; null if an outside party took it without naming one.',
+    place: 'Id of the place where it is; null if an outside party took it without naming one.',
     location: 'The name of that place, or of the last one known.',
     offer: 'Id of the open offer, if any.',
     offeredTo: 'Id of the party that it is offered to.',

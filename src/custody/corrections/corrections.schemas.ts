@@ -29,7 +29,7 @@ export const correctionRow = rowOf(correctionsView.tables.correction, {
   reason: 'What was wrong, if stated.',
   state: { enum: CORRECTION_STATES, description: 'The status of the correction.' },
   because: { enum: [...CONFIRMATION_REASONS, null], description: 'Why it needed a second person; null if it did not.' },
-  bookedOn: 'Id of the lot that had the material when the correction was made; null until then.',
+  bookedOn: 'Id of the lot that contained the material when the correction took effect; null until then.',
   told: {
     type: 'array',
     items: { type: 'string', format: 'uuid' },

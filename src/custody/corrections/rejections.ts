@@ -41,7 +41,7 @@ export const correctionRejections = defineRejections({
   ],
   MayNotSecondCorrection: [
     403,
-    'this correction is for a second keeper to check',
+    'a second keeper must check this correction',
     'Ask another keeper or, if there is none, a steward.',
   ],
   NoCorrectionToAcknowledge: [

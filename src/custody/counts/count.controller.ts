@@ -38,9 +38,9 @@ const lineRow = rowOf(stockCountsView.tables.line, {
   key: 'The ids of the count and the lot, joined by a dot.',
   count: 'The count’s id.',
   counted: 'The amount counted, in `unit`.',
-  book: 'The amount in the books at the time of the counting.',
-  difference: 'The amount counted less the amount in the books.',
-  booked: 'What stands as found or, if negative, as lost, after late entries and corrections.',
+  book: 'The amount in the books at the time of the count.',
+  difference: 'The amount counted minus the amount in the books.',
+  booked: 'The amount booked as found or, if negative, as lost, after late entries and corrections.',
   outcome: {
     enum: Object.keys(OUTCOMES),
     description: Object.entries(OUTCOMES)

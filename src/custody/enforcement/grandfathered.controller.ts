@@ -32,7 +32,7 @@ const row = rowOf(grandfatheredView.tables.holding, {
     items: { type: 'string' },
     description: 'Ids of the clauses that would have forbidden it.',
   },
-  enactedAt: { minimum: 1, description: 'Position of the enactment.' },
+  enactedAt: { minimum: 1, description: 'The log position at which the protocol was enacted.' },
   charterRevision: 'The charter revision that brought the text into force.',
   key: 'A unique key for this row.',
 });

@@ -103,7 +103,10 @@ const previewAnswer = objectOf<Preview>({
             '`denied-here`: the clause in force denies what the new one allows. `denied-there`: the reverse. ' +
             '`other-hands`: no single role satisfies both. `no-share`: a recipient has a share under only one of them.',
         },
-        hits: { ...listOf(text()), description: 'The party ids or purpose codes affected.' },
+        hits: {
+          ...listOf(text()),
+          description: 'The ids of the parties, or the codes of the purposes, that are affected.',
+        },
       }),
     ),
     description: 'Conflicts with other protocols in force.',

@@ -10,6 +10,9 @@ export class AddArrivalPhotos extends OnOffer {
   @ArrayMinSize(1)
   @ArrayMaxSize(MOST_PHOTOS)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, { each: true })
+  @Matches(/^[0-9a-f]{64}$/, {
+    each: true,
+    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
+  })
   readonly evidence!: readonly string[];
 }

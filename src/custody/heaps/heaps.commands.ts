@@ -42,7 +42,7 @@ export class MoveLot extends ActOnLot {
 }
 
 export class WriteOff extends ActOnLot {
-  @Doc('Whether the material was used up, disposed of, lost, or taken without right.')
+  @Doc('Whether the material was used up, disposed of, lost or stolen (`taken`).')
   @IsIn(WRITE_OFF_CAUSES)
   readonly cause!: WriteOffCause;
 

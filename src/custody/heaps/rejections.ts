@@ -20,7 +20,7 @@ export const heapRejections = defineRejections({
   LossNeedsReason: [422, 'lost or taken material needs an explanation', 'Say what happened, as far as you know.'],
   NothingIsMissing: [
     409,
-    'nothing that was taken from this lot’s owner is missing from it',
+    'no material stolen from this lot’s owner is still missing from it',
     'Record the material as found, or take it in as a new lot.',
   ],
   MoreThanWasTaken: [

@@ -8,7 +8,7 @@ import { IN_COUNT, type InCount } from '../movements/late-entry.ts';
 import { ENTRY_KINDS, type EntryKind } from './intake.events.ts';
 
 export class TakeInLoad {
-  @Matches(MATERIAL_CODE, { message: 'material must be a code of the catalogue' })
+  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
   readonly material!: string;
 
   @Doc('What the scale shows, including any tare. Or the volume, or the number of pieces.')
@@ -63,14 +63,15 @@ export class TakeInLoad {
   readonly occurredAt?: string;
 
   @Doc(
-    'For a load dated before its heap’s last count. `yes`: it was counted, so the heap keeps its amount. `no`: it is added in full. ' +
-      '`ask`: it is refused if it would change the heap. By default it explains what the count found, and the rest is added.',
+    'Whether a load that is dated before its heap’s last count was included in that count. `yes`: the heap keeps ' +
+      'its amount. `no`: the load is added in full. `ask`: the load is refused if it would change the heap. By ' +
+      'default, the load first accounts for any surplus that the count found, and the rest is added.',
   )
   @Optional()
   @IsIn(IN_COUNT)
   readonly inCount?: InCount;
 
-  @Doc('Records the amount even if it is improbable.')
+  @Doc('Set this to record the amount even if it is unusually large.')
   @Optional()
   @IsBoolean()
   readonly confirmed?: boolean;
@@ -97,7 +98,7 @@ export class OpenMatter {
   @IsIn(ENTRY_KINDS)
   readonly kind!: EntryKind;
 
-  @Matches(MATERIAL_CODE, { message: 'material must be a code of the catalogue' })
+  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
   readonly material!: string;
 
   @Doc('How much material moved.')

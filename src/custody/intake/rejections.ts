@@ -3,7 +3,7 @@ import { defineRejections } from '#kernel';
 export const intakeRejections = defineRejections({
   ImprobableLoad: [
     422,
-    'that is an improbable amount for one load',
+    'that amount is unusually large for one load',
     'Check the scale and the unit. If the amount is right, confirm it.',
   ],
   TareNeedsMass: [422, 'a tare only applies to weights', 'Use kilograms or tonnes, or leave the tare out.'],

@@ -40,7 +40,7 @@ import { traceLot } from './trace.ts';
 class LedgerListing extends Paging {
   @Doc('Only the material with this code.')
   @Optional()
-  @Matches(MATERIAL_CODE)
+  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
   readonly material?: string;
 
   @Doc('Only the accounts of the owner with this id.')
@@ -66,7 +66,7 @@ class MovementListing extends IntersectionType(Paging, PeriodQuery) {
 
   @Doc('Only the material with this code.')
   @Optional()
-  @Matches(MATERIAL_CODE)
+  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
   readonly material?: string;
 
   @Doc('Only the entries of the lot with this id.')
@@ -93,9 +93,9 @@ class MovementListing extends IntersectionType(Paging, PeriodQuery) {
 class HistoryPart extends PickType(MovementListing, ['after'] as const) {}
 
 const AS_EPCIS =
-  'Members see every entry, and others those that name them. Splits, merges and runs are transformation events. ' +
-  'A correction adds or deletes the difference, and its `biolithic:corrects` is the `biolithic:position` of the corrected event. ' +
-  'Without any entry that you may see, the answer is 404.';
+  'Members see every entry, and others those that name them. Splits, merges and runs are transformation ' +
+  'events. A correction adds or deletes the difference, and its `biolithic:corrects` is the ' +
+  '`biolithic:position` of the corrected event. If there is no entry that you may see, the response is 404.';
 
 @Controller()
 export class LedgerController {

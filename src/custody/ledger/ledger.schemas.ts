@@ -30,8 +30,8 @@ export const ENTRY = rowOf(
     balance: 'What was in the lot afterwards.',
     unit,
     bookedTo:
-      'Id of the owner in whose account `amount` counts as `kind`. For a correction, that is the owner at the corrected entry. ' +
-      'Null if you may not see that account.',
+      'Id of the owner in whose account `amount` counts as `kind`. For a correction, that is the owner at the time ' +
+      'of the corrected entry. Null if you may not see that account.',
     owner: 'Id of the lot’s owner afterwards.',
     custodian: 'Id of the lot’s holder afterwards.',
     formerOwner: 'Id of the previous owner, if ownership passed.',
@@ -51,9 +51,9 @@ export const ENTRY = rowOf(
     by: 'Who recorded it.',
     recordedAt: 'When it was recorded.',
     day:
-      'The day on which it counts, in the community’s time zone. A correction counts on the day of the entry that it corrects. ' +
-      'With `measure`, what a later handover passed on of it has a row of its own, on that handover’s day. ' +
-      'Null if you may not see the corrected entry.',
+      'The day on which it counts, in the community’s time zone. A correction counts on the day of the entry that ' +
+      'it corrects. With `measure`, any part of a correction that a later handover passed on has its own row, on ' +
+      'that handover’s day. Null if you may not see the corrected entry.',
   },
   {
     measure: {
@@ -80,7 +80,7 @@ export const ACCOUNT = rowOf(
     key: 'A unique key for this row.',
     owner: 'The owner’s id.',
     unit,
-    intake: 'Taken in. Like every term, it is an exact decimal and includes corrections.',
+    intake: 'Taken in. Like every amount in this row, it is an exact decimal and includes corrections.',
     found: 'Found, including surpluses at counts and handovers.',
     received: 'Received from other owners.',
     made: 'Made in runs.',
@@ -89,20 +89,20 @@ export const ACCOUNT = rowOf(
     disposed: 'Disposed of.',
     given: 'Given to other owners.',
     lost: 'Lost, including shortfalls at counts and handovers.',
-    taken: 'Taken without right.',
+    taken: 'Stolen.',
   },
   {
-    difference: text('What came in, less what is accounted for: `0` when it adds up.'),
+    difference: text('What came in, minus what is accounted for: `0` when it adds up.'),
     names: namesSchema(['owner']),
   },
 );
 
 const STEP = objectOf<TraceStep>({
-  kind: { enum: STEP_KINDS, description: 'How the material passed.' },
+  kind: { enum: STEP_KINDS, description: 'The kind of step.' },
   from: uuid('The lot that it left, or for `made` the run.'),
   to: uuid('The lot that it entered, or for `used` the run.'),
   material: text(),
-  quantity: quantity('All that passed, as corrected since.'),
+  quantity: quantity('The whole amount that moved in this step, including later corrections.'),
   share: quantity('How much of that belongs to this trace, rounded down to nine decimal places.'),
   position: { type: 'integer', description: 'The log position of the step.' },
   at: { type: 'string', format: 'date-time', description: 'When it happened.' },
@@ -143,7 +143,7 @@ export const EPCIS = objectOf({
   '@context': { type: 'array', items: {}, description: 'The JSON-LD context.' },
   type: { enum: ['EPCISDocument'], description: 'The kind of document.' },
   schemaVersion: { enum: ['2.0'], description: 'The version of EPCIS.' },
-  creationDate: { type: 'string', format: 'date-time', description: 'The moment that the history is read as of.' },
+  creationDate: { type: 'string', format: 'date-time', description: 'The time up to which the history is included.' },
   epcisBody: {
     type: 'object',
     description: 'Its `eventList` has the events, oldest first, as the standard defines them.',

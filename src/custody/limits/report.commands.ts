@@ -3,7 +3,7 @@ import { IsUUID, Matches } from 'class-validator';
 import { Doc, IsText } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 
-const CODE = { message: '$property must be lower-case letters, digits and hyphens, at most 64' };
+const CODE = { message: '$property must be up to 64 lower-case letters, digits and hyphens' };
 
 export class FileReport {
   @Doc('Id of the reporting party: a registered party, or yourself.')

@@ -2,24 +2,16 @@
 import { defineRejections } from '#kernel';
 
 export const loanRejections = defineRejections({
-  NotALoan: [
-    422,
-    'a loan leaves a lot with its owner, so it cannot pass ownership or go to the owner',
-    'Hand it over instead.',
-  ],
+  NotALoan: [422, 'a loan cannot pass ownership, and a lot cannot be lent to its own owner', 'Hand it over instead.'],
   LotIsOnLoan: [
     409,
     'this lot is on loan, so it cannot be lent again or mixed with another',
     'It has to go back to its lender first.',
   ],
-  ReturnDayNeeded: [
-    422,
-    'a loan to an outside party needs a day for the return',
-    'Choose the day when it is due back.',
-  ],
+  ReturnDayNeeded: [422, 'a loan to an outside party needs a return date', 'Choose the day when it is due back.'],
   LoanStaysInside: [
     409,
-    'this lot is on loan without a day for its return, so it cannot go to an outside party',
+    'this lot is on loan without a return date, so it cannot go to an outside party',
     'Give it back. Its lender can then lend it to them.',
   ],
   OnlyOwnerWritesOffLoan: [
@@ -32,7 +24,7 @@ export const loanRejections = defineRejections({
     'the borrower has not accepted this loan, so it can only end as a whole',
     'Record the return without an amount or a place.',
   ],
-  ReturnDayHasPassed: [422, 'the day for the return has passed', 'Choose today or a later day.'],
+  ReturnDayHasPassed: [422, 'the return date has passed', 'Choose today or a later day.'],
   NotOnLoan: [409, 'this lot is not on loan', 'It may be back already. Reload to see where things stand.'],
   OnlyKeepersRecordReturns: [
     403,

@@ -38,7 +38,7 @@ export const LOT_COLUMNS = {
 
 export const TRANSFER_COLUMNS = {
   key: { format: 'uuid', description: 'The transfer’s id.' },
-  passes: { enum: PASSES, description: 'Whether the offer passes custody alone or ownership too.' },
+  passes: { enum: PASSES, description: 'Whether the recipient gets only custody of the lot, or ownership too.' },
   state: { enum: TRANSFER_STATES, description: 'The status of the transfer.' },
   because: LAPSE_REASON_SCHEMA,
   confirmedBy: {
@@ -96,9 +96,10 @@ export const REQUEST_COLUMNS = {
   amount: 'The amount requested, as a decimal; null if the request is for a lot.',
   unit: { enum: [...UNITS, null] },
   holder:
-    'Id of the party that has to answer: the lot’s custodian, or else the community. It follows the lot while the request is open.',
+    'Id of the party that has to answer: the lot’s custodian, or else the community. It changes if the lot ' +
+    'changes hands while the request is open.',
   purpose: 'What the party wants the material for.',
-  transfer: 'Id of the offer that meets the request, if any.',
+  transfer: 'Id of the offer that fulfils the request, if any.',
   loads: {
     type: 'array',
     items: id,

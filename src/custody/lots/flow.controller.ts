@@ -18,7 +18,7 @@ const materialSumsSchema = (description: string, by: Readonly<Record<string, obj
   type: 'array',
   description,
   items: objectOf({
-    material: { type: 'string', description: 'Code in the catalogue.' },
+    material: { type: 'string', description: 'The material’s code in the catalogue.' },
     quantity: { ...quantity, description: 'The sum of the lots.' },
     ...by,
   }),
@@ -27,7 +27,7 @@ const FLOWS = objectOf({
   sources: materialSumsSchema('Kilograms of each material by source.', {
     source: {
       type: ['string', 'null'],
-      description: 'The provenance of the lots; null for the rest, after the first 500 sums.',
+      description: 'Where the lots came from. After the first 500 totals, the rest are summed under null.',
     },
   }),
   holders: materialSumsSchema('Kilograms of each material by holder.', {

@@ -13,8 +13,8 @@ import { Doc, IsDay, IsInstant, IsText, Nested, Optional } from '#validation';
 export const PURPOSE = /^(?![0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$)[a-z0-9][a-z0-9-]{0,63}$/;
 
 export class StatedQuantity {
-  @Doc('A decimal as text, with up to 15 digits before the point and 9 after.')
-  @Matches(AMOUNT, { message: 'amount must be a plain decimal text' })
+  @Doc('A decimal number in a string, such as `"120.5"`, with up to 15 digits before the point and 9 after.')
+  @Matches(AMOUNT, { message: 'amount must be a decimal number in a string, such as "120.5"' })
   readonly amount!: string;
 
   @Doc('UN/CEFACT code of the unit: kilogram, tonne, gram, litre, cubic metre or piece.')
@@ -30,7 +30,7 @@ export class LoanTerms {
 }
 
 export class RegisterLot {
-  @Matches(MATERIAL_CODE, { message: 'material must be a code of the catalogue' })
+  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
   readonly material!: string;
 
   @Doc('How much material the lot contains.')
@@ -80,7 +80,7 @@ export class OfferCustody {
   @IsUUID()
   readonly to!: string;
 
-  @Doc('Whether the offer passes custody alone or ownership too.')
+  @Doc('Whether the recipient gets only custody of the lot, or ownership too.')
   @IsIn(PASSES)
   readonly passes!: Passes;
 
@@ -90,7 +90,8 @@ export class OfferCustody {
   readonly request?: string;
 
   @Doc(
-    'Keeps the request open for further loads, which can be on their way at the same time. Otherwise this load meets it.',
+    'Keeps the request open for further loads, which can be on offer at the same time. Otherwise this load ' +
+      'fulfils the request.',
   )
   @Optional()
   @IsBoolean()
@@ -98,7 +99,9 @@ export class OfferCustody {
 
   @Doc('The code of the purpose, if a clause allocates the material by purpose.')
   @Optional()
-  @Matches(PURPOSE, { message: 'purpose must be lower-case letters, digits and hyphens, at most 64, and no PartyId' })
+  @Matches(PURPOSE, {
+    message: 'purpose must be up to 64 lower-case letters, digits and hyphens, and must not be a party’s id',
+  })
   readonly purpose?: string;
 
   @Doc('When the offer expires. By default it stays open until it is answered or withdrawn.')
@@ -165,7 +168,10 @@ export class AcceptOffer extends OnOffer {
   @IsArray()
   @ArrayMaxSize(10)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, { each: true })
+  @Matches(/^[0-9a-f]{64}$/, {
+    each: true,
+    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
+  })
   readonly evidence?: readonly string[];
 
   @Doc('When the load arrived, if it is being recorded later.')

@@ -66,7 +66,7 @@ class LotListing extends Paging {
 
   @Doc('Only lots of the material with this code.')
   @Optional()
-  @Matches(MATERIAL_CODE)
+  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
   readonly material?: string;
 
   @Doc('Only lots at the place with this id.')

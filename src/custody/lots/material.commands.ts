@@ -16,16 +16,15 @@ const hazardIsMarked = {
 /** Accepts a code as the European List of Waste prints it (`17 05 03*`), and stores it without spaces. */
 export const IsWasteCode = (): PropertyDecorator => (target, property) => {
   WithoutSpaces()(target, property);
-  Matches(WASTE_CODE, { message: '$property must be six digits of the list of waste, with * where hazardous' })(
-    target,
-    property,
-  );
+  Matches(WASTE_CODE, {
+    message: '$property must be a six-digit code from the European List of Waste, followed by * if it is hazardous',
+  })(target, property);
   ValidateBy({ name: 'hazardIsMarked', validator: hazardIsMarked })(target, property);
 };
 
 export class RegisterMaterial {
   @Doc('The material’s code in the catalogue, such as `pet-flakes`.')
-  @Matches(MATERIAL_CODE, { message: 'material must be lower-case letters, digits and hyphens, at most 64' })
+  @Matches(MATERIAL_CODE, { message: 'material must be up to 64 lower-case letters, digits and hyphens' })
   readonly material!: string;
 
   @Doc('The material’s name.')

@@ -38,7 +38,7 @@ export const custodyRejections = defineRejections({
   NotTheirsToTake: [
     409,
     'this lot was sold or handed over to somebody else',
-    'If this taker is collecting it for them, have that handover recorded first.',
+    'If someone else is collecting it for them, have that handover recorded first.',
   ],
   InAnotherName: [
     403,

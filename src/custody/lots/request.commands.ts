@@ -15,7 +15,7 @@ export class RequestMaterial {
 
   @Doc('Code of the material wanted, to let a keeper choose the lot.')
   @Optional()
-  @Matches(MATERIAL_CODE, { message: 'material must be a code of the catalogue' })
+  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
   readonly material?: string;
 
   @Doc('How much of the material is wanted. Required with `material`.')

@@ -4,10 +4,10 @@ import { Doc, IsText, PublicText } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 
 export class RenameMaterial {
-  @Matches(MATERIAL_CODE, { message: 'material must be a code of the catalogue' })
+  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
   readonly material!: string;
 
-  @Doc('The right name. The material’s code stays the same.')
+  @Doc('The correct name. The material’s code stays the same.')
   @IsText(200)
   @PublicText()
   readonly name!: string;
@@ -18,7 +18,7 @@ export class RenamePlace {
   @IsUUID()
   readonly place!: string;
 
-  @Doc('The right name.')
+  @Doc('The correct name.')
   @IsText(200)
   readonly name!: string;
 }
@@ -27,7 +27,7 @@ export class CorrectSource {
   @IsUUID()
   readonly lot!: string;
 
-  @Doc('Where the load really came from.')
+  @Doc('Where the load actually came from.')
   @IsText(1000)
   readonly provenance!: string;
 }

@@ -2,7 +2,7 @@
 import { defineRejections } from '#kernel';
 
 export const nameRejections = defineRejections({
-  NameTaken: [409, 'another one already has this name', 'Choose a name that tells them apart.'],
+  NameTaken: [409, 'this name is already taken', 'Choose a different one, so that the two can be told apart.'],
   MayNotRename: [403, 'you cannot correct this name', 'Ask a keeper or a steward.'],
   MayNotCorrectSource: [
     403,

@@ -9,7 +9,7 @@ import { MATERIAL_CODE } from '../lots/material.commands.ts';
 export const MOST_LINES = 20;
 
 export class BatchMass {
-  @Matches(AMOUNT, { message: 'amount must be a plain decimal text' })
+  @Matches(AMOUNT, { message: 'amount must be a decimal number in a string, such as "120.5"' })
   readonly amount!: string;
 
   @Doc('Kilogram, tonne or gram.')
@@ -25,7 +25,7 @@ export class WithMass {
 }
 
 export class BatchLine extends WithMass {
-  @Matches(MATERIAL_CODE, { message: 'material must be a code of the catalogue' })
+  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
   readonly material!: string;
 
   @Doc('How much of the material.')

@@ -29,7 +29,8 @@ const recipe = objectOf<Recipe>({
   name: text('What people call the recipe.'),
   tolerance: {
     type: 'integer',
-    description: 'How far a run may differ without a review, in percent of the mass that goes in.',
+    description:
+      'How far a run may differ from the recipe without needing a review, as a percentage of the mass that goes in.',
   },
   ...batchSchemas(objectOf<Line>(line)),
 });
@@ -37,13 +38,13 @@ const recipe = objectOf<Recipe>({
 const description = objectOf<Description, 'takes' | 'capacity'>(
   {
     type: { ...text('What kind of facility it is.'), enum: FACILITY_TYPES },
-    state: { ...text('Only a facility in use can run.'), enum: FACILITY_STATES },
-    place: text('Id of the place where it stands.'),
+    state: { ...text('The facility’s state. Runs can be recorded only while it is in use.'), enum: FACILITY_STATES },
+    place: text('Id of the place where it is.'),
     location: text('The name of that place.'),
   },
   {
     takes: listOf(text(), 'Codes of the materials it takes. Absent if it takes any.'),
-    capacity: quantitySchema('How much fits. Absent if there is no limit.'),
+    capacity: quantitySchema('How much it can hold. Absent if there is no limit.'),
   },
 );
 
@@ -64,7 +65,10 @@ const figures = {
       { madeOf: listOf(text(), 'Codes of the materials an input was made of.') },
     ),
   ),
-  state: { ...text('An `unusual` run is outside its tolerance and waits for a review.'), enum: RUN_STATES },
+  state: {
+    ...text('The status of the run. An `unusual` run is outside its tolerance and waits for a review.'),
+    enum: RUN_STATES,
+  },
   by: text('Id of the person who entered these figures.'),
 };
 
@@ -116,7 +120,9 @@ export const deliverySchema = objectOf<Delivery>({
   material: text(),
   quantity: quantitySchema('How much was offered or, once delivered, accepted.'),
   state: {
-    ...text('On offer, accepted, or back because the offer was declined, withdrawn or lapsed.'),
+    ...text(
+      'Whether it is on offer, was accepted, or came back because the offer was declined, was withdrawn or lapsed.',
+    ),
     enum: DELIVERY_STATES,
   },
   at: timestampSchema('When it reached that state.'),

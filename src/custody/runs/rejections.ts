@@ -62,23 +62,23 @@ export const runRejections = defineRejections({
   RunUnchanged: [422, 'this correction changes nothing', 'Change an amount, or strike the run out.'],
   RunIsBuiltOn: [
     409,
-    'a lot of this run has since been merged or used, so the correction cannot be booked',
+    'one of this run’s lots has since been merged or used, so the correction cannot be booked',
     'Bring the material back or correct the later entry first.',
   ],
   RaiseOneLotAtATime: [
     422,
     'several of these lots count towards the same quota or share',
-    'Raise one of them per correction.',
+    'Increase only one of them in each correction.',
   ],
   RunCorrectionWaits: [
     409,
     'another correction of this run is waiting for confirmation',
     'Have it confirmed, or drop it first.',
   ],
-  NothingWaitsOnRun: [409, 'this is not waiting for anyone', 'Reload to see where the run stands.'],
+  NothingWaitsOnRun: [409, 'this is not waiting to be reviewed or confirmed', 'Reload to see where the run stands.'],
   NotASecondForRun: [
     403,
-    'this needs a second person',
+    'a second person must check this',
     'Ask a keeper who did not make the entry, or a steward if there is no such keeper.',
   ],
 });

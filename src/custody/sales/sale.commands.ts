@@ -12,7 +12,7 @@ export class RecordHandover {
   @IsUUID()
   readonly to!: string;
 
-  @Doc('Whether custody alone passes, or ownership too.')
+  @Doc('Whether the recipient gets only custody, or ownership too.')
   @IsIn(PASSES)
   readonly passes!: Passes;
 
@@ -23,7 +23,9 @@ export class RecordHandover {
 
   @Doc('The code of the purpose, if a clause allocates the material by purpose.')
   @Optional()
-  @Matches(PURPOSE, { message: 'purpose must be lower-case letters, digits and hyphens, at most 64, and no PartyId' })
+  @Matches(PURPOSE, {
+    message: 'purpose must be up to 64 lower-case letters, digits and hyphens, and must not be a party’s id',
+  })
   readonly purpose?: string;
 
   @Doc('Id of the lot’s new place, such as the yard that it comes back to.')

@@ -110,7 +110,7 @@ export class TicketFileOptions extends TableAnswers {
   })
   readonly inCount?: readonly string[];
 
-  @Doc('Confirms that the improbable amounts are right.')
+  @Doc('Confirms that unusually large amounts are right.')
   @Optional()
   @IsIn(['true', 'false'])
   readonly confirmed?: 'true' | 'false';

@@ -63,9 +63,9 @@ const partsLeft = 'How many parts are still to be recorded.';
 
 const wrongSums = {
   type: 'array',
-  description: 'A warning: sum lines that the lines above them do not add up to.',
+  description: 'A warning: totals in the file that do not match the sum of the lines above them.',
   items: objectOf<WrongSum>({
-    line: { type: 'integer', description: 'The line of the sum.' },
+    line: { type: 'integer', description: 'The line that has the total.' },
     stated: { ...objectOf<Quantity>(measure), description: 'What the file says.' },
     added: { ...objectOf<Quantity>(measure), description: 'What the lines add up to.' },
   }),
@@ -83,7 +83,10 @@ export const UPLOAD_ANSWER = objectOf<UploadAnswer, 'intakes' | 'columns'>(
     position: { type: 'integer', description: 'Pass this log position as `waitFor` to read the result.' },
     recorded,
     keptApart,
-    partsLeft: { type: 'integer', description: `${partsLeft} If there are any, the service records them by itself.` },
+    partsLeft: {
+      type: 'integer',
+      description: `${partsLeft} If there are any, the service records them automatically.`,
+    },
     skipped,
     wrongSums,
   },

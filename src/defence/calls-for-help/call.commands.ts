@@ -51,11 +51,11 @@ export class WrittenAppeal {
   @PublicText('link')
   readonly where!: string;
 
-  @Doc('Until when help is of use. The call then ends by itself.')
+  @Doc('When help is no longer needed. The call then ends automatically.')
   @IsInstant()
   readonly until!: string;
 
-  @Doc('The things and hands that are needed.')
+  @Doc('The things and people that are needed.')
   @ListOf(() => NeedAsked, MOST_NEEDS)
   @ArrayMinSize(1)
   @PublicText('link')
@@ -93,7 +93,7 @@ class OnPledge extends OnCall {
 }
 
 export class MarkPledgeArrived extends OnPledge {
-  @Doc('How much really came. By default, what was pledged.')
+  @Doc('How much actually arrived. By default, what was pledged.')
   @Optional()
   @IsInt()
   @Min(1)

@@ -8,7 +8,7 @@ import { callsView } from './calls.view.ts';
 
 const need = objectOf<Tally, 'unit'>(
   {
-    need: integer('The number of the need, which pledges name.'),
+    need: integer('The need’s number. Send it as `need` to pledge.'),
     kind: { enum: NEED_KINDS, description: 'Whether things or people are needed.' },
     what: { type: 'string', description: 'What is needed.' },
     amount: integer('How much is needed in all.'),
@@ -22,7 +22,7 @@ const need = objectOf<Tally, 'unit'>(
 const appeal = {
   title: { type: 'string', description: 'The appeal in one line.' },
   where: { type: 'string', description: 'Where helpers should come.' },
-  until: { type: 'string', format: 'date-time', description: 'Until when help is of use.' },
+  until: { type: 'string', format: 'date-time', description: 'When help is no longer needed.' },
   needs: { type: 'array', items: need, description: 'The needs, and how far each one is met.' },
 };
 const message = 'What else helpers should know.';
@@ -49,7 +49,7 @@ const pledged = {
   need: integer('The number of the need.'),
   amount: integer('How much was pledged; once it is here, how much came.'),
   dueAt: { type: 'string', format: 'date-time', description: 'When the helper said they would be there.' },
-  state: { enum: PLEDGE_STATES, description: 'Where the pledge stands at the moment that is read.' },
+  state: { enum: PLEDGE_STATES, description: 'The status of the pledge.' },
 };
 
 export const ownPledge = objectOf<Pledge>(pledged);
@@ -68,7 +68,7 @@ export const callWithPledges = withProperties(callRow, {
 });
 
 export class PledgeAnswer extends Acknowledgement {
-  @Doc('Keep it to look the pledge up or withdraw it.')
+  @Doc('The code that you need to look up or withdraw the pledge.')
   @IsString()
   readonly receipt: string;
 

@@ -13,7 +13,8 @@ export const callRejections = defineRejections({
   MayNotCallForHelp: [403, 'only members can call for help', 'Ask a member to do it.'],
   NothingToHelpWith: [
     409,
-    'you can only call for help with an open incident, a gathering or a voted call that has not ended',
+    'you can only call for help with an open incident, a gathering or a call decided by a vote, and only until ' +
+      'it ends',
     'Start from the page of one of these.',
   ],
   NoSuchCall: [404, 'this call for help could not be found', 'Check that you have the whole link.'],

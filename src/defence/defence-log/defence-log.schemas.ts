@@ -32,7 +32,7 @@ const REFUSAL_FIELDS = {
   unit: { enum: UNITS },
   passes: {
     enum: ['custody', 'ownership-and-custody'],
-    description: 'Whether custody alone or ownership too would have passed.',
+    description: 'Whether the recipient would have got only custody, or ownership too.',
   },
   clauses: {
     ...listOf({ type: 'object', properties: clauseProperties, required: Object.keys(clauseProperties) }),
@@ -40,7 +40,7 @@ const REFUSAL_FIELDS = {
   },
   barriers: {
     ...listOf({ type: 'object', properties: barrierProperties, required: Object.keys(barrierProperties) }),
-    description: 'Every barrier that stood in its way.',
+    description: 'Every barrier that blocked it.',
   },
 };
 export const refusedRow = rowOf(
@@ -52,13 +52,13 @@ export const refusedRow = rowOf(
       enum: ['request', 'acceptance'],
       description: 'Whether the party requested the lot or tried to accept an offer.',
     },
-    party: 'Id of the party that was refused the lot.',
+    party: 'Id of the party that was refused.',
     transfer: 'Id of the offer the party tried to accept; null for a request.',
     charterRevision: 'The charter revision in force at the time.',
     actor: 'Id of the person who acted for the party.',
     at: 'When it was refused.',
   },
-  { called: { const: ATTEMPT_LABEL, description: 'The neutral term to use for this record.' } },
+  { called: { const: ATTEMPT_LABEL, description: 'A neutral name for this kind of record, for showing to people.' } },
 );
 export const NAMED_COLUMNS = ['party', 'actor'] as const;
 export const namedRefusal = withProperties(refusedRow, { names: namesSchema(NAMED_COLUMNS) });
@@ -75,14 +75,14 @@ export const deniedRow = rowOf(shapes.deniedOffer, {
 const CODE = /^[a-z0-9-]{1,64}$/;
 
 class RefusalListing extends DatedListing {
-  @Doc('Only what the protocol with this code, or the barrier with this id, refused.')
+  @Doc('Only refusals under the protocol with this code, or the barrier with this id.')
   @Optional()
   @Matches(CODE, { message: 'protocol must be a protocol’s code or a barrier’s id' })
   readonly protocol?: string;
 
   @Doc('Only refusals of the material with this code.')
   @Optional()
-  @Matches(CODE, { message: 'material must be lower-case letters, digits and hyphens, at most 64' })
+  @Matches(CODE, { message: 'material must be up to 64 lower-case letters, digits and hyphens' })
   readonly material?: string;
 }
 

@@ -37,7 +37,7 @@ export class FiledEvidence {
   @IsString()
   readonly mediaType!: string;
 
-  @Doc('Position of the filing.')
+  @Doc('The log position at which it was filed.')
   @IsInt()
   @Min(1)
   readonly position!: number;

@@ -37,7 +37,7 @@ const refusal = objectOf<ExplainedRefusal & { readonly name: string; readonly ru
   attempt: uuid(),
   position: logPosition('The refusal’s position in the log.'),
   at: { type: 'string', format: 'date-time', description: 'When it was refused.' },
-  party: uuid('Id of the party that was refused the lot.'),
+  party: uuid('Id of the party that was refused.'),
   lot: {
     ...uuid(),
     type: ['string', 'null'],
@@ -47,7 +47,7 @@ const refusal = objectOf<ExplainedRefusal & { readonly name: string; readonly ru
   passes: {
     type: ['string', 'null'],
     enum: ['custody', 'ownership-and-custody', null],
-    description: 'Whether custody alone or ownership too would have passed.',
+    description: 'Whether the recipient would have got only custody, or ownership too.',
   },
   name: text('The refusal’s name, for programs to match on.'),
   rule: text('The rule behind the refusal.'),

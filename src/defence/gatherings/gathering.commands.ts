@@ -41,7 +41,10 @@ export class PlanGathering {
   @PublicText()
   readonly where!: string;
 
-  @Doc('Id of the facility or place whose material is reported afterwards. By default, the whole community’s is.')
+  @Doc(
+    'Id of the facility or place that the gathering’s material figures cover. By default they cover the whole ' +
+      'community.',
+  )
   @Optional()
   @IsUUID()
   readonly site?: string;

@@ -8,7 +8,7 @@ const item = objectOf<TimedItem, 'endsAt' | 'where'>(
   {
     title: { type: 'string', description: 'What happens.' },
     startsAt: instant('When it starts.'),
-    timing: { enum: TIMINGS, description: 'Where it stands at the moment that is read.' },
+    timing: { enum: TIMINGS, description: 'Whether the item is over, on now, next or later, at present or at `asOf`.' },
   },
   {
     endsAt: instant('When it ends. Without it, the item lasts until the next one starts.'),
@@ -29,7 +29,7 @@ export const gatheringRow = rowOf(
     title: 'The gathering’s name.',
     description: 'What visitors should know.',
     where: 'Where visitors should go.',
-    site: 'Id of the facility or place whose material is reported; null for the whole community.',
+    site: 'Id of the facility or place that the gathering’s material figures cover; null for the whole community.',
     startsAt: 'When it starts.',
     endsAt: 'When it ends.',
     programme: listOf(item, 'What happens when, in order of time.'),
@@ -37,7 +37,12 @@ export const gatheringRow = rowOf(
     announcements: listOf(announcement, 'The announcements that are up, newest first.'),
     cancelledBecause: 'Why it was cancelled; null if it was not.',
   },
-  { state: { enum: GATHERING_STATES, description: 'Where it stands at the moment that is read.' } },
+  {
+    state: {
+      enum: GATHERING_STATES,
+      description: 'Whether it is coming, on, over or cancelled, at present or at `asOf`.',
+    },
+  },
 );
 
 const total = objectOf<MaterialTotal>({
@@ -54,6 +59,6 @@ const total = objectOf<MaterialTotal>({
 export const materialReport = objectOf<MaterialReport>({
   cameIn: listOf(total, 'What was taken in there, or brought there.'),
   wentOut: listOf(total, 'What was handed over, moved away or disposed of.'),
-  refused: listOf(total, 'What protocols and barriers kept from leaving. Each refusal counts, also of the same lot.'),
+  refused: listOf(total, 'What protocols and barriers kept from leaving. A lot counts each time it was refused.'),
   refusals: { type: 'integer', description: 'The number of refused requests and denied offers.' },
 });

@@ -5,7 +5,7 @@ export const LONGEST_GATHERING = { days: 31 };
 export const MOST_ANNOUNCEMENTS = 10;
 
 export const gatheringRejections = defineRejections({
-  MayNotPlanGathering: [403, 'only members can plan a gathering', 'Ask a member to put it up for you.'],
+  MayNotPlanGathering: [403, 'only members can plan a gathering', 'Ask a member to plan it for you.'],
   NoSuchGathering: [404, 'this gathering could not be found', 'Check the link, or look in the list of gatherings.'],
   NotAnOrganiser: [403, 'only the organisers can do this', 'Ask the person who set it up, or any steward or keeper.'],
   GatheringOver: [409, 'this gathering is over or was cancelled', 'Plan a new one instead.'],

@@ -26,7 +26,10 @@ export class RaiseAlarm {
   @IsUUID()
   readonly site?: string;
 
-  @Doc('When the button was tapped. It is recorded only if that was between a minute and 30 days ago.')
+  @Doc(
+    'When the alarm was raised, if it could only be sent later. It is recorded only if that was between a minute ' +
+      'and 30 days ago.',
+  )
   @Optional()
   @IsInstant()
   readonly tappedAt?: string;
@@ -62,7 +65,10 @@ export class AddIncidentNote extends OnIncident {
   @IsArray()
   @ArrayMaxSize(10)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, { each: true, message: 'evidence must be hashes of 64 hexadecimal digits' })
+  @Matches(/^[0-9a-f]{64}$/, {
+    each: true,
+    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
+  })
   readonly evidence?: readonly string[];
 }
 

@@ -7,9 +7,13 @@ import { incidentsView } from './incidents.view.ts';
 
 export const incidentRow = rowOf(incidentsView.tables.incident, {
   key: { format: 'uuid', description: 'The incident’s id.' },
-  kind: { enum: INCIDENT_KINDS, description: 'What its first alarm said was wrong.' },
-  kinds: { type: 'array', items: { enum: INCIDENT_KINDS }, description: 'What all its alarms said, each kind once.' },
-  scene: 'Alarms with the same scene join one incident. It is the place, or else the facility, or else the kind.',
+  kind: { enum: INCIDENT_KINDS, description: 'The kind of its first alarm.' },
+  kinds: {
+    type: 'array',
+    items: { enum: INCIDENT_KINDS },
+    description: 'The kinds of all its alarms, without repeats.',
+  },
+  scene: 'What alarms must share to join this incident: the place or, failing that, the facility or the kind of alarm.',
   place: 'Id of the place; null if the alarm named none, or a facility that has none.',
   facility: 'Id of the facility, if the alarm was raised at one.',
   location: 'The name of the place or facility at the time; null if the alarm named none.',
@@ -22,13 +26,14 @@ export const incidentRow = rowOf(incidentsView.tables.incident, {
   lost: 'The material that was lost, if any was recorded.',
   change: 'What to change, if anything was recorded.',
   partOf:
-    'Id of the incident that was already open where this one was located, and with which it closes; otherwise null.',
+    'Id of the incident that this one joined, because it was already open at the same place; otherwise null. ' +
+    'They close together.',
 });
 
 const alarmRow = rowOf(incidentsView.tables.alarm, {
   key: 'A unique key for this row.',
   incident: 'The incident’s id.',
-  kind: { enum: INCIDENT_KINDS, description: 'What the alarm said was wrong.' },
+  kind: { enum: INCIDENT_KINDS, description: 'The kind of alarm.' },
   by: 'Id of the member who raised it.',
   contacts: uuids('Ids of the contacts to alert. If it is empty, all keepers and stewards are alerted.'),
   repeats: 'Whether the same alarm had gone out in the ten minutes before, so that nobody was alerted again.',
@@ -43,14 +48,14 @@ const noteRow = rowOf(incidentsView.tables.note, {
   key: 'A unique key for this row.',
   incident: 'The incident’s id.',
   by: 'Id of its author.',
-  text: 'The text; null if there is none, or if its author’s key was destroyed.',
+  text: 'The text; null if there is none, or if its author was erased.',
   evidence: { type: 'array', items: { type: 'string' }, description: 'SHA-256 hashes of the attached files.' },
   at: 'When it was added.',
 });
 
 export const incidentInFull = withProperties(incidentRow, {
   alarms: { type: 'array', items: alarmRow, description: 'Its alarms, oldest first.' },
-  notes: { type: 'array', items: noteRow, description: 'Words and photos that members added, oldest first.' },
+  notes: { type: 'array', items: noteRow, description: 'Notes and photos that members added, oldest first.' },
   wordings: wordingsOf(incidentsView.tables.wording, {
     cause: 'What the closing note gave as the cause, or as the reason for a false alarm.',
     lost: 'The material that was lost, if any was recorded.',

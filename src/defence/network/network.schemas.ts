@@ -33,9 +33,9 @@ export const networkPlace = withProperties(
 const refusal = objectOf<NonNullable<LotLeaving['refusal']>>({
   name: { type: 'string', description: 'The refusal’s name, for programs to match on.' },
   status: { type: 'integer', description: 'The refusal’s HTTP status code.' },
-  reason: { type: 'string', description: 'An explanation for people to read.' },
-  rule: { type: 'string', description: 'The rule behind the refusal.' },
-  details: { type: 'object', description: 'Facts about this case. The properties depend on the refusal.' },
+  reason: { type: 'string', description: 'What happened, in words for people to read.' },
+  rule: { type: 'string', description: 'Why it was refused, and what you can do now.' },
+  details: { type: 'object', description: 'The specifics of this refusal. The properties depend on its `name`.' },
 });
 
 const lotLeaving = objectOf<LotLeaving>({
@@ -43,12 +43,12 @@ const lotLeaving = objectOf<LotLeaving>({
   ground: {
     enum: LEAVING_GROUNDS,
     description:
-      'The ground for the answer. A lot may leave if it is `free` of restrictions, or was `offered` or `handed-over` to the ' +
-      'outsider. With `depends`, it may be kept from some outsiders: ask again with `to`. With `not-for-sale`, ' +
-      'only its custody may pass: make the offer, and ask again.',
+      'The reason for the answer. A lot may leave if it is `free` of restrictions, or was `offered` or ' +
+      '`handed-over` to the outsider. With `depends`, it may be kept from some outsiders: ask again with `to`. ' +
+      'With `not-for-sale`, only its custody may pass: make the offer, and ask again.',
   },
   to: { type: ['string', 'null'], description: 'Id of the party that would take it; null for any outsider.' },
-  refusal: { ...refusal, type: ['object', 'null'], description: 'The refusal that the handover would meet, or null.' },
+  refusal: { ...refusal, type: ['object', 'null'], description: 'The refusal that a handover would get, or null.' },
 });
 
 export const gateCheck = objectOf<GateCheck>({

@@ -46,7 +46,7 @@ export class CorrectIncidentTask extends OnTask {
 }
 
 class WithNextReport extends OnTask {
-  @Doc('In how many minutes you will report. If you do not, the task opens again.')
+  @Doc('The number of minutes until your next report. If you miss it, the task opens again.')
   @IsInt()
   @Min(1)
   @Max(1_440)

@@ -23,7 +23,7 @@ const report = rowOf(responseView.tables.report, {
   key: 'A unique key for this row.',
   task: 'The task’s id.',
   by: 'Id of its author.',
-  text: { type: ['string', 'null'], description: 'The text; null if its author’s key was destroyed.' },
+  text: { type: ['string', 'null'], description: 'The text; null if its author was erased.' },
   at: 'When it was given.',
 });
 

@@ -29,7 +29,10 @@ export class ReportSabotage {
   @IsArray()
   @ArrayMaxSize(MOST_EVIDENCE)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, { each: true, message: 'evidence must be hashes of 64 hexadecimal digits' })
+  @Matches(/^[0-9a-f]{64}$/, {
+    each: true,
+    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
+  })
   readonly evidence!: readonly string[];
 
   @Doc('When the sabotage happened, if known.')
@@ -47,7 +50,10 @@ export class AddSabotageEvidence {
   @ArrayMinSize(1)
   @ArrayMaxSize(MOST_EVIDENCE)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, { each: true, message: 'evidence must be hashes of 64 hexadecimal digits' })
+  @Matches(/^[0-9a-f]{64}$/, {
+    each: true,
+    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
+  })
   readonly evidence!: readonly string[];
 }
 

@@ -22,7 +22,7 @@ export class ReportAttempt {
 
   @Doc('Code of the material they wanted, if it is in the catalogue.')
   @Optional()
-  @Matches(/^[a-z0-9-]{1,64}$/, { message: 'material must be lower-case letters, digits and hyphens, at most 64' })
+  @Matches(/^[a-z0-9-]{1,64}$/, { message: 'material must be up to 64 lower-case letters, digits and hyphens' })
   readonly material?: string;
 
   @Doc('When it happened, if not just now.')

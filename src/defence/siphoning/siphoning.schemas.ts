@@ -37,7 +37,8 @@ const materialSummary = objectOf<MaterialSummary>({
   ),
   received: listOf(
     quantity,
-    'What was handed over to them, except by each other: one sum each for mass, volume and pieces.',
+    'What was handed over to the party and its affiliates, except among themselves: one total each for mass, ' +
+      'volume and pieces.',
   ),
 });
 
@@ -71,8 +72,14 @@ const buildSummarySchema = (patterns: object) =>
     refused,
     reports: count('How many attempts members reported. No other figure includes them. 0 for representatives.'),
     materials: listOf(materialSummary, 'The figures for each material, the most often refused first.'),
-    patterns: listOf(patterns, 'Observations, not findings. Empty for representatives.'),
-    trend: listOf(count('Refusals in seven days.'), 'Refusals in each of the last eight weeks, oldest first.'),
+    patterns: listOf(
+      patterns,
+      'What happened after refusals. These are observations, and prove nothing. Empty for representatives.',
+    ),
+    trend: listOf(
+      count('The number of refusals in one week.'),
+      'Refusals in each of the last eight weeks, oldest first.',
+    ),
   });
 
 export const summary = buildSummarySchema(objectOf<Pattern>(pattern));
@@ -91,7 +98,7 @@ export const reportRow = rowOf(siphoningTables.report, {
   channel: { enum: CHANNELS, description: 'Where the attempt was made.' },
   party: 'Id of the outside party; null if it is unknown or not registered.',
   material: 'Code of the material they wanted; null if the member chose none.',
-  statement: { type: ['string', 'null'], description: 'The member’s account; null if their key was destroyed.' },
+  statement: { type: ['string', 'null'], description: 'What the member said happened; null if they were erased.' },
   occurredAt: 'When it happened, according to the member.',
   reportedAt: 'When it was reported.',
 });

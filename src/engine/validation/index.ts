@@ -51,12 +51,12 @@ const isSortableInstant = (text: unknown): boolean =>
 export const IsInstant = (): PropertyDecorator =>
   combineDecorators(
     IsISO8601({ strict: true }),
-    Matches(INSTANT, { message: '$property must be an RFC 3339 instant' }),
+    Matches(INSTANT, { message: '$property must be a timestamp with a UTC offset, such as 2147-03-21T10:00:00Z' }),
     ValidateBy({
       name: 'isInOrder',
       validator: {
         validate: isSortableInstant,
-        defaultMessage: () => '$property must lie in the years 0 to 9999 in UTC',
+        defaultMessage: () => '$property must be between the years 0 and 9999 in UTC',
       },
     }),
   );
@@ -68,10 +68,10 @@ const isRealDay = (text: unknown): boolean => typeof text === 'string' && isISO8
 /** A real calendar date, such as `2147-03-21`. */
 export const IsDay = (): PropertyDecorator =>
   combineDecorators(
-    Matches(DAY, { message: '$property must be a day such as 2147-03-21' }),
+    Matches(DAY, { message: '$property must be a date, such as 2147-03-21' }),
     ValidateBy({
       name: 'isDay',
-      validator: { validate: isRealDay, defaultMessage: () => '$property must be a real day' },
+      validator: { validate: isRealDay, defaultMessage: () => '$property must be a date that exists' },
     }),
   );
 

@@ -6,7 +6,7 @@ const SCOPE =
   /^(?:all|topic\.[a-z0-9][a-z0-9-]{0,63}|proposal\.[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})$/;
 
 export const IsScope = (): PropertyDecorator =>
-  Matches(SCOPE, { message: 'scope must be all, topic.<code> or proposal.<ProposalId>' });
+  Matches(SCOPE, { message: 'scope must be all, topic.<code> or proposal.<id>' });
 
 class OnScope {
   @Doc('What the delegation covers: `all`, `topic.<code>` or `proposal.<id>`.')

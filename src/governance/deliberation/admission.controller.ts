@@ -32,7 +32,7 @@ const sponsorRow = rowOf(sponsorsView.tables.sponsor, {
   key: '`<ProposalId>/<PersonId>`.',
   textRevision: {
     minimum: 1,
-    description: 'The revision sponsored. The sponsorship does not carry over to later revisions.',
+    description: 'The revision that they sponsored. The sponsorship does not carry over to later revisions.',
   },
   sponsor: 'The sponsor’s id.',
   sponsoredAt: 'When they sponsored the proposal.',

@@ -9,7 +9,10 @@ import { MOST_NAMED } from './panel.ts';
 /** The `named` property of a complaint, about a vote or about material. */
 export const NamesMembers = (): PropertyDecorator =>
   combineDecorators(
-    Doc('Ids of up to two members whom the complaint is about. They are asked for their side, and are not drawn.'),
+    Doc(
+      'Ids of up to two members whom the complaint is about. They are asked for their side, and cannot be drawn as ' +
+        'judges.',
+    ),
     Optional(),
     IsArray(),
     ArrayMaxSize(MOST_NAMED),

@@ -12,7 +12,8 @@ const pool = {
 const wordings = wordingsOf(disputesView.tables.wording, {
   text: PERSONAL_WORDING,
   affected: 'How many ballots a complaint said were affected; null for an answer.',
-  hidesEarlier: 'Whether this is a correction from before wordings were kept, so that no earlier one is listed.',
+  hidesEarlier:
+    'Whether earlier wordings are missing, because the text was corrected before the service began to keep them.',
 });
 
 const finding = { type: 'string', enum: FINDINGS };
@@ -36,7 +37,7 @@ export const disputeRow = rowOf(
       }),
       description: 'What the people named have said.',
     },
-    answerBy: 'Until when the arbiters wait for answers; null if the complaint names nobody.',
+    answerBy: 'The deadline for answers, which the arbiters wait for; null if the complaint names nobody.',
     heardIn: { format: 'uuid', description: 'Id of the dispute that this one has joined, if any.' },
     until: 'The deadline for a ruling. Without one, the decision stands.',
     lot: {

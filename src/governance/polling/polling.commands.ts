@@ -18,7 +18,7 @@ import { CODE } from '../proposals/clause.commands.ts';
 import { OnProposal } from '../proposals/proposal.commands.ts';
 
 class AtStation extends OnProposal {
-  @Matches(CODE, { message: 'station must be lower-case letters, digits and hyphens, at most 64' })
+  @Matches(CODE, { message: 'station must be up to 64 lower-case letters, digits and hyphens' })
   readonly station!: string;
 }
 
@@ -55,7 +55,9 @@ export class StrikeMark extends OnVoter {}
 export function IsChoice(): PropertyDecorator {
   return (target, property) => {
     MaxLength(MAX_CHOICE_LENGTH)(target, property);
-    Matches(/^[a-z0-9-]+(?:[,>=][a-z0-9-]+)*$/, { message: 'choice must be as on a ballot' })(target, property);
+    Matches(/^[a-z0-9-]+(?:[,>=][a-z0-9-]+)*$/, {
+      message: 'choice must be written as on an online ballot, such as yes, shed,garden or garden>shed',
+    })(target, property);
   };
 }
 
@@ -74,7 +76,7 @@ export class StatedPapers {
 }
 
 export class EnterBatch extends AtStation {
-  @Matches(CODE, { message: 'batch must be lower-case letters, digits and hyphens, at most 64' })
+  @Matches(CODE, { message: 'batch must be up to 64 lower-case letters, digits and hyphens' })
   readonly batch!: string;
 
   @Doc('The count for each choice. List each choice once.')
@@ -99,7 +101,7 @@ export class EnterBatch extends AtStation {
     'SHA-256 of the scanned papers, already filed as evidence. ' +
       'In a secret vote the officers keep the file instead, since all members can read evidence.',
   )
-  @Matches(/^[0-9a-f]{64}$/, { message: 'scan must be the SHA-256 of a file, 64 hexadecimal digits' })
+  @Matches(/^[0-9a-f]{64}$/, { message: 'scan must be a file’s SHA-256 hash, as 64 hexadecimal digits' })
   readonly scan!: string;
 }
 

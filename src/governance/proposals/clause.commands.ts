@@ -56,7 +56,7 @@ export function IsAllOrListOf(
             new Set(value).size === value.length &&
             value.every(each.is)),
         defaultMessage: () =>
-          `${property} must be "${all}" or a list of ${each.words}, 1 to ${MAX_LIST_LENGTH} of them, none twice`,
+          `${property} must be "${all}" or a list of ${each.words}, 1 to ${MAX_LIST_LENGTH} of them, without repeats`,
       },
     });
   };
@@ -69,7 +69,7 @@ export const MATERIALS = {
 };
 export const PARTIES = { is: isUuid, schema: { type: 'string', format: 'uuid' }, words: 'PartyIds' };
 
-const ID = { message: 'id must be lower-case letters, digits and hyphens, at most 64' };
+const ID = { message: 'id must be up to 64 lower-case letters, digits and hyphens' };
 
 /** Accepts a list of distinct PartyIds. */
 export const IsParties = (): PropertyDecorator => (target, property) => {
@@ -101,15 +101,15 @@ class StatedMandate implements Mandate {
   readonly party!: string;
 
   @Doc('Code of the protocol that must be in force for the exemption to apply.')
-  @Matches(CODE, { message: 'protocol must be lower-case letters, digits and hyphens, at most 64' })
+  @Matches(CODE, { message: 'protocol must be up to 64 lower-case letters, digits and hyphens' })
   readonly protocol!: string;
 }
 
 const MASSES = ['KGM', 'TNE', 'GRM'] as const;
 
 class StatedMass implements Quantity {
-  @Doc('A decimal as text, with up to 15 digits before the point and 9 after.')
-  @Matches(AMOUNT, { message: 'amount must be a plain decimal text' })
+  @Doc('A decimal number in a string, such as `"120.5"`, with up to 15 digits before the point and 9 after.')
+  @Matches(AMOUNT, { message: 'amount must be a decimal number in a string, such as "120.5"' })
   readonly amount!: string;
 
   @Doc('Kilogram, tonne or gram.')
@@ -127,7 +127,7 @@ const IsClauseDuration = (): PropertyDecorator => {
     name: 'isLasting',
     validator: {
       validate: isWithinDurationLimits,
-      defaultMessage: () => '$property must be a time from 1 minute to 366 days',
+      defaultMessage: () => '$property must be a duration between 1 minute and 366 days',
     },
   });
   return (target, property) => {
@@ -151,7 +151,7 @@ class StatedQuota implements Quota {
 }
 
 class UntouchableClause extends Restriction implements Untouchable {
-  @Doc('Keeps the materials from going to certain parties.')
+  @Doc('Keeps the materials from going to certain parties, such as all outsiders.')
   @Equals('untouchable')
   readonly kind!: 'untouchable';
 
@@ -250,7 +250,7 @@ class ReportingClause extends OnMaterials implements Reporting {
 class StatedShare {
   @Doc('The recipient: a party’s id, or the code of a purpose named in offers.')
   @Matches(/^[a-z0-9][a-z0-9-]{0,63}$/, {
-    message: 'to must be a PartyId, or lower-case letters, digits and hyphens, at most 64',
+    message: 'to must be a party’s id, or a code of up to 64 lower-case letters, digits and hyphens',
   })
   readonly to!: string;
 
@@ -297,7 +297,7 @@ const HasClosesOrHands = (): PropertyDecorator =>
     validator: {
       validate: (_, { object = {} } = {} as never) =>
         'closes' in object && object.closes !== undefined ? true : 'hands' in object && object.hands !== undefined,
-      defaultMessage: () => 'the clause must say closes, hands, or both',
+      defaultMessage: () => 'the clause must have closes, hands or both',
     },
   });
 

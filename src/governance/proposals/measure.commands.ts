@@ -6,7 +6,7 @@ import { LiftBarrier, MandateRally, RaiseBarrier, RatifyEmergency } from '../ses
 import { Doc, IsInstant, IsText, ListOfKinds, Nested, Optional } from '#validation';
 import { CLAUSES, CODE } from './clause.commands.ts';
 
-export const PROTOCOL = { message: 'protocol must be lower-case letters, digits and hyphens, at most 64' };
+export const PROTOCOL = { message: 'protocol must be up to 64 lower-case letters, digits and hyphens' };
 
 /** The source of a text adopted from another community. */
 export class StatedOrigin implements ProtocolOrigin {
@@ -19,7 +19,7 @@ export class StatedOrigin implements ProtocolOrigin {
   readonly protocol!: string;
 
   @Doc('The SHA-256 hash recorded when that community froze the text.')
-  @Matches(/^[0-9a-f]{64}$/, { message: 'textHash must be a SHA-256, 64 hexadecimal digits' })
+  @Matches(/^[0-9a-f]{64}$/, { message: 'textHash must be a SHA-256 hash of 64 hexadecimal digits' })
   readonly textHash!: string;
 
   @Doc('The address of the protocol’s public page in that community.')
@@ -71,7 +71,7 @@ class RatifySuspension {
   readonly protocol!: string;
 
   @Doc('Id of the suspended clause.')
-  @Matches(CODE, { message: 'clause must be lower-case letters, digits and hyphens, at most 64' })
+  @Matches(CODE, { message: 'clause must be up to 64 lower-case letters, digits and hyphens' })
   readonly clause!: string;
 
   @Doc('When the clause applies again, unless its text has been replaced.')

@@ -13,7 +13,7 @@ export const PROPOSAL_MAY = {
     sponsor: flag('Sponsor it.'),
     withdraw: flag('Withdraw it.'),
     admit: flag('Admit it.'),
-    freeze: flag('Freeze it and set its vote.'),
+    freeze: flag('Freeze it and call its vote.'),
   }),
   description:
     'What the caller can do with the proposal in this phase. A rule may still refuse: use a dry run to check.',
@@ -23,6 +23,6 @@ export const PROPOSAL_RIVALS = {
   type: 'array',
   items: { type: 'string', format: 'uuid' },
   description:
-    'Proposals between freeze and enactment that change the same protocol or setting as this one, or do not fit with it. ' +
-    'If both pass, the later one needs a rebase. Empty unless the caller may freeze this one.',
+    'Proposals between freeze and enactment that change the same protocol or setting as this one, or conflict ' +
+    'with it. If both pass, the later one needs a rebase. Empty unless the caller may freeze this one.',
 } as const;

@@ -38,7 +38,7 @@ class Words {
 export class StatedOption extends Words {
   @Doc('The option’s code on ballots.')
   @Matches(OPTION, {
-    message: `option must be lower-case letters, digits and hyphens, at most 64, and none of ${RESERVED.join(', ')}`,
+    message: `option must be up to 64 lower-case letters, digits and hyphens, and must not be any of ${RESERVED.join(', ')}`,
   })
   readonly option!: string;
 
@@ -70,7 +70,7 @@ export class ChooseOne {
 /** A proposal's wording, with the measure that is enacted if it passes. */
 export class StatedText extends Words {
   @Optional()
-  @Matches(CODE, { message: 'topic must be lower-case letters, digits and hyphens, at most 64' })
+  @Matches(CODE, { message: 'topic must be up to 64 lower-case letters, digits and hyphens' })
   readonly topic?: string;
 
   @Doc('Ids of the proposals that must be enacted first. This one waits for them, and fails if any of them does.')
@@ -95,10 +95,10 @@ export class StatedText extends Words {
 /** A proposer's text, with the charter revision that it is based on. */
 class WrittenText extends StatedText {
   @Doc(
-    'The `charterRevision` of the community or protocol when you copied the text. ' +
-      'It keeps you from overwriting later changes (`NeedsRebase`). ' +
-      'Required when drafting or rebasing a change to the rules or to a current or former protocol (`CharterRevisionRequired`). ' +
-      'Otherwise it defaults to the current revision or, when revising, to that of the previous text.',
+    'The `charterRevision` that your text is based on, from `GET /community` or the protocol. It keeps you from ' +
+      'overwriting later changes: you get `NeedsRebase` instead. Required when drafting or rebasing a change to ' +
+      'the rules or to a current or former protocol, or you get `CharterRevisionRequired`. Otherwise it defaults ' +
+      'to the current revision or, when revising, to that of the previous text.',
   )
   @Optional()
   @IsInt()

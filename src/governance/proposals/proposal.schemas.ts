@@ -112,7 +112,8 @@ export const proposalPage = rowOf(
     protocol: 'Code of the protocol that the measure is about.',
     textRevision: { minimum: 1, description: 'The number of the text’s current revision.' },
     standsSince:
-      'When it was admitted or last rewritten, whichever is later. The proposer may freeze it 30 days after this.',
+      'When it was admitted or its text last changed, whichever is later. The proposer may freeze it 30 days after ' +
+      'this.',
     sponsors: { minimum: 0, description: 'How many members sponsor the current text.' },
     inadmissible: {
       ...objectOf<{ readonly by: string; readonly reason: string }>({
@@ -213,7 +214,8 @@ export const proposalPage = rowOf(
       ...objectOf<EarlyClose>({
         quiet: {
           ...duration,
-          description: 'How long no ballot must have changed, unless the vote is open and unanimous.',
+          description:
+            'How long all ballots must stay unchanged before an early close, unless the vote is open and unanimous.',
         },
       }),
       description: 'The terms for closing the vote early; null if it cannot be.',
@@ -251,7 +253,7 @@ const decidedVote = {
     eligible: count('The number of people on its roll.'),
     voted: count('The votes cast, with abstentions and delegated votes, but without spoiled ballots.'),
   }),
-  description: 'The vote that this row stands for. Only given with `from` or `to`.',
+  description: 'The vote that this row is about. Only given with `from` or `to`.',
 };
 export const listedProposal = {
   ...proposalPage,

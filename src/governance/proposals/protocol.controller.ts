@@ -87,7 +87,8 @@ const protocolRow = rowOf(
     charterRevision: {
       minimum: 1,
       description:
-        'The charter revision that brought this text into force. Proposals to change it quote this in `writtenAgainst`.',
+        'The charter revision that brought this text into force. To propose changing it, send this as ' +
+        '`writtenAgainst`.',
     },
     clauses: { ...clauses, description: 'The clauses that the service enforces.' },
     suspended: { type: 'array', items: suspended, description: 'The clauses that are currently suspended.' },
@@ -107,7 +108,8 @@ const protocolRow = rowOf(
       type: ['integer', 'null'],
       minimum: 0,
       description:
-        'All the siphon attempts that it has refused, under any of its texts. Null for non-members, unless the charter makes totals public.',
+        'How many siphon attempts it has refused, under any version of its text. Null for non-members, unless the ' +
+        'charter makes totals public.',
     },
   },
 );

@@ -51,7 +51,8 @@ export const proposalRejections = defineRejections({
   CharterRevisionRequired: [
     428,
     'the proposal does not say which revision of the charter it is based on',
-    'It could overwrite newer changes. Read the charter and give its revision as `writtenAgainst`.',
+    'It could overwrite newer changes. Read `charterRevision` from `GET /community`, and send it as ' +
+      '`writtenAgainst`.',
   ],
   AnotherMatter: [
     422,

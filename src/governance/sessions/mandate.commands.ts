@@ -82,8 +82,8 @@ export class MandateRally {
 
 export class RatifyEmergency {
   @Doc(
-    'Lets an emergency decision or a guardian’s order run its full term. ' +
-      'One that has expired stays expired, but its subject can be decided in an emergency again.',
+    'Ratifies an emergency decision or a guardian’s order, so that it runs its full term. One that has expired ' +
+      'stays expired, but its subject can be decided in an emergency again.',
   )
   @Equals('ratify-emergency')
   readonly kind!: 'ratify-emergency';

@@ -23,7 +23,7 @@ export class NameTellers extends OnProposal {
 }
 
 export class CountHands extends OnProposal {
-  @Doc('Ids of the people whom you see at the session. Each must be on the roll and recorded as present.')
+  @Doc('Ids of the people you can see at the session. Each must be on the roll and recorded as present.')
   @IsArray()
   @ArrayMaxSize(MAX_HANDS)
   @ArrayUnique()

@@ -5,10 +5,10 @@ import { Doc, IsInstant, Optional } from '#validation';
 import { CODE } from '../proposals/clause.commands.ts';
 
 class OnClause {
-  @Matches(CODE, { message: 'protocol must be lower-case letters, digits and hyphens, at most 64' })
+  @Matches(CODE, { message: 'protocol must be up to 64 lower-case letters, digits and hyphens' })
   readonly protocol!: string;
 
-  @Matches(CODE, { message: 'clause must be lower-case letters, digits and hyphens, at most 64' })
+  @Matches(CODE, { message: 'clause must be up to 64 lower-case letters, digits and hyphens' })
   readonly clause!: string;
 }
 

@@ -103,7 +103,8 @@ const recountAnswer = objectOf<Recount, 'leftOut' | 'otherwise'>(
       type: 'array',
       items: { type: 'string', format: 'uuid' },
       description:
-        'Voters whose ballots were left out as spoiled although the keys on record open them. They are in the recount.',
+        'Voters whose ballots the certificate left out as spoiled, although the keys on record open them. The ' +
+        'recount includes them.',
     },
     otherwise: {
       ...objectOf<AlternativeResult, 'election'>(
@@ -141,7 +142,7 @@ const outlook = {
 const rollEntryAnswer = objectOf<RollEntry>({
   person: { type: 'string', format: 'uuid', description: 'Your id.' },
   salt: { ...hash, description: 'The salt hashed into your entry, in hex.' },
-  index: count('Place on the roll, from 0.'),
+  index: count('Your index on the roll, counting from 0.'),
   size: { type: 'integer', minimum: 1, description: 'The number of people on the roll.' },
   path: { type: 'array', items: hash, description: 'The Merkle proof: sibling hashes from your entry up to the root.' },
   root: { ...hash, description: 'The Merkle root of the sealed roll.' },

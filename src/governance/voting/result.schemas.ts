@@ -46,7 +46,10 @@ type Result<M extends Election['method']> = Omit<Extract<Election, { readonly me
   readonly method: M;
 };
 const elected = {
-  eligible: { ...codes, description: 'Options that meet threshold and floor against the status quo.' },
+  eligible: {
+    ...codes,
+    description: 'The options that reach the threshold and the floor when compared with the status quo.',
+  },
   options: { ...codes, description: 'The option codes, in the order used by the counts.' },
 } satisfies Record<Shared, object>;
 const settled = {
@@ -73,7 +76,9 @@ export const election = {
         },
         paths: {
           ...matrix,
-          description: 'Strongest paths, by Schulze’s method: the support of the weakest link of each.',
+          description:
+            'The strength of the strongest path between each pair of options, by the Schulze method: the support for its ' +
+            'weakest link.',
         },
         order: {
           type: 'array',
@@ -114,7 +119,7 @@ export const paper = {
   ...objectOf<PaperVotes>({
     stations: count('The number of polling stations.'),
     marked: count('How many people were marked as having voted on paper.'),
-    papers: count('Papers that count.'),
+    papers: count('The number of paper ballots that count.'),
     invalid: count('The number of invalid papers.'),
     differences: {
       type: 'array',
@@ -159,8 +164,8 @@ const certified = objectOf<
     roll: count('The number of people on the roll, including upheld claims.'),
     rollRoot: root,
     rule: { ...rule, description: 'The decision rule applied.' },
-    frozenAt: logPosition('Position at which the roll was fixed.'),
-    pollsClosedAt: logPosition('Position up to which ballots count.'),
+    frozenAt: logPosition('The log position at which the roll was fixed.'),
+    pollsClosedAt: logPosition('The log position up to which ballots count.'),
     stampedLater: {
       type: 'array',
       items: logPosition(),
@@ -174,7 +179,7 @@ const certified = objectOf<
     paper,
     hands,
     provisional,
-    canvassedAt: logPosition('Position up to which papers count.'),
+    canvassedAt: logPosition('The log position up to which paper ballots count.'),
     extended,
     closedEarly: {
       type: 'boolean',

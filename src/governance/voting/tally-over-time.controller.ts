@@ -50,7 +50,7 @@ const overTime = objectOf<TallyOverTime>({
     items: objectOf<TallyPoint, 'election'>(
       {
         at: instant('The time of this tally.'),
-        position: logPosition('The counts are as of this position.'),
+        position: logPosition('The log position that the counts reflect.'),
         counts: {
           oneOf: [plainCounts, markedCounts],
           description: 'The counts at that time. In a yes/no vote they include delegated votes.',

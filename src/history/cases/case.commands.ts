@@ -17,7 +17,10 @@ class Statement {
   @IsArray()
   @ArrayMaxSize(10)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, { each: true, message: 'evidence must be hashes of 64 hexadecimal digits' })
+  @Matches(/^[0-9a-f]{64}$/, {
+    each: true,
+    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
+  })
   readonly evidence?: readonly string[];
 }
 

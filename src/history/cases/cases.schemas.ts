@@ -43,7 +43,7 @@ const statementRow = rowOf(
     case: 'The case’s id.',
     by: 'Id of its author.',
     party: 'Id of the party that it speaks for; null for somebody who is only named, or acted in the matter.',
-    statement: { type: ['string', 'null'], description: 'The text; null if its author’s key was destroyed.' },
+    statement: { type: ['string', 'null'], description: 'The text; null if its author was erased.' },
     evidence: { type: 'array', items: { type: 'string' }, description: 'SHA-256 hashes of the attached files.' },
     at: 'When it was given.',
   },

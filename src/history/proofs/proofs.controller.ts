@@ -103,7 +103,9 @@ export class ProofsController {
   @Rejects('CommunityNotFounded', 'PositionBeyondHead')
   async consistency(@Listing(Sizes) { from, to }: Sizes, @Reading() at: Reading) {
     if (from > to)
-      throw edgeRejections.MalformedRequest({ problems: [{ property: 'from', problem: 'from must not exceed to' }] });
+      throw edgeRejections.MalformedRequest({
+        problems: [{ property: 'from', problem: 'from must not be greater than to' }],
+      });
     // A replica that is behind must catch up before it answers. If it refused `to` as too large, a witness would
     // conclude that we had lost log entries.
     if (to > (await this.resolveLogSize(at))) await this.log.catchUp();

@@ -23,9 +23,9 @@ import { recordView } from './record.view.ts';
 import { SUBJECT_PATTERN } from './subjects.ts';
 
 class RecordFilter extends Paging {
-  @Doc('Only events that mention this: any id, `protocol:CODE` or `material:CODE`. A ballot is about its proposal.')
+  @Doc('Only events that mention this id, `protocol:CODE` or `material:CODE`. A proposal’s id finds its ballots too.')
   @Optional()
-  @Matches(SUBJECT_PATTERN)
+  @Matches(SUBJECT_PATTERN, { message: 'about must be an id, protocol:CODE or material:CODE' })
   readonly about?: string;
 
   @Doc('Only what the person with this id did.')

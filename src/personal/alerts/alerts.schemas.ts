@@ -5,13 +5,16 @@ import type { Reach, Undelivered } from './alerts.queries.ts';
 
 const subscription = objectOf({
   subscription: { type: 'string', format: 'uuid', description: 'Id of the subscription.' },
-  signIn: { type: ['string', 'null'], description: 'Id of the browser’s sign-in that it ends with, if any.' },
+  signIn: {
+    type: ['string', 'null'],
+    description: 'Id of the browser’s sign-in, if any. The subscription ends when that browser is signed out.',
+  },
   at: instant('When it was switched on.'),
 });
 
 export const myPush = objectOf({
   publicKey: { type: 'string', description: 'The service’s VAPID key in base64url, for `applicationServerKey`.' },
-  signIn: { type: ['string', 'null'], description: 'Id of the sign-in of the browser that asks. Null with a token.' },
+  signIn: { type: ['string', 'null'], description: 'Id of this browser’s sign-in. Null if you sent a token.' },
   subscriptions: { type: 'array', items: subscription, description: 'One for each device, oldest first.' },
 });
 
@@ -39,8 +42,9 @@ export const undeliveredAlert = objectOf<Undelivered>({
     type: 'string',
     enum: FAILURES,
     description:
-      'Why not. `NoDevice`: the person has no alerts switched on. `Gone`: the subscription has ended. `NotPublic`: its ' +
-      'address is private. `Refused`: for good. `Unavailable`: it is tried again until it is stale. `Expired`: it was stale before the first try.',
+      'Why it was not delivered. `NoDevice`: the person has no alerts switched on. `Gone`: the subscription has ' +
+      'ended. `NotPublic`: its address is private. `Refused`: the receiver refused it permanently. `Unavailable`: ' +
+      'it is retried until it is stale. `Expired`: it was stale before the first try.',
   },
   status: { type: ['integer', 'null'], description: 'The HTTP status that the receiver answered with, if any.' },
   at: instant('When the failure was recorded.'),

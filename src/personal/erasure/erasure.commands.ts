@@ -3,7 +3,7 @@ import { IsUUID } from 'class-validator';
 import { Doc } from '#validation';
 
 class AboutPerson {
-  @Doc('Id of the person whose name and personal texts are to go.')
+  @Doc('Id of the person whose name and personal texts are to be erased.')
   @IsUUID()
   readonly person!: string;
 }

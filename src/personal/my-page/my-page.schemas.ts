@@ -60,7 +60,7 @@ const acts = {
   type: 'object',
   properties: {
     rows: { ...listOf(act), description: 'The entries on this page.' },
-    next: text('Cursor of the next page of `/my-page/acts`.'),
+    next: text('The `cursor` for the next page of `/my-page/acts`.'),
   },
   required: ['rows'],
 };
@@ -72,13 +72,13 @@ const task = objectOf<Task, 'deadline'>(
     action: text('A label for its button.'),
     href: text('The page where you can do it.'),
   },
-  { deadline: instant('When it is too late. For a session, when it begins.') },
+  { deadline: instant('The deadline. For a session, when it begins.') },
 );
 
 export const page = objectOf<MyPage & { readonly contact: ContactShown; readonly tasks: readonly Task[] }>({
   tasks: {
     ...listOf(task),
-    description: 'Your tasks as Today lists them, by urgency and then by deadline.',
+    description: 'Your tasks as the Today page lists them, by urgency and then by deadline.',
   },
   contact: { ...objectOf<ContactShown>(CONTACT_PROPERTIES), description: 'Your email address and its status.' },
   person: text('Your id.'),

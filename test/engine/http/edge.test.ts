@@ -167,7 +167,9 @@ describe('a body', () => {
       .set('Idempotency-Key', newKey())
       .send({ note: id });
     isProblem(response, 400, 'MalformedRequest');
-    expect(response.body.details.problems).toEqual([{ property: 'note', problem: 'note is given by the path' }]);
+    expect(response.body.details.problems).toEqual([
+      { property: 'note', problem: 'note is already in the path, so leave it out of the body' },
+    ]);
   });
 
   const raw = (body: string | Buffer, type = 'application/json') =>

@@ -29,7 +29,7 @@ export class DescribeFacility extends OnFacility {
   @IsIn(FACILITY_STATES)
   readonly state!: FacilityState;
 
-  @Doc('Id of the place where it stands. By default it keeps its place, or gets a new one named after it.')
+  @Doc('Id of the place where it is. By default it keeps its place, or gets a new one named after it.')
   @Optional()
   @IsUUID()
   readonly place?: string;
@@ -43,7 +43,7 @@ export class DescribeFacility extends OnFacility {
   @Matches(MATERIAL_CODE, { each: true })
   readonly takes?: readonly string[];
 
-  @Doc('How much fits. No run may be larger. Unlimited if left out.')
+  @Doc('How much it can hold. No run may be larger. Unlimited if left out.')
   @Optional()
   @Nested(() => BatchMass)
   readonly capacity?: BatchMass;
@@ -54,7 +54,7 @@ export class NamedRecipe extends OnFacility {
   @IsText(100)
   readonly name!: string;
 
-  @Doc('How far a run may differ without a review, in percent of the mass that goes in.')
+  @Doc('How far a run may differ from the recipe without needing a review, as a percentage of the mass that goes in.')
   @IsInt()
   @Min(0)
   @Max(100)
@@ -62,7 +62,7 @@ export class NamedRecipe extends OnFacility {
 }
 
 export class AddRecipe extends NamedRecipe {
-  @Doc('What goes into a model batch. Only the proportions matter.')
+  @Doc('What goes into a typical batch. Only the proportions matter.')
   @ListOf(() => BatchLine, MOST_LINES)
   readonly inputs!: readonly BatchLine[];
 

@@ -62,7 +62,7 @@ export class CorrectedRunLot extends WithMass {
   @IsUUID()
   readonly lot!: string;
 
-  @Doc('How much really went in or came out. May be zero.')
+  @Doc('How much actually went in or came out. May be zero.')
   @Nested(() => StatedQuantity)
   readonly quantity!: StatedQuantity;
 }

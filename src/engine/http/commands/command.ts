@@ -16,7 +16,7 @@ const bodyAndPathParameter = createParamDecorator((_: unknown, context: Executio
   for (const name in params) {
     if (body && Object.hasOwn(body, name)) {
       throw edgeRejections.MalformedRequest({
-        problems: [{ property: name, problem: `${name} is given by the path` }],
+        problems: [{ property: name, problem: `${name} is already in the path, so leave it out of the body` }],
       });
     }
   }

@@ -22,7 +22,7 @@ export function isDryRun(header: string | readonly string[] | undefined): boolea
   const said = typeof header === 'string' ? HEADER_VALUES[header.toLowerCase()] : undefined;
   if (said === undefined)
     throw edgeRejections.MalformedRequest({
-      problems: [{ property: 'Biolithic-Dry-Run', problem: 'Biolithic-Dry-Run is true or false' }],
+      problems: [{ property: 'Biolithic-Dry-Run', problem: 'Biolithic-Dry-Run must be true or false' }],
     });
   return said;
 }
@@ -47,15 +47,15 @@ export class ForetoldRefusal {
   @IsInt()
   readonly status!: number;
 
-  @Doc('An explanation for people to read.')
+  @Doc('What happened, in words for people to read.')
   @IsString()
   readonly detail!: string;
 
-  @Doc('The rule behind the refusal.')
+  @Doc('Why it was refused, and what you can do now.')
   @IsString()
   readonly rule!: string;
 
-  @Doc('Facts about this case. The properties depend on the refusal.')
+  @Doc('The specifics of this refusal. The properties depend on its `name`.')
   @IsObject()
   readonly details!: unknown;
 }

@@ -64,18 +64,20 @@ const PROBLEM: Schema = {
   type: 'object',
   description: 'A refusal (RFC 9457).',
   properties: {
-    type: { type: 'string', description: '`urn:biolithic:rejection:` and the name.' },
+    type: { type: 'string', description: '`urn:biolithic:rejection:` followed by the refusal’s name.' },
     title: { type: 'string', description: 'A short summary of this kind of refusal.' },
     status: { type: 'integer', description: 'The refusal’s HTTP status code.' },
-    detail: { type: 'string', description: 'An explanation for people to read.' },
+    detail: { type: 'string', description: 'What happened, in words for people to read.' },
     instance: { type: 'string', description: 'Identifies the request in the service’s own log.' },
     name: { type: 'string', description: 'The refusal’s name, for programs to match on.' },
-    rule: { type: 'string', description: 'The rule behind the refusal.' },
-    details: { type: 'object', description: 'Facts about this case. The properties depend on the refusal.' },
+    rule: { type: 'string', description: 'Why it was refused, and what you can do now.' },
+    details: { type: 'object', description: 'The specifics of this refusal. The properties depend on its `name`.' },
     position: {
       type: 'integer',
       minimum: 1,
-      description: 'The refusal’s log position, if it was recorded. Pass it as `waitFor` to read the record.',
+      description:
+        'The refusal’s log position, if it was recorded. Pass it as `waitFor` to be sure that a read includes it, or ' +
+        'to `GET /refusals/{refusal}` for an explanation.',
     },
   },
   required: ['type', 'title', 'status', 'detail', 'instance', 'name', 'rule', 'details'],

@@ -13,7 +13,7 @@ export const edgeRejections = defineRejections({
     'Send a JSON object in UTF-8, without invalid characters or reserved names such as `__proto__`.',
   ],
   ListTooLong: [400, 'a list has too many entries', 'Shorten it and try again.'],
-  NestedTooDeeply: [400, 'the data you sent is nested too deeply', 'See /openapi.json for what each route accepts.'],
+  NestedTooDeeply: [400, 'the data you sent is nested too deeply', 'See /docs for what each route accepts.'],
   IdempotencyKeyRequired: [
     400,
     'the request has no Idempotency-Key',
@@ -66,7 +66,8 @@ export const edgeRejections = defineRejections({
   AccessKeyNotAllowed: [
     403,
     'a screen link or read key does not open this',
-    'A screen link opens only the wall. A read key is sent as a bearer token, and reads only the data that /docs marks for it.',
+    'A screen link opens only the wall. A read key is sent as a bearer token, and works only on the routes that ' +
+      '/docs marks for it.',
   ],
   ForeignOrigin: [
     403,
@@ -78,7 +79,11 @@ export const edgeRejections = defineRejections({
     'your account is not linked to this community',
     'Ask a steward for an invitation. If your access is being restored, wait for that to take effect.',
   ],
-  RoleRequired: [403, 'you do not have the role needed for this', 'Ask a steward who can help you.'],
+  RoleRequired: [
+    403,
+    'you do not have the role needed for this',
+    'Ask a steward to put you in touch with someone who has it.',
+  ],
   NotRepresentative: [403, 'you do not currently represent this party', 'Ask a steward to appoint you.'],
   OperatorOnly: [403, 'only the operator can do this', 'Ask whoever runs the service.'],
   LocalIssuerOff: [403, 'this service is set up to use an outside sign-in provider', 'Get your token there.'],
@@ -95,13 +100,9 @@ export const edgeRejections = defineRejections({
   NoSuchRoute: [
     404,
     'there is nothing at this address',
-    'Check it for typing errors. The API’s routes are listed in /openapi.json.',
+    'Check it for typing errors. The API’s routes are listed at /docs.',
   ],
-  MethodNotAllowed: [
-    405,
-    'this address does not accept this HTTP method',
-    'See /openapi.json for what each route accepts.',
-  ],
+  MethodNotAllowed: [405, 'this address does not accept this HTTP method', 'See /docs for what each route accepts.'],
   NoSpreadsheet: [
     404,
     'there is no spreadsheet at this address',

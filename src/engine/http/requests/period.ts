@@ -7,12 +7,12 @@ import { DAY, mendTimestamp } from './reading.ts';
 
 /** Add to a list's query with `IntersectionType`, and read with `parsePeriod`. */
 export class PeriodQuery {
-  @Doc('The first day, in the community’s time zone, such as `2147-01-01`. A timestamp stands for its day.')
+  @Doc('The first day, in the community’s time zone, such as `2147-01-01`. If you send a timestamp, its day is used.')
   @Optional()
   @IsString()
   readonly from?: string | undefined;
 
-  @Doc('The last day, which is included. A timestamp stands for its day.')
+  @Doc('The last day, which is included. If you send a timestamp, its day is used.')
   @Optional()
   @IsString()
   readonly to?: string | undefined;

@@ -131,7 +131,14 @@ const ID = /^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$/;
 const pathIdParameter = createParamDecorator((name: string, context: ExecutionContext): string => {
   const id = (context.switchToHttp().getRequest<FastifyRequest>().params as Record<string, string>)[name];
   if (id === undefined || !ID.test(id)) {
-    throw edgeRejections.MalformedRequest({ problems: [{ property: name, problem: `${name} is not an id` }] });
+    throw edgeRejections.MalformedRequest({
+      problems: [
+        {
+          property: name,
+          problem: `${name} must be an id of up to 128 letters, digits, dots, underscores, colons and hyphens`,
+        },
+      ],
+    });
   }
   return id;
 });

@@ -66,7 +66,7 @@ describe('a loan', () => {
     const lot = await ladders();
     const terms = { to: ':new', newParty: 'Roofers', amount: '3' };
     const dayless = await kim.send(`${lot}/loan`, terms);
-    expect(dayless.text).toContain('needs a day for the return');
+    expect(dayless.text).toContain('needs a return date');
     expect(dayless.html).toContain('value="Roofers"');
     expect((await kim.send(`${lot}/loan`, { ...terms, until: '2147-02-30' })).text).toContain('Choose a day.');
     expect((await kim.open('/parties')).text).not.toContain('Roofers');

@@ -169,7 +169,9 @@ describe('a call for help', () => {
     const form = found(/href="\/calls-for-help\/new\/rally\/([^"]+)"/, await mara.open('/calls-for-help'));
     expect((await calls('rally', form)).link).toMatch(/^\/help\//);
     await passes({ days: 12 });
-    expect((await mara.open(`/calls-for-help/new/rally/${form}`)).text).toContain('a voted call that has not ended');
+    expect((await mara.open(`/calls-for-help/new/rally/${form}`)).text).toContain(
+      'a call decided by a vote, and only until it ends',
+    );
   });
 });
 
