@@ -29,7 +29,7 @@ import { after, instantOf, personIdOf, SIGN_IN_KEY, SimulatedClock, type Clock }
 import { readLastBackupTime } from './last-backup.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { Outbound } from '#outbound';
-import { eventMeanings } from '#web/meanings';
+import { describeEventsForApi } from '#web/meanings';
 import { API_GROUPS, createDocsPages } from '#web/reference';
 import { isMailProcess, createMailRunner, combineRunners, type SendingParts } from './mail-runner.ts';
 import { catalogue, processes } from '#registry.ts';
@@ -184,7 +184,7 @@ async function assembleService(
     ...createIssuers(config, clock, site, issuer),
     document: new ApiDocument(
       () => (edge as Edge).app,
-      () => eventMeanings(catalogue),
+      () => describeEventsForApi(catalogue),
       privateDecisionRejections,
       API_GROUPS,
     ),

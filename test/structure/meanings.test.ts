@@ -1,12 +1,12 @@
 // The API reference can say what every event means.
 import { expect, test } from '@jest/globals';
 import { EventCatalogue } from '#kernel';
-import { eventMeanings } from '#web/meanings';
+import { describeEventsForApi } from '#web/meanings';
 import { HANDWRITTEN_MEANINGS } from '#web/meanings/written.ts';
 import { catalogue } from '#registry.ts';
 
 const unexplained = (events: EventCatalogue): string[] =>
-  eventMeanings(events).flatMap(({ name, meaning }) => (meaning ? [] : [name]));
+  describeEventsForApi(events).types.flatMap(({ name, meaning }) => (meaning ? [] : [name]));
 
 test('every event has a sentence in the record, or a line in src/web/meanings/written.ts', () => {
   expect(unexplained(catalogue)).toEqual([]);
@@ -22,9 +22,10 @@ test('no meaning is written for an event that does not exist', () => {
 });
 
 test('a sentence of the record names the event’s properties, and loses its links', () => {
-  expect(eventMeanings(catalogue)).toContainEqual({
+  expect(describeEventsForApi(catalogue).types).toContainEqual({
     name: 'SiphonAttempted',
     type: 'defence.siphon-attempted.v1',
     meaning: '`party` tried to get some `material` and was refused.',
+    data: expect.anything(),
   });
 });

@@ -2,6 +2,7 @@
 // described and no others, statuses and problems are those of the route. And asks amiss, in every way that a route can be asked.
 import { randomUUID } from 'node:crypto';
 import type { ValidateFunction } from 'ajv/dist/2020.js';
+import { EventChecker } from './event-checker.ts';
 import { inApi, newAjv, routesOf, type ApiDescription, type Operation, type Parameter, type Route } from './openapi.ts';
 import { quickRequest } from './quick-request.ts';
 
@@ -61,6 +62,7 @@ export class Contract {
   /** By what is held against them, and by text: many routes answer alike. */
   private readonly validators = new Map<string, ValidateFunction>();
   private readonly ajv = newAjv();
+  readonly events: EventChecker;
 
   private readonly onSuccess: ((route: string, exchange: Exchange) => void) | undefined;
 
@@ -68,6 +70,7 @@ export class Contract {
     this.onSuccess = onSuccess;
     this.schemas = document.components.schemas;
     this.ajv.addSchema({ $id: 'api', components: closed(document.components) });
+    this.events = new EventChecker(document);
     this.routes = routesOf(document);
     // Of two routes that fit a path, the one with fewer parameters is meant.
     this.patterns = this.routes
@@ -176,7 +179,9 @@ export class Contract {
     } else if (schema) yield* this.wrong(`${id} body`, schema, JSON.parse(body));
   }
 
-  private wrong(key: string, schema: object, value: unknown): string[] {
+  private wrong(key: string, schema: Json, value: unknown): string[] {
+    // Trying each of several hundred types would be slow, and would report why every other type does not fit.
+    if (schema['$ref'] === '#/components/schemas/FeedEvent') return this.events.faultsOf(value);
     const validate = this.validators.get(key) ?? this.compiled(schema);
     this.validators.set(key, validate);
     if (validate(value)) return [];

@@ -2,6 +2,7 @@
 // To walk one tour: npm test -- tours -t 'tour of delegation'
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { Feed } from '#engine/http/feed/feed.ts';
 import { listApiRoutes } from '#engine/http/openapi/api-routes.ts';
 import type { Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
@@ -59,6 +60,9 @@ async function takeTour<Town extends TestTown>(tour: Tour<Town>, town: Town, sin
   const met = new Set([...events.map(({ type }) => type), ...(tour.notCaused ?? [])]);
   expect({ notCaused: Object.keys(tour.sight).filter((type) => !met.has(type)) }).toEqual({ notCaused: [] });
   expect(events.filter(({ type }) => type in SIGHT).flatMap(visibilityFaults)).toEqual([]);
+  const { edge, stores } = town.service.service;
+  const published = edge.app.get(Feed).toFeedEntries(stores.log.readAll(start));
+  expect([...new Set(published.flatMap(({ json }) => contract.events.faultsOf(JSON.parse(json))))]).toEqual([]);
   expect({ lacksPublicText: await publicTexts.undeclaredIn(town) }).toEqual({ lacksPublicText: [] });
 }
 
@@ -272,8 +276,6 @@ test('every property of an answer is documented, except event data and what othe
     'AcknowledgedEvent data',
     'ForetoldEvent data',
     'ForetoldRefusal details',
-    'GET /events 200 data',
-    'GET /feed 200 data',
     'GET /lots/{lot}/epcis 200 @context',
     'GET /lots/{lot}/epcis 200 epcisBody',
     'GET /my-page/data 200 entries data',

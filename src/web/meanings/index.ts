@@ -1,17 +1,25 @@
-// What each type of event means, for the API reference. Most meanings are the English texts that the record shows.
+// What each type of event means and holds, for the API reference. Most meanings are the English texts of the record.
 import type { EventCatalogue } from '#kernel';
 import { eventTextsOf } from '../words/event-texts.ts';
 import { wordsIn } from '../words/index.ts';
+import { readDataSchemas, withoutProperties } from './data-schemas.ts';
 import { HANDWRITTEN_MEANINGS } from './written.ts';
 
 /** An event type with no text gets no meaning, rather than an invented one. */
-export function eventMeanings(catalogue: EventCatalogue) {
+export function describeEventsForApi(catalogue: EventCatalogue) {
   const { recordSentences, acts } = eventTextsOf(wordsIn('en'));
-  return catalogue.types().map((name) => ({
-    name,
-    type: catalogue.describe(name).wire,
-    meaning: HANDWRITTEN_MEANINGS[name] ?? meaningFromTemplate(recordSentences[name]) ?? meaningFromAct(acts[name]),
-  }));
+  const { events, definitions } = readDataSchemas();
+  const types = catalogue.types().map((name) => {
+    const { wire, withheld = [] } = catalogue.describe(name);
+    return {
+      name,
+      type: wire,
+      meaning: HANDWRITTEN_MEANINGS[name] ?? meaningFromTemplate(recordSentences[name]) ?? meaningFromAct(acts[name]),
+      // An event that is newer than the generated schemas must not break the reference. A test reports it.
+      data: withoutProperties(events[name] ?? {}, withheld),
+    };
+  });
+  return { types, definitions };
 }
 
 /**

@@ -315,7 +315,7 @@ export async function openToyService({
     },
     document: new ApiDocument(
       () => (edge as Edge).app,
-      () => [],
+      () => ({ types: [], definitions: {} }),
     ),
     limit: new RateLimit(rateLimit),
     evidenceLimit: new EvidenceLimit(1024),

@@ -63,7 +63,7 @@ class EventsFilter extends FeedFilter {
   readonly limit?: number;
 }
 
-/** Schema of one event, on the feed and in exports. */
+/** Schema of an event of any type. */
 export const PUBLISHED_EVENT = {
   type: 'object',
   properties: {
@@ -83,6 +83,9 @@ export const PUBLISHED_EVENT = {
   },
   required: ['position', 'type', 'stream', 'revision', 'time', 'actor', 'commandId', 'data'],
 };
+
+/** The union of all event types, which openapi/api-events.ts registers. */
+const FEED_EVENT = { $ref: '#/components/schemas/FeedEvent' };
 
 /** The most log positions to scan for one page of `GET /events`. */
 const MOST_SCANNED = 50_000;
@@ -106,9 +109,14 @@ export class EventsController {
   @Resumes()
   @Describes(
     'Live feed',
-    'Streams the events you may see as Server-Sent Events, with log positions as ids. Reconnect with `Last-Event-ID` to resume.',
+    'Streams the events you may see as Server-Sent Events. The `data` of each message is a `FeedEvent` as JSON, and its ' +
+      'id is the log position: reconnect with `Last-Event-ID` to resume. ' +
+      'Messages are named after the event’s type, so `onmessage` gets nothing: call `addEventListener(type, …)` for each ' +
+      'type that you want. Only with `positions=true` are they unnamed. ' +
+      'A browser’s `EventSource` cannot send a token. On this service’s own origin it sends the sign-in cookie instead. ' +
+      'To use a token, read the stream with `fetch` and an `Authorization` header.',
   )
-  @Answers(PUBLISHED_EVENT, 'one', { mediaType: 'text/event-stream' })
+  @Answers(FEED_EVENT, 'one', { mediaType: 'text/event-stream' })
   @Rejects('InvalidLastEventId', 'PositionBeyondHead', 'TooManyListeners')
   async follow(
     @Listing(FollowFilter) { after, types, positions = false }: FollowFilter,
@@ -154,9 +162,11 @@ export class EventsController {
   @Public()
   @Describes(
     'Events in the log',
-    'The events you may see, as JSON lines in log order. A `Link` header with rel="next" points to the next page.',
+    'The events you may see, in log order, as JSON Lines with one `FeedEvent` on each line. ' +
+      'A `Link` header with rel="next" points to the next page. To go on live, pass the last position to `/feed` as ' +
+      '`after`. Its messages are named after the event’s type, so listen with `addEventListener`, not `onmessage`.',
   )
-  @Answers(PUBLISHED_EVENT, 'one', { mediaType: 'application/jsonl' })
+  @Answers(FEED_EVENT, 'one', { mediaType: 'application/jsonl' })
   @Rejects('PositionBeyondHead')
   async export(
     @Reading() { asOf, waitFor }: Reading,

@@ -2,6 +2,7 @@
 // the views, and problems from the rejections.
 import type { INestApplication } from '@nestjs/common';
 import type { Access } from '../auth/access.ts';
+import { registerEventSchemas, type ApiEvents } from './api-events.ts';
 import { tagsOf, type ApiGroup } from './api-groups.ts';
 import { listApiRoutes, type ApiRoute } from './api-routes.ts';
 import { ApiSchemas, type Schema } from './api-schemas.ts';
@@ -34,14 +35,6 @@ export interface Operation {
   readonly parameters: readonly Parameter[];
   readonly requestBody: { readonly required: boolean; readonly content: Content } | undefined;
   readonly responses: Answers;
-}
-
-export interface EventMeaning {
-  /** The event's short name, as it appears in a command's response. */
-  readonly name: string;
-  /** The event type's versioned name, as it appears in the log and on the feed. */
-  readonly type: string;
-  readonly meaning: string | undefined;
 }
 
 export type OpenApi = ReturnType<typeof describeApi>;
@@ -138,7 +131,7 @@ export type RejectionsByPath = (path: string) => readonly string[];
 
 export function describeApi(
   app: INestApplication,
-  events: readonly EventMeaning[],
+  events: ApiEvents,
   byPath: RejectionsByPath,
   groups: readonly ApiGroup[],
 ) {
@@ -152,7 +145,7 @@ export function describeApi(
       tagsOf(groups, route.id),
     );
   }
-  if (events.length > 0) schemas.registerSchema('EventType', buildEventTypeSchema(events));
+  registerEventSchemas(events, schemas);
   return {
     openapi: '3.1.0',
     info: { title: 'Biolithic', description: DESCRIPTION, version: '1', contact: {} },
@@ -168,20 +161,6 @@ export function describeApi(
     },
   };
 }
-
-/**
- * Builds the schema that lists all event types. It is for documentation only: no property refers to it, because clients
- * must also accept types that later versions add.
- */
-const buildEventTypeSchema = (events: readonly EventMeaning[]): Schema => ({
-  type: 'string',
-  description:
-    'Every `type` that `/feed` and `/events` can send, with the name that it has in the answer to a command. ' +
-    'Words set as code are properties of the event’s `data`. Ignore types that you do not know: later versions add more.',
-  oneOf: events
-    .toSorted((a, b) => a.type.localeCompare(b.type, 'en'))
-    .map(({ name, type, meaning = '' }) => ({ const: type, title: name, description: meaning })),
-});
 
 function describeOperation(route: ApiRoute, schemas: ApiSchemas, tags: readonly string[]): Operation {
   const { method, path, metadata, access } = route;
