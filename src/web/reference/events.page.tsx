@@ -3,7 +3,7 @@ import { Shape, TextWithInlineCode } from './fields.tsx';
 import { Title } from './frame.tsx';
 import type { EventEntry, Reference } from './reference.ts';
 
-export function EventsPage({ reference: { events } }: { readonly reference: Reference }) {
+export function EventsPage({ reference: { events, envelope } }: { readonly reference: Reference }) {
   const byPrefix = [...Map.groupBy(events, ({ type }) => type.replace(/\..*/, ''))];
   return (
     <>
@@ -17,6 +17,7 @@ export function EventsPage({ reference: { events } }: { readonly reference: Refe
           <code>source.addEventListener('custody.lot-registered.v1', …)</code>.
         </p>
       </Title>
+<details class="api-entry"><summary><h2>The fields of every event</h2> <code>EventEnvelope</code></summary><div id="EventEnvelope"><Shape schema={envelope} mark="optional" /></div></details>
       {byPrefix.map(([prefix, entries]) => (
         <details class="api-entry">
           <summary>
@@ -44,7 +45,7 @@ const Entry = ({ event: { type, name, meaning, data } }: { readonly event: Event
     <div id={type}>
       <Shape schema={data} mark="optional" />
       <p class="api-aside">
-        A command’s response calls it <code>{name}</code>.
+        A command’s response calls it <code>{name}</code>, and its schema is <code>{name}Event</code>.
       </p>
     </div>
   </details>

@@ -14,6 +14,7 @@ const LAID_OUT = new Set([
   'unfolded',
   'type',
   'format',
+  'contentMediaType',
   'const',
   'description',
   'properties',
@@ -36,12 +37,15 @@ const LIMITS: Readonly<Record<string, (value: string) => string>> = {
   minItems: (value) => (value === '1' ? 'not empty' : `at least ${value} items`),
   maxItems: (value) => `up to ${value} items`,
   uniqueItems: () => 'no item twice',
-  pattern: (value) => `matches \`${value}\``,
+  pattern: (value) => (value === '\\S' ? 'not blank' : `matches \`${value}\``),
 };
 
-/** Renders text, turning backquoted parts into code. */
+const Code = ({ text }: { readonly text: string }) =>
+  /^\/docs(\/[\w#.-]+)?$/.test(text) ? <a href={text}>{text}</a> : <code>{text}</code>;
+
+/** Renders text, turning backquoted parts into code, or into a link if they are a page of the reference. */
 export const TextWithInlineCode = ({ text }: { readonly text: string }) => (
-  <>{text.split('`').map((part, index) => (index % 2 ? <code>{part}</code> : part))}</>
+  <>{text.split('`').map((part, index) => (index % 2 ? <Code text={part} /> : part))}</>
 );
 
 const joined = (parts: readonly VNode[], separator: string) =>
@@ -57,6 +61,7 @@ export function TypeName({ schema }: { readonly schema: Schema }): VNode {
   const name = unfoldedName(schema);
   if (name !== undefined) return <>{name}</>;
   if ('const' in schema) return <code>{JSON.stringify(schema['const'])}</code>;
+  if ('contentMediaType' in schema) return <>a file’s bytes</>;
   const inner = items ?? (typeof values === 'object' ? values : undefined);
   if (inner)
     return (
@@ -74,6 +79,7 @@ function limitsOf(schema: Schema): string {
   const values = schema.enum?.map((value) => `\`${String(value)}\``).join(', ');
   const limits = Object.entries(schema)
     .filter(([keyword]) => !LAID_OUT.has(keyword))
+    .toSorted(([a], [b]) => Object.keys(LIMITS).indexOf(a) - Object.keys(LIMITS).indexOf(b))
     .map(([keyword, value]) => {
       const text = typeof value === 'string' ? value : JSON.stringify(value);
       return LIMITS[keyword]?.(text) ?? `${keyword} \`${text}\``;
@@ -91,6 +97,7 @@ export function Shape({ schema, mark }: { readonly schema: Schema; readonly mark
   const inner = [items ?? [], typeof values === 'object' ? values : [], allOf].flat();
   return (
     <>
+      {unfoldedName(schema) && !schema.properties && (<p class="api-limits"><TypeName schema={{ ...schema, unfolded: undefined }} /></p>)}
       {description && (
         <p>
           <TextWithInlineCode text={description} />

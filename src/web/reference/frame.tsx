@@ -6,14 +6,13 @@ import { GROUPS_BY_HEADING } from './groups.ts';
 
 export const LONGEST_QUERY = 200;
 
-const CONTENTS = {
-  ...GROUPS_BY_HEADING,
-  'Look up': [
-    { page: 'shared', name: 'What routes share' },
-    { page: 'types', name: 'Types' },
-    { page: 'events', name: 'Events' },
-    { page: 'refusals', name: 'Refusals' },
-  ],
+/** The titles of the pages that are not a group's, by their address under /docs. */
+export const TITLES = {
+  '': 'Start here',
+  shared: 'What routes share',
+  types: 'Types',
+  events: 'Events',
+  refusals: 'Refusals',
 };
 
 interface Framed {
@@ -52,7 +51,6 @@ export const renderPage = ({ page, title, query = '', content }: Framed): string
               value={query}
               maxLength={LONGEST_QUERY}
               aria-label="Search the reference"
-              placeholder="Route, field, event or refusal"
             />
             <button class="btn line">Search</button>
           </form>
@@ -71,8 +69,8 @@ function Contents({ current }: { readonly current: string }) {
   );
   return (
     <nav id="contents" class="api-contents" aria-label="Contents">
-      {link('', 'Start here')}
-      {Object.entries(CONTENTS).map(([heading, pages]) => (
+      {Object.entries(TITLES).map(([page, title]) => link(page, title))}
+      {Object.entries(GROUPS_BY_HEADING).map(([heading, pages]) => (
         <div>
           <h2>{heading}</h2>
           {pages.map(({ page, name }) => link(page, name))}

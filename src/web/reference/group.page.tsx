@@ -58,23 +58,14 @@ const BodyName = ({ body: { mediaType, schema } }: { readonly body: Body }) => (
 );
 
 function Request({ route: { parameters, sharedParameters, bodies } }: { readonly route: Route }) {
-  const isEmpty = parameters.length + sharedParameters.length + bodies.length === 0;
   return (
     <div>
-      <h3>
-        Request{' '}
-        {bodies.map((body) => (
-          <BodyName body={body} />
-        ))}
-      </h3>
-      {isEmpty && <p class="api-aside">No parameters.</p>}
+      <h3>Parameters</h3>
+      {parameters.length + sharedParameters.length === 0 && <p class="api-aside">None.</p>}
       {parameters.length > 0 && <Parameters list={parameters} />}
-      {bodies.map(({ schema }) => (
-        <Shape schema={schema} mark="required" />
-      ))}
       {sharedParameters.length > 0 && (
         <p class="api-aside">
-          Takes{' '}
+          {parameters.length > 0 ? 'Also takes ' : 'Takes '}
           {sharedParameters.map(({ name, required }, at) => (
             <>
               {at > 0 && ', '}
@@ -85,6 +76,7 @@ function Request({ route: { parameters, sharedParameters, bodies } }: { readonly
           .
         </p>
       )}
+      {bodies.map((body) => (<><h3>Body <BodyName body={body} /></h3><Shape schema={body.schema} mark="required" /></>))}
     </div>
   );
 }

@@ -16,7 +16,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
         'ProposalController.draft',
         'ProposalController.submit',
         'ProposalController.list',
-        'ProposalController.one',
+        'ProposalController.one','ProposalController.admit','ProposalController.freeze',
         'ProposalController',
         'PreviewController',
         'RevisionController',
@@ -27,7 +27,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
     },
     {
       page: 'voting',
-      name: 'Voting',
+      name: 'Votes',
       description: 'Cast a ballot, check the count, delegate your vote and open sealed ballots.',
       members: [
         'BallotController.cast',

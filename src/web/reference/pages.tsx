@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { DocsPage, OpenApi } from '#engine/http/openapi';
 import { EventsPage } from './events.page.tsx';
-import { LONGEST_QUERY, renderPage } from './frame.tsx';
+import { LONGEST_QUERY, renderPage, TITLES } from './frame.tsx';
 import { GroupPage } from './group.page.tsx';
 import { API_GROUPS } from './groups.ts';
 import { addressOf, readReference } from './reference.ts';
@@ -16,16 +16,16 @@ import { TypesPage } from './types.page.tsx';
 export function openPages(api: OpenApi): (name: string, query: string) => DocsPage {
   const reference = readReference(api);
   const pages: readonly { page: string; title: string; content: VNode }[] = [
-    { page: '', title: 'Start here', content: <StartHere /> },
+    { page: '', title: TITLES[''], content: <StartHere /> },
     ...API_GROUPS.map((group) => ({
       page: group.page,
       title: group.name,
       content: <GroupPage group={group} reference={reference} />,
     })),
-    { page: 'shared', title: 'What routes share', content: <SharedPage reference={reference} /> },
-    { page: 'types', title: 'Types', content: <TypesPage reference={reference} /> },
-    { page: 'events', title: 'Events', content: <EventsPage reference={reference} /> },
-    { page: 'refusals', title: 'Refusals', content: <RefusalsPage reference={reference} /> },
+    { page: 'shared', title: TITLES.shared, content: <SharedPage reference={reference} /> },
+    { page: 'types', title: TITLES.types, content: <TypesPage reference={reference} /> },
+    { page: 'events', title: TITLES.events, content: <EventsPage reference={reference} /> },
+    { page: 'refusals', title: TITLES.refusals, content: <RefusalsPage reference={reference} /> },
   ];
   const rendered = new Map<string, string>();
   let search: ReturnType<typeof createSearch> | undefined;

@@ -1,5 +1,5 @@
 // The page of all refusals, and the short list of them that other pages show.
-import { Shape, TextWithInlineCode } from './fields.tsx';
+import { Shape, TextWithInlineCode, TypeName } from './fields.tsx';
 import { Title } from './frame.tsx';
 import { refusalHref, type Reference, type RefusalEntry } from './reference.ts';
 
@@ -28,7 +28,7 @@ export function RefusalsPage({ reference: { refusals, problem } }: { readonly re
           </summary>
           <div>
             <dl class="api-fields">
-              {entries.map(({ name, status, title, rule }) => (
+              {entries.map(({ name, status, title, rule, details }) => (
                 <div id={name}>
                   <dt>
                     <code>{name}</code> <span>{status}</span>
@@ -38,7 +38,7 @@ export function RefusalsPage({ reference: { refusals, problem } }: { readonly re
                     <p class="soft">
                       <TextWithInlineCode text={rule} />
                     </p>
-                  </dd>
+{details && (<><p>Its <code>details</code> are a <code><TypeName schema={details} /></code>:</p><Shape schema={details} mark="optional" /></>)}</dd>
                 </div>
               ))}
             </dl>

@@ -8,7 +8,7 @@ import {
   type Schema,
 } from '#engine/http/openapi';
 import { API_GROUPS, type Group } from './groups.ts';
-import { referencedName, unfold, type Types } from './schemas.ts';
+import { partsOf, unfold, type Types } from './schemas.ts';
 
 export type Parameter = Operation['parameters'][number];
 
@@ -33,6 +33,8 @@ export interface Route {
   readonly headers: NonNullable<ApiAnswer['headers']>;
   /** The names of the refusals that not every route can give. */
   readonly refusals: readonly string[];
+  /** The refusals whose `details` have a schema, each with that schema. */
+  readonly refusalDetails: readonly (readonly [string, Schema])[];
 }
 
 /** The parameters that are described once, on the page of what routes share. */
@@ -46,11 +48,11 @@ const PROBLEM = 'application/problem+json';
 const isShared = ({ name }: Parameter): boolean => Object.values(SHARED_PARAMETERS).flat().includes(name);
 
 /** The routes that have a group, in the order of their pages. */
-export function listRoutes({ paths, components }: OpenApi): Route[] {
+export function listRoutes(paths: OpenApi['paths'], types: Types): Route[] {
   const placed = Object.entries(paths).flatMap(([path, methods]) =>
     Object.entries(methods).flatMap(([method, operation]) => {
       const place = placeIn(API_GROUPS, operation.operationId);
-      return place ? { ...place, route: toRoute(method, path, operation, place.group, components.schemas) } : [];
+      return place ? { ...place, route: toRoute(method, path, operation, place.group, types) } : [];
     }),
   );
   return placed
@@ -62,8 +64,9 @@ function toRoute(method: string, path: string, operation: Operation, group: Grou
   const { operationId: id, summary = '', description, parameters, requestBody, responses } = operation;
   const bodiesIn = (content: ApiAnswer['content'] = {}): Body[] =>
     Object.entries(content)
-      .filter(([mediaType, { schema }]) => mediaType !== PROBLEM && referencedName(schema) !== 'DryRun')
+      .filter(([mediaType]) => mediaType !== PROBLEM)
       .map(([mediaType, { schema }]) => ({ mediaType, schema: unfold(schema, types) }));
+  const problems = Object.values(responses).flatMap(({ content }) => content?.[PROBLEM]?.schema ?? []).flatMap(partsOf);
   return {
     id,
     group,
@@ -79,14 +82,15 @@ function toRoute(method: string, path: string, operation: Operation, group: Grou
       bodiesIn(answer.content).map((body) => ({ ...body, status, description: answer.description })),
     ),
     headers: Object.fromEntries(Object.values(responses).flatMap(({ headers = {} }) => Object.entries(headers))),
-    refusals: Object.values(responses)
-      .flatMap(refusalNamesIn)
-      .filter((name) => !COMMON_REFUSALS.has(name)),
+    refusals: [...new Set(problems.flatMap(refusalNamesIn))].filter((name) => !COMMON_REFUSALS.has(name)),
+    refusalDetails: problems.flatMap((problem) => {
+      const details = problem.properties?.['details'];
+      return details ? refusalNamesIn(problem).map((name) => [name, details] as const) : [];
+    }),
   };
 }
 
-const refusalNamesIn = ({ content }: ApiAnswer): string[] =>
-  (content?.[PROBLEM]?.schema.allOf ?? []).flatMap(({ properties }) => properties?.['name']?.enum ?? []).map(String);
+const refusalNamesIn = ({ properties }: Schema): string[] => (properties?.['name']?.enum ?? []).map(String);
 
 /** Every schema that a route's entry shows. */
 export const schemasOf = ({ parameters, bodies, responses }: Route): Schema[] =>

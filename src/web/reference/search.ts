@@ -19,9 +19,16 @@ interface Entry {
 /** An entry, with those of its fields that match. */
 export type Hit = Entry & { readonly fields: readonly string[] };
 
-function listEntries({ routes, events, refusals, types, typeAddresses, dryRun, problem }: Reference): Entry[] {
-  const fieldsByType = new Map([...types, ['DryRun', dryRun], ['Problem', problem]]);
+function listEntries({ routes, events, refusals, types, typeAddresses, dryRun, problem, envelope }: Reference): Entry[] {
+  const eventSchemas = new Set(events.map(({ name }) => `${name}Event`));
+  const fieldsByType = new Map([...types, ['DryRun', dryRun], ['Problem', problem], ['EventEnvelope', envelope]]);
   return [
+    ...API_GROUPS.map(({ page, name, description }) => ({
+      kind: 'Group',
+      href: `/docs/${page}`,
+      title: name,
+      text: description,
+    })),
     ...routes.map((route) => ({
       kind: route.group.name,
       href: route.href,
@@ -30,12 +37,6 @@ function listEntries({ routes, events, refusals, types, typeAddresses, dryRun, p
       text: route.description,
       fields: [...route.parameters.map(({ name }) => name), ...schemasOf(route).flatMap(propertyNamesIn)],
       route,
-    })),
-    ...API_GROUPS.map(({ page, name, description }) => ({
-      kind: 'Group',
-      href: `/docs/${page}`,
-      title: name,
-      text: description,
     })),
     ...Object.values(SHARED_PARAMETERS)
       .flat()
@@ -49,17 +50,18 @@ function listEntries({ routes, events, refusals, types, typeAddresses, dryRun, p
       kind: 'Event',
       href: eventHref(type),
       title: type,
-      names: [name],
+      names: [name, `${name}Event`],
       text: meaning,
       fields: propertyNamesIn(data),
     })),
-    ...[...refusals.values()].map(({ name, title, rule }) => ({
+    ...[...refusals.values()].map(({ name, title, rule, details = {} }) => ({
       kind: 'Refusal',
       href: refusalHref(name),
       title: name,
       text: `${title}. ${rule}`,
+      fields: propertyNamesIn(details),
     })),
-    ...[...typeAddresses].map(([name, href]) => ({
+    ...[...typeAddresses].filter(([name]) => !eventSchemas.has(name)).map(([name, href]) => ({
       kind: 'Type',
       href,
       title: name,
@@ -72,6 +74,9 @@ function listEntries({ routes, events, refusals, types, typeAddresses, dryRun, p
 const searchable = (text: string): Searchable => toSearchable(`${text} ${text.replace(/(?<=[a-z])(?=[A-Z])/g, ' ')}`);
 
 const spelling = (text: string): string => wordsOf(text).join('');
+
+/** Drops a last e or s, so that "propose" finds "proposal", and "lots" finds "lot". */
+const toStems = (query: string): string => query.replace(/(?<=\p{L}{3})[es]\b/giu, '');
 
 export function createSearch(reference: Reference): (query: string) => Hit[] {
   const index = listEntries(reference).map((entry) => {
@@ -86,7 +91,8 @@ export function createSearch(reference: Reference): (query: string) => Hit[] {
     };
   });
   return (query) => {
-    const [matches, typed] = [createSearchMatcher(query), spelling(query)];
+    const [matches, typed] = [createSearchMatcher(toStems(query)), spelling(query)];
+    const words = wordsOf(toStems(query));
     if (typed === '') return [];
     const hits = index
       .filter(({ all }) => matches(all))
@@ -94,6 +100,7 @@ export function createSearch(reference: Reference): (query: string) => Hit[] {
         const named = fields.filter((field) => field.toLowerCase().includes(typed));
         const tests = [
           spellings.includes(typed),
+          words.every((word) => head.includes(` ${word}`)),
           matches(head),
           named.some((field) => field.toLowerCase() === typed),
           true,
