@@ -37,14 +37,20 @@ inBrowser('the API reference', (browser) => {
   beforeAll(async () => {
     service = await startTestService();
     json = await read('/openapi.json');
-    pages = new Map(await Promise.all(PAGES.map(async (page) => [`/docs${page}`, await read(`/docs${page}`)] as const)));
+    pages = new Map(
+      await Promise.all(PAGES.map(async (page) => [`/docs${page}`, await read(`/docs${page}`)] as const)),
+    );
   });
   afterAll(() => service.close());
 
   test('lists every route once, and every property and refusal', () => {
     const document: ApiDescription = JSON.parse(json);
     const groups = API_GROUPS.map(({ page }) => pages.get(`/docs/${page}`)).join('');
-    expect(allIn(groups, /<code class="api-address">(.*?)<\/code>/g).map(textOf).toSorted()).toEqual(
+    expect(
+      allIn(groups, /<code class="api-address">(.*?)<\/code>/g)
+        .map(textOf)
+        .toSorted(),
+    ).toEqual(
       routesOf(document)
         .map(({ method, path }) => `${method.toUpperCase()} ${path}`)
         .toSorted(),

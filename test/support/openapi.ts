@@ -11,6 +11,7 @@ export interface Parameter {
 
 export interface Operation {
   readonly operationId: string;
+  readonly tags: readonly string[];
   readonly summary?: string;
   readonly parameters: readonly Parameter[];
   readonly requestBody?: {

@@ -17,7 +17,14 @@ export function EventsPage({ reference: { events, envelope } }: { readonly refer
           <code>source.addEventListener('custody.lot-registered.v1', …)</code>.
         </p>
       </Title>
-<details class="api-entry"><summary><h2>The fields of every event</h2> <code>EventEnvelope</code></summary><div id="EventEnvelope"><Shape schema={envelope} mark="optional" /></div></details>
+      <details class="api-entry">
+        <summary>
+          <h2>The fields of every event</h2> <code>EventEnvelope</code>
+        </summary>
+        <div id="EventEnvelope">
+          <Shape schema={envelope} mark="optional" />
+        </div>
+      </details>
       {byPrefix.map(([prefix, entries]) => (
         <details class="api-entry">
           <summary>

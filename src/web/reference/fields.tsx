@@ -97,7 +97,11 @@ export function Shape({ schema, mark }: { readonly schema: Schema; readonly mark
   const inner = [items ?? [], typeof values === 'object' ? values : [], allOf].flat();
   return (
     <>
-      {unfoldedName(schema) && !schema.properties && (<p class="api-limits"><TypeName schema={{ ...schema, unfolded: undefined }} /></p>)}
+      {unfoldedName(schema) && !schema.properties && (
+        <p class="api-limits">
+          <TypeName schema={{ ...schema, unfolded: undefined }} />
+        </p>
+      )}
       {description && (
         <p>
           <TextWithInlineCode text={description} />

@@ -76,7 +76,14 @@ function Request({ route: { parameters, sharedParameters, bodies } }: { readonly
           .
         </p>
       )}
-      {bodies.map((body) => (<><h3>Body <BodyName body={body} /></h3><Shape schema={body.schema} mark="required" /></>))}
+      {bodies.map((body) => (
+        <>
+          <h3>
+            Body <BodyName body={body} />
+          </h3>
+          <Shape schema={body.schema} mark="required" />
+        </>
+      ))}
     </div>
   );
 }

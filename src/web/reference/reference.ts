@@ -56,8 +56,14 @@ export function readReference({ paths, components }: OpenApi): Reference {
     ...routes.flatMap((route) => schemasOf(route).map((schema) => ({ href: route.href, schema }))),
     ...refusals.flatMap(({ name, details }) => (details ? { href: refusalHref(name), schema: details } : [])),
   ];
-  const ofRoutes = linkedTypes(shown.map(({ schema }) => schema), schemas);
-  const ofEvents = linkedTypes(events.map(({ data }) => data), schemas);
+  const ofRoutes = linkedTypes(
+    shown.map(({ schema }) => schema),
+    schemas,
+  );
+  const ofEvents = linkedTypes(
+    events.map(({ data }) => data),
+    schemas,
+  );
   const types = new Map([...ofRoutes, ...ofEvents]);
   const typeAddresses = new Map([
     ...[...types.keys()].map((name) => [name, typeHref(name)] as const),

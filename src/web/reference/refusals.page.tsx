@@ -38,7 +38,19 @@ export function RefusalsPage({ reference: { refusals, problem } }: { readonly re
                     <p class="soft">
                       <TextWithInlineCode text={rule} />
                     </p>
-{details && (<><p>Its <code>details</code> are a <code><TypeName schema={details} /></code>:</p><Shape schema={details} mark="optional" /></>)}</dd>
+                    {details && (
+                      <>
+                        <p>
+                          Its <code>details</code> are a{' '}
+                          <code>
+                            <TypeName schema={details} />
+                          </code>
+                          :
+                        </p>
+                        <Shape schema={details} mark="optional" />
+                      </>
+                    )}
+                  </dd>
                 </div>
               ))}
             </dl>

@@ -66,7 +66,9 @@ function toRoute(method: string, path: string, operation: Operation, group: Grou
     Object.entries(content)
       .filter(([mediaType]) => mediaType !== PROBLEM)
       .map(([mediaType, { schema }]) => ({ mediaType, schema: unfold(schema, types) }));
-  const problems = Object.values(responses).flatMap(({ content }) => content?.[PROBLEM]?.schema ?? []).flatMap(partsOf);
+  const problems = Object.values(responses)
+    .flatMap(({ content }) => (content?.[PROBLEM] ? [content[PROBLEM].schema] : []))
+    .flatMap(partsOf);
   return {
     id,
     group,

@@ -19,7 +19,16 @@ interface Entry {
 /** An entry, with those of its fields that match. */
 export type Hit = Entry & { readonly fields: readonly string[] };
 
-function listEntries({ routes, events, refusals, types, typeAddresses, dryRun, problem, envelope }: Reference): Entry[] {
+function listEntries({
+  routes,
+  events,
+  refusals,
+  types,
+  typeAddresses,
+  dryRun,
+  problem,
+  envelope,
+}: Reference): Entry[] {
   const eventSchemas = new Set(events.map(({ name }) => `${name}Event`));
   const fieldsByType = new Map([...types, ['DryRun', dryRun], ['Problem', problem], ['EventEnvelope', envelope]]);
   return [
@@ -61,12 +70,14 @@ function listEntries({ routes, events, refusals, types, typeAddresses, dryRun, p
       text: `${title}. ${rule}`,
       fields: propertyNamesIn(details),
     })),
-    ...[...typeAddresses].filter(([name]) => !eventSchemas.has(name)).map(([name, href]) => ({
-      kind: 'Type',
-      href,
-      title: name,
-      fields: propertyNamesIn(fieldsByType.get(name) ?? {}),
-    })),
+    ...[...typeAddresses]
+      .filter(([name]) => !eventSchemas.has(name))
+      .map(([name, href]) => ({
+        kind: 'Type',
+        href,
+        title: name,
+        fields: propertyNamesIn(fieldsByType.get(name) ?? {}),
+      })),
   ];
 }
 

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request from 'supertest';
 import { catalogue } from '#registry.ts';
+import { API_GROUPS } from '#web/reference';
 import { faultsOf, routesOf, type ApiDescription, type Operation } from '../../support/openapi.ts';
 import { startTestService, type TestService } from '../../support/service.ts';
 import { openToyService, type ToyService } from './toy-service.ts';
@@ -151,6 +152,22 @@ describe('descriptions', () => {
     const { text } = await request(service.url).get('/docs/events').expect(200);
     expect(types.filter((type) => !text.includes(`<div id="${type}">`))).toEqual([]);
     expect(text).toContain('<code>reporter</code> reported sabotage at <code>facility</code>');
+  });
+
+  test('every route is in a group, and groups stay few and small', async () => {
+    const { body } = await request(service.url).get('/openapi.json').expect(200);
+    const operations = routesOf(body).map(({ operation }) => operation);
+    const ungrouped = operations.filter(({ tags }) => tags.length === 0);
+    expect(
+      ungrouped.map(({ operationId }) => `add ${operationId} or its controller to src/web/reference/groups.ts`),
+    ).toEqual([]);
+    const known = new Set(operations.flatMap(({ operationId }) => [operationId, operationId.split('.')[0]]));
+    const members = API_GROUPS.flatMap((group) => group.members);
+    expect(members.filter((one, at) => !known.has(one) || members.indexOf(one) < at)).toEqual([]);
+    const groups = [...Map.groupBy(operations, ({ tags }) => tags[0])];
+    expect(groups.filter(([, routes]) => routes.length > 35).map(([name]) => `split the group ${name}`)).toEqual([]);
+    expect(body.tags).toHaveLength(groups.length);
+    expect(groups.length).toBeLessThanOrEqual(30);
   });
 
   test('are never invented for items that have none', () => {
