@@ -121,7 +121,7 @@ export class FoundingController {
   @Post('community')
   @ForIdentified()
   @Describes(
-    'Found the community',
+    'Found a new community',
     'Returns the other founders’ invitations with their codes. If the service issues its own tokens, it also returns yours.',
   )
   @Answers(FoundingAnswer)

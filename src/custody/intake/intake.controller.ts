@@ -67,7 +67,7 @@ export class IntakeController {
   @Post('intakes')
   @ForLinkedPersons()
   @Describes(
-    'Take in a load',
+    'Take in a load of material',
     'For keepers, and for anyone acting for the member or facility that holds the load. The `id` in the response ' +
       'is the load’s lot. Set `confirmed` if the load is over 40 t net, or over a hundred times the median of the ' +
       'material’s last 15 loads.',

@@ -68,7 +68,7 @@ export class IncidentsController {
   @Post()
   @ForLinkedPersons()
   @Describes(
-    'Raise the alarm',
+    'Raise the alarm about an incident',
     'For members. It opens an incident, or joins the one that is open at the same place. Either way, the event in the ' +
       'response names the `incident`. The place’s contacts are alerted, or all keepers and stewards if it has none.',
   )

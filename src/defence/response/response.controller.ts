@@ -99,7 +99,10 @@ export class ResponseController {
 
   @Post('tasks/:task/taking')
   @ForLinkedPersons()
-  @Describes('Take an open task', 'For members. The task opens again unless you report or finish it in time.')
+  @Describes(
+    'Take an open task in an incident',
+    'For members. The task opens again unless you report or finish it in time.',
+  )
   @Rejects(...ON_TASK, 'TaskTaken')
   take(@Command(TakeIncidentTask) command: TakeIncidentTask, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -107,7 +110,7 @@ export class ResponseController {
 
   @Post('tasks/:task/reports')
   @ForLinkedPersons()
-  @Describes('Report on your task', 'You keep the task, and say when you will report next.')
+  @Describes('Report on your task in an incident', 'You keep the task, and say when you will report next.')
   @Rejects(...ON_TASK, 'NotYourTask')
   report(@Command(ReportOnIncidentTask) command: ReportOnIncidentTask, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -115,7 +118,7 @@ export class ResponseController {
 
   @Post('tasks/:task/completion')
   @ForLinkedPersons()
-  @Describes('Mark a task as done', 'For any member, whoever has the task.')
+  @Describes('Mark an incident’s task as done', 'For any member, whoever has the task.')
   @Rejects(...ON_TASK)
   finish(@Command(FinishIncidentTask) command: FinishIncidentTask, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -123,7 +126,7 @@ export class ResponseController {
 
   @Post('tasks/:task/return')
   @ForLinkedPersons()
-  @Describes('Give your task back', 'It opens again for somebody else.')
+  @Describes('Give back your task in an incident', 'It opens again for somebody else.')
   @Rejects(...ON_TASK, 'NotYourTask')
   giveBack(@Command(GiveBackIncidentTask) command: GiveBackIncidentTask, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

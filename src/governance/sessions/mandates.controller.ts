@@ -64,7 +64,7 @@ export class BarrierController {
   @Post()
   @ForLinkedPersons()
   @Describes(
-    'Order a barrier',
+    'Order a barrier to stop materials from leaving',
     'A barrier temporarily stops materials from leaving the community. For guardians, once per subject. It lasts ' +
       'up to 72 hours, unless a session or an ordinary vote extends it.',
   )
