@@ -28,6 +28,8 @@ const LAID_OUT = new Set([
   'discriminator',
 ]);
 
+const NOT_BLANK = '\\S';
+
 const LIMITS: Readonly<Record<string, (value: string) => string>> = {
   minimum: (value) => `at least ${value}`,
   maximum: (value) => `at most ${value}`,
@@ -37,7 +39,7 @@ const LIMITS: Readonly<Record<string, (value: string) => string>> = {
   minItems: (value) => (value === '1' ? 'not empty' : `at least ${value} items`),
   maxItems: (value) => `up to ${value} items`,
   uniqueItems: () => 'no item twice',
-  pattern: (value) => (value === '\\S' ? 'not blank' : `matches \`${value}\``),
+  pattern: (value) => (value === NOT_BLANK ? 'not blank' : `matches \`${value}\``),
 };
 
 const Code = ({ text }: { readonly text: string }) =>
@@ -75,15 +77,18 @@ export function TypeName({ schema }: { readonly schema: Schema }): VNode {
   return <>{typeof format === 'string' ? `${words} (${format})` : words}</>;
 }
 
+function toText(value: unknown): string {
+  if (typeof value === 'number' && Number.isInteger(value)) return value.toLocaleString('en');
+  return typeof value === 'string' ? value : JSON.stringify(value);
+}
+
 function limitsOf(schema: Schema): string {
   const values = schema.enum?.map((value) => `\`${String(value)}\``).join(', ');
   const limits = Object.entries(schema)
-    .filter(([keyword]) => !LAID_OUT.has(keyword))
+    .filter(([keyword, value]) => !LAID_OUT.has(keyword) && value !== Number.MAX_SAFE_INTEGER)
+    .filter(([keyword, value]) => !(keyword === 'minLength' && value === 1 && schema['pattern'] === NOT_BLANK))
     .toSorted(([a], [b]) => Object.keys(LIMITS).indexOf(a) - Object.keys(LIMITS).indexOf(b))
-    .map(([keyword, value]) => {
-      const text = typeof value === 'string' ? value : JSON.stringify(value);
-      return LIMITS[keyword]?.(text) ?? `${keyword} \`${text}\``;
-    });
+    .map(([keyword, value]) => LIMITS[keyword]?.(toText(value)) ?? `${keyword} \`${toText(value)}\``);
   return [...(values ? [schema.enum?.length === 1 ? `always ${values}` : `one of ${values}`] : []), ...limits].join(
     ' · ',
   );
@@ -92,7 +97,8 @@ function limitsOf(schema: Schema): string {
 /** All that `TypeName` leaves out: the description, the limits and the fields. */
 export function Shape({ schema, mark }: { readonly schema: Schema; readonly mark: Mark }): VNode {
   const { description, items, additionalProperties: values, required, allOf = [] } = schema;
-  const properties = Object.entries(schema.properties ?? {});
+  const comesFirst = (name: string): number => Number(mark === 'required' && required?.includes(name) === true);
+  const properties = Object.entries(schema.properties ?? {}).toSorted(([a], [b]) => comesFirst(b) - comesFirst(a));
   const limits = limitsOf(schema);
   const inner = [items ?? [], typeof values === 'object' ? values : [], allOf].flat();
   return (

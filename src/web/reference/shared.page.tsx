@@ -16,6 +16,9 @@ export function SharedPage({ reference: { routes, dryRun, refusals } }: { readon
     <>
       <Title title="What routes share">
         <p>A command changes something, and a read does not. Each route says which of these parameters it takes.</p>
+        <p>
+          Send a token or a read key as <code>Authorization: Bearer TOKEN</code>.
+        </p>{' '}
       </Title>
       <section id="commands">
         <h2>Commands</h2>
