@@ -38,6 +38,7 @@ import { ServiceReadiness } from './service-readiness.ts';
 import { ErasureRunner } from './erasure-runner.ts';
 import { openStores, type Stores } from './stores.ts';
 import { isVoterOrSubject } from '#governance';
+import { DENIAL_DETAILS } from '#custody/enforcement/denial.schemas.ts';
 import { privateDecisionRejections } from '#governance/proposals/private-decisions.guard.ts';
 
 /**
@@ -187,6 +188,7 @@ async function assembleService(
       () => describeEventsForApi(catalogue),
       privateDecisionRejections,
       API_GROUPS,
+      [DENIAL_DETAILS],
     ),
     viewKeeping: views,
     limit: new RateLimit(config.rateLimit),

@@ -55,6 +55,8 @@ export class Contract {
   /** Problems met, as `METHOD path Name`. */
   readonly problems = new Set<string>();
   readonly faults = new Set<string>();
+  /** For each command, by `METHOD path`: whether every acknowledgement so far had an `id`. */
+  readonly alwaysHadId = new Map<string, boolean>();
   readonly routes: readonly Route[];
   private readonly patterns: readonly { readonly route: Route; readonly pattern: RegExp }[];
   /** Schemas that others refer to. */
@@ -62,6 +64,7 @@ export class Contract {
   /** By what is held against them, and by text: many routes answer alike. */
   private readonly validators = new Map<string, ValidateFunction>();
   private readonly ajv = newAjv();
+  private readonly dryRun: Operation['responses'][string] | undefined;
   readonly events: EventChecker;
 
   private readonly onSuccess: ((route: string, exchange: Exchange) => void) | undefined;
@@ -69,6 +72,7 @@ export class Contract {
   constructor(document: ApiDescription, onSuccess?: Contract['onSuccess']) {
     this.onSuccess = onSuccess;
     this.schemas = document.components.schemas;
+    this.dryRun = document.components.responses['DryRun'];
     this.ajv.addSchema({ $id: 'api', components: closed(document.components) });
     this.events = new EventChecker(document);
     this.routes = routesOf(document);
@@ -133,12 +137,18 @@ export class Contract {
     for (const fault of this.wrong(`${id} stream`, schema, value)) this.faults.add(`${id}: ${fault}`);
   }
 
-  private *answer(id: string, { responses }: Operation, { status, headers, text }: Exchange): Generator<string> {
+  private *answer(
+    id: string,
+    { parameters, responses }: Operation,
+    { status, headers, text }: Exchange,
+  ): Generator<string> {
     const mediaType = essenceOf(headers);
     const isProblem = mediaType === 'application/problem+json';
     if (isProblem && text !== undefined) this.problems.add(`${id} ${(JSON.parse(text) as { name: string }).name}`);
     if (status === 500) yield `the service failed: ${text}`;
-    const response = responses[status];
+    const isDryRun =
+      status === 200 && this.dryRun?.content?.[mediaType] && parameters.some((one) => 'x-response' in one);
+    const response = isDryRun ? this.dryRun : responses[status];
     if (!response) return yield `the status is not described: ${text}`;
     for (const name of Object.keys(response.headers ?? {}))
       if (!headers.has(name)) yield `the header ${name} is missing`;
@@ -148,6 +158,8 @@ export class Contract {
     const isFile = content === response.content['*/*'];
     if (text === undefined || isFile) return;
     for (const value of valuesIn(mediaType, text)) {
+      if (typeof value === 'object' && value !== null && 'commandId' in value && 'events' in value)
+        this.alwaysHadId.set(id, this.alwaysHadId.get(id) !== false && 'id' in value);
       const told = isProblem ? `${(value as { name: string }).name}: ` : '';
       for (const fault of this.wrong(`${id} ${status} ${mediaType}`, content.schema, value)) yield told + fault;
     }

@@ -32,7 +32,11 @@ export interface Operation {
 export interface ApiDescription {
   readonly openapi: string;
   readonly paths: Record<string, Record<string, Operation>>;
-  readonly components: { readonly schemas: Record<string, Record<string, unknown>> };
+  readonly components: {
+    readonly schemas: Record<string, Record<string, unknown>>;
+    readonly parameters: Record<string, Parameter>;
+    readonly responses: Operation['responses'];
+  };
 }
 
 export interface Route {
@@ -41,9 +45,23 @@ export interface Route {
   readonly operation: Operation;
 }
 
+/** A parameter or response itself, if the document only refers to it. */
+function followed<T extends object>({ components }: ApiDescription, part: T): T {
+  if (!('$ref' in part)) return part;
+  const [kind, name = ''] = String(part.$ref).split('/').slice(2);
+  const found = components[kind === 'parameters' ? kind : 'responses'][name];
+  if (!found) throw new Error(`${part.$ref} leads nowhere`);
+  return found as T;
+}
+
+/** Every route, with the parameters and responses that it shares with others filled in. */
 export const routesOf = (document: ApiDescription): Route[] =>
   Object.entries(document.paths).flatMap(([path, item]) =>
-    Object.entries(item).map(([method, operation]) => ({ method, path, operation })),
+    Object.entries(item).map(([method, operation]) => {
+      const parameters = operation.parameters.map((one) => followed(document, one));
+      const responses = Object.entries(operation.responses).map(([status, one]) => [status, followed(document, one)]);
+      return { method, path, operation: { ...operation, parameters, responses: Object.fromEntries(responses) } };
+    }),
   );
 
 /** This route ends the token that calls it, so a sweep of all routes leaves it out or sends it last. */
@@ -112,9 +130,11 @@ export const inApi = (schema: unknown): object =>
 export function faultsOf(document: ApiDescription): string[] {
   const ajv = newAjv();
   const faults: string[] = [];
-  if (!ajv.validate(ESSENTIALS, document))
-    faults.push(...(ajv.errors ?? []).map(({ instancePath, message }) => `${instancePath} ${message}`));
   const routes = routesOf(document);
+  const paths: ApiDescription['paths'] = {};
+  for (const { method, path, operation } of routes) (paths[path] ??= {})[method] = operation;
+  if (!ajv.validate(ESSENTIALS, { ...document, paths }))
+    faults.push(...(ajv.errors ?? []).map(({ instancePath, message }) => `${instancePath} ${message}`));
   const ids = routes.map(({ operation }) => operation.operationId);
   if (new Set(ids).size !== ids.length) faults.push('two operations have one id');
   for (const { method, path, operation } of routes) {

@@ -242,6 +242,20 @@ describe('all tours together', () => {
     expect({ inNoTour: routes().filter((route) => !contract.successes.has(route)) }).toEqual({ inNoTour: [] });
   });
 
+  // Each answer has been checked against its schema, so no route promises an id that it does not give.
+  test('get an id every time only from commands that promise one', () => {
+    const unpromised = contract.routes.flatMap(({ method, path, operation }) => {
+      const route = `${method.toUpperCase()} ${path}`;
+      const name = String(operation.responses[200]?.content?.['application/json']?.schema['$ref']).split('/').at(-1);
+      const required = [contract.schemas[name ?? '']?.['required']].flat();
+      return contract.alwaysHadId.get(route) && !required.includes('id') ? route : [];
+    });
+    // A write-off creates a lot only if a part was stolen. A return creates no transfer if the loan was never accepted.
+    const sometimes = ['POST /lots/{lot}/write-offs', 'POST /loans/{lot}/return'];
+    expect(unpromised.filter((route) => !sometimes.includes(route))).toEqual([]);
+    expect(contract.alwaysHadId.get('POST /proposals')).toBe(true);
+  });
+
   test('send bad requests to every route, and meet the rarer problems', () => {
     expect([...contract.successes.keys()].filter((route) => !probed.has(route))).toEqual([]);
     expect(badRequests).toBeGreaterThan(2_000);

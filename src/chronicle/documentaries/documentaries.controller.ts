@@ -5,6 +5,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -57,6 +58,7 @@ export class DocumentariesController {
     'Publish a documentary',
     'For chroniclers, or stewards while there is no chronicler. It needs stories, a period to report on, or both.',
   )
+  @Creates()
   @Rejects(...BAD_CONTENTS)
   publish(@Command(PublishDocumentary) command: PublishDocumentary, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -4,6 +4,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForCrowds,
   ForLinkedPersons,
@@ -70,6 +71,7 @@ export class LiveController {
   @Post(':page/lines')
   @ForLinkedPersons()
   @Describes('Post a line on a live page', 'The line and its picture become public after the page’s delay.')
+  @Creates()
   @Rejects(...NOT_WRITING, 'EmptyLiveLine', 'PicturesNotPublic', 'NoSuchMedium', 'MediumNotDescribed')
   post(@Command(PostLiveLine) command: PostLiveLine, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

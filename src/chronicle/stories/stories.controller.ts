@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -65,6 +66,7 @@ export class StoriesController {
     'For chroniclers, or stewards while there is no chronicler. A draft is not public. Next, add quotes and ' +
       'media, and publish it with `POST /stories/{story}/publication`.',
   )
+  @Creates()
   @Rejects('NotAChronicler', ...NOT_QUOTABLE)
   draft(@Command(DraftStory) command: DraftStory, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

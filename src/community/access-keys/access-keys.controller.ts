@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   ForRoles,
@@ -76,6 +77,7 @@ export class AccessKeysController {
       'opens only the wall, which is the dashboard for a public screen. A read key works only on the routes whose ' +
       'description says that they accept it.',
   )
+  @Creates()
   @Answers(AccessKeyAnswer)
   @Rejects('StewardRequired', 'TooManyAccessKeys')
   async create(@Command(CreateAccessKey) command: CreateAccessKey, @Acting() acting: Acting): Promise<AccessKeyAnswer> {

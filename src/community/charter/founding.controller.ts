@@ -10,6 +10,7 @@ import {
   answer,
   Command,
   Commands,
+  Creates,
   Describes,
   ForIdentified,
   ForLinkedPersons,
@@ -124,6 +125,7 @@ export class FoundingController {
     'Found a new community',
     'Returns the other founders’ invitations with their codes. If the service issues its own tokens, it also returns yours.',
   )
+  @Creates()
   @Answers(FoundingAnswer)
   @Rejects('CommunityAlreadyFounded', 'PersonRequired', 'InvalidRules', 'LinkingDelayed')
   async found(@Command(FoundCommunity) command: FoundCommunity, @Acting() acting: Acting): Promise<FoundingAnswer> {
@@ -153,6 +155,7 @@ export class FoundingController {
     'Replace a founder’s invitation',
     'Use this if the invitation was lost, or expired before the founder accepted the charter.',
   )
+  @Creates()
   @Answers(ReplacementAnswer)
   @Rejects('CommunityNotFounded', 'CommunityInForceAlready', 'FirstFounderOnly', 'SeatStillOffered')
   async replace(

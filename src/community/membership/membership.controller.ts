@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -239,6 +240,7 @@ export class PartyController {
     'Register a party',
     'Stewards register outsiders, carriers and the community’s facilities. Keepers can register outsiders too.',
   )
+  @Creates()
   @Rejects('CommunityNotInForce', 'StewardRequired')
   register(@Command(RegisterParty) command: RegisterParty, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -278,6 +280,7 @@ export class PartyController {
     'The invitation’s code appears only in this response. Pass it on to the person, who accepts it with `POST ' +
       '/invitations/{invitation}/acceptance`.',
   )
+  @Creates()
   @Answers(InvitationAnswer)
   @Rejects('CommunityNotInForce', 'StewardRequired', 'PartyNotRegistered', 'InvalidTerm')
   async invite(

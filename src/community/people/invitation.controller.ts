@@ -9,6 +9,7 @@ import {
   answer,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   HourlyLimits,
@@ -113,6 +114,7 @@ export class InvitationController {
     'The invitation’s code appears only in this response. Pass it on to the person, who joins with `POST ' +
       '/invitations/{invitation}/acceptance`. Set `several` to get a code that many people can use, as on a poster.',
   )
+  @Creates()
   @Answers(InvitationAnswer)
   @Rejects('CommunityNotInForce', 'StewardRequired')
   async invite(@Command(InviteMember) command: InviteMember, @Acting() acting: Acting): Promise<InvitationAnswer> {

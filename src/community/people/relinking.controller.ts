@@ -6,6 +6,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -83,6 +84,7 @@ export class RelinkingController {
     'This is called relinking. A steward starts it at the person’s request. The code to give them appears only ' +
       'in this response. Next, the person claims their account with the code, and a second steward confirms it.',
   )
+  @Creates()
   @Answers(InvitationAnswer)
   @Rejects('StewardRequired', 'PersonNotLinked', 'RelinkingUnderWay', 'LetterNotNeeded')
   async move(@Command(MoveRelinking) command: MoveRelinking, @Acting() acting: Acting): Promise<InvitationAnswer> {

@@ -8,6 +8,7 @@ import {
   BrowserSessions,
   Command,
   Commands,
+  Creates,
   Describes,
   ForIdentified,
   ForLinkedPersons,
@@ -46,6 +47,7 @@ export class SignInController {
     'Sign a browser in',
     'Sets a cookie that lasts as long as a token and renews itself while it is in use, until you sign out.',
   )
+  @Creates()
   @Rejects('NotOnesSignIn')
   async signIn(
     @Command(SignIn) command: SignIn,

@@ -8,6 +8,7 @@ import {
   Answers,
   callerOf,
   Command,
+  Creates,
   Describes,
   ForIdentified,
   ForLinkedPersons,
@@ -68,6 +69,7 @@ export class TokenController {
     'Issue or renew a token',
     'Send no body to get a new token for yourself. Your earlier ones work until they expire. The operator names a `person`, who then sees this among their acts.',
   )
+  @Creates()
   @Answers(TokenAnswer)
   @Rejects('NotOwnToken', 'PersonNotLinked', 'TokensFromElsewhere')
   mint(

@@ -5,6 +5,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -82,6 +83,7 @@ export class ContainerController {
     'Pack lots into a new container',
     'For anyone acting for their holder. Packed lots move only with the container.',
   )
+  @Creates()
   @Rejects(...HOLDER_REJECTIONS, ...PACKING_REJECTIONS, 'NoSuchPlace')
   register(@Command(RegisterContainer) command: RegisterContainer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -118,6 +120,7 @@ export class ContainerController {
     'Each lot is checked against the protocols. If one is refused, none is offered, and the refusal names that ' +
       'lot.',
   )
+  @Creates()
   @Rejects(
     'NoSuchContainer',
     ...HOLDER_REJECTIONS,

@@ -6,6 +6,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -69,6 +70,7 @@ export class CorrectionsController {
       'also correct the weight of any accepted handover, which needs a second keeper too. If the community has ' +
       'only one officer, their corrections never wait.',
   )
+  @Creates()
   @Rejects(
     'NoSuchLot',
     'NoEntryToCorrect',

@@ -6,6 +6,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -64,6 +65,7 @@ export class StockCountController {
     'For anyone acting for their holder. Each lot is compared with the books as of `occurredAt`, and the difference is booked as lost ' +
       'or found. A difference above the charter’s `largeDifference` waits for a second person.',
   )
+  @Creates()
   @Rejects(
     'NoSuchPlace',
     'NoSuchLot',

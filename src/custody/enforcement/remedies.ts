@@ -4,22 +4,24 @@ import type { Allocation, BarrierResponse, Clause, Movement, Untouchable } from 
 import { isUuid, quantity } from '#kernel';
 import type { Holder } from '../lots/holder.ts';
 
-export type Remedy =
-  | 'offer-inside'
-  | 'other-recipient'
-  | 'other-holder'
-  | 'custody-only'
-  | 'name-purpose'
-  | 'smaller-amount'
-  | 'wait-for-quota'
-  | 'wait-for-yield'
-  | 'actor-with-role'
-  | 'recipient-with-role'
-  | 'second-person'
-  | 'pass-on-overdue'
-  | 'file-report'
-  | 'wait-for-lockout'
-  | 'wait-for-barrier';
+export const TRANSFER_REMEDIES = [
+  'offer-inside',
+  'other-recipient',
+  'other-holder',
+  'custody-only',
+  'name-purpose',
+  'smaller-amount',
+  'wait-for-quota',
+  'wait-for-yield',
+  'actor-with-role',
+  'recipient-with-role',
+  'second-person',
+  'pass-on-overdue',
+  'file-report',
+  'wait-for-lockout',
+  'wait-for-barrier',
+] as const;
+export type Remedy = (typeof TRANSFER_REMEDIES)[number];
 
 interface Refused {
   readonly movement: Movement;

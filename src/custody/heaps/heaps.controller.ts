@@ -1,6 +1,6 @@
 // API routes for splitting, merging, moving and writing off lots.
 import { Controller, Post } from '@nestjs/common';
-import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
+import { Acting, Command, Commands, Creates, Describes, ForLinkedPersons, Rejects } from '#http';
 import { MergeLots, MoveLot, RecordFind, RecoverTaken, SplitLot, WriteOff } from './heaps.commands.ts';
 
 const MOVE_REJECTIONS = [
@@ -28,6 +28,7 @@ export class HeapsController {
     'For its holder. The lot keeps its id. Each part becomes a new lot: the response’s `id` is the first, and ' +
       'its events name them all.',
   )
+  @Creates()
   @Rejects(...HOLDER_REJECTIONS, ...AMOUNT_REJECTIONS, 'NotEnoughInLot', 'NotInLotThen', 'NothingWouldStay')
   split(@Command(SplitLot) command: SplitLot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -8,6 +8,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   ForRoles,
@@ -72,6 +73,7 @@ export class IntakeController {
       'is the load’s lot. Set `confirmed` if the load is over 40 t net, or over a hundred times the median of the ' +
       'material’s last 15 loads.',
   )
+  @Creates()
   @Rejects(
     'ImprobableLoad',
     'LoadBeforeCount',
@@ -104,6 +106,7 @@ export class IntakeController {
     'Record a tare: the empty weight of a container or vehicle',
     'It replaces an earlier tare of the same name.',
   )
+  @Creates()
   @Rejects('TareNeedsMass', 'NothingThere', 'PiecesAreWhole')
   recordTare(@Command(RecordTare) command: RecordTare, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -133,6 +136,7 @@ export class IntakeController {
     'Use this if the service refused an entry, but the material moved anyway. It opens a matter for a keeper or ' +
       'steward to resolve, and changes no quantity.',
   )
+  @Creates()
   @Rejects('NotInTheCatalogue', 'NotHappenedYet')
   openMatter(@Command(OpenMatter) command: OpenMatter, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -10,6 +10,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   edgeRejections,
   ForAccessKeys,
@@ -123,6 +124,7 @@ export class LotController {
       'the catalogue: see `POST /materials`. To record a load with a tare, or add it to a heap, use `POST ' +
       '/intakes`.',
   )
+  @Creates()
   @Rejects(
     'MayNotTakeIn',
     'InAnotherName',
@@ -147,6 +149,7 @@ export class LotController {
       'protocol denies is refused and recorded. Otherwise the recipient accepts it next, with `POST ' +
       '/lots/{lot}/offers/{transfer}/acceptance`, or declines it.',
   )
+  @Creates()
   @Rejects(
     'NoSuchLot',
     'NotTheCustodian',

@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -76,6 +77,7 @@ export class RequestController {
       'answers next, by declining it or by making an offer with `POST /lots/{lot}/offers` that names it in ' +
       '`request`.',
   )
+  @Creates()
   @Rejects('MayNotRequest', 'InAnotherName', 'NoSuchLot', 'HeldAlready', 'DeniedByProtocol', 'DeniedByBarrier')
   @Rejects('LotIsEmpty', 'AskForLotOrMaterial', 'NotInTheCatalogue', 'NothingThere', 'PiecesAreWhole')
   ask(@Command(RequestMaterial) command: RequestMaterial, @Acting() acting: Acting) {

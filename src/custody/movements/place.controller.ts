@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -37,6 +38,7 @@ export class PlaceController {
   @Post()
   @ForLinkedPersons()
   @Describes('Add a place', 'For keepers, stewards and anyone acting for the party whose place it is.')
+  @Creates()
   @Rejects('MayNotAddPlace', 'InAnotherName', 'CannotHold')
   register(@Command(RegisterPlace) command: RegisterPlace, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

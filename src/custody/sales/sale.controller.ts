@@ -1,6 +1,6 @@
 // API routes with which a keeper records a handover for somebody without an account.
 import { Controller, Post } from '@nestjs/common';
-import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
+import { Acting, Command, Commands, Creates, Describes, ForLinkedPersons, Rejects } from '#http';
 import { RecordAcceptance, RecordHandover } from './sale.commands.ts';
 
 @Controller('lots')
@@ -14,6 +14,7 @@ export class SaleController {
     'For keepers, where the other side is an outside party without a representative for transfers. Every clause and quota applies, and ' +
       'a refusal is recorded as a denied offer. Under a two-person clause the lot stays on offer until the second person confirms.',
   )
+  @Creates()
   @Rejects(
     'NoSuchLot',
     'OnlyKeepersRecord',

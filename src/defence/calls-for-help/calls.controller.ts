@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -65,6 +66,7 @@ export class CallsController {
       'can call for help with it. You become an organiser of the call, along with all stewards and keepers. Next, ' +
       'get the link to share with `GET /calls-for-help/{call}`.',
   )
+  @Creates()
   @Rejects(
     'MayNotCallForHelp',
     'NothingToHelpWith',

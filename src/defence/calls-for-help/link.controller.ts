@@ -6,6 +6,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   HourlyLimits,
   LogReader,
@@ -54,6 +55,7 @@ export class CallLinkController {
   @Post('pledges')
   @Public()
   @Describes('Pledge help', `For anybody with the link. One IP address can pledge ${PLEDGES_AN_HOUR} times an hour.`)
+  @Creates()
   @Answers(PledgeAnswer)
   @Rejects(
     'NoSuchCall',

@@ -9,6 +9,7 @@ import {
   renderCalendar,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -63,6 +64,7 @@ export class GatheringsController {
     'Plan a gathering',
     'For members. It is public at once. Its organisers are the member who planned it, and all stewards and keepers.',
   )
+  @Creates()
   @Rejects('MayNotPlanGathering', ...BAD_PLAN)
   plan(@Command(PlanGathering) command: PlanGathering, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -87,6 +89,7 @@ export class GatheringsController {
   @Post(':gathering/announcements')
   @ForLinkedPersons()
   @Describes('Post an announcement for a gathering', 'For the organisers. It appears above the programme.')
+  @Creates()
   @Rejects(...NOT_ORGANISING, 'TooManyAnnouncements')
   announce(@Command(PostAnnouncement) command: PostAnnouncement, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -8,6 +8,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -54,6 +55,7 @@ export class HoldsController {
     'For keepers and guardians, if the charter’s rule `holds` is on. The lots can then only be moved and counted, and stay on ' +
       'hold when moved. Within 30 days, only a proposal of the kind `repeat-hold` can put the same place on hold again.',
   )
+  @Creates()
   @Rejects('MayNotOrderHold', 'NoHolds', 'NoSuchIncident', 'IncidentOver')
   @Rejects('HoldNeedsPlace', 'OnHoldAlready', 'HoldNeedsVote')
   order(@Command(OrderHold) command: OrderHold, @Acting() acting: Acting) {

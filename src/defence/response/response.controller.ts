@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   notFound,
@@ -81,6 +82,7 @@ export class ResponseController {
   @Post('tasks')
   @ForLinkedPersons()
   @Describes('Add a task to an incident', 'For members. It is open until somebody takes it.')
+  @Creates()
   @Rejects(...RESPONDING, 'TooManyTasks')
   add(@Command(AddIncidentTask) command: AddIncidentTask, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

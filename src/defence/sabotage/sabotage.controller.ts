@@ -6,6 +6,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -42,6 +43,7 @@ export class SabotageController {
       'members confirm the report with `POST /sabotage/{sabotage}/corroborations`. Reporting also opens an ' +
       'incident or joins one, but the response lists only the events for the report and any new place.',
   )
+  @Creates()
   @Rejects('MayNotReport', 'NeedsOnePlace', 'NoSuchSite', 'NotAFacility', 'EvidenceNotFiled', 'NotYetHappened')
   async report(@Command(ReportSabotage) command: ReportSabotage, @Acting() acting: Acting) {
     const done = await this.commands.run(command, acting);

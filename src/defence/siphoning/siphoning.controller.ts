@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -93,6 +94,7 @@ export class ReportedAttemptsController {
     'Report a siphon attempt made at the gate or by phone',
     'Members only. It is shown as your report. It never shuts a party out, and does not count as a refused request.',
   )
+  @Creates()
   @Rejects('MayNotReportAttempt', 'NotAnOutsideParty', 'NotInTheCatalogue', 'NotYetHappened')
   report(@Command(ReportAttempt) command: ReportAttempt, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -21,7 +21,7 @@
 // `Idempotency-Key`) and the `If-Match` position. On a `@Public()` route, name the sender with `acting.as(person)`.
 // - `commands.run` returns an `Acknowledgement`, sent with status 200 and the position header. To add properties,
 // extend that class, name it in `@Answers`, and read events with `ack.dataOf(type)`. A thrown `Rejection` becomes a
-// problem response.
+// problem response. Add `@Creates()` if the acknowledgement always has an `id`.
 // Reads
 // - `@Reading()` parses `asOf` and `waitFor`. Pass the result to `views.read`.
 // - `@Listing(Filter)` validates the rest of the query; without it, other parameters get a 400. Extend `Paging` for
@@ -65,7 +65,7 @@ export { cookieHeader, readCookie } from './auth/cookies.ts';
 export { CALENDAR, renderCalendar, type CalendarEntry } from './responses/calendar.ts';
 export { Commands } from './commands/commands.ts';
 export { DeciderHandler } from './commands/decider-handler.ts';
-export { Answers, Describes, objectOf, Rejects, rowOf, withProperties } from './openapi/describe.ts';
+export { Answers, Creates, Describes, objectOf, Rejects, rowOf, withProperties } from './openapi/describe.ts';
 export * from './openapi/properties.ts';
 export { bindingsOf, featureModule, Feature, valuesProvidedBy } from './feature-module.ts';
 export { PendingSignIns, type PendingSignIn } from './auth/pending-sign-ins.ts';

@@ -5,6 +5,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -62,6 +63,7 @@ export class AmendmentController {
     'For members other than the proposer, during deliberation. Send the whole text as it should read. Its ' +
       'subject must stay the same. Next, the proposer accepts or rejects it.',
   )
+  @Creates()
   @Rejects(
     'NoSuchProposal',
     'MembersOnly',

@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -95,6 +96,7 @@ export class CommentController {
     'Comment on a proposal, or reply to a comment',
     'Members only. The comment has the same audience as the proposal at the time of posting. It is stored encrypted.',
   )
+  @Creates()
   @Rejects('NoSuchProposal', 'MembersOnly', 'NoSuchComment', 'TooManyComments')
   make(@Command(MakeComment) command: MakeComment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

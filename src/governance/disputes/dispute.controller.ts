@@ -8,6 +8,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -49,6 +50,7 @@ export class DisputeController {
       'and to any person or party the measure is about. Enactment waits for the ruling, except for emergency decisions. ' +
       'Arbiters are drawn at random. A dispute with the same irregularity and remedy as an open one joins it, unless it names somebody new.',
   )
+  @Creates()
   @Rejects(
     'NoSuchProposal',
     'NotContestable',

@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -126,6 +127,7 @@ export class ObjectionController {
     'Object to the roll',
     'Members can object that someone is missing or not entitled to vote. Non-members can object only about themselves.',
   )
+  @Creates()
   @Rejects(
     'NoSuchProposal',
     'WrongPhase',

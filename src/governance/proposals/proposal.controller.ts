@@ -8,6 +8,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -63,6 +64,7 @@ export class ProposalController {
       'happens if it passes, such as adopting a protocol, changing the rules or electing someone. Next, submit it ' +
       'with `POST /proposals/{proposal}/submission`, using the `id` in the response.',
   )
+  @Creates()
   @Rejects(
     'CommunityNotInForce',
     'MembersOnly',

@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForAccessKeys,
   ForLinkedPersons,
@@ -133,6 +134,7 @@ export class ProtocolController {
     'Propose renewing a protocol',
     'Creates a draft from the text in force, with a new end date or none. It then goes through the same steps as any proposal.',
   )
+  @Creates()
   @Rejects('CommunityNotInForce', 'MembersOnly', ...TEXT_REJECTIONS)
   renew(@Command(RenewProtocol) command: RenewProtocol, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

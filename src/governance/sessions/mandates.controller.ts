@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -68,6 +69,7 @@ export class BarrierController {
     'A barrier temporarily stops materials from leaving the community. For guardians, once per subject. It lasts ' +
       'up to 72 hours, unless a session or an ordinary vote extends it.',
   )
+  @Creates()
   @Rejects(
     'GuardianRequired',
     'OwnCase',

@@ -17,6 +17,7 @@ import {
   CALENDAR,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Inquiries,
@@ -140,6 +141,7 @@ export class SessionController {
       'an emergency session, how often and with what notice. An emergency session can decide only the admitted ' +
       'proposals on its agenda, with the text they have now.',
   )
+  @Creates()
   @Rejects(
     'CommunityNotInForce',
     'MayNotConvene',

@@ -12,6 +12,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   FileContent,
   ForLinkedPersons,
@@ -78,6 +79,7 @@ export class CasesController {
       'from the stewards if no arbiter can judge. A ruling is final, and moves no material. A case that is opened ' +
       'again before any ruling keeps the names in its first complaint.',
   )
+  @Creates()
   @Rejects('NoSuchSubject', 'MayNotOpenCase', 'CaseOpenAlready', 'CaseRuledAlready', ...BAD_EVIDENCE, ...BAD_NAMES)
   open(@Command(OpenCase) command: OpenCase, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -10,6 +10,7 @@ import {
   BrowserSessions,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   ForRoles,
@@ -71,6 +72,7 @@ export class AlertsController {
     'Switch push alerts on for a device',
     'Members get Web Push messages for alarms at places they look after, calls for help, and closing votes they have not voted in.',
   )
+  @Creates()
   @Rejects('TooManyAlertDevices', 'NotSignedIn')
   switchOn(@Command(SwitchPushOn) command: SwitchPushOn, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -82,6 +84,7 @@ export class AlertsController {
     'Renew a push subscription that the browser has changed',
     'It works even after the push service has reported the old one gone, but not if you switched alerts off.',
   )
+  @Creates()
   @Rejects('AlertsAlreadyOff', 'TooManyAlertDevices', 'NotSignedIn')
   renew(@Command(RenewPush) command: RenewPush, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -28,6 +28,7 @@ import {
   renderCalendar,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   LogReader,
@@ -110,6 +111,7 @@ export class MyCalendarController {
     'Create a secret address for your calendar',
     'For calendar apps, which cannot send a token. The URL gives access to the calendar and nothing else.',
   )
+  @Creates()
   @Answers(CalendarAddressAnswer)
   @Rejects('TooManyCalendarAddresses')
   async give(

@@ -10,6 +10,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   ForOperator,
@@ -110,6 +111,7 @@ export class NoticesController {
     'Set your email address',
     'Confirm it within seven days with the code sent to it. Your previous address stays in use until then.',
   )
+  @Creates()
   @Rejects('TooManyAddresses')
   enter(@Command(EnterContact) command: EnterContact, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -6,7 +6,7 @@ export { API_GROUPS } from './groups.ts';
 export function createDocsPages(document: ApiDocument): DocsPages {
   let opened: Promise<(name: string, query: string) => DocsPage> | undefined;
   return async (name, query) => {
-    opened ??= import('./pages.tsx').then(async ({ openPages }) => openPages(JSON.parse(await document.toJsonText())));
+    opened ??= import('./pages.tsx').then(async ({ openPages }) => openPages(await document.describe()));
     return (await opened)(name, query);
   };
 }

@@ -15,7 +15,8 @@ beforeAll(async () => {
 });
 afterAll(() => toy.close());
 
-const of = (method: string, path: string): Operation => document.paths[path]?.[method] as Operation;
+const of = (method: string, path: string): Operation =>
+  routesOf(document).find((route) => route.method === method && route.path === path)?.operation as Operation;
 const named = (operation: Operation): string[] =>
   operation.parameters.map((one) => `${one.in} ${one.name}${one.required ? '!' : ''}`);
 const problems = (operation: Operation, status: number): string[] => {
@@ -118,13 +119,19 @@ describe('the document', () => {
   });
 });
 
+/** A shared parameter has its description among the components. */
+const isShared = ({ $ref }: { $ref?: string }) => $ref?.startsWith('#/components/parameters/');
+
 /** The path to each property, parameter and header without a description, at any depth. */
 function undescribed(node: unknown, path: readonly string[] = []): string[] {
   if (typeof node !== 'object' || node === null) return [];
   const needsOne = ['properties', 'parameters', 'headers'].includes(path.at(-1) ?? '');
   return Object.entries(node).flatMap(([key, child]) => {
     const here = [...path, child?.in ? child.name : key];
-    return [...(needsOne && !child.description ? [here.join(' ')] : []), ...undescribed(child, here)];
+    return [
+      ...(needsOne && !child.description && !isShared(child) ? [here.join(' ')] : []),
+      ...undescribed(child, here),
+    ];
   });
 }
 
@@ -142,6 +149,17 @@ describe('descriptions', () => {
     expect(undescribed(body).filter((path) => !/^components schemas (Event\w+|\w+Event allOf) /.test(path))).toEqual(
       [],
     );
+  });
+
+  test('every JSON response has a named schema', async () => {
+    const { body } = await request(service.url).get('/openapi.json').expect(200);
+    const unnamed = routesOf(body).filter(({ operation }) =>
+      Object.values(operation.responses).some(({ content }) => {
+        const schema = content?.['application/json']?.schema;
+        return schema !== undefined && !('$ref' in schema);
+      }),
+    );
+    expect(unnamed.map(({ operation }) => operation.operationId)).toEqual([]);
   });
 
   test('every event type has one, for tools and on the page', async () => {

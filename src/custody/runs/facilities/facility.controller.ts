@@ -7,6 +7,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -47,6 +48,7 @@ export class FacilityController {
     'A recipe gives the proportions that its runs are compared with. For stewards and anyone acting for the ' +
       'facility.',
   )
+  @Creates()
   @Rejects(
     ...MANAGEMENT_REJECTIONS,
     'TooManyRecipes',

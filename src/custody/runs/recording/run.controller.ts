@@ -6,6 +6,7 @@ import {
   Answers,
   Command,
   Commands,
+  Creates,
   Describes,
   ForLinkedPersons,
   notFound,
@@ -75,6 +76,7 @@ export class RunController {
     'Record a run that turns lots into products',
     'Uses up the inputs and registers the products, all or nothing. For anyone acting for the facility.',
   )
+  @Creates()
   @Rejects(
     ...OPERATOR_REJECTIONS,
     ...BALANCE_REJECTIONS,
@@ -110,6 +112,7 @@ export class RunController {
     'A second person must confirm the correction, unless it is a small change to your own balanced run and its ' +
       'products are untouched.',
   )
+  @Creates()
   @Rejects(...CORRECTION_REJECTIONS, ...BALANCE_REJECTIONS, 'NotPartOfRun', 'RunUnchanged')
   correct(@Command(CorrectRun) command: CorrectRun, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -118,6 +121,7 @@ export class RunController {
   @Post(':run/cancellation')
   @ForLinkedPersons()
   @Describes('Strike out a run', 'A correction that restores the inputs and empties the products.')
+  @Creates()
   @Rejects(...CORRECTION_REJECTIONS)
   strikeOut(@Command(StrikeOutRun) command: StrikeOutRun, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -45,6 +45,10 @@ const COMMAND = [
 ];
 const BODY = ['NoDryRun', 'NotJson', 'NestedTooDeeply', 'ListTooLong', 'TooLarge', 'UnsupportedMediaType'];
 const READING = ['InvalidAsOf', 'InvalidWaitFor', 'InstantInFuture', 'PositionBeyondHead', 'ViewLagging'];
+const PAGING = ['InvalidCursor'];
+const PATH = ['NotFound'];
+
+const PROBLEM_JSON = 'application/problem+json';
 
 const BY_ACCESS: Record<Access['to'], readonly string[]> = {
   public: [],
@@ -59,6 +63,37 @@ export const FAULT = { status: 500, name: 'InternalError', description: '`Intern
 
 /** Refusals that many routes share. */
 export const COMMON_REFUSALS: ReadonlySet<string> = new Set([...ALWAYS, ...COMMAND, ...BODY, ...READING, FAULT.name]);
+
+const SHARED_SETS = {
+  '': [...ALWAYS, FAULT.name],
+  Command: COMMAND,
+  Body: BODY,
+  Read: READING,
+  Page: PAGING,
+  Path: PATH,
+  Token: BY_ACCESS.identified,
+  Linked: BY_ACCESS.linked,
+  Role: BY_ACCESS.roles,
+};
+
+/**
+ * Names a response that many routes give, after its status and the sets of refusals in it: `Refused400CommandBody`.
+ * A response with a route's own refusals has no such name.
+ */
+export function sharedNameOf(status: string, { content }: ApiAnswer): string | undefined {
+  const { [PROBLEM_JSON]: problem, ...others } = content ?? {};
+  const left = new Set(problem?.schema.allOf?.[1]?.properties?.['name']?.enum);
+  if (!problem || Object.keys(others).length > 0) return undefined;
+  const sets = Object.entries(SHARED_SETS).filter(([, names]) => names.filter((name) => left.delete(name)).length > 0);
+  return left.size > 0 ? undefined : `Refused${status}${sets.map(([set]) => set).join('')}`;
+}
+
+/** The schema of `details` in some refusals. In all others, it is an object with any properties. */
+export interface RefusalDetails {
+  readonly refusals: readonly string[];
+  readonly name: string;
+  readonly schema: object;
+}
 
 const PROBLEM: Schema = {
   type: 'object',
@@ -83,8 +118,31 @@ const PROBLEM: Schema = {
   required: ['type', 'title', 'status', 'detail', 'instance', 'name', 'rule', 'details'],
 };
 
+const withNames = (names: readonly string[], more: Schema['properties'] = {}): Schema => ({
+  properties: { name: { enum: names, description: 'The refusal’s name.' }, ...more },
+  required: ['name', ...Object.keys(more)],
+});
+
+/** A problem with one of these names. Where a refusal's details are described, its name selects them. */
+function problemSchemaOf(names: readonly string[], details: readonly RefusalDetails[], schemas: ApiSchemas): Schema {
+  const allOf = [schemas.registerSchema('Problem', PROBLEM), withNames(names)];
+  const described = details.flatMap(({ refusals, name, schema }) => {
+    const here = names.filter((one) => refusals.includes(one));
+    if (here.length === 0) return [];
+    const reference = schemas.registerSchema(name, schemas.resolveSchema(schema));
+    return [withNames(here, { details: { ...reference, description: 'Facts about this case.' } })];
+  });
+  if (described.length === 0) return { allOf };
+  const others = names.filter((one) => !details.some(({ refusals }) => refusals.includes(one)));
+  return { allOf: [...allOf, { oneOf: [...described, ...(others.length > 0 ? [withNames(others)] : [])] }] };
+}
+
 /** A route's problem responses, by status. @throws Error for an undeclared rejection name, which is a bug */
-export function describeProblemResponses(sources: ProblemSources, schemas: ApiSchemas): Record<string, ApiAnswer> {
+export function describeProblemResponses(
+  sources: ProblemSources,
+  details: readonly RefusalDetails[],
+  schemas: ApiSchemas,
+): Record<string, ApiAnswer> {
   const names = new Set([
     ...ALWAYS,
     ...(sources.access ? BY_ACCESS[sources.access.to] : ['RefusedToAll']),
@@ -92,8 +150,8 @@ export function describeProblemResponses(sources: ProblemSources, schemas: ApiSc
     ...(sources.body ? BODY : []),
     ...(sources.file ? ['TooLarge', 'TooManyUploads', 'UnsupportedMediaType'] : []),
     ...(sources.reading ? READING : []),
-    ...(sources.paging ? ['InvalidCursor'] : []),
-    ...(sources.path && !sources.command ? ['NotFound'] : []),
+    ...(sources.paging ? PAGING : []),
+    ...(sources.path && !sources.command ? PATH : []),
     ...sources.rejects,
   ]);
   const declared = declaredRejections();
@@ -103,11 +161,8 @@ export function describeProblemResponses(sources: ProblemSources, schemas: ApiSc
     if (status === undefined) throw new Error(`no rejection is named ${name}`);
     byStatus.set(status, [...(byStatus.get(status) ?? []), name]);
   }
-  const problem = schemas.registerSchema('Problem', PROBLEM);
   const problemContentFor = (ofStatus: readonly string[]): Content => ({
-    'application/problem+json': {
-      schema: { allOf: [problem, { properties: { name: { enum: ofStatus, description: 'The refusal’s name.' } } }] },
-    },
+    [PROBLEM_JSON]: { schema: problemSchemaOf(ofStatus, details, schemas) },
   });
   const responses: Record<string, ApiAnswer> = {
     [FAULT.status]: { description: FAULT.description, content: problemContentFor([FAULT.name]) },

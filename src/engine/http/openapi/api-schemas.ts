@@ -36,6 +36,7 @@ interface TypeStorage {
 }
 
 const PREFIX = '#/components/schemas/';
+const SHAPE_KEYWORDS = ['properties', 'additionalProperties', '$ref', 'allOf', 'anyOf', 'oneOf'];
 
 /** class-transformer stores `@Type` metadata in a file that its ES module build does not export. */
 const { defaultMetadataStorage: types } = createRequire(import.meta.url)('class-transformer/cjs/storage') as {
@@ -56,6 +57,15 @@ function schemaFromPropertyType({ target, propertyName }: Property): Schema {
   if (typeof target !== 'function') return {};
   const type = PRIMITIVES.get(Reflect.getMetadata('design:type', target.prototype as object, propertyName));
   return type === undefined ? {} : { type };
+}
+
+/** Says outright that an object with no listed properties can have any. Generators take silence to mean that it has none. */
+function withOpenObjects<T>(schema: T): T {
+  return JSON.parse(JSON.stringify(schema), (_, part: Schema | null) =>
+    part?.type === 'object' && !SHAPE_KEYWORDS.some((keyword) => keyword in part)
+      ? { ...part, additionalProperties: true }
+      : part,
+  );
 }
 
 export class ApiSchemas {
@@ -128,7 +138,7 @@ export class ApiSchemas {
       if (known.length === 0) throw new Error(`nothing describes ${names.join(', ')}`);
       for (const of of known) this.registerClass(of);
     }
-    return Object.fromEntries([...this.components].toSorted(([a], [b]) => (a < b ? -1 : 1)));
+    return withOpenObjects(Object.fromEntries([...this.components].toSorted(([a], [b]) => (a < b ? -1 : 1))));
   }
 
   private schemaOfNestedProperty({ target, propertyName }: Property): Schema {

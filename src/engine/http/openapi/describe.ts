@@ -31,6 +31,9 @@ export const Answers =
     describeRoute(target, method, { answers: { name, of: of as ResponseShape['of'], as, ...rest } });
   };
 
+/** Marks a command that always creates something with `newId()`, so that its acknowledgement always has an `id`. */
+export const Creates = (): MethodDecorator => (target, name) => describeRoute(target, name, { creates: true });
+
 /** Declares another status that has the same body as the one in `Answers`. */
 export const AlsoAnswers =
   (status: number, description: string): MethodDecorator =>
@@ -63,7 +66,7 @@ function makeNullable(schema: object): object {
     const { description, ...shape } = schema as Words;
     return { anyOf: [shape, { type: 'null' }], description };
   }
-  return { ...schema, type: [type, 'null'], ...(listed ? { enum: [...listed, null] } : {}) };
+  return { ...schema, type: [type, 'null'], ...(listed ? { enum: [...new Set([...listed, null])] } : {}) };
 }
 
 /** Combines a column's type with the description or schema given for it. */

@@ -12,6 +12,8 @@ export interface RouteMetadata {
   summary?: string;
   description?: string;
   answers?: ResponseShape;
+  /** Whether the command's acknowledgement always has an `id`. */
+  creates?: boolean;
   /** Another status that has the same body as a success. */
   alsoAnswers?: { readonly status: number; readonly description: string };
   /** A page or its form, which the OpenAPI document leaves out. */

@@ -6,12 +6,13 @@ import { registerEventSchemas, type ApiEvents } from './api-events.ts';
 import { tagsOf, type ApiGroup } from './api-groups.ts';
 import { listApiRoutes, type ApiRoute } from './api-routes.ts';
 import { ApiSchemas, type Schema } from './api-schemas.ts';
-import { withTermDescription, withTermDescriptions } from './api-terms.ts';
+import { withTermDescriptions } from './api-terms.ts';
+import { describeParameters, isConditional, POSITION_HEADERS, READ_HEADERS, type Parameter } from './api-parameters.ts';
 import { Acknowledgement } from '../responses/answer.ts';
 import { DRY_RUN_TYPE, DryRun } from '../commands/dry-run.ts';
 import type { ResponseShape, RouteMetadata } from './metadata.ts';
 import { docOf } from '#validation';
-import { describeProblemResponses, type ProblemSources } from './api-problems.ts';
+import { describeProblemResponses, type ProblemSources, type RefusalDetails } from './api-problems.ts';
 import { TOTAL } from '../responses/totals.ts';
 
 /** Bodies by media type. */
@@ -24,7 +25,6 @@ export interface ApiAnswer {
 }
 
 type Answers = Readonly<Record<string, ApiAnswer>>;
-type Parameter = ReturnType<typeof defineParameter>;
 
 export interface Operation {
   readonly operationId: string;
@@ -38,79 +38,6 @@ export interface Operation {
 }
 
 export type OpenApi = ReturnType<typeof describeApi>;
-
-const PATH_ID = { type: 'string', pattern: '^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$' };
-const POSITION = { type: 'integer', minimum: 0 };
-const defineParameter = (
-  name: string,
-  place: 'query' | 'header' | 'path',
-  schema: Schema,
-  description = '',
-  required = false,
-) => ({
-  name,
-  in: place,
-  required: required || place === 'path',
-  schema,
-  description,
-});
-
-const AS_OF = defineParameter(
-  'asOf',
-  'query',
-  { anyOf: [POSITION, { type: 'string', format: 'date-time' }, { type: 'string', format: 'date' }] },
-  'Read the past: a log position, a time, or the end of a day in the community’s time zone. Default: now.',
-);
-const WAIT_FOR = defineParameter(
-  'waitFor',
-  'query',
-  POSITION,
-  'Wait briefly until the answer reflects this log position.',
-);
-const IF_NONE_MATCH = defineParameter(
-  'If-None-Match',
-  'header',
-  { type: 'string' },
-  'The ETag of an earlier answer. You get 304 if nothing has happened since, unless the answer depends on the time.',
-);
-const IDEMPOTENCY_KEY = defineParameter(
-  'Idempotency-Key',
-  'header',
-  { type: 'string', minLength: 1, maxLength: 255, pattern: '^[\\x21-\\x7e]+$' },
-  'A unique key that you choose for each command. Reuse it when you resend the command.',
-  true,
-);
-const IF_MATCH = defineParameter(
-  'If-Match',
-  'header',
-  { type: 'string' },
-  'The ETag of your last read. The command is refused if its subject has changed since. Weak tags, lists and * are accepted.',
-);
-const LAST_EVENT_ID = defineParameter(
-  'Last-Event-ID',
-  'header',
-  POSITION,
-  'Id of the last event received. The feed resumes after it.',
-);
-const ON_BEHALF_OF = defineParameter(
-  'Biolithic-On-Behalf-Of',
-  'header',
-  { type: 'string', format: 'uuid' },
-  'Id of the party you are acting for.',
-);
-const DRY_RUN = defineParameter(
-  'Biolithic-Dry-Run',
-  'header',
-  { type: 'string', enum: ['true', 'false', '?1', '?0'] },
-  'Set to `true` to see what the command would do, without doing it.',
-);
-const POSITION_HEADERS = {
-  'Biolithic-Position': { schema: POSITION, description: 'The log position this answer reflects.' },
-};
-const READ_HEADERS = {
-  ...POSITION_HEADERS,
-  ETag: { schema: { type: 'string' }, description: 'The position in quotes.' },
-};
 
 const ACCESS_WORDS: Record<Access['to'], (access: Access) => string> = {
   public: () => 'No token is required.',
@@ -134,6 +61,7 @@ export function describeApi(
   events: ApiEvents,
   byPath: RejectionsByPath,
   groups: readonly ApiGroup[],
+  details: readonly RefusalDetails[],
 ) {
   const schemas = new ApiSchemas();
   const paths: Record<string, Record<string, Operation>> = {};
@@ -143,26 +71,34 @@ export function describeApi(
       { ...route, metadata: { ...metadata, rejects } },
       schemas,
       tagsOf(groups, route.id),
+      details,
     );
   }
+  const dryRun = describeDryRun(schemas);
   registerEventSchemas(events, schemas);
   return {
     openapi: '3.1.0',
-    info: { title: 'Biolithic', description: DESCRIPTION, version: '1', contact: {} },
+    info: { title: 'Biolithic', description: DESCRIPTION, version: '1', license: { name: 'MIT', identifier: 'MIT' } },
     tags: groups.map(({ name, description }) => ({ name, description })),
-    servers: [],
+    servers: [{ url: '/', description: 'The service that this document came from.' }],
     paths,
     components: {
       securitySchemes: {
         bearer: { type: 'http', scheme: 'bearer', bearerFormat: 'JWT' },
         readKey: { type: 'http', scheme: 'bearer', description: 'A read key from `POST /access-keys`.' },
       },
+      responses: { DryRun: dryRun },
       schemas: schemas.collectComponents(),
     },
   };
 }
 
-function describeOperation(route: ApiRoute, schemas: ApiSchemas, tags: readonly string[]): Operation {
+function describeOperation(
+  route: ApiRoute,
+  schemas: ApiSchemas,
+  tags: readonly string[],
+  details: readonly RefusalDetails[],
+): Operation {
   const { method, path, metadata, access } = route;
   const pathNames = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name]) => name as string);
   const forPeople = access ? ACCESS_WORDS[access.to](access) : 'Open to nobody.';
@@ -184,36 +120,9 @@ function describeOperation(route: ApiRoute, schemas: ApiSchemas, tags: readonly 
     responses: mergeResponses(
       describeSuccessResponses(route, schemas),
       describeOtherResponses(metadata, schemas),
-      describeProblemResponses(toProblemSources(method, pathNames, metadata, access), schemas),
+      describeProblemResponses(toProblemSources(method, pathNames, metadata, access), details, schemas),
     ),
   };
-}
-
-function describeParameters(
-  pathNames: readonly string[],
-  metadata: RouteMetadata,
-  command: Schema | undefined,
-  schemas: ApiSchemas,
-): Parameter[] {
-  const found = pathNames.map((name) => {
-    const { description, ...schema } = command?.properties?.[name] ?? withTermDescription(name, PATH_ID);
-    return defineParameter(name, 'path', schema, metadata.pathIds?.[name] ?? description);
-  });
-  if (metadata.reading) found.push(AS_OF, WAIT_FOR);
-  if (isConditional(metadata)) found.push(IF_NONE_MATCH);
-  if (metadata.listing) {
-    const listing = schemas.schemaFromClass(metadata.listing);
-    for (const [name, { description, ...schema }] of Object.entries(listing.properties ?? {})) {
-      const listed = schema.type === 'array' ? { style: 'form', explode: false } : {};
-      found.push({
-        ...defineParameter(name, 'query', schema, description, listing.required?.includes(name)),
-        ...listed,
-      });
-    }
-  }
-  if (metadata.resumes) found.push(LAST_EVENT_ID);
-  if (metadata.acting) found.push(IDEMPOTENCY_KEY, IF_MATCH, ON_BEHALF_OF, ...(metadata.takesFile ? [] : [DRY_RUN]));
-  return found;
 }
 
 function describeRequestBody(
@@ -223,7 +132,8 @@ function describeRequestBody(
   schemas: ApiSchemas,
 ): Operation['requestBody'] {
   if (metadata.takesFile) {
-    return { required: true, content: { '*/*': { schema: { type: 'string', format: 'binary' } } } };
+    // Without a `type`, as OpenAPI 3.1 has it for raw bytes: a client generated from `string` would not take a Blob.
+    return { required: true, content: { '*/*': { schema: { contentMediaType: 'application/octet-stream' } } } };
   }
   if (!command || !metadata.command) return undefined;
   const properties = Object.fromEntries(
@@ -266,22 +176,15 @@ function mergeResponses(...parts: readonly Answers[]): Answers {
 
 function describeSuccessResponses({ status: succeeded, metadata }: ApiRoute, schemas: ApiSchemas): Answers {
   const { status = succeeded, mediaType = 'application/json' } = metadata.answers ?? {};
-  const schema = metadata.answers
-    ? responseSchemaOf(metadata.answers, schemas)
-    : metadata.acting
-      ? schemas.registerClass(Acknowledgement)
-      : {};
   const headers = isConditional(metadata)
     ? READ_HEADERS
     : metadata.reading || metadata.acting
       ? POSITION_HEADERS
       : undefined;
-  const foretold =
-    metadata.acting && !metadata.takesFile ? { [DRY_RUN_TYPE]: { schema: schemas.registerClass(DryRun) } } : {};
   const answer = {
     description: metadata.summary ?? 'Done.',
     ...(headers ? { headers } : {}),
-    content: { [mediaType]: { schema }, ...foretold },
+    content: { [mediaType]: { schema: successSchemaOf(metadata, schemas) } },
   };
   return {
     [status]: answer,
@@ -289,10 +192,23 @@ function describeSuccessResponses({ status: succeeded, metadata }: ApiRoute, sch
   };
 }
 
-/** Whether a read supports If-None-Match. Files and streams do not. */
-const isConditional = ({ reading, answers }: RouteMetadata): boolean =>
-  reading === true &&
-  [undefined, 'application/atom+xml', 'text/calendar', 'text/markdown', 'text/plain'].includes(answers?.mediaType);
+function successSchemaOf({ answers, acting, creates }: RouteMetadata, schemas: ApiSchemas): Schema {
+  if (creates) {
+    const of = typeof answers?.of === 'function' ? answers.of : Acknowledgement;
+    const { properties, required = [], ...rest } = schemas.schemaFromClass(of);
+    const id = { ...properties?.['id'], description: 'Id of what the command created.' };
+    const name = of === Acknowledgement ? 'CreationAcknowledgement' : of.name;
+    return schemas.registerSchema(name, { ...rest, properties: { ...properties, id }, required: [...required, 'id'] });
+  }
+  if (answers) return responseSchemaOf(answers, schemas);
+  return acting ? schemas.registerClass(Acknowledgement) : {};
+}
+
+const describeDryRun = (schemas: ApiSchemas): ApiAnswer => ({
+  description: 'What a command would do. It comes with status 200, in place of the usual response.',
+  headers: POSITION_HEADERS,
+  content: { [DRY_RUN_TYPE]: { schema: schemas.registerClass(DryRun) } },
+});
 
 function responseSchemaOf({ name, of, as }: ResponseShape, schemas: ApiSchemas): Schema {
   const resolved = schemas.resolveSchema(of);

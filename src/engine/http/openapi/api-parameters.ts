@@ -1,0 +1,135 @@
+// The parameters and response headers of routes, for the OpenAPI document.
+import type { ApiSchemas, Schema } from './api-schemas.ts';
+import { withTermDescription } from './api-terms.ts';
+import type { RouteMetadata } from './metadata.ts';
+
+export type Parameter = ReturnType<typeof defineParameter>;
+
+const PATH_ID = { type: 'string', pattern: '^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$' };
+const POSITION = { type: 'integer', minimum: 0 };
+const defineParameter = (
+  name: string,
+  place: 'query' | 'header' | 'path',
+  schema: Schema,
+  description = '',
+  required = false,
+) => ({
+  name,
+  in: place,
+  required: required || place === 'path',
+  schema,
+  description,
+});
+
+const AS_OF = defineParameter(
+  'asOf',
+  'query',
+  { anyOf: [POSITION, { type: 'string', format: 'date-time' }, { type: 'string', format: 'date' }] },
+  'Read the past: a log position, a time, or the end of a day in the community’s time zone. Default: now.',
+);
+const WAIT_FOR = defineParameter(
+  'waitFor',
+  'query',
+  POSITION,
+  'Wait briefly until the answer reflects this log position.',
+);
+const IF_NONE_MATCH = defineParameter(
+  'If-None-Match',
+  'header',
+  { type: 'string' },
+  'The ETag of an earlier answer. You get 304 if nothing has happened since, unless the answer depends on the time.',
+);
+const IDEMPOTENCY_KEY = defineParameter(
+  'Idempotency-Key',
+  'header',
+  { type: 'string', minLength: 1, maxLength: 255, pattern: '^[\\x21-\\x7e]+$' },
+  'A unique key that you choose for each command. Reuse it when you resend the command.',
+  true,
+);
+const IF_MATCH = defineParameter(
+  'If-Match',
+  'header',
+  { type: 'string' },
+  'The ETag of your last read. The command is refused if its subject has changed since. Weak tags, lists and * are accepted.',
+);
+const LAST_EVENT_ID = defineParameter(
+  'Last-Event-ID',
+  'header',
+  POSITION,
+  'Id of the last event received. The feed resumes after it.',
+);
+const ON_BEHALF_OF = defineParameter(
+  'Biolithic-On-Behalf-Of',
+  'header',
+  { type: 'string', format: 'uuid' },
+  'Id of the party you are acting for.',
+);
+const DRY_RUN = {
+  ...defineParameter(
+    'Biolithic-Dry-Run',
+    'header',
+    { type: 'string', enum: ['true', 'false', '?1', '?0'] },
+    'Set to `true` to see what the command would do, without doing it. You then get a `DryRun` instead of the usual response.',
+  ),
+  // OpenAPI cannot say that a header changes the response. If routes listed both, generated clients would have to
+  // tell the two apart after every command.
+  'x-response': { $ref: '#/components/responses/DryRun' },
+};
+const DRY_UPLOAD = defineParameter(
+  DRY_RUN.name,
+  'header',
+  DRY_RUN.schema,
+  'Set to `true` to check the file without recording anything.',
+);
+
+/** The parameters that many routes take, by their name in the document's components. */
+export const SHARED_PARAMETERS: Readonly<Record<string, Parameter>> = {
+  AsOf: AS_OF,
+  WaitFor: WAIT_FOR,
+  IfNoneMatch: IF_NONE_MATCH,
+  IdempotencyKey: IDEMPOTENCY_KEY,
+  IfMatch: IF_MATCH,
+  OnBehalfOf: ON_BEHALF_OF,
+  DryRun: DRY_RUN,
+};
+
+export const POSITION_HEADERS = {
+  'Biolithic-Position': { schema: POSITION, description: 'The log position this answer reflects.' },
+};
+export const READ_HEADERS = {
+  ...POSITION_HEADERS,
+  ETag: { schema: { type: 'string' }, description: 'The position in quotes.' },
+};
+
+/** Whether a read supports If-None-Match. Files and streams do not. */
+export const isConditional = ({ reading, answers }: RouteMetadata): boolean =>
+  reading === true &&
+  [undefined, 'application/atom+xml', 'text/calendar', 'text/markdown', 'text/plain'].includes(answers?.mediaType);
+
+export function describeParameters(
+  pathNames: readonly string[],
+  metadata: RouteMetadata,
+  command: Schema | undefined,
+  schemas: ApiSchemas,
+): Parameter[] {
+  const found = pathNames.map((name) => {
+    const { description, ...schema } = command?.properties?.[name] ?? withTermDescription(name, PATH_ID);
+    return defineParameter(name, 'path', schema, metadata.pathIds?.[name] ?? description);
+  });
+  if (metadata.reading) found.push(AS_OF, WAIT_FOR);
+  if (isConditional(metadata)) found.push(IF_NONE_MATCH);
+  if (metadata.listing) {
+    const listing = schemas.schemaFromClass(metadata.listing);
+    for (const [name, { description, ...schema }] of Object.entries(listing.properties ?? {})) {
+      const listed = schema.type === 'array' ? { style: 'form', explode: false } : {};
+      found.push({
+        ...defineParameter(name, 'query', schema, description, listing.required?.includes(name)),
+        ...listed,
+      });
+    }
+  }
+  if (metadata.resumes) found.push(LAST_EVENT_ID);
+  if (metadata.acting) found.push(IDEMPOTENCY_KEY, IF_MATCH, ON_BEHALF_OF, ...(metadata.takesFile ? [] : [DRY_RUN]));
+  if (metadata.triesFile) found.push(DRY_UPLOAD);
+  return found;
+}

@@ -1,0 +1,37 @@
+// Moves the parameters and refusals that many routes repeat into the document's components. That halves the document,
+// and the types that are generated from it.
+import { isDeepStrictEqual } from 'node:util';
+import { SHARED_PARAMETERS, type Parameter } from './api-parameters.ts';
+import { sharedNameOf } from './api-problems.ts';
+import type { ApiAnswer, OpenApi } from './openapi.ts';
+
+const mapValues = <From, To>(record: Readonly<Record<string, From>>, map: (value: From, key: string) => To) =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]));
+
+export function withSharedParts(api: OpenApi): object {
+  const parameters: Record<string, Parameter> = {};
+  const responses: Record<string, ApiAnswer> = { ...api.components.responses };
+
+  function shareParameter(parameter: Parameter): object {
+    const [name] = Object.entries(SHARED_PARAMETERS).find(([, shared]) => isDeepStrictEqual(shared, parameter)) ?? [];
+    if (name === undefined) return parameter;
+    parameters[name] = parameter;
+    return { $ref: `#/components/parameters/${name}` };
+  }
+
+  function shareResponse(response: ApiAnswer, status: string): object {
+    const name = sharedNameOf(status, response);
+    if (name === undefined) return response;
+    responses[name] ??= response;
+    return isDeepStrictEqual(responses[name], response) ? { $ref: `#/components/responses/${name}` } : response;
+  }
+
+  const paths = mapValues(api.paths, (operations) =>
+    mapValues(operations, (operation) => ({
+      ...operation,
+      parameters: operation.parameters.map(shareParameter),
+      responses: mapValues(operation.responses, shareResponse),
+    })),
+  );
+  return { ...api, paths, components: { ...api.components, parameters, responses } };
+}
