@@ -1,0 +1,94 @@
+// What standard tools make of the OpenAPI document: a linter, and a client generated from the running service.
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { createConfig, lintFromString } from '@redocly/openapi-core';
+import openapiTS, { astToString } from 'openapi-typescript';
+import ts from 'typescript';
+import { instantOf } from '#kernel';
+import { startTestService, type ServiceHere } from '../support/service.ts';
+import { temporaryDirectory } from '../support/temporary.ts';
+
+const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
+const TOUR = pathOf('./tour.ts');
+
+let service: ServiceHere;
+let document: string;
+const generated = temporaryDirectory();
+beforeAll(async () => {
+  service = await startTestService({ argv: ['--clock', 'simulated'] });
+  document = await (await fetch(`${service.url}/openapi.json`)).text();
+});
+afterAll(async () => {
+  generated.remove();
+  await service?.close();
+});
+
+test('Redocly’s recommended rules find no error, and only warnings that we know of', async () => {
+  const problems = await lintFromString({ source: document, config: await createConfig({ extends: ['recommended'] }) });
+  const isKnown = ({ severity, ruleId, message }: (typeof problems)[number]): boolean =>
+    severity === 'warn' &&
+    // `plans` is never an incident's id, and routes do not change.
+    ((ruleId === 'no-ambiguous-paths' && message.includes('`/incidents/plans/{site}`')) ||
+      // `EventType` is a list for people to read. Only an extension refers to `DryRun`, to keep it out of success types.
+      (ruleId === 'no-unused-components' && /"(EventType|DryRun)"/.test(message)));
+  const unknown = problems.filter((problem) => !isKnown(problem));
+  expect(unknown.map(({ message, location }) => `${location[0]?.pointer}: ${message}`)).toEqual([]);
+});
+
+test('the tour compiles against a generated client, and mistakes do not', async () => {
+  const directory = generated.path;
+  writeFileSync(join(directory, 'biolithic.d.ts'), astToString(await openapiTS(document)));
+  const compilerOptions = { rootDirs: [pathOf('.'), directory], typeRoots: [pathOf('../../node_modules/@types')] };
+  const config = {
+    extends: pathOf('../../tsconfig.json'),
+    // Not skipping `.d.ts` files checks the generated one too.
+    compilerOptions: { ...compilerOptions, rootDir: '/', types: ['node'], lib: ['esnext', 'dom'], skipLibCheck: false },
+    include: [TOUR, pathOf('./mistakes.ts')],
+    exclude: [],
+  };
+  writeFileSync(join(directory, 'tsconfig.json'), JSON.stringify(config));
+  const tsc = pathOf('../../node_modules/typescript-native/bin/tsc');
+  const complaints = await new Promise((resolve) =>
+    execFile(process.execPath, [tsc, '--project', directory], (error, stdout) => resolve(stdout || error?.message)),
+  );
+  expect(complaints).toBeUndefined();
+});
+
+test('the tour never overrules the type checker', () => {
+  const text = readFileSync(TOUR, 'utf8');
+  const { AnyKeyword, AsExpression, NonNullExpression, TypeAssertionExpression } = ts.SyntaxKind;
+  const overruling = new Set([AnyKeyword, AsExpression, NonNullExpression, TypeAssertionExpression]);
+  const find = (node: ts.Node): string[] =>
+    overruling.has(node.kind) ? [node.getText()] : node.getChildren().flatMap(find);
+  expect(find(ts.createSourceFile(TOUR, text, ts.ScriptTarget.Latest, true))).toEqual([]);
+  expect(text).not.toContain('@ts-');
+});
+
+test('the tour votes a protocol in, has a siphon attempt refused, and charts a year’s stock', async () => {
+  const env = { URL: service.url, TOKEN: await service.founderToken() };
+  const tour = spawn(process.execPath, [TOUR], { env, stdio: ['ignore', 'pipe', 'inherit'], timeout: 120_000 });
+  const ended = once(tour, 'exit');
+  const lines: string[] = [];
+  for await (const line of createInterface({ input: tour.stdout })) {
+    lines.push(line);
+    if (line === 'Everybody has voted.') await service.passTime(instantOf(service.service.stores.clock.now() + 10_000));
+  }
+  expect(lines.map((line) => line.replace(/^\d{4}-\d\d-\d\d/, 'month'))).toEqual([
+    'Everybody has voted.',
+    'Would be refused: DeniedByProtocol',
+    'Refused by: waste-sovereignty',
+    'Recorded: SabotageReported',
+    'On record: Meridian',
+    "Now: [ 'waste-sovereignty' ] [ '120' ]",
+    'Before: [] []',
+    ...Array.from({ length: 11 }, () => 'month  0 kg'),
+    'month ████████████ 120 kg',
+    'Registered: 120 copper',
+  ]);
+  expect(await ended).toEqual([0, null]);
+});
