@@ -109,8 +109,10 @@ export class SchemaConverter {
         return [type === 'boolean' ? { type } : { type, enum: group.map((one) => one['const']) }];
       },
     );
-    const [only, ...others] = choices;
-    return only && others.length === 0 ? only : { anyOf: choices };
+    // Template literal types all become plain strings.
+    const distinct = [...new Map(choices.map((one) => [JSON.stringify(one), one])).values()];
+    const [only, ...others] = distinct;
+    return only && others.length === 0 ? only : { anyOf: distinct };
   }
 
   private convertObject(type: ts.Type): Schema {

@@ -26,6 +26,12 @@ for (const clause of protocols?.rows[0]?.clauses ?? []) {
   // @ts-expect-error only some kinds of clause have parties
   else console.log(clause.parties);
 }
+const { data: record } = await api.GET('/record');
+for (const entry of record?.rows ?? []) {
+  if (entry.type === 'custody.lot-registered.v1') console.log(entry.data.quantity.amount);
+  // @ts-expect-error only some types of event have a quantity
+  else console.log(entry.data.quantity);
+}
 
 const { data: ballot, error } = await api.PUT('/proposals/{proposal}/ballot', { params, body: { choice: 'yes' } });
 // @ts-expect-error a ballot creates nothing, so its id may be absent

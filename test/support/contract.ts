@@ -73,7 +73,8 @@ export class Contract {
     this.onSuccess = onSuccess;
     this.schemas = document.components.schemas;
     this.dryRun = document.components.responses['DryRun'];
-    this.ajv.addSchema({ $id: 'api', components: closed(document.components) });
+    // The record's entries are left to the event checker.
+    this.ajv.addSchema({ $id: 'api', components: closed({ schemas: { ...this.schemas, RecordEntry: {} } }) });
     this.events = new EventChecker(document);
     this.routes = routesOf(document);
     // Of two routes that fit a path, the one with fewer parameters is meant.
@@ -196,7 +197,9 @@ export class Contract {
     if (schema['$ref'] === '#/components/schemas/FeedEvent') return this.events.faultsOf(value);
     const validate = this.validators.get(key) ?? this.compiled(schema);
     this.validators.set(key, validate);
-    if (validate(value)) return [];
+    const isRecord = schema['$ref'] === '#/components/schemas/RecordEntryPage';
+    if (validate(value))
+      return isRecord ? (value as { rows: unknown[] }).rows.flatMap((row) => this.events.faultsOf(row)) : [];
     return (validate.errors ?? []).map(
       ({ instancePath, message, params }) =>
         `${instancePath.replaceAll(/\d+/g, 'n')} ${message} ${JSON.stringify(params)}`,

@@ -288,18 +288,15 @@ test('every property of an answer is documented, except event data and what othe
   const components = Object.entries(contract.schemas).flatMap(([name, schema]) => [...openIn(schema, name)]);
   expect([...answers, ...components].toSorted()).toEqual([
     'AcknowledgedEvent data',
+    'EpcisDocument @context',
+    'EpcisDocument epcisBody',
     'ForetoldEvent data',
     'ForetoldRefusal details',
-    'GET /lots/{lot}/epcis 200 @context',
-    'GET /lots/{lot}/epcis 200 epcisBody',
-    'GET /my-page/data 200 entries data',
-    'GET /network/gate 200 lots refusal details',
-    'GET /openapi.json 200',
-    'GET /parties/{party}/epcis 200 @context',
-    'GET /parties/{party}/epcis 200 epcisBody',
-    'GET /record 200 rows data',
-    'POST /adoption/matches 200 draft',
+    'GateCheck lots refusal details',
+    'OpenApiDocument',
+    'OwnData entries data',
     'Problem details',
+    'ProtocolMatch draft',
     'StatedProtocolFile record',
   ]);
 });

@@ -107,7 +107,7 @@ export { callerOf, Viewing, type Identity } from './auth/caller.ts';
 export { CallerStanding, LogDisclosures, Renewals } from './auth/standing.ts';
 export { momentOf } from './requests/moment.ts';
 export type { Schema } from './openapi/api-schemas.ts';
-export { PUBLISHED_EVENT } from './feed/events.controller.ts';
+export { FEED_EVENT } from './feed/events.controller.ts';
 export { withTotal } from './responses/totals.ts';
 export { edgeRejections } from './problems/rejections.ts';
 export { ApiSchemas, type Schema as JsonSchema } from './openapi/api-schemas.ts';

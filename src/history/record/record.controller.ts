@@ -9,7 +9,7 @@ import {
   LogReader,
   Paging,
   Public,
-  PUBLISHED_EVENT,
+  FEED_EVENT,
   Reading,
   Rejects,
   Viewing,
@@ -71,7 +71,7 @@ export class RecordController {
     'The events you may see, newest first. Sign-ins, tokens, mail and the service’s own bookkeeping are left ' +
       'out; `/events` has them.',
   )
-  @Answers('RecordEntry', PUBLISHED_EVENT, 'page')
+  @Answers('RecordEntry', FEED_EVENT, 'page')
   @Rejects('InvalidCursor')
   async list(@Reading() at: Reading, @Listing(RecordFilter) filter: RecordFilter, @Viewing() viewer: Viewer) {
     const { about, by, from, to, cursor, limit = PAGE } = filter;

@@ -313,10 +313,7 @@ export async function openToyService({
         },
       }),
     },
-    document: new ApiDocument(
-      () => (edge as Edge).app,
-      () => ({ types: [], definitions: {} }),
-    ),
+    document: new ApiDocument(() => ({ app: (edge as Edge).app, events: { types: [], definitions: {} } })),
     limit: new RateLimit(rateLimit),
     evidenceLimit: new EvidenceLimit(1024),
     publicUrl: { url: 'http://toy.example' },

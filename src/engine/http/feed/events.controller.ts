@@ -85,7 +85,7 @@ export const PUBLISHED_EVENT = {
 };
 
 /** The union of all event types, which openapi/api-events.ts registers. */
-const FEED_EVENT = { $ref: '#/components/schemas/FeedEvent' };
+export const FEED_EVENT = { $ref: '#/components/schemas/FeedEvent' };
 
 /** The most log positions to scan for one page of `GET /events`. */
 const MOST_SCANNED = 50_000;

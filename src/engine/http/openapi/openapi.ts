@@ -53,25 +53,31 @@ const DESCRIPTION =
   'Governance and custody for communities that reclaim waste and mean to keep it. ' +
   'Refusals are problem details (RFC 9457) with a name and the rule they rest on.';
 
-/** The rejections that a global guard adds to a route, given its path. */
-export type RejectionsByPath = (path: string) => readonly string[];
+export interface ApiSources {
+  readonly app: INestApplication;
+  readonly events: ApiEvents;
+  readonly groups?: readonly ApiGroup[];
+  /** The rejections that a global guard adds to a route, given its path. */
+  readonly rejectionsByPath?: (path: string) => readonly string[];
+  readonly refusalDetails?: readonly RefusalDetails[];
+}
 
-export function describeApi(
-  app: INestApplication,
-  events: ApiEvents,
-  byPath: RejectionsByPath,
-  groups: readonly ApiGroup[],
-  details: readonly RefusalDetails[],
-) {
+export function describeApi({
+  app,
+  events,
+  groups = [],
+  rejectionsByPath = () => [],
+  refusalDetails = [],
+}: ApiSources) {
   const schemas = new ApiSchemas();
   const paths: Record<string, Record<string, Operation>> = {};
   for (const { metadata, ...route } of listApiRoutes(app)) {
-    const rejects = [...(metadata.rejects ?? []), ...byPath(route.path)];
+    const rejects = [...(metadata.rejects ?? []), ...rejectionsByPath(route.path)];
     (paths[route.path] ??= {})[route.method] = describeOperation(
       { ...route, metadata: { ...metadata, rejects } },
       schemas,
       tagsOf(groups, route.id),
-      details,
+      refusalDetails,
     );
   }
   const dryRun = describeDryRun(schemas);
