@@ -1,7 +1,7 @@
 // What a user would pick instead: Emmett on SQLite behind Fastify, run as a process of its own.
 //   node emmett.mjs MODE serve DIRECTORY            prints its port; POST /ballots, GET /visible?ballot=B
 //   node emmett.mjs MODE rebuild DIRECTORY EVENTS   appends, then projects all of them anew; prints {events, seconds}
-// MODE is 'as-it-comes' or 'tuned': the best that could be made of it.
+// MODE is 'as-it-comes' or 'tuned': one connection, an inline projection when serving, and large batches when rebuilding.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -48,16 +48,6 @@ async function surely(work) {
   }
 }
 
-const store = getSQLiteEventStore({ fileName, pool: serialised, schema: { autoMigration: 'CreateOrUpdate' } });
-await surely(() => store.schema.migrate());
-
-/** As it comes, it takes a hundred events at a time and rests after each hundred. */
-async function project(options) {
-  const consumer = store.consumer(tuned ? { pulling: { batchSize: 5_000, pullingFrequencyInMs: 1 } } : {});
-  consumer.processor({ processorId: 'ballots', projection: ballots, ...options });
-  await consumer.start();
-}
-
 const quote = (text) => `'${text.replaceAll("'", "''")}'`;
 const table = 'CREATE TABLE IF NOT EXISTS ballots (ballot TEXT PRIMARY KEY, choice TEXT NOT NULL)';
 const ballots = sqliteRawSQLProjection({
@@ -67,17 +57,42 @@ const ballots = sqliteRawSQLProjection({
 });
 await surely(() => serialised.withConnection((connection) => connection.command(table)));
 
+// The comparison is fair only if Emmett, too, syncs every commit to disk.
+const FULL = 2;
+const { synchronous } = await surely(() =>
+  serialised.withConnection((connection) => connection.querySingle('PRAGMA synchronous')),
+);
+if (synchronous !== FULL) throw new Error(`Emmett's commits are not durable: synchronous is ${synchronous}`);
+
+const isInline = tuned && task === 'serve';
+const store = getSQLiteEventStore({
+  fileName,
+  pool: serialised,
+  projections: isInline ? [{ type: 'inline', projection: ballots }] : [],
+  schema: { autoMigration: 'CreateOrUpdate' },
+});
+await surely(() => store.schema.migrate());
+
+/** As it comes, it takes a hundred events at a time and rests after each hundred. */
+async function project(options) {
+  const consumer = store.consumer(tuned ? { pulling: { batchSize: 5_000, pullingFrequencyInMs: 1 } } : {});
+  consumer.processor({ processorId: 'ballots', projection: ballots, ...options });
+  await consumer.start();
+}
+
+/** The consumer ends silently when a write fails, so it is started again. */
+async function keepProjecting() {
+  for (;;)
+    await project({ startFrom: 'CURRENT' }).then(
+      () => sleep(1),
+      () => sleep(1),
+    );
+}
+
 if (task === 'serve') {
   // Fastify from the product's own dependencies: the same version on both sides.
   const { fastify } = createRequire(new URL('../../../package.json', import.meta.url))('fastify');
-  void (async () => {
-    // It ends in silence where a write has failed.
-    for (;;)
-      await project({ startFrom: 'CURRENT' }).then(
-        () => sleep(1),
-        () => sleep(1),
-      );
-  })();
+  if (!isInline) void keepProjecting();
   const app = fastify({ logger: false });
   app.post('/ballots', async (request, reply) => {
     const { proposal, voter, choice } = request.body;
