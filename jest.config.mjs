@@ -12,7 +12,6 @@ export default {
   injectGlobals: false,
   cacheDirectory: '<rootDir>/node_modules/.cache/jest',
   testMatch: ['<rootDir>/test/**/*.test.ts'],
-  testPathIgnorePatterns: ['/node_modules/', '<rootDir>/test/bench/'],
   transform: { '^.+\\.tsx?$': ['@swc/jest', { ...swc, swcrc: false, sourceMaps: 'inline' }] },
   // For what hangs, and nothing else: machines that run this may be busy with other things.
   testTimeout: 300_000,

@@ -13,7 +13,7 @@ import { smtpServer } from '../support/smtp-server.ts';
 import { done } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
-import { stated, type BenchOptions, type Emit } from './harness.ts';
+import { stated, type Emit } from './harness.ts';
 import { configOf, newDirectory, startProduct } from './product.ts';
 
 /** Each is owed a letter about a vote. Half of these letters may go out before the last alarm. */
@@ -60,7 +60,7 @@ async function addMembers(data: string): Promise<void> {
 }
 
 /** The receiver is a webhook, because push messages cannot go to loopback. The first alarm also loads the libraries. */
-export async function firstAlert(_: BenchOptions, emit: Emit): Promise<void> {
+export async function firstAlert(emit: Emit): Promise<void> {
   const data = newDirectory();
   const founded = await foundTown(data);
   await addMembers(data);
@@ -92,6 +92,8 @@ export async function firstAlert(_: BenchOptions, emit: Emit): Promise<void> {
   await mail.close();
   siren.close();
   if (times.length === 0) throw new Error('the letters were gone before the first alert');
-  const name = 'alarm to its first alert while a thousand letters wait, slowest';
-  emit(stated(name, 'ms', Math.max(...times), times.length, ['at most', 1_000]));
+  emit(
+    stated('defence/first-alert', 'ms', Math.max(...times), times.length, ['at most', 1_000]),
+    'The slowest alarm, while a thousand letters wait',
+  );
 }

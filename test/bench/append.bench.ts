@@ -132,6 +132,7 @@ export const bench: Bench = {
         against: 'same statements, same groups, directly',
         bound: ['at least', 0.4],
       }),
+      'Appending locally, against plain SQL',
     );
 
     const server = eventStoreDb === undefined ? await SpawnedServer.start() : undefined;
@@ -179,6 +180,7 @@ export const bench: Bench = {
             against: `driver directly, one call per append, ${which}`,
             bound: ['at least', 0.8],
           }),
+          'Appending to EventStoreDB, against its driver',
         );
         emit(
           compared({
@@ -243,6 +245,7 @@ export const bench: Bench = {
           against: `bare subscribeToAll, ${which}`,
           bound: ['at least', 0.8],
         }),
+        'Following EventStoreDB, against its driver',
       );
     } finally {
       await client.dispose();

@@ -15,6 +15,11 @@ import { BUSIEST, memberOf, seeded } from './history.ts';
 import { filledStore } from './product.ts';
 
 const MEMBERS = 2_000;
+const HEADLINES: Readonly<Record<string, string>> = {
+  lot: 'A lot in the past, against now',
+  'busiest-holder': 'The busiest holder’s lots in the past, against now',
+  balances: 'Balances in the past, against now',
+};
 const BATCH = 25;
 const FIRST_PAGE = 50;
 
@@ -148,6 +153,7 @@ class Asking {
     const took = inTurns(pairs, this.present, batch);
     this.emit(
       compared({ name: `asof/${name}`, unit, ...took, against: 'the same read live', ...(bound ? { bound } : {}) }),
+      HEADLINES[name],
     );
   }
 }

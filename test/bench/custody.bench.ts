@@ -29,6 +29,7 @@ async function handovers(trial: Run, bare: Running): Promise<void> {
       against: 'bare Nest + Fastify routes',
       bound: ['at least', 0.4],
     }),
+    'Handovers, against bare routes',
   );
 }
 
@@ -50,6 +51,7 @@ async function runs(trial: Run): Promise<void> {
   for (const [n, ours] of Object.entries(took)) {
     trial.emit(
       compared({ name: `custody/run-${n}`, unit: 'ms', ours, theirs: took[1] ?? [], against: 'a run over one lot' }),
+      n === '100' ? 'A run over 100 lots, against one' : undefined,
     );
   }
 }
@@ -67,7 +69,10 @@ async function trace(trial: Run): Promise<void> {
       return ms;
     },
   });
-  trial.emit(stated('custody/trace-1000', 'ms', median(took), trial.rounds, ['at most', 1_000]));
+  trial.emit(
+    stated('custody/trace-1000', 'ms', median(took), trial.rounds, ['at most', 1_000]),
+    'A trace of 1,000 ancestors',
+  );
 }
 
 async function rebuild({ rounds, emit }: Run, events: number): Promise<void> {
@@ -83,6 +88,7 @@ async function rebuild({ rounds, emit }: Run, events: number): Promise<void> {
       against: 'reading, parsing and one plain INSERT per row',
       bound: ['at least', 0.4],
     }),
+    'Rebuilding the view, against plain inserts',
   );
 }
 

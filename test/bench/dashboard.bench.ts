@@ -1,43 +1,20 @@
-// What the dashboard costs: its page as the log grows and on a slow phone, a year's series, and its sums on every handover.
-// `dashboard/page`, `dashboard/series`, `dashboard/phone` and `dashboard/handovers` run one part.
-import { cpSync, existsSync, renameSync } from 'node:fs';
-import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { addDays, dayOf, divideIntoSteps, stepAround } from '#kernel';
-import { findChromium, startChromium } from '../support/chromium.ts';
-import { createHandoverPlayer, newLots, representedParty, viewsCaughtUp, type Trial } from './handovers.ts';
-import { compared, interleaved, type Bench, type BenchOptions, type Figure } from './harness.ts';
-import { memberOf, TIME_ZONE } from './history.ts';
-import { copyOf, cpuSecondsOf, filledStore, servingSecondsOf, startProduct, Voters } from './product.ts';
+// What the dashboard costs: its page as the log grows and on a slow phone, and a year's series.
+import { divideIntoSteps, stepAround } from '#kernel';
+import { viewsCaughtUp, type Trial } from './handovers.ts';
+import { compared, interleaved, type Bench, type BenchOptions, type Emit, type Figure } from './harness.ts';
+import { copyOf, servingSecondsOf, startProduct, Voters } from './product.ts';
 import { Reader, type Asked } from './reader.ts';
-import { readableAfter } from './slow-phone.ts';
-import { DAYS, MEMBERS, yearOf } from './year.ts';
+import { measureOnSlowPhone } from './slow-phone.ts';
+import { prepareStore, TODAY } from './stores.ts';
+import { MEMBERS } from './year.ts';
 
 const FEW = 10_000;
-const TODAY = dayOf(Date.now(), TIME_ZONE);
 /** The last twelve months. It must name the protocol that was enacted last. */
 const DASHBOARD: Asked = ['/dashboard', 'Material 3 stays here'];
 const OLD_TODAY: Asked = ['/', 'href="/my-page"'];
 
 interface Site extends Trial {
   readonly reader: Reader;
-}
-
-function fillYear(events: number): Promise<string> {
-  const foundedAt = Date.parse(`${addDays(TODAY, -DAYS)}T12:00:00Z`);
-  const size = { members: MEMBERS, open: 0, events: 0, foundedAt };
-  return filledStore(size, (sealedText) => yearOf(events, foundedAt, sealedText));
-}
-
-/** The large store. If it is kept, later runs on the same day need not fill it or build its views again. */
-async function prepareYear(events: number, keep: string | undefined): Promise<string> {
-  if (keep === undefined) return fillYear(events);
-  const kept = join(keep, `dashboard-${events}-${TODAY}`);
-  if (!existsSync(kept)) {
-    cpSync(await fillYear(events), `${kept}.part`, { recursive: true });
-    renameSync(`${kept}.part`, kept);
-  }
-  return kept;
 }
 
 async function open(data: string, root?: string): Promise<Site> {
@@ -91,119 +68,44 @@ async function compareSeries(name: string, site: Site, rounds: number): Promise<
   return compared({ name, unit: 'ms', ...took, against, bound: ['at most', 0.1] });
 }
 
-async function compareOnSlowPhone(baseline: string, { quick }: BenchOptions): Promise<Figure> {
-  const chromium = findChromium();
-  if (chromium === undefined) throw new Error('Install Chromium to measure pages on a slow phone.');
-  const data = await fillYear(FEW);
-  const older = await open(copyOf(data), baseline);
-  const [ours, browser] = [await open(data), await startChromium(chromium)];
-  const waitFor =
-    (page: Asked, { service, reader }: Site) =>
-    async () => {
-      await reader.ask(page, 'text/html');
-      return readableAfter(browser, `http://127.0.0.1:${service.port}${page[0]}`, reader.cookie);
-    };
-  const contenders = { ours: waitFor(DASHBOARD, ours), theirs: waitFor(OLD_TODAY, older) };
-  await interleaved(1, contenders);
-  const waits = await interleaved(quick ? 5 : 15, contenders);
-  await Promise.all([browser.close(), ours.service.stop(), older.service.stop()]);
-  return compared({
-    name: 'dashboard/phone',
-    unit: 'ms',
-    ...waits,
-    against: 'the baseline’s Today',
-    bound: ['at most', 1],
-  });
+async function onSlowPhone({ quick, baseline }: BenchOptions, emit: Emit): Promise<void> {
+  const data = await prepareStore('year', FEW);
+  const older = baseline === undefined ? undefined : await open(copyOf(data), baseline);
+  const ours = await open(data);
+  await measureOnSlowPhone(
+    [
+      {
+        name: 'dashboard/phone',
+        title: 'The dashboard',
+        ours: [ours, DASHBOARD],
+        baseline: older && [older, OLD_TODAY],
+      },
+    ],
+    quick ? 3 : 15,
+    emit,
+  );
+  await Promise.all([ours.service.stop(), older?.service.stop()]);
 }
 
-/** Every handover is a sale to an outside party or back, because only those change the dashboard's sums. */
-async function compareHandovers(previous: string, { quick }: BenchOptions): Promise<Figure> {
-  const data = await filledStore({ members: 10, open: 0, events: 0 });
-  // Before the store is copied: this makes the key that signs tokens.
-  const voters = await Voters.of(data, 2);
-  const services = [await startProduct(copyOf(data), { root: previous }), await startProduct(data)] as const;
-  async function prepare(trial: Trial) {
-    const buyer = await representedParty(trial, 'external', 1);
-    const lots = await newLots(trial, quick ? 300 : 1_000, memberOf(0), memberOf(0));
-    const handOver = createHandoverPlayer(trial, lots, [memberOf(0), buyer], 'ownership-and-custody');
-    return async (): Promise<number> => {
-      const before = cpuSecondsOf(trial.service.pid);
-      for (const _ of ['there', 'back']) await handOver(trial.service);
-      // The views that nobody waits for commit a moment later.
-      await sleep(300);
-      return ((cpuSecondsOf(trial.service.pid) - before) * 1000) / (lots.length * 2);
-    };
+async function compareSizes(options: BenchOptions, emit: Emit): Promise<void> {
+  const { quick, parts, keep } = options;
+  const many = await open(await prepareStore('year', quick ? 100_000 : 1_000_000, keep));
+  const few = await open(await prepareStore('year', FEW));
+  if (parts.includes('page'))
+    emit(await comparePages(few, many, options), 'The page on a long log, against a short one');
+  if (parts.includes('series')) {
+    emit(await compareSeries('dashboard/series', few, quick ? 5 : 25), 'A year’s series, against 52 reads of /totals');
+    // `/totals` counts every blocked offer, so a round takes seconds here.
+    emit(await compareSeries('dashboard/series-large', many, 3), 'The same on a long log');
   }
-  const contenders = {
-    theirs: await prepare({ service: services[0], voters }),
-    ours: await prepare({ service: services[1], voters }),
-  };
-  await interleaved(quick ? 1 : 2, contenders);
-  const cost = await interleaved(quick ? 3 : 10, contenders);
-  await Promise.all(services.map((service) => service.stop()));
-  return compared({
-    name: 'dashboard/handovers',
-    unit: 'ms CPU',
-    ...cost,
-    against: 'the previous build',
-    bound: ['at most', 1.05],
-  });
-}
-
-async function* measure(options: BenchOptions): AsyncGenerator<Figure> {
-  const { quick, part, baseline, previous, keep } = options;
-  const isAsked = (name: string): boolean => part?.split(',').includes(name) ?? true;
-  if (isAsked('page') || isAsked('series')) {
-    const many = await open(await prepareYear(quick ? 100_000 : 1_000_000, keep));
-    const few = await open(await fillYear(FEW));
-    if (isAsked('page')) yield await comparePages(few, many, options);
-    if (isAsked('series')) {
-      yield await compareSeries('dashboard/series', few, 25);
-      // `/totals` counts every blocked offer, so a round takes seconds here.
-      yield await compareSeries('dashboard/series-large', many, 3);
-    }
-    await Promise.all([few.service.stop(), many.service.stop()]);
-  }
-  if (isAsked('phone')) {
-    if (baseline === undefined) console.error('The slow phone was left out: it needs --baseline DIRECTORY.');
-    else yield await compareOnSlowPhone(baseline, options);
-  }
-  if (isAsked('handovers')) {
-    if (previous === undefined) console.error('Handovers were left out: they need --previous DIRECTORY.');
-    else yield await compareHandovers(previous, options);
-  }
-}
-
-const toRow = ({ name, unit, value, against, ratio, toReach, reached }: Figure): string[] => [
-  name,
-  `${value} ${unit}`,
-  `${against?.value} for ${against?.name}`,
-  String(ratio),
-  `${toReach}${reached ? '' : ', missed'}`,
-];
-
-function formatTable(figures: readonly Figure[]): string {
-  const rows = [['Figure', 'Measured', 'Against', 'Ratio', 'Target'], ...figures.map(toRow)];
-  const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  return rows
-    .map((row) =>
-      row
-        .map((cell, column) => cell.padEnd(widthOf(column)))
-        .join('  ')
-        .trimEnd(),
-    )
-    .join('\n');
+  await Promise.all([few.service.stop(), many.service.stop()]);
 }
 
 export const bench: Bench = {
   name: 'dashboard',
+  parts: ['page', 'series', 'phone'],
   async run(options, emit) {
-    const figures: Figure[] = [];
-    for await (const figure of measure(options)) {
-      emit(figure);
-      figures.push(figure);
-    }
-    // Standard output has only the JSON lines.
-    if (figures.length > 0) console.error(`\n${formatTable(figures)}`);
+    if (options.parts.some((part) => part !== 'phone')) await compareSizes(options, emit);
+    if (options.parts.includes('phone')) await onSlowPhone(options, emit);
   },
 };

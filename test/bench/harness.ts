@@ -1,4 +1,4 @@
-// Bench harness: contenders in turn, medians, one JSON line per figure.
+// What the benchmarks share: contenders take turns, and a figure is a median over rounds.
 
 /** One figure: `value` of ours, `against` the floor's or peer's in the same run, `ratio` = ours/theirs as `toReach` reads it. */
 export interface Figure {
@@ -19,22 +19,23 @@ export interface Figure {
 export interface BenchOptions {
   /** Fewer and smaller rounds: for a look, not for a claim. */
   readonly quick: boolean;
-  /** What follows the slash in `uploads/media,verify`: how the names of the scenarios to run begin. */
-  readonly part: string | undefined;
+  /** The parts to run: those after the slash in `uploads/media,verify`, or else all. */
+  readonly parts: readonly string[];
   /** Connection string of a real EventStoreDB, where one is given. */
   readonly eventStoreDb: string | undefined;
   /** The directory of another checkout, already built, to compare with. */
   readonly baseline: string | undefined;
-  /** Likewise, of the last commit before a change. */
-  readonly previous: string | undefined;
-  /** A directory in which to keep a large store for later runs. */
+  /** A directory in which to keep the large stores for later runs. */
   readonly keep: string | undefined;
 }
 
-export type Emit = (figure: Figure) => void;
+/** A figure with a headline is a row of the table. The headline says what was measured, and against what. */
+export type Emit = (figure: Figure, headline?: string) => void;
 
 export interface Bench {
   readonly name: string;
+  /** The parts that can be run alone. */
+  readonly parts?: readonly string[];
   run(options: BenchOptions, emit: Emit): Promise<void>;
 }
 
@@ -102,6 +103,12 @@ export function stated(
   bound?: readonly ['at least' | 'at most', number],
 ): Figure {
   return { name, unit, value: rounded(value), against: null, ratio: null, ...bounded(value, bound, unit), n };
+}
+
+/** Repeats the worst of several figures under a name of its own. That has the highest ratio, or else the highest value. */
+export function worstOf(name: string, figures: readonly Figure[]): Figure {
+  const worst = figures.reduce((a, b) => ((b.ratio ?? b.value) > (a.ratio ?? a.value) ? b : a));
+  return { ...worst, name };
 }
 
 function bounded(value: number, bound: readonly ['at least' | 'at most', number] | undefined, unit: string) {

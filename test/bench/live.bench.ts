@@ -65,8 +65,11 @@ export const bench: Bench = {
     const answers = staleness.length;
     const stalest = staleness.reduce((most, one) => Math.max(most, one), 0);
     const against = 'the same without viewers';
-    emit(compared({ name: 'live/votes', unit: 'requests/s', ...rates, against, bound: ['at least', 0.8] }));
-    emit(stated('live/stale-max', 's', stalest / 1000, answers, ['at most', 10]));
+    emit(
+      compared({ name: 'live/votes', unit: 'requests/s', ...rates, against, bound: ['at least', 0.8] }),
+      'Votes with 5,000 viewers, against none',
+    );
+    emit(stated('live/stale-max', 's', stalest / 1000, answers, ['at most', 10]), 'The stalest answer to a viewer');
     emit(stated('live/stale-p50', 's', median(staleness) / 1000, answers));
     emit(stated('live/failures', 'requests', failures, answers + failures, ['at most', 0]));
     emit(stated('live/cpu', 'cores', share, 1));

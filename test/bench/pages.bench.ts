@@ -1,19 +1,20 @@
 // What pages cost the service beside the JSON reads that tell the same, and with a million events behind them against a thousand. CPU of the service's
 // process for each showing, compression of the page included, as browsers ask for it.
-// `pages/cost`, `pages/search` and `pages/phone` run one part. With `--baseline`, the slow phone also loads that build's pages.
-import { findChromium, startChromium } from '../support/chromium.ts';
-import { compared, interleaved, median, stated, type Bench, type Emit } from './harness.ts';
+// With `--baseline`, the slow phone also loads that build's pages.
+import { compared, interleaved, worstOf, type Bench, type BenchOptions, type Emit, type Figure } from './harness.ts';
 import { lotOf, memberOf, openProposal, outsidersLot } from './history.ts';
-import { copyOf, filledStore, load, startProduct, Voters, type Running } from './product.ts';
+import { copyOf, load, startProduct, Voters, type Running } from './product.ts';
 import { Reader, type Asked } from './reader.ts';
-import { readableAfter } from './slow-phone.ts';
+import { measureOnSlowPhone, type PhoneTrial } from './slow-phone.ts';
+import { prepareStore, VILLAGE } from './stores.ts';
 
-const SIZE = { members: 100, open: 10, hasOutsider: true };
 /** So many members vote on each open proposal; the reader is none of them. */
 const VOTING = 60;
 const READER = VOTING;
 
 interface Shown {
+  /** The page's name in the table, if it has a row there. */
+  readonly title?: string;
   readonly page: Asked;
   /** The reads that a program would need to tell what the page tells. */
   readonly reads: readonly Asked[];
@@ -31,26 +32,31 @@ const EMPTY = '"rows":[]';
 
 const PAGES: Readonly<Record<'today' | 'proposal' | 'proposal-whole' | 'proposals' | 'lots' | 'lots-whole', Shown>> = {
   today: {
+    title: 'Today',
     // Only who is signed in has a page of their own.
     page: ['/', 'href="/my-page"'],
     reads: [
       ['/community', '"Bench"'],
       ['/my-page', memberOf(READER)],
-      ['/proposals?state=voting', PROPOSAL],
-      ['/proposals?state=failed&limit=5', 'NotApproved'],
-      ['/emergency-decisions?ratified=false', EMPTY],
-      ['/barriers', EMPTY],
-      ['/rallies', EMPTY],
-      ['/defence-log', '"sabotage":{"rows":[{'],
+      ['/proposals?state=failed&limit=6', 'NotApproved'],
+      ['/proposals?state=deliberation&limit=6', EMPTY],
+      ['/roles', 'steward'],
+      ['/sessions?state=closed&limit=6', EMPTY],
+      ['/stories?limit=6', EMPTY],
+      ['/gatherings?limit=3', EMPTY],
+      ['/deadlines', '"rows"'],
+      ['/live', EMPTY],
     ],
   },
   // Beside its own address alone, and with the comments and the proposer's name, which the page tells too.
   proposal: { page: PROPOSAL_PAGE, reads: [PROPOSAL_READ] },
   'proposal-whole': {
+    title: 'A proposal',
     page: PROPOSAL_PAGE,
     reads: [PROPOSAL_READ, [`/proposals/${PROPOSAL}/comments`, EMPTY], [`/members/${memberOf(1)}`, 'Somebody']],
   },
   proposals: {
+    title: 'Decisions',
     page: ['/proposals', `/proposals/${PROPOSAL}`],
     reads: [
       ['/proposals?state=voting&limit=20', PROPOSAL],
@@ -60,6 +66,7 @@ const PAGES: Readonly<Record<'today' | 'proposal' | 'proposal-whole' | 'proposal
   // Beside lots and sums with bare ids, and with the names of materials, holders and parties, which the page tells too.
   lots: { page: LOTS_PAGE, reads: LOTS_READS },
   'lots-whole': {
+    title: 'Materials',
     page: LOTS_PAGE,
     reads: [...LOTS_READS, ['/materials', 'material-0'], ['/members?limit=25', 'Somebody'], ['/parties', '"rows"']],
   },
@@ -74,8 +81,8 @@ interface Site {
 
 async function started(data: string, events: number, root?: string): Promise<Site> {
   const service = await startProduct(data, root === undefined ? {} : { root });
-  await load(service.port, (await Voters.of(data, VOTING)).next(VOTING * SIZE.open), 200);
-  const [reader, outsider] = [await Reader.of(service, data, READER), await Reader.of(service, data, SIZE.members)];
+  await load(service.port, (await Voters.of(data, VOTING)).next(VOTING * VILLAGE.open), 200);
+  const [reader, outsider] = [await Reader.of(service, data, READER), await Reader.of(service, data, VILLAGE.members)];
   return { service, events, reader, outsider };
 }
 
@@ -89,7 +96,7 @@ interface Run {
 }
 
 async function compareCosts(few: Site, many: Site, { rounds, enough, size, emit }: Run): Promise<void> {
-  for (const [name, { page, reads }] of Object.entries(PAGES)) {
+  for (const [name, { title, page, reads }] of Object.entries(PAGES)) {
     const html =
       ({ reader }: Site) =>
       () =>
@@ -123,6 +130,7 @@ async function compareCosts(few: Site, many: Site, { rounds, enough, size, emit 
         against,
         bound: ['at most', 2],
       }),
+      title && `${title}, against its JSON reads`,
     );
     emit(
       compared({
@@ -153,6 +161,7 @@ const SEARCHES: Readonly<Record<string, (site: Site) => readonly [Reader, Asked]
 };
 
 async function compareSearches(few: Site, many: Site, { rounds, enough, size, emit }: Run): Promise<void> {
+  const figures: Figure[] = [];
   for (const [name, searchOn] of Object.entries(SEARCHES)) {
     const costOn = (site: Site) => () => {
       const [reader, asked] = searchOn(site);
@@ -162,63 +171,59 @@ async function compareSearches(few: Site, many: Site, { rounds, enough, size, em
     await interleaved(1, contenders);
     const cost = await interleaved(rounds, contenders);
     const against = `the same with 10k events behind it; here ${size}`;
-    emit(compared({ name: `pages/search-${name}-growth`, unit: 'ms CPU', ...cost, against, bound: ['at most', 1.5] }));
+    figures.push(
+      compared({ name: `pages/search-${name}-growth`, unit: 'ms CPU', ...cost, against, bound: ['at most', 1.5] }),
+    );
   }
+  for (const figure of figures) emit(figure);
+  emit(worstOf('pages/search-growth', figures), 'The search that grows most, against a short log');
 }
 
-async function onSlowPhone(ours: Site, baseline: Site | undefined, { rounds, emit }: Run): Promise<void> {
-  const chromium = findChromium();
-  if (chromium === undefined) return console.error('Install Chromium to measure pages on a slow phone.');
-  const browser = await startChromium(chromium);
-  for (const name of ['today', 'proposal', 'lots'] as const) {
+/** The log is shorter here, because the baseline has to build views of its own. */
+async function onSlowPhone({ quick, baseline, keep }: BenchOptions, emit: Emit): Promise<void> {
+  const events = 100_000;
+  const data = await prepareStore('village', events, keep);
+  const older = baseline === undefined ? undefined : await started(copyOf(data), events, baseline);
+  const ours = await started(data, events);
+  const titles = [
+    ['today', 'Today'],
+    ['proposal', 'A proposal'],
+    ['lots', 'Materials'],
+  ] as const;
+  const trials = titles.map(([name, title]): PhoneTrial => {
     const { page } = PAGES[name];
-    const waitOn =
-      ({ service, reader }: Site) =>
-      async () => {
-        await reader.ask(page, 'text/html');
-        return readableAfter(browser, `http://127.0.0.1:${service.port}${page[0]}`, reader.cookie);
-      };
-    const contenders = { ours: waitOn(ours), theirs: baseline ? waitOn(baseline) : () => Number.NaN };
-    await interleaved(1, contenders);
-    // The difference between two builds is small beside the noise, so this needs more rounds.
-    const waits = await interleaved(rounds * 3, contenders);
-    const figure = `pages/${name}-readable-on-slow-phone`;
-    emit(stated(figure, 'ms', median(waits.ours), waits.ours.length, ['at most', 1_500]));
-    if (baseline)
-      emit(
-        compared({
-          name: `${figure}-against-baseline`,
-          unit: 'ms',
-          ...waits,
-          against: 'the baseline build',
-          bound: ['at most', 1],
-        }),
-      );
+    return {
+      name: `pages/${name}-readable-on-slow-phone`,
+      title,
+      ours: [ours, page],
+      baseline: older && [older, page],
+    };
+  });
+  await measureOnSlowPhone(trials, quick ? 3 : 9, emit);
+  await Promise.all([ours.service.stop(), older?.service.stop()]);
+}
+
+async function measureCpu({ quick, parts, keep }: BenchOptions, emit: Emit): Promise<void> {
+  const run = quick ? { rounds: 3, enough: 0.2, size: '100k', emit } : { rounds: 7, enough: 0.5, size: '1M', emit };
+  const events = quick ? 100_000 : 1_000_000;
+  const many = await started(await prepareStore('village', events, keep), events);
+  for (const [name, fewer, compare] of [
+    ['cost', 1_000, compareCosts],
+    ['search', 10_000, compareSearches],
+  ] as const) {
+    if (!parts.includes(name)) continue;
+    const few = await started(await prepareStore('village', fewer), fewer);
+    await compare(few, many, run);
+    await few.service.stop();
   }
-  await browser.close();
+  await many.service.stop();
 }
 
 export const bench: Bench = {
   name: 'pages',
-  async run({ quick, part, baseline }, emit) {
-    const run = quick ? { rounds: 3, enough: 0.5, size: '100k', emit } : { rounds: 7, enough: 1, size: '1M', emit };
-    const events = quick ? 100_000 : 1_000_000;
-    const isAsked = (name: string): boolean => part?.split(',').includes(name) ?? true;
-    const data = await filledStore({ ...SIZE, events });
-    const copy = isAsked('phone') && baseline !== undefined ? copyOf(data) : undefined;
-    const many = await started(data, events);
-    for (const [name, fewer, compare] of [
-      ['cost', 1_000, compareCosts],
-      ['search', 10_000, compareSearches],
-    ] as const) {
-      if (!isAsked(name)) continue;
-      const few = await started(await filledStore({ ...SIZE, events: fewer }), fewer);
-      await compare(few, many, run);
-      await few.service.stop();
-    }
-    const older = copy === undefined ? undefined : await started(copy, events, baseline);
-    if (isAsked('phone')) await onSlowPhone(many, older, run);
-    await older?.service.stop();
-    await many.service.stop();
+  parts: ['cost', 'search', 'phone'],
+  async run(options, emit) {
+    if (options.parts.some((part) => part !== 'phone')) await measureCpu(options, emit);
+    if (options.parts.includes('phone')) await onSlowPhone(options, emit);
   },
 };

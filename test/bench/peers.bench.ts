@@ -1,6 +1,5 @@
-// What a user would pick instead, Emmett on SQLite, at the same tasks in the same run: votes over HTTP, a view built anew, and a vote
-// to be seen. Its side checks no token, no roll and no charter, and keeps one plain table. Against it as it comes, and against the
-// best that could be made of it. Only when named: it is installed first.
+// Against Emmett on SQLite, as it comes and tuned, at the same tasks: votes over HTTP, rebuilding a view, and showing a vote.
+// Emmett's side checks no token, roll or charter, and keeps one plain table. Its packages are installed first.
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -10,7 +9,6 @@ import { compared, interleaved, median, type Bench, type Comparison } from './ha
 import { historyOf, memberOf, openProposal, type HistorySize } from './history.ts';
 import { Probe } from './probe.ts';
 import {
-  filledStore,
   listening,
   load,
   newDirectory,
@@ -21,11 +19,11 @@ import {
   Voters,
   type Running,
 } from './product.ts';
+import { prepareStore, TOWN } from './stores.ts';
 import { Line, type Request } from './wire.ts';
 
 const PEERS = fileURLToPath(new URL('./peers/', import.meta.url));
-const MEMBERS = 2_000;
-const OPEN = 60;
+const EVENTS = 100_000;
 /** The pauses between two votes of the one who looks go up to this, evenly, ms: as long as Emmett rests when nothing happens. */
 const LONGEST_PAUSE = 1_000;
 /** Between two looks at Emmett's table, which cannot be waited for, ms. */
@@ -106,7 +104,7 @@ class EmmettService {
   private next(): { readonly ballot: string; readonly request: Request } {
     const n = this.votes;
     this.votes += 1;
-    const [proposal, voter] = [openProposal(Math.floor(n / MEMBERS)), memberOf(n % MEMBERS)];
+    const [proposal, voter] = [openProposal(Math.floor(n / TOWN.members)), memberOf(n % TOWN.members)];
     return {
       ballot: `${proposal}-${voter}`,
       request: ['POST', '/ballots', {}, { proposal, voter, choice: n % 3 === 0 ? 'no' : 'yes' }],
@@ -134,15 +132,15 @@ async function medianOf(times: number, once: () => Promise<number>): Promise<num
 
 export const bench: Bench = {
   name: 'peers',
-  async run({ quick }, emit) {
+  async run({ quick, keep }, emit) {
     install();
-    const rounds = quick ? 3 : 9;
-    const size = { members: MEMBERS, open: OPEN, events: quick ? 100_000 : 300_000 };
-    const data = await filledStore(size);
+    const rounds = quick ? 2 : 5;
+    const data = await prepareStore('town', EVENTS, keep);
     const ours = await startProduct(data);
     const peers = { asItComes: await EmmettService.start('as-it-comes'), tuned: await EmmettService.start('tuned') };
     const against = (
       task: string,
+      title: string,
       unit: string,
       bound: Comparison['bound'],
       results: Record<'ours' | 'asItComes' | 'tuned', number[]>,
@@ -155,30 +153,30 @@ export const bench: Bench = {
           theirs: results.asItComes,
           against: 'Emmett on SQLite, as it comes',
         }),
+        `${title}, against Emmett as it comes`,
       );
       emit(
         compared({ ...one, name: `peers/${task}-tuned`, theirs: results.tuned, against: 'Emmett on SQLite, tuned' }),
+        `${title}, against Emmett tuned`,
       );
     };
 
     const operator = await operatorToken(data);
-    const rebuilt = async (events: number, views?: readonly string[]): Promise<number> => {
+    const events = projected({ ...TOWN, events: EVENTS });
+    const rebuilt = async (): Promise<number> => {
       const began = performance.now();
-      await rebuildBy(ours.port, operator, views, 5);
+      await rebuildBy(ours.port, operator, [protocolStatusView.name], 5);
       return (events / (performance.now() - began)) * 1000;
     };
-    const events = projected(size);
     const some = quick ? 1_000 : 5_000;
     const rebuilds = await interleaved(rounds, {
-      ours: () => rebuilt(events, [protocolStatusView.name]),
+      ours: rebuilt,
       asItComes: () => emmettRebuilds('as-it-comes', some),
       tuned: () => emmettRebuilds('tuned', some),
-      all: () => rebuilt(size.events),
     });
-    against('rebuild', 'events/s', ['at least', 50], rebuilds);
-    against('rebuild-all-views', 'events/s', undefined, { ...rebuilds, ours: rebuilds.all });
+    against('rebuild', 'Rebuilding a view', 'events/s', ['at least', 50], rebuilds);
 
-    const voters = await Voters.of(data, MEMBERS);
+    const voters = await Voters.of(data, TOWN.members);
     const vote = async (count: number): Promise<number> => {
       const { requests, seconds } = await load(ours.port, voters.next(count), 200);
       return requests / seconds;
@@ -190,9 +188,9 @@ export const bench: Bench = {
     };
     // A first round each, not counted: compilers warm up, tokens are verified once.
     await interleaved(1, contenders);
-    against('votes', 'requests/s', ['at least', 10], await interleaved(rounds, contenders));
+    against('votes', 'Durable votes', 'requests/s', ['at least', 10], await interleaved(rounds, contenders));
 
-    const probe = await Probe.of(ours.port, voters, size);
+    const probe = await Probe.of(ours.port, voters, TOWN);
     const times = quick ? 4 : 8;
     const seen = await interleaved(rounds, {
       ours: () => medianOf(times, async () => (await probe.once()).view),
@@ -200,7 +198,7 @@ export const bench: Bench = {
       tuned: () => medianOf(times, () => peers.tuned.shows()),
     });
     // Times, not rates: twenty times better is a twentieth.
-    against('visible', 'ms', ['at most', 1 / 20], seen);
+    against('visible', 'Until a vote shows', 'ms', ['at most', 1 / 20], seen);
     probe.close();
     await ours.stop();
     for (const peer of Object.values(peers)) await peer.stop();

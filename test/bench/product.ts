@@ -1,6 +1,16 @@
 // The product as shipped, for benches: a store filled with made-up history, the built service as a process of its own, and votes for it.
 import { fork, spawn, type ChildProcess } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  cpSync,
+  fsyncSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -79,10 +89,20 @@ export async function filledStore(
   return data;
 }
 
-/** A copy of a store that no process has open. */
+export const filesIn = (directory: string): string[] =>
+  readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name));
+
+/** A copy of a store that no process has open. It is flushed, so that writing it out does not slow what is measured next. */
 export function copyOf(data: string): string {
   const directory = newDirectory();
   cpSync(data, directory, { recursive: true });
+  for (const file of filesIn(directory)) {
+    const descriptor = openSync(file, 'r');
+    fsyncSync(descriptor);
+    closeSync(descriptor);
+  }
   return directory;
 }
 
@@ -189,14 +209,14 @@ export const servingSecondsOf = (pid: number): number =>
     .filter((stat) => !stat.includes('(WorkerThread)'))
     .reduce((sum, stat) => sum + secondsIn(stat), 0);
 
-/** 700 MB, in MiB. */
-export const PEAK_MEMORY = ['at most', 667] as const;
+export const PEAK_MEMORY = ['at most', 700] as const;
 
-/** Resident memory, MiB. */
-export function residentMiB(pid: number, when: 'now' | 'peak' = 'now'): number {
+export const MB_PER_KIB = 1024 / 1e6;
+
+export function residentMB(pid: number, when: 'now' | 'peak' = 'now'): number {
   const line = when === 'now' ? /VmRSS:\s+(\d+) kB/ : /VmHWM:\s+(\d+) kB/;
   const [, kib] = line.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? [];
-  return Number(kib) / 1024;
+  return Number(kib) * MB_PER_KIB;
 }
 
 export class Voters {

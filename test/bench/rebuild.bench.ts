@@ -161,7 +161,10 @@ export const bench: Bench = {
           ours: rates(ours[which]),
           theirs: rates(floor[which]),
         };
-        emit(compared({ ...rate, against, bound: ['at least', 0.4] }));
+        emit(
+          compared({ ...rate, against, bound: ['at least', 0.4] }),
+          which === ALL ? `All views from ${label} events, against plain inserts` : undefined,
+        );
       }
       emit(
         compared({
@@ -178,7 +181,10 @@ export const bench: Bench = {
       theirs: perEvent(short.ours[ALL], short.events, of),
       against: `the same at ${short.label}; here ${long.label}`,
     });
-    emit(compared({ name: 'rebuild/cost-growth', unit: 'µs/event', ...growth('clock'), bound: ['at most', 1.3] }));
+    emit(
+      compared({ name: 'rebuild/cost-growth', unit: 'µs/event', ...growth('clock'), bound: ['at most', 1.3] }),
+      'An event of the long log, against the short one',
+    );
     emit(compared({ name: 'rebuild/cpu-growth', unit: 'µs CPU/event', ...growth('cpu') }));
   },
 };

@@ -5,10 +5,9 @@ import { lotStream } from '#custody';
 import { logFileIn, openLogReader } from '#event-log';
 import { compared, interleaved, stated, type Bench, type Emit } from './harness.ts';
 import { lotOf } from './history.ts';
-import { cpuSecondsOf, filledStore, load, startProduct, Voters, type Running } from './product.ts';
+import { cpuSecondsOf, load, startProduct, Voters, type Running } from './product.ts';
+import { prepareStore, TOWN } from './stores.ts';
 
-const MEMBERS = 1_000;
-const OPEN = 80;
 const SMALL = 10_000;
 /** Lots are compared with lots of about the same age in entries: registered, and handed over one to three times. */
 const ENTRIES = [3, 4, 5, 6, 7];
@@ -39,6 +38,7 @@ function lotsIn(data: string, count: number): string[] {
 async function readerOf(data: string, rounds: number) {
   const lots = lotsIn(data, rounds + 1);
   const token = (await Voters.of(data, 1)).token(0);
+  rmSync(join(data, 'tree.cache'));
   const service = await startProduct(data);
   const page = () => timed(service, '/record', token);
   const file = () => timed(service, `/case-files/lot/${lots.pop()}`, token);
@@ -51,11 +51,14 @@ async function readerOf(data: string, rounds: number) {
 
 async function reading(small: string, large: string, events: number, rounds: number, emit: Emit): Promise<void> {
   const [theirs, ours] = [await readerOf(small, rounds), await readerOf(large, rounds)];
-  emit(stated('record/first-checkpoint', `ms after ready, at ${events} events`, ours.hashing, 1));
+  emit(stated('record/first-checkpoint', 'ms', ours.hashing, 1), 'The first proof without the tree’s cache');
   const against = `the same at ${SMALL} events; here ${events}`;
   for (const what of ['page', 'file'] as const) {
     const times = await interleaved(rounds, { ours: ours[what], theirs: theirs[what] });
-    emit(compared({ name: `record/${what}`, unit: 'ms', ...times, against, bound: ['at most', 1.5] }));
+    emit(
+      compared({ name: `record/${what}`, unit: 'ms', ...times, against, bound: ['at most', 1.5] }),
+      `${what === 'page' ? 'A page of the record' : 'A case file'} on a long log, against a short one`,
+    );
   }
   await Promise.all([ours.service.stop(), theirs.service.stop()]);
 }
@@ -80,7 +83,7 @@ async function starting(large: string, rounds: number, emit: Emit): Promise<void
 /** The tree takes in votes when it is next asked. So the CPU of votes alone, and with their hashing, is read off one process. */
 async function voting(small: string, rounds: number, votes: number, emit: Emit): Promise<void> {
   const service = await startProduct(small);
-  const voters = await Voters.of(small, MEMBERS);
+  const voters = await Voters.of(small, TOWN.members);
   const cpu = { ours: [] as number[], theirs: [] as number[] };
   for (let round = 0; round <= rounds; round += 1) {
     const before = cpuSecondsOf(service.pid);
@@ -94,16 +97,19 @@ async function voting(small: string, rounds: number, votes: number, emit: Emit):
     cpu.ours.push(perVote());
   }
   const against = 'the same votes before the tree hashes them';
-  emit(compared({ name: 'record/vote', unit: 'µs CPU/vote', ...cpu, against, bound: ['at most', 1.05] }));
+  emit(
+    compared({ name: 'record/vote', unit: 'µs CPU/vote', ...cpu, against, bound: ['at most', 1.05] }),
+    'A vote with its hashing, against without',
+  );
   await service.stop();
 }
 
 export const bench: Bench = {
   name: 'record',
-  async run({ quick }, emit) {
-    const events = quick ? 50_000 : 1_000_000;
-    const small = await filledStore({ members: MEMBERS, open: OPEN, events: SMALL });
-    const large = await filledStore({ members: MEMBERS, open: OPEN, events });
+  async run({ quick, keep }, emit) {
+    const events = quick ? 100_000 : 1_000_000;
+    const small = await prepareStore('town', SMALL);
+    const large = await prepareStore('town', events, keep);
     await reading(small, large, events, quick ? 7 : 21, emit);
     await starting(large, quick ? 2 : 9, emit);
     await voting(small, quick ? 2 : 11, quick ? 2_000 : 6_000, emit);

@@ -1,51 +1,78 @@
-// `npm run bench [-- NAME …] [-- --quick] [-- --baseline|--previous|--keep DIRECTORY]`: runs the benchmarks and prints one JSON line per figure.
-import { parseArgs } from 'node:util';
-import type { Bench } from './harness.ts';
+// `npm run bench`: runs the benchmarks, and prints a short table as each one ends.
+import { existsSync, mkdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { Command, InvalidArgumentError } from 'commander';
+import type { Bench, BenchOptions } from './harness.ts';
+import { formatTable, type Emitted } from './table.ts';
 
-const benches: Record<string, () => Promise<{ bench: Bench }>> = {
-  append: () => import('./append.bench.ts'),
-  asof: () => import('./asof.bench.ts'),
-  custody: () => import('./custody.bench.ts'),
-  dashboard: () => import('./dashboard.bench.ts'),
-  defence: () => import('./defence.bench.ts'),
-  live: () => import('./live.bench.ts'),
-  pages: () => import('./pages.bench.ts'),
-  peers: () => import('./peers.bench.ts'),
-  rebuild: () => import('./rebuild.bench.ts'),
-  record: () => import('./record.bench.ts'),
-  startup: () => import('./startup.bench.ts'),
-  tally: () => import('./tally.bench.ts'),
-  uploads: () => import('./uploads.bench.ts'),
-  visible: () => import('./visible.bench.ts'),
-  votes: () => import('./votes.bench.ts'),
-};
+const BENCHES = new Map<string, () => Promise<{ bench: Bench }>>([
+  ['append', () => import('./append.bench.ts')],
+  ['asof', () => import('./asof.bench.ts')],
+  ['custody', () => import('./custody.bench.ts')],
+  ['dashboard', () => import('./dashboard.bench.ts')],
+  ['defence', () => import('./defence.bench.ts')],
+  ['live', () => import('./live.bench.ts')],
+  ['pages', () => import('./pages.bench.ts')],
+  ['peers', () => import('./peers.bench.ts')],
+  ['rebuild', () => import('./rebuild.bench.ts')],
+  ['record', () => import('./record.bench.ts')],
+  ['startup', () => import('./startup.bench.ts')],
+  ['tally', () => import('./tally.bench.ts')],
+  ['uploads', () => import('./uploads.bench.ts')],
+  ['visible', () => import('./visible.bench.ts')],
+  ['votes', () => import('./votes.bench.ts')],
+]);
+const NAMES = [...BENCHES.keys()];
+/** `peers` runs only when it is named, because it installs packages of its own. */
+const BY_DEFAULT = NAMES.filter((name) => name !== 'peers');
 
-/** Those that install something of their own first. */
-const onlyWhenNamed = ['peers'];
-
-const { values, positionals } = parseArgs({
-  options: {
-    quick: { type: 'boolean', default: false },
-    baseline: { type: 'string' },
-    previous: { type: 'string' },
-    keep: { type: 'string' },
-  },
-  allowPositionals: true,
-});
-const unknown = positionals.filter((name) => !Object.hasOwn(benches, name.replace(/\/.*/, '')));
-if (unknown.length > 0) {
-  console.error(`No benchmark is named ${unknown.join(', ')}. There are: ${Object.keys(benches).join(', ')}.`);
-  process.exit(2);
+function parseCheckout(directory: string): string {
+  if (existsSync(join(directory, 'dist/cli.js'))) return resolve(directory);
+  throw new InvalidArgumentError('It must be a checkout in which `npm run build` has been run.');
 }
 
-for (const asked of positionals.length > 0
-  ? positionals
-  : Object.keys(benches).filter((one) => !onlyWhenNamed.includes(one))) {
-  const [name = '', part] = asked.split('/');
-  const { bench } = await benches[name]!();
-  const eventStoreDb = process.env['BIOLITHIC_TEST_EVENTSTOREDB'];
-  const { quick, baseline, previous, keep } = values;
-  await bench.run({ quick, part, eventStoreDb, baseline, previous, keep }, (figure) =>
-    console.log(JSON.stringify(figure)),
-  );
+function parseDirectory(directory: string): string {
+  try {
+    mkdirSync(directory, { recursive: true });
+  } catch (error) {
+    throw new InvalidArgumentError(`It cannot be used as a directory (${String(error)}).`);
+  }
+  return resolve(directory);
+}
+
+const program: Command = new Command('npm run bench --')
+  .argument('[names...]', `${NAMES.join(', ')}; or parts of one, as in pages/cost,phone`)
+  .option('--quick', 'smaller logs and fewer rounds, for a rough result', false)
+  .option('--detail', 'print every figure as a line of JSON, instead of the tables', false)
+  .option('--keep <directory>', 'keep the large stores here, and reuse them in later runs', parseDirectory)
+  .option('--baseline <directory>', 'a built checkout to compare with on the slow phone', parseCheckout)
+  .showHelpAfterError()
+  .parse();
+const { quick, detail, keep, baseline } = program.opts<
+  Pick<BenchOptions, 'quick' | 'keep' | 'baseline'> & { detail: boolean }
+>();
+
+async function findBench(asked: string) {
+  const [name = '', list] = asked.split(/\/(.*)/);
+  const load = BENCHES.get(name) ?? program.error(`error: no benchmark is named '${name}'`);
+  const { bench } = await load();
+  const known = bench.parts ?? [];
+  const parts = list?.split(',') ?? known;
+  const unknown = parts.find((part) => !known.includes(part));
+  if (unknown !== undefined)
+    program.error(`error: ${name} has no part '${unknown}'. It has ${known.join(', ') || 'none'}.`);
+  return { bench, parts };
+}
+
+// Check every name first, so that a typing error does not show only after a long run.
+const chosen = await Promise.all((program.args.length > 0 ? program.args : BY_DEFAULT).map(findBench));
+const eventStoreDb = process.env['BIOLITHIC_TEST_EVENTSTOREDB'];
+for (const { bench, parts } of chosen) {
+  const emitted: Emitted[] = [];
+  console.error(`Running ${bench.name} …`);
+  await bench.run({ quick, parts, eventStoreDb, baseline, keep }, (figure, headline) => {
+    if (detail) console.log(JSON.stringify(figure));
+    else emitted.push({ figure, headline });
+  });
+  if (!detail) console.log(`${formatTable(quick ? `${bench.name} (quick)` : bench.name, emitted)}\n`);
 }

@@ -38,6 +38,7 @@ const rule = FOUNDING_RULES.decision.ordinary;
 /** A vote to count. */
 interface Vote {
   readonly name: string;
+  readonly headline: string;
   readonly ballots: number;
   readonly measure: Measure;
   readonly choiceOf: (n: number) => string;
@@ -50,6 +51,7 @@ interface Vote {
 
 const yesOrNo = (ballots: number): Vote => ({
   name: 'tally/recount',
+  headline: 'A recount, against one plain pass',
   ballots,
   measure: { kind: 'resolution' },
   choiceOf: (n) => (n % 3 === 0 ? 'no' : 'yes'),
@@ -72,6 +74,7 @@ const rankings = (ballots: number): Vote => {
   };
   return {
     name: 'tally/rankings',
+    headline: 'A recount of rankings, against one plain pass',
     ballots,
     measure: {
       kind: 'choose-one',
@@ -270,6 +273,7 @@ async function measure(
       against: 'one pass that reads, parses and counts',
       ...(bound ? { bound } : {}),
     }),
+    vote.headline,
   );
   emit(
     compared({ ...figure, name: `${vote.name}/bare`, theirs: rates.bare, against: 'the same with the driver alone' }),
@@ -299,7 +303,7 @@ async function opened(rounds: number, emit: Emit): Promise<void> {
         throw new Error('a ballot says something else');
     rates.push(SEALED / ((performance.now() - began) / 1000));
   }
-  emit(stated('tally/open-sealed', 'ballots/s', quantile(rates, 0.5), rounds));
+  emit(stated('tally/open-sealed', 'ballots/s', quantile(rates, 0.5), rounds), 'Opening sealed ballots');
 }
 
 export const bench: Bench = {

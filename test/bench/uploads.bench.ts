@@ -8,9 +8,18 @@ import { gzipSync } from 'node:zlib';
 import { MOST_PERSONS } from '#community/register/register-file.ts';
 import { MOST_LINES } from '#custody/tickets/rejections.ts';
 import { workbook } from '../support/workbook.ts';
-import { stated, type Bench } from './harness.ts';
+import { stated, worstOf, type Bench, type Figure } from './harness.ts';
 import { COMMUNITY, memberOf, openProposal } from './history.ts';
-import { copyOf, filledStore, PEAK_MEMORY, residentMiB, startProduct, Voters, type Running } from './product.ts';
+import {
+  copyOf,
+  filledStore,
+  MB_PER_KIB,
+  PEAK_MEMORY,
+  residentMB,
+  startProduct,
+  Voters,
+  type Running,
+} from './product.ts';
 import * as files from './upload-files.ts';
 import { Line } from './wire.ts';
 
@@ -161,14 +170,14 @@ async function prepareTown(data: string, voters: Voters): Promise<Town> {
  * Each child's peak so far, without the program's own pages, which it shares with the service. A child that has not yet
  * left `fork` still shows its parent's memory, and is left out.
  */
-function childrenMiB(pid: number): number {
+function childrenMB(pid: number): number {
   const read = (of: number | string, file: string) => readFileSync(`/proc/${of}/${file}`, 'utf8');
   const children = read(pid, `task/${pid}/children`).split(' ').filter(Boolean);
   return children.reduce((sum, child) => {
     try {
       if (read(child, 'cmdline') === read(pid, 'cmdline')) return sum;
-      const shared = Number(/RssFile:\s+(\d+)/.exec(read(child, 'status'))?.[1]) / 1024;
-      return sum + (residentMiB(Number(child), 'peak') - shared || 0);
+      const shared = Number(/RssFile:\s+(\d+)/.exec(read(child, 'status'))?.[1]) * MB_PER_KIB;
+      return sum + (residentMB(Number(child), 'peak') - shared || 0);
     } catch {
       // It has just ended.
       return sum;
@@ -182,7 +191,7 @@ async function watch({ port, pid }: Running, work: () => Promise<readonly Answer
   const read = () => line.expect(200, ['GET', '/community', {}]);
   await read();
   let [peak, wait, isDone] = [0, 0, false];
-  const sampling = setInterval(() => (peak = Math.max(peak, residentMiB(pid) + childrenMiB(pid))), 10);
+  const sampling = setInterval(() => (peak = Math.max(peak, residentMB(pid) + childrenMB(pid))), 10);
   const working = work().finally(() => (isDone = true));
   for (let isLast = false; !isLast; await sleep(20)) {
     isLast = isDone;
@@ -191,7 +200,7 @@ async function watch({ port, pid }: Running, work: () => Promise<readonly Answer
   }
   clearInterval(sampling);
   line.close();
-  return { answers: await working, peak: Math.max(peak, residentMiB(pid, 'peak')), wait };
+  return { answers: await working, peak: Math.max(peak, residentMB(pid, 'peak')), wait };
 }
 
 /** Others may be told that the service is busy, or that the first one has done the same already. */
@@ -204,16 +213,18 @@ function assertAnswered(name: string, answers: readonly Answer[], expected: numb
   if (odd) throw new Error(`${name} was answered ${odd.status}: ${text.slice(0, 1_000)}`);
 }
 
+const kindOf = (scenario: string): string => scenario.replace(/-.*/, '');
+
 export const bench: Bench = {
   name: 'uploads',
-  async run({ quick, part = '' }, emit) {
+  parts: [...new Set(Object.keys(SCENARIOS).map(kindOf))],
+  async run({ quick, parts }, emit) {
     const rules = { publicity: { totals: true, names: true, pictures: true }, canvass: { days: 1 } };
     const data = await filledStore({ members: 10, open: 1, events: 0, rules }, files.longLotHistory());
     const voters = await Voters.of(data, 10);
     const town = await prepareTown(data, voters);
-    for (const [name, [expected, make]] of Object.entries(SCENARIOS).filter(([one]) =>
-      part.split(',').some((start) => one.startsWith(start)),
-    )) {
+    const [peaks, waits]: [Figure[], Figure[]] = [[], []];
+    for (const [name, [expected, make]] of Object.entries(SCENARIOS).filter(([one]) => parts.includes(kindOf(one)))) {
       const sending = await make(town);
       for (const count of quick ? [10] : [1, 10]) {
         const service = await startProduct(copyOf(data));
@@ -223,11 +234,17 @@ export const bench: Bench = {
         await service.stop();
         assertAnswered(name, answers, expected);
         const figure = `uploads/${name}/${count === 1 ? 'alone' : 'ten'}`;
-        emit(stated(`${figure}/peak`, 'MiB resident', peak, 1, PEAK_MEMORY));
-        emit(stated(`${figure}/longest-wait`, 'ms', wait, 1, ['at most', 500]));
+        const memory = stated(`${figure}/peak`, 'MB', peak, 1, PEAK_MEMORY);
+        const waited = stated(`${figure}/longest-wait`, 'ms', wait, 1, ['at most', 500]);
+        emit(memory);
+        emit(waited);
+        peaks.push(memory);
+        waits.push(waited);
         const busy = answers.filter(({ status }) => status === 429 || status === 503).length;
         if (busy > 0) emit(stated(`${figure}/told-to-retry`, 'uploads', busy, 1));
       }
     }
+    emit(worstOf('uploads/peak', peaks), 'Peak memory, in the worst case');
+    emit(worstOf('uploads/longest-wait', waits), 'The longest wait of another request');
   },
 };

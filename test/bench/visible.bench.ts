@@ -2,10 +2,10 @@
 // of the `votes` benchmark, and while all views are rebuilt. On one store with a million events.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { quantile, stated, type Bench, type Emit } from './harness.ts';
-import { filledStore, load, operatorToken, rebuildBy, startProduct, Voters } from './product.ts';
+import { load, operatorToken, rebuildBy, startProduct, Voters } from './product.ts';
 import { Probe, type Seen } from './probe.ts';
+import { prepareStore, TOWN } from './stores.ts';
 
-const SIZE = { members: 2_000, open: 60 };
 /** Long enough for the service to have gone to sleep again, ms. */
 const PAUSE = 5;
 
@@ -32,11 +32,16 @@ async function seenIdle(probe: Probe, count: number): Promise<Seen[]> {
   return seen;
 }
 
-function told(emit: Emit, situation: string, seen: readonly Seen[], bound: number): void {
+const SITUATIONS = { idle: 'when idle', load: 'under load', rebuild: 'during a rebuild' };
+
+function told(emit: Emit, situation: keyof typeof SITUATIONS, seen: readonly Seen[], bound: number): void {
   for (const what of ['view', 'feed'] as const) {
     const times = seen.map((one) => one[what]);
     emit(stated(`visible/${what}-${situation}-p50`, 'ms', quantile(times, 0.5), times.length));
-    emit(stated(`visible/${what}-${situation}-p99`, 'ms', quantile(times, 0.99), times.length, ['at most', bound]));
+    emit(
+      stated(`visible/${what}-${situation}-p99`, 'ms', quantile(times, 0.99), times.length, ['at most', bound]),
+      what === 'view' ? `99% of votes show within, ${SITUATIONS[situation]}` : undefined,
+    );
   }
   // What of the view's time is the answer's own way.
   const reads = seen.map(({ read }) => read);
@@ -46,11 +51,11 @@ function told(emit: Emit, situation: string, seen: readonly Seen[], bound: numbe
 
 export const bench: Bench = {
   name: 'visible',
-  async run({ quick }, emit) {
-    const data = await filledStore({ ...SIZE, events: quick ? 100_000 : 1_000_000 });
+  async run({ quick, keep }, emit) {
+    const data = await prepareStore('town', quick ? 100_000 : 1_000_000, keep);
     const service = await startProduct(data);
-    const voters = await Voters.of(data, SIZE.members);
-    const probe = await Probe.of(service.port, voters, SIZE);
+    const voters = await Voters.of(data, TOWN.members);
+    const probe = await Probe.of(service.port, voters, TOWN);
     const underLoad = async (votes: number): Promise<Seen[]> => {
       const { promise: begun, resolve: onBegin } = Promise.withResolvers<void>();
       const loading = load(service.port, voters.next(votes), 200, { onBegin });

@@ -1,27 +1,25 @@
 // Durable votes over HTTP by the product as shipped, against a bare route with the same guard and body class that does nothing;
 // and on a store with a million events against an almost empty one.
 import { compared, interleaved, median, quantile, stated, type Bench } from './harness.ts';
-import { copyOf, cpuSecondsOf, filledStore, load, startBare, startProduct, Voters, type Running } from './product.ts';
-
-const MEMBERS = 2_000;
-const OPEN = 60;
+import { copyOf, cpuSecondsOf, load, startBare, startProduct, Voters, type Running } from './product.ts';
+import { prepareStore, TOWN } from './stores.ts';
 
 export const bench: Bench = {
   name: 'votes',
-  async run({ quick }, emit) {
+  async run({ quick, keep }, emit) {
     const rounds = quick ? 3 : 11;
     const votes = quick ? 2_000 : 6_000;
-    const small = await filledStore({ members: MEMBERS, open: OPEN, events: 0 });
-    const large = await filledStore({ members: MEMBERS, open: OPEN, events: quick ? 100_000 : 1_000_000 });
+    const small = await prepareStore('town', 0);
+    const large = await prepareStore('town', quick ? 100_000 : 1_000_000, keep);
     const servers = {
       ours: await startProduct(small),
       large: await startProduct(large),
       theirs: await startBare(copyOf(small)),
     };
     const voters = {
-      ours: await Voters.of(small, MEMBERS),
-      large: await Voters.of(large, MEMBERS),
-      theirs: await Voters.of(small, MEMBERS),
+      ours: await Voters.of(small, TOWN.members),
+      large: await Voters.of(large, TOWN.members),
+      theirs: await Voters.of(small, TOWN.members),
     };
     const cpu: Record<keyof typeof servers, number[]> = { ours: [], large: [], theirs: [] };
     const latencies: number[][] = [];
@@ -48,6 +46,7 @@ export const bench: Bench = {
         against: 'bare Nest + Fastify route',
         bound: ['at least', 0.5],
       }),
+      'Durable votes, against a bare route',
     );
     emit(
       compared({
@@ -58,7 +57,10 @@ export const bench: Bench = {
         against: 'bare Nest + Fastify route',
       }),
     );
-    emit(stated('votes/p50', 'ms', median(latencies.map((round) => quantile(round, 0.5))), rounds));
+    emit(
+      stated('votes/p50', 'ms', median(latencies.map((round) => quantile(round, 0.5))), rounds),
+      'The median wait, with 64 voting at once',
+    );
     emit(stated('votes/p99', 'ms', median(latencies.map((round) => quantile(round, 0.99))), rounds));
     const against = `the same with few events behind it; here ${quick ? '100k' : '1M'}`;
     emit(
@@ -70,6 +72,7 @@ export const bench: Bench = {
         against,
         bound: ['at least', 0.85],
       }),
+      'Votes on a long log, against a short one',
     );
     emit(compared({ name: 'votes/cpu-1M', unit: 'µs CPU/request', ours: cpu.large, theirs: cpu.ours, against }));
     for (const server of Object.values(servers)) await server.stop();
