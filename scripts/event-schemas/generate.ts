@@ -27,7 +27,7 @@ function loadProgram(): ts.Program {
   return ts.createProgram(files.toSorted(), { ...options, types: [], stableTypeOrdering: true });
 }
 
-/** The doc comments above `| Event<'Name', …>`, by name. TypeScript does not attach them to anything. */
+/** The doc comments above `| Event<'Name', …>` or `type X = Event<'Name', …>`. TypeScript ignores the first kind. */
 function commentsOnEvents(files: readonly ts.SourceFile[]): Map<string, string> {
   const comments = new Map<string, string>();
   for (const file of files) {
@@ -36,7 +36,9 @@ function commentsOnEvents(files: readonly ts.SourceFile[]): Map<string, string> 
       const name = node.typeArguments?.[0];
       if (!name || !ts.isLiteralTypeNode(name) || !ts.isStringLiteral(name.literal)) continue;
       const before = file.text.slice(0, node.getStart()).trimEnd();
-      const comment = /^\/\*\*(.*)\*\/\s*\|$/s.exec(before.slice(before.lastIndexOf('/**')))?.[1];
+      const comment = /^\/\*\*(.*)\*\/\s*(?:\||(?:export )?type \w+ =)$/s.exec(
+        before.slice(before.lastIndexOf('/**')),
+      )?.[1];
       if (comment && !comment.includes('*/')) comments.set(name.literal.text, oneLine(comment.replace(/^\s*\*/gm, '')));
     }
   }

@@ -8,6 +8,9 @@ import { ServiceClient } from '#cli/service-client.ts';
 import { readExample } from '#cli/story/example.ts';
 import { readConfig } from '#app/config.ts';
 import type { ExamplePart } from '#http';
+import { EventChecker } from '../support/event-checker.ts';
+import type { ApiDescription } from '../support/openapi.ts';
+import { exportedTo, type Published } from '../support/published.ts';
 import { Person, told } from '../support/person.ts';
 import { copyExample, startExample } from '../support/example.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
@@ -47,6 +50,37 @@ const rowsOf = async (person: Person, path: string): Promise<Record<string, stri
   (await person.reads(path)).body.rows;
 const titled = async (title: string): Promise<string> =>
   (await rowsOf(people.steward, '/proposals')).find((row) => row['title'] === title)?.['key'] as string;
+
+describe('the example’s log, as /events sends it to an auditor', () => {
+  let events: Published[];
+  let checker: EventChecker;
+  beforeAll(async () => {
+    const members = await rowsOf(people.steward, '/members?limit=500');
+    const auditor = members.find(({ roles }) => roles?.includes('auditor'))?.['person'] ?? '';
+    ({ events } = await exportedTo({ url }, await operator.requestTokenFor(auditor, 'token-auditor')));
+    checker = new EventChecker((await (await fetch(`${url}/openapi.json`)).json()) as ApiDescription);
+  });
+
+  test('is whole, and matches the published schemas', () => {
+    // The first entry only opens the log, and is not sent.
+    expect(events.length).toBeGreaterThan(5_000);
+    expect(events.at(-1)?.position).toBe(events.length + 1);
+    expect([...new Set(events.flatMap((event) => checker.faultsOf(event)))]).toEqual([]);
+  });
+
+  test.each<[string, (data: object) => object, string[]]>([
+    ['an unknown property', (data) => ({ ...data, weather: 'fine' }), []],
+    // A heartbeat has no required properties.
+    ['no properties', () => ({}), ['governance.availability-confirmed.v1']],
+    ['values of the wrong type', (data) => Object.fromEntries(Object.keys(data).map((name) => [name, [[null]]])), []],
+  ])('no longer matches if an event’s data has %s', (_, corrupt, exceptions) => {
+    const oneOfEachType = [...new Map(events.map((event) => [event.type, event])).values()];
+    const accepted = oneOfEachType.filter(
+      (event) => checker.faultsOf({ ...event, data: corrupt(event.data) }).length === 0,
+    );
+    expect(accepted.map(({ type }) => type)).toEqual(exceptions);
+  });
+});
 
 describe('the example', () => {
   test('leaves no stray files behind', () => {

@@ -21,6 +21,22 @@ test('no meaning is written for an event that does not exist', () => {
   expect(catalogue.types()).toEqual(expect.arrayContaining(Object.keys(HANDWRITTEN_MEANINGS)));
 });
 
+test('a meaning names only properties that the event’s data has', () => {
+  const unknown = describeEventsForApi(catalogue).types.flatMap(({ name, meaning = '', data }) => {
+    const known = (data.anyOf ?? [data]).flatMap(({ properties = {} }) => Object.keys(properties));
+    return [...meaning.matchAll(/`(\w+)`/g)].flatMap(([, word = '']) =>
+      known.includes(word) ? [] : `${name}.${word}`,
+    );
+  });
+  expect(unknown).toEqual([]);
+});
+
+test('the schemas leave out what the feed withholds', () => {
+  const { data } = describeEventsForApi(catalogue).types.find(({ name }) => name === 'TrusteeKeyReleased') ?? {};
+  expect(data?.properties).toHaveProperty('trustee');
+  expect(JSON.stringify(data)).not.toContain('"privateKey"');
+});
+
 test('a sentence of the record names the event’s properties, and loses its links', () => {
   expect(describeEventsForApi(catalogue).types).toContainEqual({
     name: 'SiphonAttempted',

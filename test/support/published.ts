@@ -8,11 +8,12 @@ import { until } from './until.ts';
 export interface Published {
   readonly position: number;
   readonly type: string;
+  readonly data: object;
 }
 
 /** Reads every page of an export. */
 export async function exportedTo(
-  { url }: TestTown,
+  { url }: Pick<TestTown, 'url'>,
   reader: Pick<Somebody, 'token'>,
   query = '',
 ): Promise<{ events: Published[]; text: string }> {

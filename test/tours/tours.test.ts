@@ -113,12 +113,12 @@ describe.each([
       for (const event of events) noteWhoIsConcerned(event, watched.watchers);
     });
 
-    const lines = (seen: readonly Published[]) => seen.map(({ position, type }) => `${position} ${type}`);
+    const lines = (seen: readonly Omit<Published, 'data'>[]) => seen.map(({ position, type }) => `${position} ${type}`);
     /** @param within narrows the events that the reader should have got */
     function expectShown(
       reader: Watcher,
       got: readonly Published[],
-      within: (event: Published) => boolean = () => true,
+      within: (event: Omit<Published, 'data'>) => boolean = () => true,
     ): void {
       const due = events
         .filter((event) => sees(SIGHT, reader, event))

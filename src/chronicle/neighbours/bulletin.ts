@@ -7,7 +7,8 @@ export const MOST_ITEMS = 5;
 
 export interface Headline {
   /**
-   * A protocol's code or a story's id. We build links from the id, so that they can only point to the neighbour's site.
+   * A protocol's code or a story's id. Links are built from the id, so that they can only point to the neighbour's
+   * site.
    */
   readonly id: string;
   readonly title: string;

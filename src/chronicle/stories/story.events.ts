@@ -1,5 +1,6 @@
 // The events of a story. Only publications and corrections are public, and each contains the story's full content.
 import { describeEvents, type Audience, type Event } from '#kernel';
+import type { Encrypted } from '#runtime';
 
 export const storyStream = (id: string): string => `story-${id}`;
 
@@ -71,7 +72,7 @@ export type StoryEvent =
   | Event<'StoryItemRemoved', OfStory & { readonly number: number }>
   | Event<'StoryDraftDiscarded', OfStory>
   /** The byline is encrypted, so that erasing its author also removes it. */
-  | Event<'StoryPublished', OfStory & Content & { readonly byline?: string }>
+  | Event<'StoryPublished', OfStory & Content & { readonly byline?: Encrypted }>
   | Event<'StoryCorrected', OfStory & Content & { readonly note: string }>;
 
 export const DRAFT_READERS: readonly Audience[] = [{ role: 'chronicler' }, { role: 'steward' }];

@@ -99,9 +99,12 @@ export type CharterEvent =
         readonly proposal: string;
         /** The protocol's code, chosen by its author. */
         readonly protocol: string;
+        /** The protocol’s title. */
         readonly title: string;
         readonly prose: string;
+        /** The rules that the service enforces. */
         readonly clauses: readonly Clause[];
+        /** Set if the protocol was copied from another community. */
         readonly origin?: ProtocolOrigin;
         /** When the protocol expires. */
         readonly until?: Instant;
@@ -111,12 +114,25 @@ export type CharterEvent =
     >
   | Event<
       'ProtocolRepealed',
-      { readonly proposal: string; readonly protocol: string; readonly charterRevision: number }
+      {
+        readonly proposal: string;
+        readonly protocol: string;
+        /** The charter revision that this repeal created. */
+        readonly charterRevision: number;
+      }
     >
   /** Warns that the protocol will expire unless it is renewed. */
   | Event<'SunsetAnnounced', { readonly proposal: string; readonly protocol: string; readonly until: Instant }>
   /** The protocol has expired. `proposal` is the one that enacted it. */
-  | Event<'ProtocolEnded', { readonly proposal: string; readonly protocol: string; readonly charterRevision: number }>
+  | Event<
+      'ProtocolEnded',
+      {
+        readonly proposal: string;
+        readonly protocol: string;
+        /** The charter revision that this expiry created. */
+        readonly charterRevision: number;
+      }
+    >
   /**
    * A guardian has temporarily suspended a faulty clause. `charterRevision` is the revision that enacted its protocol.
    */

@@ -83,7 +83,7 @@ export interface Allocation extends ClauseOfKind<'allocation'>, OnMaterials {
 }
 
 /**
- * A lockout rule. A party whose requests are refused `attempts` times `within` one period is locked out. The lockout
+ * A party is locked out if its requests are refused `attempts` times in a period of the length `within`. The lockout
  * begins at the last refusal, and `lasting` is its length.
  */
 export interface Closure {

@@ -84,6 +84,7 @@ export const normaliseEmergencyRule = (
  * then ends at `ifRatified` instead.
  */
 export interface Unratified {
+  /** For an emergency decision: when it ends instead of `until`, if an ordinary vote ratifies it. */
   readonly ifRatified?: Instant;
 }
 
@@ -181,9 +182,9 @@ export type EmergencyEvent =
       { readonly proposal: string; readonly decision: string; readonly stands?: RatifiedEffect }
     >
   /**
-   * Arbiters have upheld a dispute against an emergency vote. Anything that the vote put into effect is ended in the
-   * same append. If the vote extended a clause's suspension, `suspended` gives the clause and its earlier end time,
-   * which applies again.
+   * Arbiters have upheld a dispute against an emergency vote. Anything that the vote put into effect ends at the same
+   * time. If the vote extended a clause's suspension, `suspended` gives the clause and its earlier end time, which
+   * applies again.
    */
   | Event<
       'EmergencyAnnulled',

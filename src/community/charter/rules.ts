@@ -68,8 +68,8 @@ export interface Rules extends EnactmentRules {
   readonly token: Duration;
   /**
    * The wait before a new sign-in replaces a lost one. Setting it also shows that wait to every member, lets a member
-   * confirm where there is no second steward, and keeps the new sign-in from changing earlier ballots. Read the wait
-   * with `recoveryWaitOf`.
+   * confirm where there is no second steward, and keeps the new sign-in from changing earlier ballots. The default is a
+   * week.
    */
   readonly recovery?: Duration;
   /** The number of members, besides the reporter, needed to confirm a sabotage report. */
@@ -81,10 +81,7 @@ export interface Rules extends EnactmentRules {
   readonly canvass?: Duration;
   /** How long a roll or an imported register is open to objections. Absent or zero disables objections. */
   readonly objections?: Duration;
-  /**
-   * The number of sponsors, besides the proposer, needed to admit a proposal. Read it with `requiredSponsors`, which
-   * applies the default.
-   */
+  /** The number of sponsors, besides the proposer, needed to admit a proposal. The default is 2. */
   readonly sponsors?: number;
   /** If absent, there are no emergency sessions. */
   readonly emergency?: EmergencyRule;
@@ -93,7 +90,7 @@ export interface Rules extends EnactmentRules {
    * steward.
    */
   readonly roleMinimum?: RoleMinimum;
-  /** Who can read ballots, and when. Defaults to `USUAL_PRIVACY`. */
+  /** Who can read ballots, and when. By default ballots are open, and secret in votes on a person's role. */
   readonly privacy?: PrivacyRule;
   /**
    * A correction or stock count needs a second person if it changes the recorded stock by more than this many
@@ -106,7 +103,7 @@ export interface Rules extends EnactmentRules {
   readonly showOfHands?: boolean;
   /** Whether a keeper or guardian may put the lots at an incident's place on hold. Off by default. */
   readonly holds?: boolean;
-  /** What may be shown to the public. Defaults to `NOTHING_PUBLIC`. */
+  /** What may be shown to the public. By default, nothing. */
   readonly publicity?: Publicity;
   /** Whether proposals, votes and sessions are kept to members. Off by default. */
   readonly privateDecisions?: boolean;

@@ -2,7 +2,7 @@ import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, ValidateIf } from 'cl
 import { Doc, Optional } from '#validation';
 import { NOT_A_NAMESAKE } from './membership.ts';
 import { ROLES, type Role } from '#kernel';
-import type { Entered } from '../people/relinking.events.ts';
+import type { ImportTime } from '../people/relinking.events.ts';
 
 /** Sent by the service once a person has accepted an invitation to join and their identity is linked. */
 export class ApplyForMembership {
@@ -24,7 +24,7 @@ export class AdmitRegistered {
   @IsUUID()
   readonly person!: string;
 
-  readonly entered!: Entered;
+  readonly entered!: ImportTime;
 }
 
 export class AdmitMember {

@@ -18,7 +18,7 @@ import {
   type SuspensionState,
 } from './member-suspension.ts';
 import type { PersonId } from '../people/person.ts';
-import type { Entered } from '../people/relinking.events.ts';
+import type { ImportTime } from '../people/relinking.events.ts';
 
 export const memberStream = (person: PersonId): string => `member-${person}`;
 
@@ -52,10 +52,9 @@ export type MembershipEvent =
   /** One steward has agreed to the admission, but the charter requires more. */
   | Event<'AdmissionSupported', { readonly person: PersonId; readonly by: PersonId; readonly roles: readonly Role[] }>
   /**
-   * A person has become a member.
-   * - `again`: the person had previously left or been expelled
-   * - `entered`: for a member imported from a register, when the import made them a member
-   * - `onPaper`: the member must still use a paper ballot for proposals that were frozen before this event
+   * A person has become a member. `again` means that they had left or been expelled before. For a member imported from
+   * a register, `entered` is when the import made them a member. `onPaper` means that they must still use a paper
+   * ballot for proposals that were frozen before this event.
    */
   | Event<
       'MemberAdmitted',
@@ -64,7 +63,7 @@ export type MembershipEvent =
         readonly roles: readonly Role[];
         readonly as: 'founder' | 'admitted';
         readonly again?: true;
-        readonly entered?: Entered;
+        readonly entered?: ImportTime;
         readonly onPaper?: true;
       }
     >
@@ -201,7 +200,7 @@ function closeLastAdmission(before: readonly Admission[], until: number): readon
 function admissionsAfterFirstSignIn(
   before: readonly Admission[],
   { as, onPaper }: Pick<Admission, 'as'> & { readonly onPaper?: true },
-  entered: Entered,
+  entered: ImportTime,
   position: number,
 ): readonly Admission[] {
   const own: readonly Admission[] = before.length > 0 ? before : [{ ...entered, as }];

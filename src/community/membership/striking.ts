@@ -12,7 +12,7 @@ import {
   type Office,
 } from './membership.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
-import type { Entered } from '../people/relinking.events.ts';
+import type { ImportTime } from '../people/relinking.events.ts';
 import type { ConfirmStriking, MoveStriking, StopStriking, StrikeMember, StrikeMissing } from './standing.commands.ts';
 import { personIdOf } from './person-id.ts';
 import type { RegisterEvent } from '../register/register.ts';
@@ -23,7 +23,7 @@ interface StrikingContext {
   /** The membership of the person who sends the command. */
   readonly officer: Membership;
   /** When the person was imported, if they are a member only through a register. */
-  readonly entered: Entered | undefined;
+  readonly entered: ImportTime | undefined;
   /** The roles that would have too few holders if this person were struck off. */
   readonly indispensable: readonly Office[];
 }

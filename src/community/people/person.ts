@@ -36,7 +36,7 @@ export type PersonEvent =
         readonly person: PersonId;
         readonly tokenId: string;
         readonly expiresAt: Instant;
-        /** A person's id, or `OPERATOR`. */
+        /** A person's id, or `operator`. */
         readonly by: string;
         /** Set if the person has a confirmed address and wants to be notified of new tokens. */
         readonly told?: true;

@@ -32,11 +32,16 @@ export type RelinkingEvent =
    */
   | Event<
       'IdentityReplaced',
-      { readonly person: PersonId; readonly identity: string; readonly entered?: Entered; readonly fixesBallots?: true }
+      {
+        readonly person: PersonId;
+        readonly identity: string;
+        readonly entered?: ImportTime;
+        readonly fixesBallots?: true;
+      }
     >;
 
 /** The log position and time, in ms, at which a person was imported from a register. */
-export interface Entered {
+export interface ImportTime {
   readonly position: number;
   readonly time: number;
 }

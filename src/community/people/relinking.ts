@@ -11,7 +11,7 @@ import { holdsRole, isBarred, isMember, type Membership, type MembershipEvent } 
 import type { PersonErased } from './erasure.events.ts';
 import { isIdentityOf, isLinked, person, type Person, type PersonEvent, type PersonId } from './person.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
-import type { Entered } from './relinking.events.ts';
+import type { ImportTime } from './relinking.events.ts';
 import type {
   ClaimPerson,
   ConfirmRelinking,
@@ -39,7 +39,7 @@ export interface RelinkingContext {
   /** If the sender's identity has claimed to be somebody before, that person's state. */
   readonly claimed: Person | undefined;
   /** When the person was imported from a register, if they have no identity yet. */
-  readonly entered: Entered | undefined;
+  readonly entered: ImportTime | undefined;
   readonly codeHashOf: (relinking: string) => string;
   readonly letterHashOf: (relinking: string) => string;
 }

@@ -1,13 +1,13 @@
 // Commands for importing a register of residents. Those without a route are sent by the upload code or by a process.
 import { IsUUID } from 'class-validator';
 import { Doc, IsText } from '#validation';
-import type { Layout } from '../sheets/index.ts';
+import type { ColumnLayout } from '../sheets/index.ts';
 import type { StagedRow } from './register.ts';
 
 /** The service builds this from the file. No client supplies its fields. */
 export class BeginImport {
   readonly digest!: string;
-  readonly layout?: Layout;
+  readonly layout?: ColumnLayout;
   readonly skipped?: number;
 }
 

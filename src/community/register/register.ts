@@ -22,7 +22,7 @@ import { isInForce, type Charter } from '../charter/charter.ts';
 import { holdsRole, type Membership } from '../membership/membership.ts';
 import type { PersonId } from '../people/person.ts';
 import { communityRejections } from '../directory/rejections.ts';
-import type { Layout } from '../sheets/index.ts';
+import type { ColumnLayout } from '../sheets/index.ts';
 import type {
   BeginImport,
   ConfirmImport,
@@ -47,10 +47,9 @@ export interface StagedRow {
   /** The person id derived from the normalised number. Absent if the number was already written in normalised form. */
   readonly plain?: PersonId;
   /**
-   * What changes for an existing member:
-   * - renamed: the register has a different name for them
-   * - missing: they are no longer on the register
-   * - plain: they were imported before numbers were normalised, and now get the normalised number too
+   * What changes for an existing member. `renamed`: the register has a different name for them. `missing`: they are no
+   * longer on the register. `plain`: they were imported before numbers were normalised, and now get the normalised
+   * number too.
    */
   readonly change?: 'renamed' | 'missing' | 'plain';
 }
@@ -78,14 +77,18 @@ interface OfImport {
 
 export type ImportEvent =
   /**
-   * A steward has started uploading a register.
-   * - `digest`: a keyed hash of the file's contents
-   * - `layout`: the column mapping, remembered for the next file with the same headings
-   * - `skipped`: how many lines were filtered out
+   * A steward has started uploading a register. `digest` is a keyed hash of the file's contents. `layout` is the column
+   * mapping, which is remembered for the next file with the same headings. `skipped` counts the lines that were
+   * filtered out.
    */
   | Event<
       'ImportBegun',
-      OfImport & { readonly by: PersonId; readonly digest: string; readonly layout?: Layout; readonly skipped?: number }
+      OfImport & {
+        readonly by: PersonId;
+        readonly digest: string;
+        readonly layout?: ColumnLayout;
+        readonly skipped?: number;
+      }
     >
   | Event<'RowsStaged', OfImport & { readonly part: number; readonly rows: readonly StagedRow[] }>;
 
@@ -110,12 +113,9 @@ export type RegisterEvent =
   | Event<'ImportConfirmed', OfImport & { readonly by: PersonId; readonly entersAt: Instant }>
   | Event<'ImportRejected', OfImport & { readonly by: PersonId; readonly reason: string }>
   /**
-   * One part of an import has taken effect.
-   * - `members`: the new members
-   * - `left`: how many parts remain
-   * - `known`: existing members who now have a register number
-   * - `renamed`: members with their new names
-   * - `missing`: members who are no longer on the register and will be struck off
+   * One part of an import has taken effect. `members` lists the new members, and `left` is how many parts remain.
+   * `known` lists existing members who now have a register number, `renamed` those with a new name, and `missing` those
+   * who are no longer on the register and will be struck off.
    */
   | Event<
       'MembersEntered',

@@ -49,7 +49,7 @@ export interface ColumnAnswers {
  * A saved column mapping, reused for files with the same headings. Headings and cell values are stored only as keyed
  * hashes, because they may contain personal data.
  */
-export interface Layout {
+export interface ColumnLayout {
   readonly key: string;
   /**
    * Each column's meaning. It is '' if the user ignored the column while it was empty, so that it is guessed again next
@@ -65,7 +65,7 @@ export interface Layout {
 
 export interface LayoutMemory {
   readonly hashKey: Uint8Array;
-  readonly recall: (key: string) => Layout | undefined;
+  readonly recall: (key: string) => ColumnLayout | undefined;
 }
 
 export const NO_MEMORY: LayoutMemory = { hashKey: new Uint8Array(32), recall: () => undefined };
@@ -114,7 +114,7 @@ export interface ColumnStep<M extends string> {
   readonly isClear: boolean;
   readonly meanings: readonly Meaning<M>[];
   /** The layout to remember, if the user answered anything. */
-  readonly layout: Layout | undefined;
+  readonly layout: ColumnLayout | undefined;
   /** Returns the indexes of the filter columns that exclude a line. */
   readonly objecting: (cellAt: (index: number) => string) => number[];
 }
@@ -172,7 +172,7 @@ class ColumnResolver<M extends string> {
   private readonly grouped: readonly ReturnType<SurveyedColumn['grouped']>[];
   private readonly hashKey: Uint8Array;
   private readonly key: string;
-  private readonly memory: Layout | undefined;
+  private readonly memory: ColumnLayout | undefined;
 
   constructor(columns: readonly SurveyedColumn[], kind: TableKind<M>, answers: ColumnAnswers, layouts: LayoutMemory) {
     this.columns = columns;
@@ -258,7 +258,7 @@ class ColumnResolver<M extends string> {
    * Builds the layout to save. If an ignored column is empty, that choice is not saved, because a later file may have
    * data in it.
    */
-  private buildLayout(meanings: readonly Meaning<M>[], read: readonly ReadColumn[]): Layout {
+  private buildLayout(meanings: readonly Meaning<M>[], read: readonly ReadColumn[]): ColumnLayout {
     const isEmptyAndNew = (index: number): boolean =>
       this.columns[index]?.filled === 0 && this.memory?.meanings[index] !== UNUSED;
     return {
@@ -272,7 +272,7 @@ class ColumnResolver<M extends string> {
    * The take-or-skip choices to save. If the user ignores a column that looks like a filter, all its current values are
    * saved as "take", so that only a new value raises the question again.
    */
-  private valuesToRemember(read: readonly ReadColumn[]): Layout['values'] {
+  private valuesToRemember(read: readonly ReadColumn[]): ColumnLayout['values'] {
     const verdicts = read.flatMap(({ meaning, values = [] }, index) => {
       const isDismissed = meaning === UNUSED && this.kind.guesses[index]?.meaning === FILTER;
       const known = isDismissed ? this.valueGroupsOf(index).map(({ value }) => ({ value, counts: true })) : values;

@@ -29,11 +29,12 @@ type Passes = 'custody' | 'ownership-and-custody';
 
 /** Fields shared by both kinds of refusal: the material that would have moved, and the rules that stopped it. */
 interface RefusalFields {
-  /** Id of the refused command. */
+  /** The attempt’s id, which is that of the refused command. */
   readonly attempt: AttemptId;
   /** Omitted if the request was for an amount of material rather than a specific lot. */
   readonly lot?: string;
   readonly material: string;
+  /** How much material would have changed hands. */
   readonly quantity: Quantity;
   /** Every clause that denied the transfer. */
   readonly clauses: readonly DecidingClause[];
@@ -53,6 +54,7 @@ export type AttemptEvent =
       RefusalFields & {
         /** The service detected the attempt itself, as it happened. */
         readonly kind: 'automatic';
+        /** Whether the party requested the material, or tried to accept an offer of it. */
         readonly act: 'request' | 'acceptance';
         /** The party that made the attempt. */
         readonly party: string;
@@ -60,6 +62,7 @@ export type AttemptEvent =
         readonly actor: string;
         /** The id of the offer that the party tried to accept. Omitted for a request, as is `passes`. */
         readonly transfer?: string;
+        /** Whether the party would have got only custody of the lot, or ownership too. */
         readonly passes?: Passes;
         /** Set if a clause in force counts attempts on this material, in order to bar a party that makes too many. */
         readonly counts?: true;

@@ -46,8 +46,8 @@ export type AccountEvent =
    */
   | Event<'OverdueNoted', { readonly party: PartyId; readonly lot: LotId; readonly clauses: readonly ClauseInForce[] }>
   /**
-   * The party made a siphon attempt. `counted` holds the attempt limits in force. The fold uses them to drop attempts
-   * that are too old to count towards any limit.
+   * The party made a siphon attempt. `counted` holds the attempt limits in force. Attempts that are too old for any of
+   * them no longer count.
    */
   | Event<
       'AttemptNoted',

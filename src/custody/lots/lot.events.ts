@@ -46,10 +46,13 @@ interface TransferEnds {
   readonly lot: LotId;
   readonly material: string;
   readonly transfer: TransferId;
+  /** The party that holds the lot and gives it. */
   readonly from: PartyId;
   /** The lot's owner at the time of the offer. */
   readonly owner: PartyId;
+  /** The party that receives it. */
   readonly to: PartyId;
+  /** Whether the recipient gets only custody of the lot, or ownership too. */
   readonly passes: Passes;
   readonly request?: RequestId;
   /** The code of the purpose that the lot is given for. */
@@ -116,13 +119,17 @@ export interface KeeperEntry {
 }
 
 interface AcceptanceFields extends TransferEnds {
+  /** Set if a keeper recorded the handover for somebody else. */
   readonly entered?: KeeperEntry;
   /** Set if the lot is on loan after this handover. */
   readonly loan?: Loan;
   /** The lot's new location. Left out if it does not move. */
   readonly location?: string;
+  /** Id of the new location, if it is a registered place. */
   readonly place?: string;
+  /** When it happened, if it was recorded later. */
   readonly occurredAt?: Instant;
+  /** Set if the receiver recorded how much arrived. */
   readonly arrival?: Arrival;
   /** The accounts whose quota or share this transfer counts against. */
   readonly reserved?: readonly string[];
@@ -140,13 +147,21 @@ export type LotEvent =
       {
         readonly lot: LotId;
         readonly material: string;
+        /** How much material the lot starts with. */
         readonly quantity: Quantity;
+        /** How the quantity was determined. */
         readonly method: Method;
+        /** The instrument used to weigh or count it. */
         readonly instrument?: string;
+        /** The number of the weighbridge ticket or count sheet. */
         readonly ticket?: string;
+        /** Id of the party that owns the lot. */
         readonly owner: PartyId;
+        /** Id of the party that holds the lot and is responsible for it. */
         readonly custodian: PartyId;
+        /** Where the lot is kept, in words. */
         readonly location: string;
+        /** Id of that place, if it is a registered one. */
         readonly place?: string;
         /** When the material arrived, if it was recorded later. */
         readonly occurredAt?: Instant;
@@ -154,9 +169,13 @@ export type LotEvent =
         readonly cause?: 'made' | 'found';
         /** The materials that the lot was made from. Their restrictions apply to it too. */
         readonly madeOf?: readonly string[];
+        /** Where the material came from. */
         readonly provenance: string;
+        /** The ISO 22095 chain-of-custody model. */
         readonly model: CustodyModel;
+        /** The deadline by which the custodian must pass the lot on, if a clause sets one. */
         readonly leaveBy?: Instant;
+        /** The clauses under which the custodian now has to report. */
         readonly reports?: readonly ClauseInForce[];
         /**
          * The allocation clauses that divide this lot among recipients. `since` is the charter revision that introduced
@@ -165,14 +184,18 @@ export type LotEvent =
         readonly sharedOut?: readonly (ClauseInForce & { readonly since: number })[];
       }
     >
-  /** `towards` is a request that this load partly meets. The request stays open whatever happens to the offer. */
   | Event<
       'CustodyOffered',
       TransferEnds & {
+        /** Set if a keeper recorded the offer for somebody else. */
         readonly entered?: KeeperEntry;
+        /** Set if the lot will be on loan once the offer is accepted. */
         readonly loan?: Loan;
+        /** Id of a request that this load partly meets. The request stays open whatever happens to the offer. */
         readonly towards?: RequestId;
+        /** When the offer lapses unless it is accepted. */
         readonly expiresAt?: Instant;
+        /** When it happened, if it was recorded later. */
         readonly occurredAt?: Instant;
       }
     >
@@ -199,8 +222,13 @@ export type LotEvent =
     >
   | Event<'OfferDeclined', TransferEnds>
   | Event<'OfferWithdrawn', TransferEnds>
-  /** The offer expired or, if `because` is set, a new protocol forbids it. */
-  | Event<'OfferLapsed', TransferEnds & { readonly because?: LapseReason }>
+  | Event<
+      'OfferLapsed',
+      TransferEnds & {
+        /** Set if a new protocol forbids the transfer. Otherwise the offer expired. */
+        readonly because?: LapseReason;
+      }
+    >
   /** The community takes the lot in trust, because its holder has left or is suspended. */
   | Event<'CustodyEntrusted', TrustFields & { readonly because: 'ended' | 'suspended' }>
   | Event<'CustodyReturned', TrustFields>

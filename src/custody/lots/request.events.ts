@@ -23,7 +23,13 @@ export type RequestAnswered = Event<'RequestAnswered', RequestFields & { readonl
 export type RequestEvent =
   | Event<
       'MaterialRequested',
-      RequestFields & { readonly material: string; readonly quantity?: Quantity; readonly purpose: string }
+      RequestFields & {
+        readonly material: string;
+        /** How much the party asks for, if it names an amount. */
+        readonly quantity?: Quantity;
+        /** What the party wants it for. */
+        readonly purpose: string;
+      }
     >
   | RequestAnswered
   | Event<'RequestDeclined', RequestFields>

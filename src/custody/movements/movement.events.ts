@@ -21,7 +21,9 @@ export type Cause = (typeof CAUSES)[number];
 export interface OnLot {
   readonly lot: LotId;
   readonly material: string;
+  /** Id of the party that owns the lot. */
   readonly owner: PartyId;
+  /** Id of the party that holds the lot. */
   readonly custodian: PartyId;
   /**
    * When it happened, if it was recorded later. Backdating does not change which protocols apply: those in force when
@@ -37,23 +39,31 @@ export interface OnLot {
 export interface InheritedRestrictions {
   /** The log position at which the custodian took the material over. Left out if that happens in the same command. */
   readonly heldSince?: number;
+  /** When the custodian took the material over. Time limits count from then. */
   readonly heldFrom: Instant;
+  /** The deadline by which the custodian must pass the material on, if a clause sets one. */
   readonly leaveBy?: Instant;
   /** The clauses whose time limit the material has already exceeded. */
   readonly overdueBy?: readonly Denial[];
+  /** The materials that the lot was made from. Their restrictions apply to it too. */
   readonly madeOf?: readonly string[];
 }
 
-/** `quantity` becomes the new lot `part`. `left` is the amount that remains in the original lot. */
 export type LotSplit = Event<
   'LotSplit',
   OnLot &
     InheritedRestrictions & {
+      /** Id of the new lot. */
       readonly part: LotId;
+      /** The amount in the new lot. */
       readonly quantity: Quantity;
+      /** The amount that remains in `lot`. */
       readonly left: Quantity;
+      /** The ISO 22095 chain-of-custody model. */
       readonly model: CustodyModel;
+      /** Where the new lot is kept, in words. */
       readonly location: string;
+      /** Id of that place, if it is a registered one. */
       readonly place?: string;
       /** A part of a borrowed lot is borrowed too. */
       readonly loan?: Loan;
@@ -77,10 +87,15 @@ export type LotMerged = Event<
   'LotMerged',
   OnLot &
     InheritedRestrictions & {
+      /** Id of the lot that takes the material. */
       readonly into: LotId;
+      /** The amount that was in `lot`. */
       readonly quantity: Quantity;
+      /** The amount in `into` afterwards. */
       readonly total: Quantity;
+      /** Set if `lot` was overdue. */
       readonly overdue?: true;
+      /** The count difference that this entry explains, if it was recorded late. */
       readonly explains?: ExplainedDifference;
       /** Set if a lent part went back into its lot: the transfer that ended the loan. */
       readonly afterLoan?: string;
@@ -88,9 +103,11 @@ export type LotMerged = Event<
 >;
 
 export interface Booking {
+  /** Why the amount changed. */
   readonly cause: Cause;
-  /** Negative for a decrease. */
+  /** How much the amount changed. Negative for a decrease. */
   readonly change: Quantity;
+  /** The reason, in words. */
   readonly reason?: string;
   /** The recovery or disposal code, such as `R3` or `D10`. */
   readonly operation?: string;
@@ -112,16 +129,29 @@ export interface Booking {
   readonly staysOffBooks?: true;
 }
 
-/** `leaveBy` is set if an empty lot is refilled. `overdue` is set if an overdue lot is emptied. */
 export type QuantityBooked = Event<
   'QuantityBooked',
-  OnLot & Booking & { readonly left: Quantity; readonly leaveBy?: Instant; readonly overdue?: true }
+  OnLot &
+    Booking & {
+      /** The amount in the lot afterwards. */
+      readonly left: Quantity;
+      /** The deadline for passing the lot on. Set only if an empty lot is refilled. */
+      readonly leaveBy?: Instant;
+      /** Set if an overdue lot is emptied. */
+      readonly overdue?: true;
+    }
 >;
 
-/** `holds` lists the holds that covered the lot when it was moved. */
 type LotMoved = Event<
   'LotMoved',
-  OnLot & { readonly place: string; readonly location: string; readonly holds?: readonly string[] }
+  OnLot & {
+    /** Id of the new place. */
+    readonly place: string;
+    /** The new place’s name at the time. */
+    readonly location: string;
+    /** Ids of the holds that covered the lot when it was moved. */
+    readonly holds?: readonly string[];
+  }
 >;
 
 /** `container` is null when the lot is taken out again. */

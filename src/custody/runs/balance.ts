@@ -15,7 +15,7 @@ import {
 } from '#kernel';
 import { runRejections } from './rejections.ts';
 
-export interface Line {
+export interface WeighedLine {
   readonly material: string;
   readonly quantity: Quantity;
   readonly mass: Quantity;
@@ -26,7 +26,7 @@ export interface Loss {
   readonly mass: Quantity;
 }
 
-export interface Batch<L extends Line = Line> {
+export interface Batch<L extends WeighedLine = WeighedLine> {
   readonly inputs: readonly L[];
   readonly outputs: readonly L[];
   readonly losses: readonly Loss[];
@@ -45,14 +45,16 @@ export const USUAL_TOLERANCE = 5;
 
 export const NO_MASS: Quantity = { amount: '0', unit: 'KGM' };
 
-export const totalMass = (lines: readonly Pick<Line, 'mass'>[]): Quantity =>
+export const totalMass = (lines: readonly Pick<WeighedLine, 'mass'>[]): Quantity =>
   lines.reduce((sum, { mass }) => add(sum, mass), NO_MASS);
 
 export const unexplainedMassOf = ({ inputs, outputs, losses }: Batch): Quantity =>
   subtract(totalMass(inputs), totalMass([...outputs, ...losses]));
 
 /** Completes a line with its mass in kilograms. @throws Rejection MassNeeded, MassContradictsQuantity */
-export function withMassInKilograms(line: Omit<Line, 'mass'> & { readonly mass?: Quantity | undefined }): Line {
+export function withMassInKilograms(
+  line: Omit<WeighedLine, 'mass'> & { readonly mass?: Quantity | undefined },
+): WeighedLine {
   const { material } = line;
   const stated = line.mass && massOf(line.mass);
   const mass = isPositive(line.quantity) ? (massOf(line.quantity) ?? stated) : NO_MASS;
@@ -73,7 +75,7 @@ export function assertMassBalance({ inputs, outputs, losses }: Batch): void {
   if (compare(massOut, massIn) > 0) throw runRejections.MoreOutThanIn({ massIn, massOut });
 }
 
-const massOfMaterial = (lines: readonly Line[], material: string): Quantity =>
+const massOfMaterial = (lines: readonly WeighedLine[], material: string): Quantity =>
   totalMass(lines.filter((line) => line.material === material));
 
 /** The mass of a material that the recipe expects for a batch of this size. */
@@ -105,8 +107,8 @@ export function isWithinTolerance(batch: Batch, recipe: Recipe | undefined): boo
 }
 
 /** Adds up the lines for each material and dimension, leaving out empty ones. */
-export function sumLinesByMaterial(lines: readonly Line[]): Line[] {
-  const sums = new Map<string, Line>();
+export function sumLinesByMaterial(lines: readonly WeighedLine[]): WeighedLine[] {
+  const sums = new Map<string, WeighedLine>();
   for (const { material, quantity: amount, mass } of lines.filter((line) => isPositive(line.mass))) {
     const key = `${material} ${dimensionOf(amount.unit)}`;
     const sum = sums.get(key);

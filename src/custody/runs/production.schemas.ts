@@ -1,7 +1,7 @@
 // Response schemas for facilities, runs and yields.
 import { listOf, objectOf, text } from '#http';
 import { UNITS, type Quantity } from '#kernel';
-import type { Line, Loss, Recipe } from './balance.ts';
+import type { WeighedLine, Loss, Recipe } from './balance.ts';
 import { FACILITY_STATES, FACILITY_TYPES, type Description } from './facilities/facility.ts';
 import type { FacilityShown, RunShown } from './production.queries.ts';
 import { RUN_STATES, type LotLine, type RunCorrection } from './recording/run.ts';
@@ -32,7 +32,7 @@ const recipe = objectOf<Recipe>({
     description:
       'How far a run may differ from the recipe without needing a review, as a percentage of the mass that goes in.',
   },
-  ...batchSchemas(objectOf<Line>(line)),
+  ...batchSchemas(objectOf<WeighedLine>(line)),
 });
 
 const description = objectOf<Description, 'takes' | 'capacity'>(

@@ -1,5 +1,5 @@
 // Checks a ticket file against the books: which tickets are new, and what the keeper must answer or correct first.
-import { NO_MEMORY, type Layout, type OpenedTable } from '#community';
+import { NO_MEMORY, type ColumnLayout, type OpenedTable } from '#community';
 import { defined, dimensionOf, instantOf, type Quantity } from '#kernel';
 import { lastCountOf } from '../counts/counts.queries.ts';
 import { findExceededLoadLimit, medianRecentLoad } from '../intake/improbable.ts';
@@ -14,7 +14,7 @@ import type { Knowledge } from './reading/rows.ts';
 import { normaliseName } from './reading/vocabulary.ts';
 import { isSameAmount, Recognition, type RecognitionContext } from './recognition.ts';
 import type { TicketFileOptions } from './ticket-file.commands.ts';
-import type { Intake } from './ticket-file.events.ts';
+import type { TicketIntake } from './ticket-file.events.ts';
 import { USUAL_METHOD } from '../lots/lot.events.ts';
 import type { TicketTables } from './ticket-files.view.ts';
 
@@ -30,14 +30,17 @@ export interface Books {
 }
 
 export interface CheckedTicketFile {
-  readonly intakes: readonly Intake[];
+  readonly intakes: readonly TicketIntake[];
   readonly findings: Findings;
   readonly matching: Matching;
 }
 
 type CheckContext = Books & RecognitionContext & { readonly findings: Findings };
 
-function toIntake(ticket: Ticket, { now, findings, matching, clock }: CheckContext): Omit<Intake, 'lot'> | undefined {
+function toIntake(
+  ticket: Ticket,
+  { now, findings, matching, clock }: CheckContext,
+): Omit<TicketIntake, 'lot'> | undefined {
   const {
     lines,
     lines: [line],
@@ -70,12 +73,12 @@ function* findNewLoads(
   tickets: readonly Ticket[],
   { lookalikes, except }: TicketFileOptions,
   checking: CheckContext,
-): Generator<void, Intake[]> {
+): Generator<void, TicketIntake[]> {
   const { findings, place } = checking;
   const recognition = new Recognition(checking);
   const unknown = yield* recognition.findUnknownTickets(tickets);
   const exceptions = new Set(except?.map(Number));
-  const intakes: Intake[] = [];
+  const intakes: TicketIntake[] = [];
   const doubts: Question[] = [];
   const otherLoads: string[] = [];
   for (const ticket of tickets.filter(({ state }) => state === 'incoming')) {
@@ -110,7 +113,10 @@ function* findNewLoads(
   return intakes;
 }
 
-function* askAboutImprobableLoads(intakes: readonly Intake[], { yard, findings }: CheckContext): Generator<void, void> {
+function* askAboutImprobableLoads(
+  intakes: readonly TicketIntake[],
+  { yard, findings }: CheckContext,
+): Generator<void, void> {
   const usual = new Map<string, Quantity | undefined>();
   for (const {
     lines: [line = 0],
@@ -130,12 +136,12 @@ function* askAboutImprobableLoads(intakes: readonly Intake[], { yard, findings }
  * count.
  */
 function withCountAnswers(
-  intakes: readonly Intake[],
+  intakes: readonly TicketIntake[],
   answers: readonly string[],
   { counts, findings }: CheckContext,
-): Intake[] {
+): TicketIntake[] {
   const said = new Map(answers.map(splitAnswer));
-  const answered = new Map<Intake, Intake>();
+  const answered = new Map<TicketIntake, TicketIntake>();
   for (const [lot, loads] of Map.groupBy(intakes, ({ into }) => into)) {
     const last = lot === undefined ? undefined : lastCountOf(counts, lot);
     const early = loads.filter(({ occurredAt }) => last && occurredAt < last.at);
@@ -162,7 +168,7 @@ function* readTicketsFromTable(
   for (const line of table.skippedRows) findings.skipLines('hidden', line);
   const knowledge: Knowledge = {
     // Remembered column layouts are looked up without a secret key, because ticket files hold nothing secret.
-    layouts: { ...NO_MEMORY, recall: (key) => files.layout.get(key)?.layout as Layout | undefined },
+    layouts: { ...NO_MEMORY, recall: (key) => files.layout.get(key)?.layout as ColumnLayout | undefined },
     isMaterial: (name) => matching.isKnownMaterial(name),
     supplied: (['material', 'source'] as const).filter((kind) => matching.hasDefault(kind)),
   };

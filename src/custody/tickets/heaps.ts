@@ -6,7 +6,7 @@ import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts'
 import { movementRejections } from '../movements/rejections.ts';
 import { custodyRejections } from '../lots/rejections.ts';
 import { splitAnswer } from './matching.ts';
-import type { Destination, Intake } from './ticket-file.events.ts';
+import type { Destination, TicketIntake } from './ticket-file.events.ts';
 
 /** What a keeper can choose instead of an existing heap: merge the loads into a new heap, or keep each as a lot. */
 export const NEW_HEAP = 'new';
@@ -19,7 +19,11 @@ export const NO_HEAP = 'none';
 const LOTS_SEARCHED = 100;
 
 /** The lots that a load could be merged into, largest first. */
-export function candidateHeapsFor({ lot }: CustodyTables, { material, quantity }: Intake, to: Destination): LotRow[] {
+export function candidateHeapsFor(
+  { lot }: CustodyTables,
+  { material, quantity }: TicketIntake,
+  to: Destination,
+): LotRow[] {
   const search = { where: { ...to, material }, limit: LOTS_SEARCHED };
   const rows = new Map(
     [...lot.find(search).rows, ...lot.find({ ...search, order: 'newest' }).rows].map((row) => [row.key, row]),
@@ -38,7 +42,11 @@ export function candidateHeapsFor({ lot }: CustodyTables, { material, quantity }
  * Assigns each load to the heap chosen for its material. For a new heap, the first load becomes the heap.
  * @throws Rejection NotInTheCatalogue, NoSuchLot, LotsDoNotMix
  */
-export function assignHeaps(intakes: readonly Intake[], answers: readonly string[], custody: CustodyTables): Intake[] {
+export function assignHeaps(
+  intakes: readonly TicketIntake[],
+  answers: readonly string[],
+  custody: CustodyTables,
+): TicketIntake[] {
   const chosen = new Map(answers.map(splitAnswer));
   for (const [material, into] of chosen) {
     if (!custody.material.get(material)) throw communityRejections.NotInTheCatalogue({ materials: [material] });

@@ -4,7 +4,7 @@ import { communityRejections } from '#community';
 import type { Entry } from './reading/entries.ts';
 import { normaliseName } from './reading/vocabulary.ts';
 import type { TicketFileOptions } from './ticket-file.commands.ts';
-import type { Match } from './ticket-file.events.ts';
+import type { NameMatch } from './ticket-file.events.ts';
 import { matchKey, type TicketTables } from './ticket-files.view.ts';
 
 /** Given instead of a material code, to leave that material's lines out. */
@@ -50,9 +50,9 @@ function findInCatalogue(
 
 export class Matching {
   /** Every name that was matched. */
-  readonly matches: Match[] = [];
+  readonly matches: NameMatch[] = [];
   /** The keeper's answers that should be remembered for later files. */
-  readonly learned: Match[] = [];
+  readonly learned: NameMatch[] = [];
   private readonly settled = new Map<string, string | undefined>();
   private readonly answers = new Map<string, string>();
   private readonly catalogue: readonly Catalogued[];
@@ -82,7 +82,7 @@ export class Matching {
   }
 
   /** Whether the keeper has given a default material or source for lines that have none. */
-  hasDefault(kind: Match['kind']): boolean {
+  hasDefault(kind: NameMatch['kind']): boolean {
     return this.answers.has(matchKey(kind, ''));
   }
 
@@ -90,7 +90,7 @@ export class Matching {
     return this.matchName('source', source, () => source);
   }
 
-  private matchName(kind: Match['kind'], written: string, find: () => string | undefined): string | undefined {
+  private matchName(kind: NameMatch['kind'], written: string, find: () => string | undefined): string | undefined {
     const key = matchKey(kind, written);
     if (this.settled.has(key)) return this.settled.get(key);
     // Never remember a match for an empty cell, because it means something different in every file.

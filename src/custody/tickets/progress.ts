@@ -1,6 +1,6 @@
 // Reads the progress of a file's import from the log, because the views may lag far behind after a large file.
 import { readStreamHistory, type LogReader } from '#event-log';
-import { groupByReason, type Skipped, type WrongSum } from './reading/findings.ts';
+import { groupByReason, type SkippedGroup, type WrongSum } from './reading/findings.ts';
 import { fileStream, ticketFileEvents, type AcceptedFile, type TicketsRecorded } from './ticket-file.events.ts';
 
 export interface Progress {
@@ -10,7 +10,7 @@ export interface Progress {
   readonly recorded: number;
   readonly keptApart: number;
   readonly partsLeft: number;
-  readonly skipped: readonly Skipped[];
+  readonly skipped: readonly SkippedGroup[];
   readonly wrongSums: readonly WrongSum[];
 }
 

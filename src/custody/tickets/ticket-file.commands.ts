@@ -3,7 +3,7 @@ import { IsIn, IsUUID, Matches } from 'class-validator';
 import { AsList, TableAnswers } from '#community/sheets/table.commands.ts';
 import { Doc, Optional } from '#validation';
 import { DATE_ORDERS, DECIMAL_MARKS, FILE_UNITS, LOOKALIKES, NUMBERS, TONS, WEIGHTS } from './reading/findings.ts';
-import type { AcceptedFile, Intake } from './ticket-file.events.ts';
+import type { AcceptedFile, TicketIntake } from './ticket-file.events.ts';
 
 export class TicketFileOptions extends TableAnswers {
   @Doc('Id of the place where the loads are.')
@@ -117,13 +117,13 @@ export class TicketFileOptions extends TableAnswers {
 }
 
 export class StageTickets {
-  readonly intakes!: readonly Intake[];
+  readonly intakes!: readonly TicketIntake[];
 }
 
 export class AcceptTicketFile {
   readonly file!: AcceptedFile;
   /** One intake of each material, to check against the protocols. */
-  readonly samples!: readonly Intake[];
+  readonly samples!: readonly TicketIntake[];
 }
 
 /** Records the file's next batch of tickets. */

@@ -1,8 +1,8 @@
 // Ticket file events. A file is staged in batches ("parts"), accepted as a whole, and then recorded one part at a time.
-import type { Layout, PartyId } from '#community';
+import type { ColumnLayout, PartyId } from '#community';
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
 import { membersAnd, type LotId, type Method } from '../lots/lot.events.ts';
-import type { Skipped, WrongSum } from './reading/findings.ts';
+import type { SkippedGroup, WrongSum } from './reading/findings.ts';
 
 const FILE_STREAM = 'ticket-file-';
 
@@ -11,7 +11,7 @@ export const fileIdOfStream = (stream: string): string | undefined =>
   stream.startsWith(FILE_STREAM) ? stream.slice(FILE_STREAM.length) : undefined;
 export const partStream = (part: string): string => `ticket-part-${part}`;
 
-export interface Intake {
+export interface TicketIntake {
   readonly lines: readonly number[];
   /** Derived from the ticket, so that no ticket can become two lots. */
   readonly lot: LotId;
@@ -34,7 +34,7 @@ export interface Destination {
 }
 
 /** A name in a file, and the material code or provenance that it stands for. */
-export interface Match {
+export interface NameMatch {
   readonly kind: 'material' | 'source';
   readonly written: string;
   readonly means: string;
@@ -45,10 +45,10 @@ export interface AcceptedFile extends Destination {
   readonly digest: string;
   readonly parts: readonly string[];
   readonly tickets: number;
-  readonly skipped: readonly Skipped[];
+  readonly skipped: readonly SkippedGroup[];
   /** The name matches to remember for later files. */
-  readonly matches: readonly Match[];
-  readonly layout?: Layout;
+  readonly matches: readonly NameMatch[];
+  readonly layout?: ColumnLayout;
   readonly wrongSums?: readonly WrongSum[];
 }
 
@@ -64,13 +64,13 @@ export type TicketsRecorded = Event<
     readonly recorded: number;
     /** How many of the recorded loads could not be merged into their heap. */
     readonly keptApart?: number;
-    readonly skipped: readonly Skipped[];
+    readonly skipped: readonly SkippedGroup[];
     readonly partsLeft: number;
   }
 >;
 
 export type TicketFileEvent =
-  | Event<'TicketsStaged', { readonly intakes: readonly Intake[] }>
+  | Event<'TicketsStaged', { readonly intakes: readonly TicketIntake[] }>
   | Event<'TicketFileAccepted', OnFile & AcceptedFile>
   | TicketsRecorded;
 

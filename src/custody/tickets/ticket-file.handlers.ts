@@ -5,10 +5,10 @@ import { loadIntakeContext, type IntakeContext } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
 import { AcceptTicketFile, RecordTickets, StageTickets } from './ticket-file.commands.ts';
-import { fileStream, partStream, type Destination, type Intake } from './ticket-file.events.ts';
+import { fileStream, partStream, type Destination, type TicketIntake } from './ticket-file.events.ts';
 import { ticketFileDecider, ticketStagingDecider, type Candidate } from './ticket-file.ts';
 
-function loadCandidates(intakes: readonly Intake[], to: Destination, load: Load, act: Act): Candidate[] {
+function loadCandidates(intakes: readonly TicketIntake[], to: Destination, load: Load, act: Act): Candidate[] {
   const { place, host } = loadDestination(to.place, load);
   const contexts = new Map<string, IntakeContext>();
   return intakes.map((intake) => {

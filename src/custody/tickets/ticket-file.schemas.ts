@@ -4,8 +4,8 @@ import type { ReadColumn } from '#community';
 import { objectOf, rowOf, text } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { METHODS } from '../lots/lot.events.ts';
-import { SKIP_REASONS, type Skipped, type WrongSum } from './reading/findings.ts';
-import type { Intake } from './ticket-file.events.ts';
+import { SKIP_REASONS, type SkippedGroup, type WrongSum } from './reading/findings.ts';
+import type { TicketIntake } from './ticket-file.events.ts';
 import { ticketFilesView } from './ticket-files.view.ts';
 import type { TakenIn } from './ticket-uploads.service.ts';
 
@@ -42,10 +42,10 @@ const REASON =
 const skipped = {
   type: 'array',
   description: 'Lines that add nothing, by reason.',
-  items: objectOf<Skipped>({ reason: { ...text(REASON), enum: SKIP_REASONS }, lines }),
+  items: objectOf<SkippedGroup>({ reason: { ...text(REASON), enum: SKIP_REASONS }, lines }),
 };
 
-const INTAKE = objectOf<Intake, 'ticket' | 'into' | 'inCount'>(
+const INTAKE = objectOf<TicketIntake, 'ticket' | 'into' | 'inCount'>(
   {
     lines,
     lot: text('The id that the lot will get.'),
@@ -73,7 +73,7 @@ const wrongSums = {
 
 export type UploadAnswer = Omit<TakenIn, 'file'> & {
   readonly file: string | null;
-  readonly intakes?: readonly Intake[];
+  readonly intakes?: readonly TicketIntake[];
   readonly columns?: readonly ReadColumn[];
 };
 

@@ -11,9 +11,9 @@ import { Movement } from '../movements/movement.ts';
 import { placeFieldsOf, type Place } from '../movements/place.ts';
 import { groupByReason, Findings } from './reading/findings.ts';
 import type { AcceptTicketFile, RecordTickets, StageTickets } from './ticket-file.commands.ts';
-import type { Destination, Intake, TicketFileEvent } from './ticket-file.events.ts';
+import type { Destination, TicketIntake, TicketFileEvent } from './ticket-file.events.ts';
 
-export const ticketStagingDecider = decider<TicketFileEvent, readonly Intake[]>()({
+export const ticketStagingDecider = decider<TicketFileEvent, readonly TicketIntake[]>()({
   name: 'ticket-part',
   initial: [],
   evolve: (intakes, { type, data }) => (type === 'TicketsStaged' ? data.intakes : intakes),
@@ -21,7 +21,7 @@ export const ticketStagingDecider = decider<TicketFileEvent, readonly Intake[]>(
 });
 
 export interface Candidate {
-  readonly intake: Intake;
+  readonly intake: TicketIntake;
   readonly isKnown: boolean;
   /** The target heap's state before this part. */
   readonly heap: Lot;

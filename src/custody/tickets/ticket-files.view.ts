@@ -2,9 +2,9 @@
 import { instantOf } from '#kernel';
 import { temporal, view, type ReaderOf } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';
-import { groupByReason, type Skipped } from './reading/findings.ts';
+import { groupByReason, type SkippedGroup } from './reading/findings.ts';
 import { normaliseName, normaliseTicketNumber } from './reading/vocabulary.ts';
-import { fileIdOfStream, type Intake, type Match, type TicketFileEvent } from './ticket-file.events.ts';
+import { fileIdOfStream, type TicketIntake, type NameMatch, type TicketFileEvent } from './ticket-file.events.ts';
 
 const tables = {
   file: temporal({
@@ -42,9 +42,9 @@ const tables = {
 
 export type TicketTables = ReaderOf<typeof tables>;
 
-export const matchKey = (kind: Match['kind'], written: string): string => `${kind} ${normaliseName(written)}`;
+export const matchKey = (kind: NameMatch['kind'], written: string): string => `${kind} ${normaliseName(written)}`;
 
-export const handEnteredTicketKey = ({ ticket = '', material }: Pick<Intake, 'ticket' | 'material'>): string =>
+export const handEnteredTicketKey = ({ ticket = '', material }: Pick<TicketIntake, 'ticket' | 'material'>): string =>
   `${normaliseTicketNumber(ticket)}|${material}`;
 
 export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
@@ -69,7 +69,7 @@ export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
     TicketsRecorded({ data: { file, recorded, keptApart = 0, skipped, partsLeft } }, rows) {
       const before = rows.file.current(file);
       if (!before) throw new Error(`there is no ticket file ${file}`);
-      const allSkipped = groupByReason([...(before.skipped as Skipped[]), ...skipped]);
+      const allSkipped = groupByReason([...(before.skipped as SkippedGroup[]), ...skipped]);
       rows.file.change(file, {
         recorded: before.recorded + recorded,
         keptApart: before.keptApart + keptApart,

@@ -41,7 +41,7 @@ export interface Alarm extends Site {
   readonly by: string;
   /**
    * The site's contacts, without the person who raised the alarm. If the list is empty, all keepers and stewards are
-   * alerted (see `peopleToAlert`).
+   * alerted.
    */
   readonly contacts: readonly string[];
   /** When the button was tapped. Set only if the phone sent the alarm late. */

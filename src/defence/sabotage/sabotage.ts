@@ -29,13 +29,19 @@ export type SabotageEvent =
       'SabotageReported',
       {
         readonly sabotage: SabotageId;
-        /** A report names either a facility, or a place with its name at the time. */
+        /** Id of the facility. A report names either a facility or a place. */
         readonly facility?: string;
+        /** Id of the place. */
         readonly place?: string;
+        /** The place’s name at the time. */
         readonly location?: string;
+        /** Id of the member who made the report. */
         readonly reporter: string;
+        /** What the reporter saw. */
         readonly statement: Encrypted;
+        /** SHA-256 hashes of the attached files. */
         readonly evidence: readonly EvidenceHash[];
+        /** When it happened, if the reporter said so. */
         readonly occurredAt?: Instant;
         /** How many other members must corroborate the report, according to the charter at the time it was made. */
         readonly needed: number;
@@ -43,7 +49,14 @@ export type SabotageEvent =
     >
   | Event<
       'SabotageCorroborated',
-      { readonly sabotage: SabotageId; readonly facility?: string; readonly by: string; readonly statement?: Encrypted }
+      {
+        readonly sabotage: SabotageId;
+        readonly facility?: string;
+        /** Id of the witness. */
+        readonly by: string;
+        /** What the witness saw. */
+        readonly statement?: Encrypted;
+      }
     >
   | Event<
       'SabotageEvidenceAdded',
@@ -54,7 +67,15 @@ export type SabotageEvent =
         readonly evidence: readonly EvidenceHash[];
       }
     >
-  | Event<'SabotageConfirmed', { readonly sabotage: SabotageId; readonly facility?: string; readonly k: number }>
+  | Event<
+      'SabotageConfirmed',
+      {
+        readonly sabotage: SabotageId;
+        readonly facility?: string;
+        /** How many witnesses the report needed, besides the reporter. */
+        readonly k: number;
+      }
+    >
   /** The member saw nothing, and is not asked again. It does not count against the report. */
   | Event<'CorroborationDeclined', { readonly sabotage: SabotageId; readonly by: string }>;
 

@@ -17,6 +17,7 @@ import {
   type Fold,
   type Instant,
 } from '#kernel';
+import type { Encrypted } from '#runtime';
 import type { ReportAttempt, WithdrawAttemptReport } from './report.commands.ts';
 
 export const reportStream = (report: string): string => `reported-attempt-${report}`;
@@ -33,8 +34,8 @@ type AttemptReported = Event<
     /** Omitted if the party is unknown or not registered. */
     readonly party?: string;
     readonly material?: string;
-    /** The member's account of what happened, encrypted. */
-    readonly statement: string;
+    /** The member's account of what happened. */
+    readonly statement: Encrypted;
     readonly occurredAt?: Instant;
   }
 >;

@@ -8,7 +8,7 @@ export type Unit = (typeof UNITS)[number];
 export type Dimension = 'mass' | 'volume' | 'count';
 
 export interface Quantity {
-  /** Plain decimal notation, no exponent, no leading zeros, no trailing fraction zeros: `12.5`. */
+  /** An exact decimal such as `12.5`, without an exponent, leading zeros or trailing zeros after the point. */
   readonly amount: string;
   readonly unit: Unit;
 }

@@ -90,7 +90,7 @@ export type DisputeEvent =
     >
   /** Somebody whom the complaint names gave their side. */
   | Event<'DisputeAnswered', Answer>
-  /** They corrected their answer, and this version replaces the earlier one. */
+  /** This version replaces the earlier one. */
   | Event<'DisputeAnswerCorrected', Answer>
   /**
    * Anyone can repeat the draw from `secret`, `seed`, `candidates` and `reserves`. Older events have no secret.
@@ -106,7 +106,7 @@ export type DisputeEvent =
         readonly candidates: readonly string[];
         readonly arbiters: readonly string[];
         readonly office?: Exclude<JudgeRole, 'arbiter'>;
-        readonly reserves?: readonly Pool[];
+        readonly reserves?: readonly DrawPool[];
       }
     >
   /**
@@ -120,7 +120,7 @@ export type DisputeEvent =
         readonly dispute: string;
         readonly before: string;
         readonly arbiter: string;
-        readonly from?: Pool;
+        readonly from?: DrawPool;
       }
     >
   | Event<
@@ -176,7 +176,7 @@ export const JUDGE_ROLES = [...BENCHES, 'member'] as const;
 export type JudgeRole = (typeof JUDGE_ROLES)[number];
 
 /** People who share a role and could be drawn, sorted by id. */
-export interface Pool {
+export interface DrawPool {
   readonly office: JudgeRole;
   readonly candidates: readonly string[];
 }

@@ -1,7 +1,14 @@
 import { PERSONAL_WORDING, wordingsOf } from '#community/wordings/wordings.schemas.ts';
 import { objectOf, rowOf, text, uuid, uuids } from '#http';
 import { recountedVote } from '../voting/checking.controller.ts';
-import { FINDINGS, IRREGULARITIES, JUDGE_ROLES, REMEDIES, type Pool, type RecountOnRecord } from './dispute.events.ts';
+import {
+  FINDINGS,
+  IRREGULARITIES,
+  JUDGE_ROLES,
+  REMEDIES,
+  type DrawPool,
+  type RecountOnRecord,
+} from './dispute.events.ts';
 import { DISPUTE_STATES, disputesView, type AnswerShown, type Opinion, type Panel } from './dispute.view.ts';
 
 const pool = {
@@ -51,7 +58,7 @@ export const disputeRow = rowOf(
         ...pool,
         reserves: {
           type: 'array',
-          items: objectOf<Pool>(pool),
+          items: objectOf<DrawPool>(pool),
           description: 'The further pools that were drawn from, in order, if the names left too few candidates.',
         },
         steppedAside: uuids('Ids of the arbiters who stepped aside.'),

@@ -15,7 +15,7 @@ import type { Correctable, Membership } from '#community';
 import { hasVote } from '../voting/on-roll.ts';
 import type { OpenDispute, RecountVote } from './dispute.commands.ts';
 import { effectOfResult } from '../voting/election.ts';
-import type { DisputeEvent, Finding, Irregularity, Pool, RecountOnRecord, Remedy } from './dispute.events.ts';
+import type { DisputeEvent, Finding, Irregularity, DrawPool, RecountOnRecord, Remedy } from './dispute.events.ts';
 import { MAX_DISPUTES_PER_VOTE } from './draw-secrets.ts';
 import { couldChangeOutcome, fewestBallotsToChangeOutcome } from './margin.ts';
 import { answerDeadline, checkNames, type Candidates, type DrawTerms, type Holds } from './panel.ts';
@@ -68,7 +68,7 @@ export interface Dispute {
    * The inputs of the random draw of arbiters. They are kept so that the next candidate in line can replace an arbiter
    * who leaves.
    */
-  readonly lot?: Pool & { readonly seed: string };
+  readonly lot?: DrawPool & { readonly seed: string };
   /** `earlier` marks an opinion given before the latest claim joined. */
   readonly opinions: readonly { readonly arbiter: string; readonly finding: Finding; readonly earlier?: true }[];
   /** `upheld` means that the dispute succeeded, so the vote is to be recounted or annulled. */

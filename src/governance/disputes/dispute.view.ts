@@ -13,7 +13,7 @@ import {
   type TableReader,
 } from '#runtime';
 import type { GovernanceTables } from '../proposals/queries.ts';
-import type { DisputeEvent, Finding, Pool } from './dispute.events.ts';
+import type { DisputeEvent, Finding, DrawPool } from './dispute.events.ts';
 import { answerDeadline } from './panel.ts';
 
 /** `joined` marks a claim that is heard as part of another dispute on the same matter. */
@@ -28,8 +28,8 @@ export interface Opinion {
 }
 
 /** How the arbiters were drawn. */
-export interface Panel extends Pool {
-  readonly reserves: readonly Pool[];
+export interface Panel extends DrawPool {
+  readonly reserves: readonly DrawPool[];
   readonly arbiters: readonly string[];
   readonly steppedAside: readonly string[];
 }

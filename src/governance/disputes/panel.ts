@@ -2,7 +2,7 @@
 // aside, never shrinks the panel. Otherwise a party could narrow it down to a judge of their choice.
 import { drawCandidates } from '#community';
 import { defineRejections, instantOf, msOf, type Instant, type Rejection } from '#kernel';
-import { BENCHES, JUDGE_ROLES, type Bench, type JudgeRole, type Pool } from './dispute.events.ts';
+import { BENCHES, JUDGE_ROLES, type Bench, type JudgeRole, type DrawPool } from './dispute.events.ts';
 
 export const MOST_NAMED = 2;
 
@@ -50,7 +50,7 @@ export interface DrawTerms extends Candidates {
 export type Holds = (role: JudgeRole, person: string) => boolean;
 
 /** The groups that have somebody who may judge, in the order in which they are drawn from. */
-function* poolsOf(terms: DrawTerms, roles: readonly JudgeRole[], without: readonly string[] = []): Generator<Pool> {
+function* poolsOf(terms: DrawTerms, roles: readonly JudgeRole[], without: readonly string[] = []): Generator<DrawPool> {
   const { holders, members, isBarred, lastResort = [] } = terms;
   for (const spared of lastResort.length === 0 ? [without] : [[...without, ...lastResort], without]) {
     for (const office of roles) {
@@ -71,13 +71,13 @@ export function findUsualBench(terms: DrawTerms, panel: number) {
   return { office: office === 'arbiter' ? office : 'steward', candidates, seats } as const;
 }
 
-const shortlistOf = (seed: string, { office, candidates }: Pool): readonly string[] =>
+const shortlistOf = (seed: string, { office, candidates }: DrawPool): readonly string[] =>
   office === 'member' ? drawCandidates(seed, candidates, MOST_MEMBERS_RECORDED).toSorted() : candidates;
 
 /** Draws from each pool in turn until the seats are filled. Returns the judges, and the pools that were needed. */
-export function fillSeats(seed: string, seats: number, pools: Iterable<Pool>) {
+export function fillSeats(seed: string, seats: number, pools: Iterable<DrawPool>) {
   const judges: string[] = [];
-  const used: Pool[] = [];
+  const used: DrawPool[] = [];
   for (const { office, candidates: all } of seats === 0 ? [] : pools) {
     const candidates = shortlistOf(seed, { office, candidates: all.filter((one) => !judges.includes(one)) });
     if (candidates.length > 0) used.push({ office, candidates });
@@ -86,15 +86,15 @@ export function fillSeats(seed: string, seats: number, pools: Iterable<Pool>) {
   return { judges, used };
 }
 
-export interface Draw extends Pool {
+export interface Draw extends DrawPool {
   /** The further pools that were needed, because the complaint names people who could have been drawn. */
-  readonly reserves?: readonly Pool[];
+  readonly reserves?: readonly DrawPool[];
   readonly judges: readonly string[];
 }
 
 export function drawPanel(seed: string, terms: DrawTerms, panel: number, named: readonly string[]): Draw {
   const { office, candidates, seats } = findUsualBench(terms, panel);
-  function* pools(): Generator<Pool> {
+  function* pools(): Generator<DrawPool> {
     yield { office, candidates: candidates.filter((one) => !named.includes(one)) };
     yield* poolsOf(terms, JUDGE_ROLES, named);
   }
@@ -124,7 +124,7 @@ export function findSuccessor(
   terms: DrawTerms,
   without: readonly string[],
   holds: Holds,
-): { readonly judge: string; readonly from: Pool } | undefined {
+): { readonly judge: string; readonly from: DrawPool } | undefined {
   for (const pool of poolsOf(terms, JUDGE_ROLES, without)) {
     const { office } = pool;
     const order = drawCandidates(seed, shortlistOf(seed, pool), Infinity);
@@ -136,7 +136,7 @@ export function findSuccessor(
 }
 
 /** The role that a judge must keep until the ruling. Somebody who fills in from another pool need only be a member. */
-export const roleRequiredOf = (judge: string, { office, candidates }: Pool): JudgeRole =>
+export const roleRequiredOf = (judge: string, { office, candidates }: DrawPool): JudgeRole =>
   candidates.includes(judge) ? office : 'member';
 
 /** The deadline for the other side's answer: halfway to the ruling's, which leaves the judges the second half. */

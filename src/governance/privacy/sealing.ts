@@ -22,7 +22,7 @@ export interface Sealing {
 }
 
 export interface Trustee {
-  /** A PersonId, or `service` if the service opens the ballots alone. */
+  /** A person's id, or `service` if the service opens the ballots alone. */
   readonly trustee: string;
   /** X25519 public key, base64url. */
   readonly key: string;

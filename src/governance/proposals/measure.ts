@@ -108,8 +108,10 @@ export const MEASURE_KINDS = Object.keys({
 
 /** What people vote on: the wording and the measure. */
 export interface ProposedText<M extends Measure = Measure> {
+  /** The title that voters see. */
   readonly title: string;
   readonly prose: string;
+  /** What happens if it passes. */
   readonly measure: M;
   /** One of the charter's topics. It determines which delegations apply. */
   readonly topic?: string;

@@ -27,6 +27,7 @@ export type ProposalEvent =
       'ProposalDrafted',
       ProposedText & {
         readonly proposal: string;
+        /** Id of the member who wrote it. */
         readonly proposer: string;
         /** The charter revision that the text is based on. */
         readonly writtenAgainst: number;
@@ -93,8 +94,16 @@ export type ProposalEvent =
         /** In an emergency vote, the number of people who could vote in an ordinary one. */ readonly eligible?: number;
       }
     >
-  /** `watched` means that the service records heartbeats while the vote is open, to detect outages. */
-  | Event<'VotingOpened', { readonly proposal: string; readonly closesAt: Instant; readonly watched?: true }>
+  | Event<
+      'VotingOpened',
+      {
+        readonly proposal: string;
+        /** When the vote closes, unless it is extended or closed early. */
+        readonly closesAt: Instant;
+        /** Set if the service records heartbeats while the vote is open, to detect outages. */
+        readonly watched?: true;
+      }
+    >
   | Event<
       'ProposalLapsed',
       { readonly proposal: string; readonly reason: 'EmptyRoll' | 'NotOpenedInTime' | 'NotRebasedInTime' }
@@ -105,12 +114,10 @@ export type ProposalEvent =
       { readonly proposal: string; readonly reason: 'NotPursued' | 'NotEnactedInTime'; readonly admitted: boolean }
     >
   /**
-   * The proposal returns to deliberation and can be voted on again. The reasons are:
-   * `TooFewPresent`: too few members attended an emergency vote.
-   * `NotPassed`: an emergency vote failed.
-   * `NotOpenedInTime`: the vote did not open in time.
-   * `NotCounted`: the session ended without its show of hands.
-   * `present` and `eligible` are set only for an emergency vote.
+   * The proposal returns to deliberation and can be voted on again. `reason` says why. `TooFewPresent`: too few members
+   * attended an emergency vote. `NotPassed`: an emergency vote failed. `NotOpenedInTime`: the vote did not open in
+   * time. `NotCounted`: the session ended without its show of hands. `present` and `eligible` are set only for an
+   * emergency vote.
    */
   | Event<
       'ProposalReturned',
@@ -156,10 +163,8 @@ export type ProposalEvent =
   | Event<'CanvassClosed', { readonly proposal: string; readonly reason: 'Complete' | 'TimeOver' }>
   | Event<'ProposalCertified', Certificate & { readonly proposal: string }>
   /**
-   * The vote can be disputed, and enactment waits, until `until`.
-   * `lot`: the service's commitment to its secrets for drawing arbiters.
-   * `again`: the period was restarted after an outage.
-   * `renewable`: the proposal failed, but an outage at the deadline would still restart the period.
+   * The vote can be disputed, and enactment waits, until `until`. `again` means that the period was restarted after an
+   * outage. `renewable` means that the proposal failed, but an outage at the deadline would still restart the period.
    */
   | Event<
       'ProposalContestable',
@@ -167,16 +172,22 @@ export type ProposalEvent =
         readonly proposal: string;
         readonly until: Instant;
         readonly outcome: Outcome;
+        /** The service’s commitment to its secrets for drawing arbiters. It is not a lot of material. */
         readonly lot?: string;
         readonly again?: true;
         readonly renewable?: true;
       }
     >
-  /**
-   * An emergency decision is enacted at once, but can be disputed and undone until `until`. `lot` is the commitment for
-   * drawing arbiters.
-   */
-  | Event<'ProposalDisputable', { readonly proposal: string; readonly until: Instant; readonly lot?: string }>
+  /** An emergency decision is enacted at once, but can be disputed and undone until `until`. */
+  | Event<
+      'ProposalDisputable',
+      {
+        readonly proposal: string;
+        readonly until: Instant;
+        /** The service’s commitment to its secrets for drawing arbiters. It is not a lot of material. */
+        readonly lot?: string;
+      }
+    >
   /**
    * A passed proposal waits before enactment. `vetoUntil` is the guardians' deadline, if they can veto. `again` marks a
    * restart after an outage.
@@ -219,7 +230,14 @@ export type ProposalEvent =
       }
     >
   | Event<'VetoUpheld', { readonly proposal: string; readonly outcome: Outcome }>
-  | Event<'ProposalEnacted', { readonly proposal: string; readonly charterRevision: number }>
+  | Event<
+      'ProposalEnacted',
+      {
+        readonly proposal: string;
+        /** The charter’s revision after the enactment. */
+        readonly charterRevision: number;
+      }
+    >
   /** The measure cannot be carried out. `cause` is the name of the rejection that prevents it. */
   | Event<'EnactmentFailed', { readonly proposal: string; readonly cause: string }>
   /**

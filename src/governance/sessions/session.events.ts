@@ -8,7 +8,12 @@ export const SESSION_KINDS = ['ordinary', 'emergency'] as const;
 export type SessionKind = (typeof SESSION_KINDS)[number];
 
 /** An agenda item: a proposal at the revision it had when the session was convened, or a free-text subject. */
-export type AgendaItem = { readonly proposal: string; readonly textRevision: number } | { readonly words: string };
+export type AgendaItem =
+  | { readonly proposal: string; readonly textRevision: number }
+  | {
+      /** The subject to discuss. */
+      readonly words: string;
+    };
 
 /** The proposals that were still waiting for a session's show of hands when it ended. */
 export type Undecided = { readonly undecided?: readonly string[] };

@@ -24,8 +24,8 @@ import type { MissedPeriod } from './certificate.ts';
 
 export const AVAILABILITY_STREAM = 'availability-self';
 
-/** A heartbeat. `next` is the deadline for the following one, omitted once no open vote needs them. */
 interface Heartbeat {
+  /** The deadline for the next heartbeat. Omitted once no open vote needs them. */
   readonly next?: Instant;
 }
 

@@ -23,15 +23,26 @@ import { proposalRejections } from '../proposals/rejections.ts';
 export const ballotStream = (proposal: string, voter: string): string => `ballot-${proposal}-${voter}`;
 
 export type BallotEvent =
-  /**
-   * `choice` is encrypted if the vote is sealed or secret. If the voter had already voted, `replaces` is the stream
-   * revision of their earlier ballot.
-   */
-  | Event<'BallotCast', BallotCastV1 & { readonly round: number }>
-  | Event<'BallotWithdrawn', BallotWithdrawnV1 & { readonly round: number }>;
+  | Event<'BallotCast', BallotCastV1 & InRound>
+  | Event<'BallotWithdrawn', BallotWithdrawnV1 & InRound>;
 
-type BallotWithdrawnV1 = { readonly proposal: string; readonly voter: string; readonly choice: string };
-type BallotCastV1 = BallotWithdrawnV1 & { readonly replaces?: number };
+type InRound = {
+  /** The round of voting, from 1. A proposal can be voted on more than once. */
+  readonly round: number;
+};
+type BallotWithdrawnV1 = {
+  readonly proposal: string;
+  readonly voter: string;
+  /**
+   * `yes`, `no` or `abstain`. In an election, the approved options (`shed,garden`) or a ranking
+   * (`garden>shed=field`). It is encrypted if the vote is secret or sealed.
+   */
+  readonly choice: string;
+};
+type BallotCastV1 = BallotWithdrawnV1 & {
+  /** If the voter had already voted, the `revision` of the event with their earlier ballot. */
+  readonly replaces?: number;
+};
 
 /** Upgrades a version 1 event. Those have no round, because a proposal could then be voted on only once. */
 const withFirstRound = <D>(before: D) => ({ ...before, round: 1 });

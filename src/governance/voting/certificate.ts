@@ -13,12 +13,17 @@ export interface FrozenTerms {
   readonly textHash: string;
   /** The revision that was frozen. Missing from events recorded before texts could be revised. */
   readonly textRevision?: number;
+  /** The charter revision that these terms were taken from. */
   readonly charterRevision: number;
+  /** The class of the vote, which decides its rule. */
   readonly decisionClass: VoteClass;
+  /** The quorum and majority that the proposal needs. */
   readonly rule: DecisionRule;
   /** How long one must have been a member to be on the roll. */
   readonly membershipBeforeFreeze: Duration;
+  /** When voting opens. */
   readonly opensAt: Instant;
+  /** When voting closes, unless it is extended or closed early. */
   readonly closesAt: Instant;
   /**
    * If the outcome at the close differs from the outcome at `from`, the vote is extended to `until`. Unset if a swing
@@ -97,15 +102,20 @@ export interface FrozenDelegation {
 export type Certificate = Certified & Counted;
 
 export interface PlainCounts {
+  /** The number of votes in favour. */
   readonly yes: number;
+  /** The number of votes against. */
   readonly no: number;
+  /** The number of abstentions. */
   readonly abstain: number;
 }
 
 export interface ElectionCounts {
   /** The number of ballots that approve or rank options. */
   readonly ballots: number;
+  /** The number of abstentions. */
   readonly abstain: number;
+  /** How the options fared. */
   readonly election: Election;
 }
 
@@ -120,7 +130,9 @@ export type Counted = PlainCounts | ElectionCounts | UnopenedCount;
 export interface Certified {
   /** The number of people on the roll. */
   readonly roll: number;
+  /** The root hash of the roll’s Merkle tree. */
   readonly rollRoot: string;
+  /** The quorum and majority that the proposal needed. */
   readonly rule: DecisionRule;
   /** The log position at which the roll was fixed. */
   readonly frozenAt: number;
@@ -149,6 +161,7 @@ export interface Certified {
   readonly hands?: ShowOfHands;
   /** Provisional ballots, if any. Upheld ones are included in the counts and the roll. */
   readonly provisional?: ProvisionalVotes;
+  /** `passed`, or why the proposal failed. */
   readonly outcome: Outcome;
 }
 
@@ -176,7 +189,7 @@ export interface DelegatedVotes {
   readonly carried: number;
   /** The most votes that any one delegate carried. */
   readonly largest: number;
-  /** The SHA-256 of one line, `delegate number`, per delegate, sorted by PersonId. */
+  /** The SHA-256 of one line, `delegate number`, per delegate, sorted by id. */
   readonly hash: string;
 }
 

@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import { decideApproval, hasQuorum, type DecisionRule, type Outcome } from '#community';
 import { ABSTAIN, parseApprovals, parseRanking, STATUS_QUO } from './choice.ts';
 import type { ChooseOne, ElectionMethod } from '../proposals/measure.ts';
-import { beats, rankBySchulze, unbeatenOptions, type EqualLinks, type Matrix } from './schulze.ts';
+import { beats, rankBySchulze, unbeatenOptions, type EqualLinks, type PreferenceMatrix } from './schulze.ts';
 
 /**
  * An election's totals. `ballots` excludes abstentions. Options are indexed as in the measure, with the status quo
@@ -13,7 +13,7 @@ import { beats, rankBySchulze, unbeatenOptions, type EqualLinks, type Matrix } f
 export type ElectionCount = { readonly ballots: number; readonly abstain: number } & (
   | { readonly method: 'approval'; readonly approvals: readonly number[] }
   /** `[i][j]` is the number of ballots that rank option i above option j. */
-  | { readonly method: 'ranked'; readonly pairwise: Matrix }
+  | { readonly method: 'ranked'; readonly pairwise: PreferenceMatrix }
 );
 
 /** An election's result, with enough detail to follow each step. Options are identified by code. */
@@ -29,9 +29,9 @@ export type Election = {
   /** The status quo is last in `options`. `paths`, `opposed` and `order` come from the Schulze method. */
   | {
       readonly method: 'ranked';
-      readonly pairwise: Matrix;
-      readonly paths: Matrix;
-      readonly opposed?: Matrix;
+      readonly pairwise: PreferenceMatrix;
+      readonly paths: PreferenceMatrix;
+      readonly opposed?: PreferenceMatrix;
       readonly order: readonly (readonly string[])[];
     }
 );

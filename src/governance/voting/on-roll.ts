@@ -4,9 +4,9 @@ import type { Duration } from '#kernel';
 
 /** The changes to a roll from upheld objections. */
 export interface RollCorrections {
-  /** The PersonIds of people who were missing. */
+  /** Ids of the people who were missing. */
   readonly added: readonly string[];
-  /** The PersonIds of people who were not entitled to vote. */
+  /** Ids of the people who were not entitled to vote. */
   readonly struck: readonly string[];
 }
 

@@ -6,7 +6,7 @@
 // election method”, Social Choice and Welfare 36 (2011), sections 2.1 to 2.3.
 
 /** `[i][j]` is the number of voters who rank option i above option j. */
-export type Matrix = readonly (readonly number[])[];
+export type PreferenceMatrix = readonly (readonly number[])[];
 
 /**
  * How to compare two head-to-head wins that have the same number of supporters. With `less-opposed`, a win of 10 to 3
@@ -16,28 +16,28 @@ export type EqualLinks = 'less-opposed';
 
 export interface SchulzeResult {
   /** `[i][j]`: support of the weakest link on the strongest path from i to j; 0 where there is no path. */
-  readonly paths: Matrix;
+  readonly paths: PreferenceMatrix;
   /** `[i][j]`: the opposition to the weakest link on the strongest path from i to j. Unset if only support counts. */
-  readonly opposed?: Matrix;
+  readonly opposed?: PreferenceMatrix;
   /** `[i][j]`: support and opposition combined in one number. Higher is stronger. */
-  readonly strengths: Matrix;
+  readonly strengths: PreferenceMatrix;
   /** Groups of option indexes, best first. No option is beaten by one in its own or a later group. */
   readonly order: readonly (readonly number[])[];
 }
 
 /** Whether option i beats option j by strongest paths. This is a strict partial order (Schulze, section 4.1). */
-export const beats = (strengths: Matrix, i: number, j: number): boolean =>
+export const beats = (strengths: PreferenceMatrix, i: number, j: number): boolean =>
   (strengths[i]?.[j] ?? 0) > (strengths[j]?.[i] ?? 0);
 
 /** The options in `among` that no other option in it beats. */
-export const unbeatenOptions = (strengths: Matrix, among: readonly number[]): number[] =>
+export const unbeatenOptions = (strengths: PreferenceMatrix, among: readonly number[]): number[] =>
   among.filter((i) => !among.some((j) => beats(strengths, j, i)));
 
 /**
  * Ranks options by the Schulze method, in cubic time. `pairwise` is a square matrix of non-negative integers, and its
  * diagonal is ignored.
  */
-export function rankBySchulze(pairwise: Matrix, equalLinks?: EqualLinks): SchulzeResult {
+export function rankBySchulze(pairwise: PreferenceMatrix, equalLinks?: EqualLinks): SchulzeResult {
   // Scale support so that one extra supporting vote outweighs any amount of opposition.
   const scale = equalLinks === undefined ? 1 : 1 + Math.max(0, ...pairwise.flat());
   const strengths = strongestPaths(pairwise, (support, opposition) =>
@@ -55,7 +55,10 @@ export function rankBySchulze(pairwise: Matrix, equalLinks?: EqualLinks): Schulz
 }
 
 /** Finds the widest paths with the Floyd–Warshall algorithm. */
-function strongestPaths(pairwise: Matrix, strengthOf: (support: number, opposition: number) => number): number[][] {
+function strongestPaths(
+  pairwise: PreferenceMatrix,
+  strengthOf: (support: number, opposition: number) => number,
+): number[][] {
   const strength = pairwise.map((row, i) =>
     row.map((votes, j) => {
       const against = pairwise[j]?.[i] ?? 0;

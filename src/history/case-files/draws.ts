@@ -1,9 +1,9 @@
 // Repeats the draws for a dispute's or a case's judges, from the seed and the candidates in its entries.
-import { fillSeats, type DisputeEvent, type Pool } from '#governance';
+import { fillSeats, type DisputeEvent, type DrawPool } from '#governance';
 import type { CaseEvent } from '../cases/index.ts';
 
 interface Drawn {
-  readonly pools: readonly Pool[];
+  readonly pools: readonly DrawPool[];
   readonly judges: readonly string[];
 }
 

@@ -1,7 +1,7 @@
 // The events of a case about a handover, a lot or a refusal. Members and the parties to the case see them.
 import type { PartyId } from '#community';
 import { membersAnd } from '#custody';
-import type { Finding, JudgeRole, Pool } from '#governance';
+import type { Finding, JudgeRole, DrawPool } from '#governance';
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Encrypted } from '#runtime';
 
@@ -73,12 +73,12 @@ export type CaseEvent =
         readonly office: JudgeRole;
         readonly seed: string;
         readonly candidates: readonly string[];
-        readonly reserves?: readonly Pool[];
+        readonly reserves?: readonly DrawPool[];
         readonly judges: readonly string[];
       }
     >
   /** The judge in `before` stepped aside, and `judge` was drawn in their place. */
-  | Event<'CaseJudgeReplaced', OfCase & { readonly before: string; readonly judge: string; readonly from: Pool }>
+  | Event<'CaseJudgeReplaced', OfCase & { readonly before: string; readonly judge: string; readonly from: DrawPool }>
   /** Replaces the judge's earlier opinion, if any. */
   | Event<'CaseOpinionGiven', OfCase & { readonly judge: string; readonly finding: Finding; readonly reasons: string }>
   | Event<'CaseRuled', OfCase & { readonly finding: Finding; readonly for: number; readonly against: number }>

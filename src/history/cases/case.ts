@@ -1,6 +1,6 @@
 // The state of a case, folded from its events, and the verdict that follows from the judges' opinions.
 import type { Correctable } from '#community';
-import { answerDeadline, type Finding, type Pool } from '#governance';
+import { answerDeadline, type Finding, type DrawPool } from '#governance';
 import { defined, type Fold, type Instant, type Recorded } from '#kernel';
 import type { CaseEvent, OfCase, SubjectKind } from './case.events.ts';
 
@@ -31,7 +31,7 @@ export interface KnownCase extends OfCase {
   /** In order. The first is the complaint. */
   readonly statements: readonly Statement[];
   /** Undefined until the judges are drawn. */
-  readonly bench?: Pool & { readonly judges: readonly string[] };
+  readonly bench?: DrawPool & { readonly judges: readonly string[] };
   readonly steppedAside: readonly string[];
   /** Each judge's latest finding. */
   readonly opinions: Readonly<Record<string, Finding>>;

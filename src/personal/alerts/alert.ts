@@ -24,7 +24,7 @@ export interface AlertOwed extends PendingNotice {
   readonly kind: AlertKind;
   /** The alert's id, the same in every round and on every replica. Webhooks receive it as `webhook-id`. */
   readonly alert: string;
-  /** The key of the obligation that scheduled the alert. Claiming the first round discharges that obligation. */
+  /** The key under which the alert was scheduled. It stays due until its first round begins. */
   readonly notice: string;
   /** The number of the round, starting at 1. */
   readonly round: number;

@@ -3,9 +3,13 @@
 
 export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   // The charter and its people
-  MeasureRefused: 'The charter refused a decision that can no longer be carried out. `cause` names the refusal.',
+  AccessKeyCreated: 'Somebody created the screen link or read key `name`.',
+  AccessKeyRevoked: 'Somebody revoked the screen link or read key `name`.',
+  MeasureOrdered: 'The service began to carry out `proposal`.',
+  RallyMandated: 'A vote on `proposal` approved a call for help.',
+  MeasureRefused: 'A decision that passed can no longer be carried out. `cause` names the refusal.',
   SignInRenewed: 'A sign-in was extended until `expiresAt`.',
-  AccessKeyUsed: 'A screen link or read key was used on `day`. Only its first use of a day is recorded.',
+  AccessKeyUsed: 'A screen link or read key was used on `day`. Only its first use each day is recorded.',
   TokensEnded: '`person` ended all their API tokens.',
   TokenMinted: 'An API token was issued for `person`. The event does not contain the token.',
   RefusalAppealed: 'An applicant appealed against a refusal, so another steward decides.',
@@ -20,6 +24,12 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   RowsStaged: 'One part of an uploaded register was stored. Nobody becomes a member until the import is confirmed.',
 
   // Proposals and votes
+  ProposalDrafted: '`proposer` drafted `proposal`.',
+  ProposalSponsored: '`sponsor` sponsored `proposal`.',
+  SponsorsReached: '`proposal` reached the number of sponsors that it needs.',
+  ProposalNeedsRebase: '`proposal` must be rewritten, because the charter has changed since it was written.',
+  ProposalTimelocked: '`proposal` must wait until `until` to take effect.',
+  ProposalLapsed: '`proposal` lapsed. `reason` says why.',
   ContributionEntered: 'A comment or amendment by `person` was counted among their contributions to `proposal`.',
   BallotCast:
     '`voter` cast a ballot on `proposal`, replacing any earlier one. `choice` is encrypted in a secret or sealed vote.',
@@ -43,6 +53,7 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   UndertakingSettled: 'The service found that a follow-up on a delegation, proposal or dispute is no longer needed.',
 
   // Material
+  OfferLapsed: 'The offer of `lot` to the party `to` expired, or a new protocol forbade it.',
   LotRegistered:
     '`quantity` of `material` came onto the books as the new lot `lot`. It was taken in, unless `cause` says that it was made or found.',
   QuantityBooked:
@@ -56,16 +67,16 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   OfferAccepted: 'The party `to` accepted `lot`. `passes` says whether ownership passed along with custody.',
   LotPacked: '`lot` was packed into `container` or, if that is null, unpacked.',
   StayJudged: 'The service checked how long `custodian` has held `lot`. `clauses` lists the time limits exceeded.',
-  RequestLapsed: 'A request lapsed, `because` a new protocol forbids it.',
+  RequestLapsed: 'A request lapsed because a new protocol forbids it. `because` names the clauses.',
   ReportOwed: '`party` must file a report under `protocol` by `due`. Without `due`, it no longer has to.',
   LoadTakenIn: 'A load was entered, with any `gross` and `tare` weights. Its amount is booked by a separate event.',
   CorrectionMade:
     'An entry of `lot` was corrected from `was` to `quantity`. The difference is booked by a separate event.',
   RunRecorded: 'A run at `facility` was recorded. What it used and made is booked by separate events.',
-  MatterOpened: 'The books refused an entry from the yard, and it was kept as an open matter. It changes no amounts.',
+  MatterOpened: 'An entry from the yard was refused, and kept for a keeper to resolve. It changes no amounts.',
   DifferenceExplained: 'The giver accepted or disputed a difference between what was offered and what arrived.',
-  TrustSettled: 'The service checked that `lot` is held in trust only if the standing of `person` requires it.',
-  HoldingsListed: 'The standing of `person` changed, and the service listed the lots that this affects.',
+  TrustSettled: 'The service checked that `lot` is held in trust only if the membership of `person` requires it.',
+  HoldingsListed: 'The membership of `person` changed, and the service listed the lots that this affects.',
   TakingReserved: '`mass` of `material` was reserved against a quota or share, until `until`.',
   TakingSettled:
     'A reservation against a quota or share ended. With `at`, the material was taken; without, it was not.',
@@ -77,6 +88,10 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   YieldsRevised: 'A correction changed the amounts that clauses share out.',
 
   // Defence
+  SabotageConfirmed: 'Enough witnesses confirmed the report `sabotage`.',
+  CaseOpened: '`party` opened the dispute `case`.',
+  AlertRoundTaken: 'The service began to send an alert.',
+  AlertSent: 'The service recorded who received an alert.',
   SabotageReported: '`reporter` reported sabotage at `facility`, or else at `place`.',
   CaseOpinionGiven: '`judge` gave a `finding` on the dispute `case`.',
   CaseWithdrawn: 'The complaint in the dispute `case` was withdrawn.',
@@ -86,7 +101,12 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   PushSwitchedOff: 'Alerts were switched off for a device of `person`. With `isGone`, its push service had dropped it.',
 
   // The chronicle
-  MediumDescribed: 'The `description` and `consent` of a picture or recording were recorded.',
+  NeighbourReachedAgain: 'The neighbour `name` could be reached again.',
+  LiveLinePosted: 'Somebody posted on the live page `page`.',
+  LiveLineTakenDown: 'Somebody took down a post on the live page `page`.',
+  LivePageChanged: 'Somebody changed the live page `page`.',
+  LivePageEnded: 'Somebody ended the live page `page`.',
+  MediumDescribed: 'A picture or recording got its description, which is not sent here, and its `consent`.',
   NeighbourNewsRead: 'The service read a new `bulletin` from a neighbour.',
   NeighbourWitnessed:
     'The service kept a `checkpoint` of a neighbour’s log, so that it would notice a rewritten history.',
@@ -94,6 +114,7 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   NeighbourMissed: 'A neighbour could not be read. `trouble` says why.',
 
   // Mail
+  PostHeld: 'One replica of the service took over sending email until `until`.',
   NoticeServed: 'An email was sent to `person`. This is recorded only where a procedure is invalid without it.',
   NoticeFailed: 'An email could not be sent to `person`. `cause` says why.',
   NoticesSent: 'A batch of emails went out, with the numbers `sent` and `failed`.',

@@ -1,11 +1,11 @@
 // Which column of a ticket file is read as what, which lines count, and when the keeper is asked.
 import { describe, expect, test } from '@jest/globals';
-import { NO_MEMORY, type ColumnAnswers, type Layout } from '#community/sheets';
+import { NO_MEMORY, type ColumnAnswers, type ColumnLayout } from '#community/sheets';
 import { groupByReason, Findings, type Notation } from '#custody/tickets/reading/findings.ts';
 import { readTickets } from '#custody/tickets/reading/read-tickets.ts';
 import { runInSteps } from '#runtime';
 
-async function read(lines: readonly string[], answers: Notation & ColumnAnswers = {}, earlier?: Layout) {
+async function read(lines: readonly string[], answers: Notation & ColumnAnswers = {}, earlier?: ColumnLayout) {
   const findings = new Findings();
   const tickets = await runInSteps(
     readTickets(Buffer.from(lines.join('\n')), answers, findings, {

@@ -162,6 +162,24 @@ describe('descriptions', () => {
     expect(unnamed.map(({ operation }) => operation.operationId)).toEqual([]);
   });
 
+  test('every property of the events that programs use most has one', async () => {
+    const { body } = await request(service.url).get('/openapi.json').expect(200);
+    const names = [
+      'LotRegistered QuantityBooked LotSplit LotMerged LotMoved MaterialRequested',
+      'CustodyOffered OfferAccepted OfferDeclined OfferWithdrawn OfferLapsed',
+      'ProposalDrafted ProposalSubmitted ProposalFrozen VotingOpened BallotCast ProposalCertified ProposalEnacted',
+      'ProtocolEnacted ProtocolRepealed ProtocolEnded',
+      'SiphonAttempted SabotageReported SabotageCorroborated SabotageConfirmed',
+    ].flatMap((line) => line.split(' '));
+    const missing = names.flatMap((name) => {
+      const { data } = body.components.schemas[`${name}Event`].allOf[1].properties;
+      const variants: { properties: Record<string, { description?: string }> }[] = data.anyOf ?? [data];
+      const properties = variants.flatMap((variant) => Object.entries(variant.properties));
+      return properties.flatMap(([property, { description }]) => (description ? [] : `${name}.${property}`));
+    });
+    expect(missing).toEqual([]);
+  });
+
   test('every event type has one, for tools and on the page', async () => {
     const { body } = await request(service.url).get('/openapi.json').expect(200);
     const listed: { const: string; description?: string }[] = body.components.schemas.EventType.oneOf;

@@ -1,7 +1,7 @@
 // Schulze's method held against published examples, and its laws.
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { beats, rankBySchulze, type Matrix } from '#governance';
+import { beats, rankBySchulze, type PreferenceMatrix } from '#governance';
 
 /** Pairwise matrix of rankings without equals: `[voters, 'ACBED']`. */
 function pairwiseOf(rankings: readonly (readonly [number, string])[]): number[][] {
@@ -15,7 +15,7 @@ function pairwiseOf(rankings: readonly (readonly [number, string])[]): number[][
 
 const named = (order: readonly (readonly number[])[]): string =>
   order.map((group) => group.map((i) => 'ABCDE'[i]).join('=')).join('>');
-const withoutDiagonal = (matrix: Matrix): number[][] => matrix.map((row, i) => row.filter((_, j) => i !== j));
+const withoutDiagonal = (matrix: PreferenceMatrix): number[][] => matrix.map((row, i) => row.filter((_, j) => i !== j));
 
 test('45 voters and 5 candidates: “Schulze method”, Wikipedia, example; M. Schulze, collected examples, no. 1', () => {
   const pairwise = pairwiseOf([
@@ -116,7 +116,7 @@ const ways = [undefined, 'less-opposed'] as const;
 
 /** Strongest path by trying all of them: more support, then less opposition. */
 function strongestByTrying(
-  pairwise: Matrix,
+  pairwise: PreferenceMatrix,
   from: number,
   to: number,
   isOpposed: boolean,

@@ -6,7 +6,7 @@ import type { CorrectionEvent } from '../../corrections/correction.events.ts';
 import type { AccountEvent } from '../../limits/account.events.ts';
 import { membersAnd, type LotId } from '../../lots/lot.events.ts';
 import type { AnyLotEvent } from '../../lots/lot.ts';
-import type { Batch, Line, Recipe } from '../balance.ts';
+import type { Batch, WeighedLine, Recipe } from '../balance.ts';
 
 export const runStream = (run: string): string => `run-${run}`;
 
@@ -14,7 +14,7 @@ export const runStream = (run: string): string => `run-${run}`;
 export const RUN_STATES = ['balanced', 'unusual', 'reviewed', 'struck-out'] as const;
 type RunState = (typeof RUN_STATES)[number];
 
-export interface LotLine extends Line {
+export interface LotLine extends WeighedLine {
   readonly lot: LotId;
   /** For an input, the materials that it was made from at the time of the run. */
   readonly madeOf?: readonly string[];

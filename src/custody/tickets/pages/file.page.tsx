@@ -1,6 +1,6 @@
 // The page of an imported ticket file: the lots it created, and the lines that were skipped.
 import { toPageOptions } from '#community';
-import type { Skipped } from '../reading/findings.ts';
+import type { SkippedGroup } from '../reading/findings.ts';
 import type { TicketTables } from '../ticket-files.view.ts';
 import { quantityOf } from '#kernel';
 import { Pager } from '#web/kit/pager.tsx';
@@ -59,7 +59,7 @@ export function FilePage({ files, file, ...seen }: FilePageProps) {
           </ul>
           <Pager visit={visit} next={next} label={words.next} />
         </Section>
-        <SkippedLines visit={visit} skipped={file.skipped as Skipped[]} />
+        <SkippedLines visit={visit} skipped={file.skipped as SkippedGroup[]} />
       </div>
     </>
   );

@@ -2,7 +2,7 @@
 import { groupByReason, MOST_LISTED } from '../reading/findings.ts';
 import { candidateHeapsFor, NEW_HEAP, NO_HEAP } from '../heaps.ts';
 import { splitAnswer } from '../matching.ts';
-import type { Intake } from '../ticket-file.events.ts';
+import type { TicketIntake } from '../ticket-file.events.ts';
 import { add, dimensionOf, quantityOf } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary } from '#web/kit/form.tsx';
@@ -95,7 +95,7 @@ function WrongSumsWarning({ visit, checked }: Step) {
 }
 
 /** Preselects the largest existing heap at the place, or else a new heap. */
-function HeapChoice({ step, load }: { readonly step: Step; readonly load: Intake }) {
+function HeapChoice({ step, load }: { readonly step: Step; readonly load: TicketIntake }) {
   const {
     visit,
     custody,

@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { formatRanges } from '#community/sheets/pages/line-ranges.ts';
 import type { CustodyTables } from '#custody';
 import { LEFT_OUT } from '../matching.ts';
-import type { Intake } from '../ticket-file.events.ts';
-import type { Skipped } from '../reading/findings.ts';
+import type { TicketIntake } from '../ticket-file.events.ts';
+import type { SkippedGroup } from '../reading/findings.ts';
 import type { CheckedUpload } from '../ticket-uploads.service.ts';
 import type { TicketFileOptions } from '../ticket-file.commands.ts';
 import type { Quantity } from '#kernel';
@@ -108,7 +108,7 @@ export function MaterialChoice({
   );
 }
 
-export function SkippedLines({ visit, skipped }: { readonly visit: Visit; readonly skipped: readonly Skipped[] }) {
+export function SkippedLines({ visit, skipped }: { readonly visit: Visit; readonly skipped: readonly SkippedGroup[] }) {
   const { tickets: words } = visit.words.custody;
   if (skipped.length === 0) return null;
   return (
@@ -125,7 +125,7 @@ export function SkippedLines({ visit, skipped }: { readonly visit: Visit; readon
   );
 }
 
-type Load = Pick<Intake, 'material' | 'quantity' | 'occurredAt' | 'provenance'> & {
+type Load = Pick<TicketIntake, 'material' | 'quantity' | 'occurredAt' | 'provenance'> & {
   readonly ticket?: string | null;
   readonly method: string;
 };

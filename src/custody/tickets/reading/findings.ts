@@ -1,5 +1,5 @@
 // The findings from checking a ticket file: lines to skip, lines to correct, and questions for the keeper.
-import type { ColumnReport, HiddenRows, Layout } from '#community';
+import type { ColumnReport, HiddenRows, ColumnLayout } from '#community';
 import { UNITS, type Instant, type Quantity } from '#kernel';
 
 export const SKIP_REASONS = [
@@ -23,13 +23,13 @@ export const SKIP_REASONS = [
 ] as const;
 export type SkipReason = (typeof SKIP_REASONS)[number];
 
-export interface Skipped {
+export interface SkippedGroup {
   readonly reason: SkipReason;
   readonly lines: readonly number[];
 }
 
 /** Groups skipped lines by reason, starting with the reasons that need the keeper's attention. */
-export function groupByReason(skipped: readonly Skipped[]): Skipped[] {
+export function groupByReason(skipped: readonly SkippedGroup[]): SkippedGroup[] {
   const linesFor = (reason: SkipReason) => new Set(skipped.flatMap((one) => (one.reason === reason ? one.lines : [])));
   const hidden = linesFor('hidden');
   return SKIP_REASONS.flatMap((reason) => {
@@ -143,14 +143,14 @@ export interface WrongSum {
 export const MOST_LISTED = 100;
 
 export class Findings {
-  readonly skipped: Skipped[] = [];
+  readonly skipped: SkippedGroup[] = [];
   readonly faults: Fault[] = [];
   readonly questions: (Question & { readonly message: string })[] = [];
   readonly wrongSums: WrongSum[] = [];
   /** How the columns were interpreted. Set once the file's table has been found. */
   columns: ColumnReport | undefined;
   /** The column layout to remember for later files. */
-  layout: Layout | undefined;
+  layout: ColumnLayout | undefined;
   private readonly asked = new Set<string>();
 
   get isClear(): boolean {

@@ -4,7 +4,7 @@ import type { LotRow } from '#custody';
 import { MOST_LINES } from '../../balance.commands.ts';
 import { MOST_LOTS } from '#custody/movements/movement.ts';
 import { runRejections } from '../../rejections.ts';
-import { totalMass, type Line, type Recipe } from '../../balance.ts';
+import { totalMass, type WeighedLine, type Recipe } from '../../balance.ts';
 import type { LotLine } from '../../recording/run.ts';
 import { massOf, quantityOf, UNITS, type Quantity } from '#kernel';
 import { AmountField, formatExactQuantity, unitName } from '#web/kit/amount.tsx';
@@ -113,7 +113,7 @@ function ProductFields({ recipe, protectedHint, ...seen }: NewRun & { readonly r
   const { fields, form } = visit.words.custody.runs;
   const { intake } = visit.words.custody;
   const materials = [['', form.choose] as const, ...materialOptions(seen)];
-  const renderRecipeProductLine = (at: string, { material, quantity }: Line) => (
+  const renderRecipeProductLine = (at: string, { material, quantity }: WeighedLine) => (
     <fieldset class="run-line">
       <legend>
         <b>{materialName(seen, material)}</b>
@@ -167,7 +167,7 @@ function AmountAndMassFields({
   readonly visit: Visit;
   readonly at: string;
   readonly like: Quantity;
-  readonly line?: Line;
+  readonly line?: WeighedLine;
 }) {
   const { fields } = visit.words.custody.runs;
   return (

@@ -5,7 +5,7 @@ import {
   sumLinesByMaterial,
   totalMass,
   USUAL_TOLERANCE,
-  type Line,
+  type WeighedLine,
   type Loss,
 } from '../../balance.ts';
 import type { ProductionTables, RunShown } from '../../index.ts';
@@ -29,7 +29,7 @@ export interface RunPageProps extends ProductionPageProps {
   readonly refusal: VNode | null;
 }
 
-const formatLineAmount = (visit: Visit, { quantity, mass }: Line): string =>
+const formatLineAmount = (visit: Visit, { quantity, mass }: WeighedLine): string =>
   massOf(quantity)
     ? formatExactQuantity(visit, mass)
     : `${formatExactQuantity(visit, quantity)}, ${formatExactQuantity(visit, mass)}`;
