@@ -144,8 +144,10 @@ export class SchemaConverter {
       membersOf(declared).length === present.length &&
       present.every((one) => membersOf(declared).includes(one));
     const alias = stringAliasIn(node);
-    const schema = this.convert(isAsDeclared ? declared : actual, alias);
     const comment = this.commentOn(property);
+    // A comment replaces the alias's description, which would otherwise stay on the items of a list.
+    const { description: _, ...bare } = alias ?? { type: 'string' };
+    const schema = this.convert(isAsDeclared ? declared : actual, comment ? bare : alias);
     // That a text is encrypted must be said even where the property has a comment of its own.
     const isEncrypted = alias === STRING_ALIASES['Encrypted'];
     return withDescription(schema, comment && isEncrypted ? `${comment} ${alias?.description}` : comment);
