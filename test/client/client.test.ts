@@ -54,7 +54,9 @@ test('the tour compiles against a generated client, and mistakes do not', async 
   writeFileSync(join(directory, 'tsconfig.json'), JSON.stringify(config));
   const tsc = pathOf('../../node_modules/typescript-native/bin/tsc');
   const complaints = await new Promise((resolve) =>
-    execFile(process.execPath, [tsc, '--project', directory], (error, stdout) => resolve(stdout || error?.message)),
+    execFile(process.execPath, [tsc, '--singleThreaded', '--project', directory], (error, stdout) =>
+      resolve(stdout || error?.message),
+    ),
   );
   expect(complaints).toBeUndefined();
 });
