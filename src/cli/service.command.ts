@@ -3,8 +3,10 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { Config } from '#app/config.ts';
+import { isUuid } from '#kernel';
 import { EXIT, Failure } from './failure.ts';
 import { getInterruptSignal } from './interruption.ts';
+import { findPerson, readPersonNames } from './names.ts';
 import { Operator } from './operator.ts';
 import { readCommandConfig, addConfigOptions, type OptionName } from './options.ts';
 import { parsePlay } from './play/line.ts';
@@ -60,11 +62,17 @@ export function createServiceClient(
   return { config, service: new ServiceClient(url ?? own, getInterruptSignal()) };
 }
 
+/** Only a name is looked up in the log, so an id also works where the command has the secrets but not the data. */
+async function personIdOf(person: string, config: Config, { secrets }: Operator): Promise<string> {
+  if (isUuid(person)) return person;
+  return findPerson(person, await readPersonNames(config, (sealed) => secrets.open(sealed)));
+}
+
 export function addServiceCommands(program: Command): void {
   const token = addServiceOptions(
     program
       .command('token')
-      .argument('[person]', 'PersonId of somebody in the community')
+      .argument('[person...]', 'name or PersonId of somebody in the community')
       .description(
         'Get a token for somebody in the community. The service must be running, and records that it was issued',
       ),
@@ -72,9 +80,10 @@ export function addServiceCommands(program: Command): void {
     .option('--first-founder', 'get a token for founding the community, valid for a day')
     .option('--operator', 'get an operator token, valid for ten minutes')
     .action(
-      async (person: string | undefined, { firstFounder, operator: own }: { firstFounder?: true; operator?: true }) => {
+      async (words: readonly string[], { firstFounder, operator: own }: { firstFounder?: true; operator?: true }) => {
+        const person = words.join(' ').trim() || undefined;
         if ([person, firstFounder, own].filter((one) => one !== undefined).length !== 1) {
-          throw new Failure('ConfigError', 'say for whom: a PersonId, --first-founder or --operator', EXIT.usage);
+          throw new Failure('ConfigError', 'say for whom: a name, a PersonId, --first-founder or --operator', EXIT.usage);
         }
         const { config, service } = createServiceClient(token);
         const operator = new Operator(config, service);
@@ -82,7 +91,7 @@ export function addServiceCommands(program: Command): void {
           ? operator.issueOperatorToken()
           : person === undefined
             ? operator.founderToken()
-            : operator.requestTokenFor(person, crypto.randomUUID()));
+            : operator.requestTokenFor(await personIdOf(person, config, operator), crypto.randomUUID()));
         printLine(text);
         printNote(`Valid until ${expiresAt}. Send it as: Authorization: Bearer …`);
       },

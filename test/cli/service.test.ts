@@ -190,6 +190,12 @@ describe('token', () => {
     });
   });
 
+  test('is given to somebody by name', async () => {
+    const { stdout } = await biolithic('token', 'zara', 'telos', ...there);
+    const answer = await fetch(`${service.url}/my-page`, { headers: { authorization: `Bearer ${stdout.trim()}` } });
+    expect(await answer.json()).toMatchObject({ name: 'Zara Telos' });
+  });
+
   test('is refused to strangers', async () => {
     const { code, stdout, stderr } = await biolithic('token', '6a497c74-4b20-55e9-8762-740011e3d3b8', ...there);
     expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('PersonNotLinked')]);
