@@ -112,10 +112,11 @@ function copyCatalogues(out) {
     copyFileSync(join(src, `locales/${language}.json`), join(out, `locales/${language}.json`));
 }
 
-function copyEventSchemas(out) {
-  const file = 'web/meanings/event-schemas.json';
-  mkdirSync(dirname(join(out, file)), { recursive: true });
-  copyFileSync(join(src, file), join(out, file));
+function copyGeneratedData(out) {
+  for (const file of ['web/meanings/event-schemas.json', 'web/reference/start/recorded.json']) {
+    mkdirSync(dirname(join(out, file)), { recursive: true });
+    copyFileSync(join(src, file), join(out, file));
+  }
 }
 
 const FOR_BROWSERS = {
@@ -206,7 +207,7 @@ await compileService(staging);
 leaveArrowsUnnamed(staging);
 copyLicences(staging);
 copyCatalogues(staging);
-copyEventSchemas(staging);
+copyGeneratedData(staging);
 await bundleAssets(join(staging, 'web/assets'));
 swapIn(staging);
 // With `npm run dev`, this process goes on to run the service, which handles signals itself.

@@ -83,7 +83,11 @@ export function addServiceCommands(program: Command): void {
       async (words: readonly string[], { firstFounder, operator: own }: { firstFounder?: true; operator?: true }) => {
         const person = words.join(' ').trim() || undefined;
         if ([person, firstFounder, own].filter((one) => one !== undefined).length !== 1) {
-          throw new Failure('ConfigError', 'say for whom: a name, a PersonId, --first-founder or --operator', EXIT.usage);
+          throw new Failure(
+            'ConfigError',
+            'say for whom: a name, a PersonId, --first-founder or --operator',
+            EXIT.usage,
+          );
         }
         const { config, service } = createServiceClient(token);
         const operator = new Operator(config, service);

@@ -11,8 +11,10 @@ import type { ExamplePart } from '#http';
 import { EventChecker } from '../support/event-checker.ts';
 import type { ApiDescription } from '../support/openapi.ts';
 import { exportedTo, type Published } from '../support/published.ts';
+import { EXAMPLE_TOWN } from '#web/reference/start/setup.ts';
 import { Person, told } from '../support/person.ts';
 import { copyExample, startExample } from '../support/example.ts';
+import { followStartHere, shellTest } from '../support/shell.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import type { Running } from './biolithic.ts';
 
@@ -174,6 +176,16 @@ describe('the example', () => {
     expect(then > '2148-01-21T20:00:00' && then < '2148-01-21T21:00:00').toBe(true);
     await sleep(20);
     expect((await now()) > then).toBe(true);
+  });
+
+  shellTest('lets a newcomer follow “Start here”, up to a chart of a year’s stock', async () => {
+    const { responses, programOutput } = await followStartHere(EXAMPLE_TOWN, { url, data });
+    const failed = Object.entries(responses).filter(([, text]) =>
+      /^$|urn:biolithic:rejection|"state": null/.test(text),
+    );
+    expect(failed.map(([id]) => id)).toEqual(['request']);
+    expect(responses['feed']).toContain('event: defence.siphon-attempted.v1');
+    expect(programOutput).toEqual(['Refused by waste-sovereignty', ...Array(12).fill(expect.stringContaining('█'))]);
   });
 });
 

@@ -1,37 +1,59 @@
-// The shell examples that the manual offers print what they say they print.
-import { spawn, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { text } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
-import { expect, test } from '@jest/globals';
-import { CHILD_ENV } from '../support/child-env.ts';
-import { startTestService } from '../support/service.ts';
+// The shell examples that the manual and the API reference offer print what they say they print.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect } from '@jest/globals';
+import { readRecorded } from '#web/reference/start/recorded.ts';
+import { NEW_COMMUNITY } from '#web/reference/start/setup.ts';
+import { CHAPTERS } from '#web/reference/start/steps.ts';
+import { startTestService, type ServiceHere } from '../support/service.ts';
+import { followStartHere, runInBash, shellTest } from '../support/shell.ts';
 
-const root = fileURLToPath(new URL('../../', import.meta.url));
-const read = (file: string): string => readFileSync(`${root}${file}`, 'utf8');
-const hasTools = ['bash', 'curl', 'jq'].every((tool) => spawnSync(tool, ['--version']).status === 0);
-const tour = hasTools ? test : test.skip;
+const fileAt = (path: string): URL => new URL(`../../${path}`, import.meta.url);
+const read = (path: string): string => readFileSync(fileAt(path), 'utf8');
 
-const promisedBy = (script: string) => [...script.matchAll(/^#→ (.*)$/gm)].map(([, line]) => line);
-
-async function printedBy(script: string, clock = 'simulated'): Promise<string[]> {
-  const here = await startTestService({ argv: ['--clock', clock] });
-  try {
-    const env = { ...CHILD_ENV, BIOLITHIC_PORT: new URL(here.url).port, BIOLITHIC_DATA: here.data };
-    const bash = spawn('bash', { cwd: root, env, stdio: ['pipe', 'pipe', 'ignore'] });
-    bash.stdin.end(script);
-    return (await text(bash.stdout)).trimEnd().split('\n');
-  } finally {
-    await here.close();
-  }
+async function withService(clock: string, use: (service: ServiceHere) => Promise<void>): Promise<void> {
+  const service = await startTestService({ argv: ['--clock', clock] });
+  await use(service).finally(() => service.close());
 }
 
-tour('the tour in the API guide prints what it says, on the real clock', async () => {
-  const [, script = ''] = /^```bash\n(.*?)^```/ms.exec(read('docs/api.md')) ?? [];
-  expect(await printedBy(script, 'system')).toEqual(promisedBy(script));
-});
+shellTest.each([
+  ['short-tour.sh', 'system'],
+  ['council-tour.sh', 'simulated'],
+])('%s prints what it says, on the %s clock', (file, clock) =>
+  withService(clock, async (service) => {
+    const script = read(`test/cli/${file}`);
+    const promised = [...script.matchAll(/^#→ (.*)$/gm)].map(([, line]) => line);
+    expect((await runInBash(script, service)).trimEnd().split('\n')).toEqual(promised);
+  }),
+);
 
-tour('a town’s first votes come out as the council tour says', async () => {
-  const script = read('test/cli/council-tour.sh');
-  expect(await printedBy(script)).toEqual(promisedBy(script));
-});
+const RECORDED = 'src/web/reference/start/recorded.json';
+const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
+const [HASH, REQUEST, ENCRYPTED] = [/[0-9a-f]{64}/, /urn:biolithic:request:[\w-]+/, /sealed\.[\w.-]+/];
+const RANDOM = new RegExp([UUID, HASH, REQUEST, ENCRYPTED].map(({ source }) => source).join('|'), 'g');
+
+/** Numbers the random values in order of appearance, so that those that were equal stay equal. */
+function withoutRandomness(responses: Record<string, string>): Record<string, string> {
+  const seen: string[] = [];
+  const numberOf = (value: string): string => `#${seen.indexOf(value) + 1 || seen.push(value)}`;
+  return Object.fromEntries(Object.entries(responses).map(([id, text]) => [id, text.replace(RANDOM, numberOf)]));
+}
+
+shellTest('“Start here” shows the real responses and program (BIOLITHIC_TEST_RECORD=yes records them anew)', () =>
+  withService('simulated', async (service) => {
+    const { responses, programOutput } = await followStartHere(NEW_COMMUNITY, service);
+    expect(responses['request']).toContain('"name": "DeniedByProtocol"');
+    expect(programOutput[0]).toBe('Refused by glass-stays');
+    expect(programOutput.at(-1)).toBe('2000-01-01  4960');
+
+    const program = read('test/client/first.ts').trimEnd();
+    if (process.env['BIOLITHIC_TEST_RECORD'])
+      writeFileSync(fileAt(RECORDED), `${JSON.stringify({ responses, program }, undefined, 2)}\n`);
+    const recorded = readRecorded();
+    expect(withoutRandomness(recorded.responses)).toEqual(withoutRandomness(responses));
+    expect(recorded.program).toBe(program);
+
+    const page = await (await fetch(`${service.url}/docs`)).text();
+    const routes = CHAPTERS.flatMap(({ steps }) => steps).map(({ route }) => route);
+    expect(routes.filter((route) => !page.includes(`#${route}"`))).toEqual([]);
+  }),
+);

@@ -40,7 +40,7 @@ test('Redocly’s recommended rules find no error, and only warnings that we kno
   expect(unknown.map(({ message, location }) => `${location[0]?.pointer}: ${message}`)).toEqual([]);
 });
 
-test('the tour compiles against a generated client, and mistakes do not', async () => {
+test('the tour and the program of “Start here” compile against a generated client, and mistakes do not', async () => {
   const directory = generated.path;
   writeFileSync(join(directory, 'biolithic.d.ts'), astToString(await openapiTS(document)));
   const compilerOptions = { rootDirs: [pathOf('.'), directory], typeRoots: [pathOf('../../node_modules/@types')] };
@@ -48,7 +48,7 @@ test('the tour compiles against a generated client, and mistakes do not', async 
     extends: pathOf('../../tsconfig.json'),
     // Not skipping `.d.ts` files checks the generated one too.
     compilerOptions: { ...compilerOptions, rootDir: '/', types: ['node'], lib: ['esnext', 'dom'], skipLibCheck: false },
-    include: [TOUR, pathOf('./mistakes.ts')],
+    include: [TOUR, pathOf('./first.ts'), pathOf('./mistakes.ts')],
     exclude: [],
   };
   writeFileSync(join(directory, 'tsconfig.json'), JSON.stringify(config));

@@ -10,13 +10,13 @@ import { RefusalsPage } from './refusals.page.tsx';
 import { MissingPage, SearchPage } from './search.page.tsx';
 import { createSearch } from './search.ts';
 import { SharedPage } from './shared.page.tsx';
-import { StartHere } from './start-here.tsx';
+import { StartHere } from './start/start.page.tsx';
 import { TypesPage } from './types.page.tsx';
 
 export function openPages(api: OpenApi): (name: string, query: string) => DocsPage {
   const reference = readReference(api);
   const pages: readonly { page: string; title: string; content: VNode }[] = [
-    { page: '', title: TITLES[''], content: <StartHere /> },
+    { page: '', title: TITLES[''], content: <StartHere reference={reference} /> },
     ...API_GROUPS.map((group) => ({
       page: group.page,
       title: group.name,

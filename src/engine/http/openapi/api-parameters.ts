@@ -25,13 +25,13 @@ const AS_OF = defineParameter(
   'asOf',
   'query',
   { anyOf: [POSITION, { type: 'string', format: 'date-time' }, { type: 'string', format: 'date' }] },
-  'Read the past: a log position, a time, or the end of a day in the community’s time zone. Default: now.',
+  'Read the past, with your current roles: a log position, a time, or a day. A day means its end in the community’s time zone, and today means now. Default: now.',
 );
 const WAIT_FOR = defineParameter(
   'waitFor',
   'query',
   POSITION,
-  'Wait briefly until the answer reflects this log position.',
+  'Wait briefly until the answer reflects this log position. Without it, a read just after a command may not show the result yet.',
 );
 const IF_NONE_MATCH = defineParameter(
   'If-None-Match',
@@ -43,7 +43,7 @@ const IDEMPOTENCY_KEY = defineParameter(
   'Idempotency-Key',
   'header',
   { type: 'string', minLength: 1, maxLength: 255, pattern: '^[\\x21-\\x7e]+$' },
-  'A unique key that you choose for each command. Reuse it when you resend the command.',
+  'A unique key that you choose for each command. Resending the command with the same key returns the original response, so do that after a timeout, a 429 or a 503. The same key with another body is refused.',
   true,
 );
 const IF_MATCH = defineParameter(

@@ -1,0 +1,53 @@
+// How the API names ids, states and quantities.
+import { TextWithInlineCode } from '../fields.tsx';
+
+const NAMING = [
+  [
+    'Ids',
+    'A command returns the `id` of what it created, and that row has it as `key`. Everywhere else an id is named after ' +
+      'its kind or role: `lot`, `proposal`, `owner`. Materials and protocols have codes that you choose.',
+    'Rows of `/members`, `/parties`, `/invitations`, `/facilities` and runs have no `key`, but `person`, `party`, ' +
+      '`invitation`, `facility` or `run`. A register import returns `import`, and evidence its `hash`.',
+  ],
+  [
+    'States',
+    '`state`, in a row and as a list’s filter.',
+    '`status` for the community, members and alerts. `standing` for parties and holds.',
+  ],
+  [
+    'Quantities',
+    '`{"amount": "120.5", "unit": "KGM"}` in commands and events. In a row, `amount` and `unit` are fields of the row ' +
+      'itself. An amount is an exact decimal in a string, never a number. The units are `KGM`, `TNE`, `GRM`, `LTR`, `MTQ` and `H87` (pieces).',
+    '`/balances`, corrections, quotas and yield accounts have a `quantity` object in their rows. `/dashboard` has bare amounts.',
+  ],
+  [
+    'Times',
+    'Instants are in UTC, and days in the community’s time zone. `position` counts events in the log, and a row’s ' +
+      '`since` is the position of its last change.',
+    '`frozenAt`, `pollsClosedAt`, `canvassedAt`, `enactedAt` and `doneAt` can be positions: check the type.',
+  ],
+] as const;
+
+export const NamingTable = () => (
+  <table class="start-naming">
+    <thead>
+      <tr>
+        <th scope="col">What</th>
+        <th scope="col">The rule</th>
+        <th scope="col">Where routes differ</th>
+      </tr>
+    </thead>
+    <tbody>
+      {NAMING.map(([what, ...cells]) => (
+        <tr>
+          <th scope="row">{what}</th>
+          {cells.map((text) => (
+            <td>
+              <TextWithInlineCode text={text} />
+            </td>
+          ))}
+        </tr>
+      ))}
+    </tbody>
+  </table>
+);

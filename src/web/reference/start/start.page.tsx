@@ -1,0 +1,116 @@
+// The first page of the reference: how to get tokens, the routes that most programs need, and a typed client.
+import { TextWithInlineCode } from '../fields.tsx';
+import { Title } from '../frame.tsx';
+import type { Reference } from '../reference.ts';
+import { NamingTable } from './naming.tsx';
+import { readRecorded } from './recorded.ts';
+import { Response } from './response.tsx';
+import { EXAMPLE_TOWN, NEW_COMMUNITY, SHELL_FUNCTIONS, type Setup } from './setup.ts';
+import { CHAPTERS, type Step } from './steps.ts';
+
+const recorded = readRecorded();
+
+const GENERATE = `mkdir /tmp/first && cd /tmp/first
+npm install openapi-fetch @types/node
+npx openapi-typescript $URL/openapi.json -o biolithic.d.ts`;
+
+const RUN = `npx -p typescript tsc --noEmit --strict --module nodenext --types node first.mts
+npx tsx first.mts`;
+
+export const StartHere = ({ reference }: { readonly reference: Reference }) => (
+  <div class="start">
+    <Title title="Start here">
+      <p>
+        Follow one decision from proposal to enforcement, with the routes that most programs need. Then{' '}
+        <a href="#typed-client">generate a typed client</a>, and see <a href="#naming">how things are named</a>.
+      </p>
+    </Title>
+    <GetTokens />
+    {CHAPTERS.map(({ id, title, steps }) => (
+      <section id={id}>
+        <h2>{title}</h2>
+        {steps.map((step) => (
+          <StepEntry step={step} reference={reference} />
+        ))}
+      </section>
+    ))}
+    <TypedClient />
+    <section id="naming">
+      <h2>How things are named</h2>
+      <NamingTable />
+    </section>
+  </div>
+);
+
+const scriptOf = ({ data, script }: Setup): string => `export BIOLITHIC_DATA=${data}\n${script}`;
+
+const GetTokens = () => (
+  <section id="get-tokens">
+    <h2>Get a service and tokens</h2>
+    <p>
+      Start the example town with <code>{EXAMPLE_TOWN.start}</code>. Open bash in the same folder, and paste these two
+      functions. They need curl and jq. Every command needs an{' '}
+      <a href="/docs/shared#Idempotency-Key">
+        <code>Idempotency-Key</code>
+      </a>
+      , which makes it safe to resend.
+    </p>
+    <pre>{SHELL_FUNCTIONS}</pre>
+    <p>
+      Get the tokens of a member, a steward and an outsider. In a real community, you get your own on My page, under
+      More → Tokens for your own programs.
+    </p>
+    <pre>{scriptOf(EXAMPLE_TOWN)}</pre>
+    <details>
+      <summary>Or found a new community</summary>
+      <p>
+        Start it with <code>{NEW_COMMUNITY.start}</code>. Paste the two functions, and then this. A service on a
+        simulated clock cannot be restarted: delete its data to begin again.
+      </p>
+      <pre>{scriptOf(NEW_COMMUNITY)}</pre>
+    </details>
+    <p>The steps below work in both. The responses were recorded in the new community.</p>
+  </section>
+);
+
+function StepEntry({ step, reference }: { readonly step: Step; readonly reference: Reference }) {
+  // A service on the real clock has no route to move it.
+  const route = reference.routes.find(({ id }) => id === step.route);
+  return (
+    <div class="start-step">
+      <p>
+        <TextWithInlineCode text={step.text} />{' '}
+        {route && (
+          <a href={route.href}>
+            <code>{`${route.method} ${route.path}`}</code>
+          </a>
+        )}
+      </p>
+      <pre>{step.script}</pre>
+      <Response printed={recorded.responses[step.id] ?? ''} isFirst={step === CHAPTERS[0]?.steps[0]} />
+    </div>
+  );
+}
+
+const TypedClient = () => (
+  <section id="typed-client">
+    <h2>Generate a typed client</h2>
+    <p>In the same shell, so that your program gets the tokens:</p>
+    <pre>{GENERATE}</pre>
+    <p>
+      Save this as <code>first.mts</code>. It has a siphon attempt refused, and charts a year’s stock.
+    </p>
+    <pre>{recorded.program}</pre>
+    <p>Check its types, and run it:</p>
+    <pre>{RUN}</pre>
+    <p>
+      <TextWithInlineCode
+        text={
+          'The other steps translate in the same way. An id in the path goes into `params.path`, as in ' +
+          "`member.PUT('/proposals/{proposal}/ballot', { params: { header, path: { proposal } }, body })`. " +
+          'To skip ahead, give your program a new token from `bin/biolithic token --operator` each time you run it.'
+        }
+      />
+    </p>
+  </section>
+);

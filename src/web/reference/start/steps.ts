@@ -1,0 +1,204 @@
+// The requests of "Start here", in order. test/cli/tours.test.ts runs them, and checks the responses in recorded.json.
+
+export interface Step {
+  /** The key of its response in recorded.json. */
+  readonly id: string;
+  /** The operation id of its route. */
+  readonly route: string;
+  /** Backquotes mark code. */
+  readonly text: string;
+  /** Bash that uses the functions and tokens of setup.ts. */
+  readonly script: string;
+}
+
+export interface Chapter {
+  readonly id: string;
+  readonly title: string;
+  readonly steps: readonly Step[];
+}
+
+const PROPOSE: readonly Step[] = [
+  {
+    id: 'draft',
+    route: 'ProposalController.draft',
+    text:
+      'The member drafts a protocol that keeps glass from outsiders. A command responds once it is durable and in ' +
+      'effect, with its `events`, their `position` in the log and the `id` of what it created.',
+    script: `api $MEMBER POST /proposals -d '{
+  "title": "Glass stays here",
+  "prose": "We need it for the greenhouses.",
+  "measure": {
+    "kind": "adopt-protocol",
+    "protocol": "glass-stays",
+    "clauses": [{
+      "kind": "untouchable",
+      "id": "glass",
+      "materials": ["glass-cullet"],
+      "parties": "all-external"
+    }]
+  }
+}'
+proposal=$(last .id)`,
+  },
+  {
+    id: 'submit',
+    route: 'ProposalController.submit',
+    text: 'She submits it.',
+    script: 'api $MEMBER POST /proposals/$proposal/submission',
+  },
+  {
+    id: 'admit',
+    route: 'ProposalController.admit',
+    text: 'A steward admits it. `textRevision` names the text that she read, in case it has changed since.',
+    script: `api $STEWARD POST /proposals/$proposal/admission \\
+  -d '{"textRevision": 1}'`,
+  },
+  {
+    id: 'freeze',
+    route: 'ProposalController.freeze',
+    text: 'The steward calls the vote. That freezes the text, the roll of voters and the deadlines.',
+    script: `api $STEWARD POST /proposals/$proposal/freeze \\
+  -d '{"textRevision": 1}'
+frozen=$(last .position)`,
+  },
+  {
+    id: 'proposal',
+    route: 'ProposalController.one',
+    text: 'Read when the vote opens. A read can lag behind a command, so pass the command’s position as `waitFor`.',
+    script: `api $MEMBER GET "/proposals/$proposal?waitFor=$frozen" |
+  jq '{key, state, opensAt, closesAt}'
+opens=$(last .opensAt) closes=$(last .closesAt)`,
+  },
+];
+
+const VOTE: readonly Step[] = [
+  {
+    id: 'open',
+    route: 'ClockController.move',
+    text:
+      'Skip ahead to the opening. Only the example and a simulated clock can do that. The operator’s token lasts ten ' +
+      'minutes of that clock, so get a new one for each skip.',
+    script: `api $(bin/biolithic token --operator) POST /clock \\
+  -d '{"to": "'$opens'"}'`,
+  },
+  {
+    id: 'ballot',
+    route: 'BallotController.cast',
+    text: 'The member votes `yes`, `no` or `abstain`. A later ballot replaces an earlier one.',
+    script: `api $MEMBER PUT /proposals/$proposal/ballot \\
+  -d '{"choice": "yes"}'`,
+  },
+  {
+    id: 'close',
+    route: 'ClockController.move',
+    text: 'Skip to the close. The service counts the ballots and enacts the result by itself.',
+    script: `api $(bin/biolithic token --operator) POST /clock \\
+  -d '{"to": "'$closes'"}'
+closed=$(last .position)`,
+  },
+  {
+    id: 'protocols',
+    route: 'ProtocolController.list',
+    text:
+      'Protocol status: what is in force. In the example town one ballot misses the quorum, but its own protocol ' +
+      '`waste-sovereignty` already keeps glass in town.',
+    script: `api $MEMBER GET "/protocols?waitFor=$closed" |
+  jq '.rows[] | {key, state, clauses}'`,
+  },
+];
+
+const DEFEND: readonly Step[] = [
+  {
+    id: 'party',
+    route: 'MyPageController.mine',
+    text: 'The outsider acts for a company. His own page gives its id.',
+    script: `api $OUTSIDER GET /my-page | jq .parties
+firm=$(last '.parties[0].party')`,
+  },
+  {
+    id: 'request',
+    route: 'RequestController.ask',
+    text:
+      'He asks for glass on its behalf. That is a siphon attempt: it is refused and put on record, so this refusal ' +
+      'has a `position`. Tell refusals apart by `name`.',
+    script: `api $OUTSIDER POST /requests \\
+  -H "Biolithic-On-Behalf-Of: $firm" -d '{
+  "party": "'$firm'",
+  "material": "glass-cullet",
+  "quantity": {"amount": "500", "unit": "KGM"},
+  "purpose": "Resale"
+}'
+refused=$(last .position)`,
+  },
+  {
+    id: 'refusal',
+    route: 'RefusalController.why',
+    text: 'That position leads to the clauses, the votes behind them, and what would have been needed.',
+    script: 'api $MEMBER GET "/refusals/$refused?waitFor=$refused"',
+  },
+  {
+    id: 'sabotage',
+    route: 'SabotageController.report',
+    text: 'The member reports sabotage. Her statement is stored encrypted. For a known place, send its id as `site` instead of `newPlace`.',
+    script: `api $MEMBER POST /sabotage -d '{
+  "newPlace": "North gate",
+  "statement": "The lock was cut.",
+  "evidence": []
+}'`,
+  },
+];
+
+const WATCH: readonly Step[] = [
+  {
+    id: 'lots',
+    route: 'LotController.list',
+    text:
+      'Material custody: who owns and who holds each lot. A list has `rows`. If there are more, it also has `next`: ' +
+      'pass that as `cursor` to get them.',
+    script: `api $MEMBER GET '/lots?material=glass-cullet&limit=1' |
+  jq '.rows[] | {key, amount, unit, location, names}'`,
+  },
+  {
+    id: 'series',
+    route: 'DashboardsController.series',
+    text: 'A year’s stock, ready to chart: twelve months, each with the stock at its end. The example town fills all twelve.',
+    script: `api $MEMBER GET \\
+  '/series?measure=inStock&material=glass-cullet' |
+  jq '.rows[-2:]'`,
+  },
+  {
+    id: 'feed',
+    route: 'EventsController.follow',
+    text:
+      'The feed streams Server-Sent Events; `sed` stops at the first. They are named, so `onmessage` gets nothing: ' +
+      'use `addEventListener` with the event’s type.',
+    script: `type=defence.siphon-attempted.v1
+sed '/^data:/q' <(curl -sN --max-time 20 \\
+  "$URL/feed?types=$type&after=$closed" \\
+  -H "Authorization: Bearer $MEMBER")`,
+  },
+];
+
+const REPLAY: readonly Step[] = [
+  {
+    id: 'past',
+    route: 'ProposalController.one',
+    text: '`asOf` reads the past, at a position, an instant or a day. This is the proposal before the vote opened.',
+    script: `api $MEMBER GET "/proposals/$proposal?asOf=$frozen" |
+  jq '{state, outcome}'`,
+  },
+  {
+    id: 'record',
+    route: 'RecordController.list',
+    text: 'The record lists the events about anything that has an id, newest first.',
+    script: 'api $MEMBER GET "/record?about=$proposal&limit=1"',
+  },
+];
+
+export const CHAPTERS: readonly Chapter[] = [
+  { id: 'propose', title: 'Propose', steps: PROPOSE },
+  { id: 'vote', title: 'Vote', steps: VOTE },
+  { id: 'defend', title: 'Be refused, and report sabotage', steps: DEFEND },
+  { id: 'watch', title: 'Watch custody', steps: WATCH },
+  { id: 'replay', title: 'Replay the past', steps: REPLAY },
+];
