@@ -21,6 +21,7 @@ const LAID_OUT = new Set([
   'required',
   'additionalProperties',
   'items',
+  'prefixItems',
   'enum',
   'oneOf',
   'anyOf',
@@ -38,6 +39,7 @@ const LIMITS: Readonly<Record<string, (value: string) => string>> = {
   maxLength: (value) => `up to ${value} characters`,
   minItems: (value) => (value === '1' ? 'not empty' : `at least ${value} items`),
   maxItems: (value) => `up to ${value} items`,
+  multipleOf: (value) => `a multiple of ${value}`,
   uniqueItems: () => 'no item twice',
   pattern: (value) => (value === NOT_BLANK ? 'not blank' : `matches \`${value}\``),
 };
@@ -64,6 +66,17 @@ export function TypeName({ schema }: { readonly schema: Schema }): VNode {
   if (name !== undefined) return <>{name}</>;
   if ('const' in schema) return <code>{JSON.stringify(schema['const'])}</code>;
   if ('contentMediaType' in schema) return <>a file’s bytes</>;
+  if (schema.prefixItems)
+    return (
+      <>
+        [
+        {joined(
+          schema.prefixItems.map((part) => <TypeName schema={part} />),
+          ', ',
+        )}
+        ]
+      </>
+    );
   const inner = items ?? (typeof values === 'object' ? values : undefined);
   if (inner)
     return (
@@ -100,7 +113,7 @@ export function Shape({ schema, mark }: { readonly schema: Schema; readonly mark
   const comesFirst = (name: string): number => Number(mark === 'required' && required?.includes(name) === true);
   const properties = Object.entries(schema.properties ?? {}).toSorted(([a], [b]) => comesFirst(b) - comesFirst(a));
   const limits = limitsOf(schema);
-  const inner = [items ?? [], typeof values === 'object' ? values : [], allOf].flat();
+  const inner = [items ?? [], schema.prefixItems ?? [], typeof values === 'object' ? values : [], allOf].flat();
   return (
     <>
       {unfoldedName(schema) && !schema.properties && (

@@ -41,7 +41,7 @@ export function RefusalsPage({ reference: { refusals, problem } }: { readonly re
                     {details && (
                       <>
                         <p>
-                          Its <code>details</code> are a{' '}
+                          Its <code>details</code> have the type{' '}
                           <code>
                             <TypeName schema={details} />
                           </code>

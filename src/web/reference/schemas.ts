@@ -21,9 +21,20 @@ export function unfold(schema: Schema, types: Types): Schema {
 
 /** A schema and every schema inside it. References are not followed. */
 export function partsOf(schema: Schema): Schema[] {
-  const { properties = {}, items = [], additionalProperties, oneOf = [], anyOf = [], allOf = [] } = schema;
+  const {
+    properties = {},
+    items = [],
+    prefixItems = [],
+    additionalProperties,
+    oneOf = [],
+    anyOf = [],
+    allOf = [],
+  } = schema;
   const values = typeof additionalProperties === 'object' ? additionalProperties : [];
-  return [schema, ...[Object.values(properties), items, values, oneOf, anyOf, allOf].flat().flatMap(partsOf)];
+  return [
+    schema,
+    ...[Object.values(properties), items, prefixItems, values, oneOf, anyOf, allOf].flat().flatMap(partsOf),
+  ];
 }
 
 export const propertyNamesIn = (schema: Schema): string[] =>
