@@ -6,8 +6,8 @@ const NAMING = [
     'Ids',
     'A command returns the `id` of what it created, and that row has it as `key`. Everywhere else an id is named after ' +
       'its kind or role: `lot`, `proposal`, `owner`. Materials and protocols have codes that you choose.',
-    'Rows of `/members`, `/parties`, `/invitations`, `/facilities` and runs have no `key`, but `person`, `party`, ' +
-      '`invitation`, `facility` or `run`. A register import returns `import`, and evidence its `hash`.',
+    'Some rows have no `key`: members have `person`, and parties, invitations, facilities and runs have `party`, ' +
+      '`invitation`, `facility` and `run`. A register import returns `import`, and evidence its `hash`.',
   ],
   [
     'States',
@@ -24,7 +24,7 @@ const NAMING = [
     'Times',
     'Instants are in UTC, and days in the community’s time zone. `position` counts events in the log, and a row’s ' +
       '`since` is the position of its last change.',
-    '`frozenAt`, `pollsClosedAt`, `canvassedAt`, `enactedAt` and `doneAt` can be positions: check the type.',
+    '`frozenAt`, `pollsClosedAt`, `canvassedAt`, `enactedAt` and `doneAt` are positions where they are numbers.',
   ],
 ] as const;
 

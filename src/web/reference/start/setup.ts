@@ -9,7 +9,7 @@ export interface Setup {
   readonly script: string;
 }
 
-export const SHELL_FUNCTIONS = `export URL=http://127.0.0.1:\${BIOLITHIC_PORT:-2147}
+export const SHELL_FUNCTIONS = `export URL=http://127.0.0.1:\${BIOLITHIC_PORT:-2147} PATH=$PWD/bin:$PATH
 reply=$(mktemp)
 api() { # TOKEN METHOD PATH [CURL OPTIONS]
   curl -sS -X "$2" "$URL$3" \${1:+-H "Authorization: Bearer $1"} -H 'Content-Type: application/json' \\
@@ -19,10 +19,10 @@ last() { jq -r "$1" "$reply"; } # a value from the last response`;
 
 export const EXAMPLE_TOWN: Setup = {
   start: 'npm start -- --example',
-  data: 'data-example',
-  script: `export MEMBER=$(bin/biolithic token Rosa Quispe)
-export STEWARD=$(bin/biolithic token Zara Telos)
-export OUTSIDER=$(bin/biolithic token Lucan Vane)`,
+  data: '$PWD/data-example',
+  script: `export MEMBER=$(biolithic token Rosa Quispe)
+export STEWARD=$(biolithic token Zara Telos)
+export OUTSIDER=$(biolithic token Lucan Vane)`,
 };
 
 export const NEW_COMMUNITY: Setup = {
@@ -31,7 +31,7 @@ export const NEW_COMMUNITY: Setup = {
   script: `join() { api '' POST /invitations/$2/acceptance -d '{"name": "'$1'", "code": "'$3'"}'; }
 
 # Three founders accept the charter. Each becomes a steward and a keeper.
-api $(bin/biolithic token --first-founder) POST /community -d '{"name": "Rivermouth",
+api $(biolithic token --first-founder) POST /community -d '{"name": "Rivermouth",
   "timeZone": "UTC", "language": "en", "charterText": "What we reclaim is ours.",
   "founderName": "Zara", "founders": 3, "foundersAreKeepers": true, "rules": {"voting": {"days": 1}}}'
 export STEWARD=$(last .token)

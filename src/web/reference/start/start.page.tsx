@@ -11,10 +11,10 @@ import { CHAPTERS, type Step } from './steps.ts';
 const recorded = readRecorded();
 
 const GENERATE = `mkdir /tmp/first && cd /tmp/first
-npm install openapi-fetch @types/node
+npm install openapi-fetch openapi-typescript typescript@5 tsx @types/node
 npx openapi-typescript $URL/openapi.json -o biolithic.d.ts`;
 
-const RUN = `npx -p typescript tsc --noEmit --strict --module nodenext --types node first.mts
+const RUN = `npx tsc --noEmit --strict --module nodenext --types node first.mts
 npx tsx first.mts`;
 
 export const StartHere = ({ reference }: { readonly reference: Reference }) => (
@@ -69,7 +69,10 @@ const GetTokens = () => (
       </p>
       <pre>{scriptOf(NEW_COMMUNITY)}</pre>
     </details>
-    <p>The steps below work in both. The responses were recorded in the new community.</p>
+    <p>
+      The steps below work in both. The responses are from the new community, and <code>jq</code> shortens the long
+      ones.
+    </p>
   </section>
 );
 
@@ -87,7 +90,7 @@ function StepEntry({ step, reference }: { readonly step: Step; readonly referenc
         )}
       </p>
       <pre>{step.script}</pre>
-      <Response printed={recorded.responses[step.id] ?? ''} isFirst={step === CHAPTERS[0]?.steps[0]} />
+      <Response printed={recorded.responses[step.id] ?? ''} isOpen={!step.isFolded} />
     </div>
   );
 }
@@ -95,7 +98,7 @@ function StepEntry({ step, reference }: { readonly step: Step; readonly referenc
 const TypedClient = () => (
   <section id="typed-client">
     <h2>Generate a typed client</h2>
-    <p>In the same shell, so that your program gets the tokens:</p>
+    <p>Stay in the same shell, so that your program gets the tokens. The generator needs version 5 of TypeScript.</p>
     <pre>{GENERATE}</pre>
     <p>
       Save this as <code>first.mts</code>. It has a siphon attempt refused, and charts a year’s stock.
@@ -108,7 +111,7 @@ const TypedClient = () => (
         text={
           'The other steps translate in the same way. An id in the path goes into `params.path`, as in ' +
           "`member.PUT('/proposals/{proposal}/ballot', { params: { header, path: { proposal } }, body })`. " +
-          'To skip ahead, give your program a new token from `bin/biolithic token --operator` each time you run it.'
+          'To skip ahead to the vote, start your program with `OPERATOR=$(biolithic token --operator)` in front.'
         }
       />
     </p>

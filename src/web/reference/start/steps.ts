@@ -9,6 +9,8 @@ export interface Step {
   readonly text: string;
   /** Bash that uses the functions and tokens of setup.ts. */
   readonly script: string;
+  /** Whether the page hides the response until the reader opens it. */
+  readonly isFolded?: true;
 }
 
 export interface Chapter {
@@ -37,24 +39,27 @@ const PROPOSE: readonly Step[] = [
       "parties": "all-external"
     }]
   }
-}'
+}' | jq 'del(.events[].data)'
 proposal=$(last .id)`,
   },
   {
     id: 'submit',
+    isFolded: true,
     route: 'ProposalController.submit',
     text: 'She submits it.',
     script: 'api $MEMBER POST /proposals/$proposal/submission',
   },
   {
     id: 'admit',
+    isFolded: true,
     route: 'ProposalController.admit',
-    text: 'A steward admits it. `textRevision` names the text that she read, in case it has changed since.',
+    text: 'A steward admits it. `textRevision` names the text that she read, so that she never admits a newer one by accident.',
     script: `api $STEWARD POST /proposals/$proposal/admission \\
   -d '{"textRevision": 1}'`,
   },
   {
     id: 'freeze',
+    isFolded: true,
     route: 'ProposalController.freeze',
     text: 'The steward calls the vote. That freezes the text, the roll of voters and the deadlines.',
     script: `api $STEWARD POST /proposals/$proposal/freeze \\
@@ -78,11 +83,12 @@ const VOTE: readonly Step[] = [
     text:
       'Skip ahead to the opening. Only the example and a simulated clock can do that. The operator’s token lasts ten ' +
       'minutes of that clock, so get a new one for each skip.',
-    script: `api $(bin/biolithic token --operator) POST /clock \\
+    script: `api $(biolithic token --operator) POST /clock \\
   -d '{"to": "'$opens'"}'`,
   },
   {
     id: 'ballot',
+    isFolded: true,
     route: 'BallotController.cast',
     text: 'The member votes `yes`, `no` or `abstain`. A later ballot replaces an earlier one.',
     script: `api $MEMBER PUT /proposals/$proposal/ballot \\
@@ -92,7 +98,7 @@ const VOTE: readonly Step[] = [
     id: 'close',
     route: 'ClockController.move',
     text: 'Skip to the close. The service counts the ballots and enacts the result by itself.',
-    script: `api $(bin/biolithic token --operator) POST /clock \\
+    script: `api $(biolithic token --operator) POST /clock \\
   -d '{"to": "'$closes'"}'
 closed=$(last .position)`,
   },
@@ -110,6 +116,7 @@ closed=$(last .position)`,
 const DEFEND: readonly Step[] = [
   {
     id: 'party',
+    isFolded: true,
     route: 'MyPageController.mine',
     text: 'The outsider acts for a company. His own page gives its id.',
     script: `api $OUTSIDER GET /my-page | jq .parties
@@ -132,12 +139,14 @@ refused=$(last .position)`,
   },
   {
     id: 'refusal',
+    isFolded: true,
     route: 'RefusalController.why',
     text: 'That position leads to the clauses, the votes behind them, and what would have been needed.',
     script: 'api $MEMBER GET "/refusals/$refused?waitFor=$refused"',
   },
   {
     id: 'sabotage',
+    isFolded: true,
     route: 'SabotageController.report',
     text: 'The member reports sabotage. Her statement is stored encrypted. For a known place, send its id as `site` instead of `newPlace`.',
     script: `api $MEMBER POST /sabotage -d '{
@@ -164,7 +173,7 @@ const WATCH: readonly Step[] = [
     text: 'A year’s stock, ready to chart: twelve months, each with the stock at its end. The example town fills all twelve.',
     script: `api $MEMBER GET \\
   '/series?measure=inStock&material=glass-cullet' |
-  jq '.rows[-2:]'`,
+  jq '.rows[-2:][] | {start, amount, unit}'`,
   },
   {
     id: 'feed',
@@ -189,6 +198,7 @@ const REPLAY: readonly Step[] = [
   },
   {
     id: 'record',
+    isFolded: true,
     route: 'RecordController.list',
     text: 'The record lists the events about anything that has an id, newest first.',
     script: 'api $MEMBER GET "/record?about=$proposal&limit=1"',
