@@ -13,7 +13,7 @@ export interface Step {
   readonly isFolded?: true;
 }
 
-export interface Chapter {
+interface Chapter {
   readonly id: string;
   readonly title: string;
   readonly steps: readonly Step[];
