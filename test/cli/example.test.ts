@@ -185,7 +185,11 @@ describe('the example', () => {
     );
     expect(failed.map(([id]) => id)).toEqual(['request']);
     expect(responses['feed']).toContain('event: defence.siphon-attempted.v1');
-    expect(programOutput).toEqual(['Refused by waste-sovereignty', ...Array(12).fill(expect.stringContaining('█'))]);
+    expect(programOutput).toEqual([
+      'Refused by waste-sovereignty',
+      ...Array(12).fill(expect.stringContaining('█')),
+      'On record: glass-cullet',
+    ]);
   });
 });
 

@@ -42,8 +42,8 @@ shellTest('“Start here” shows the real responses and program (BIOLITHIC_TEST
   withService('simulated', async (service) => {
     const { responses, programOutput } = await followStartHere(NEW_COMMUNITY, service);
     expect(responses['request']).toContain('"name": "DeniedByProtocol"');
-    expect(programOutput[0]).toBe('Refused by glass-stays');
-    expect(programOutput.at(-1)).toBe('2000-01-01  4960');
+    expect(programOutput[0]).toBe('Refused by glass-stays and our-glass');
+    expect(programOutput.slice(-2)).toEqual([`2000-01-01 ${'█'.repeat(40)} 4960`, 'On record: glass-cullet']);
 
     const program = read('test/client/first.ts').trimEnd();
     if (process.env['BIOLITHIC_TEST_RECORD'])

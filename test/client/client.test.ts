@@ -61,13 +61,13 @@ test('the tour and the program of “Start here” compile against a generated c
   expect(complaints).toBeUndefined();
 });
 
-test('the tour never overrules the type checker', () => {
-  const text = readFileSync(TOUR, 'utf8');
+test.each(['tour.ts', 'first.ts'])('%s never overrules the type checker', (file) => {
+  const text = readFileSync(pathOf(file), 'utf8');
   const { AnyKeyword, AsExpression, NonNullExpression, TypeAssertionExpression } = ts.SyntaxKind;
   const overruling = new Set([AnyKeyword, AsExpression, NonNullExpression, TypeAssertionExpression]);
   const find = (node: ts.Node): string[] =>
     overruling.has(node.kind) ? [node.getText()] : node.getChildren().flatMap(find);
-  expect(find(ts.createSourceFile(TOUR, text, ts.ScriptTarget.Latest, true))).toEqual([]);
+  expect(find(ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true))).toEqual([]);
   expect(text).not.toContain('@ts-');
 });
 

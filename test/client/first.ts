@@ -1,18 +1,77 @@
+import { execSync } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
 import createClient from 'openapi-fetch';
-import type { paths } from './biolithic.js';
+import type { components, paths } from './biolithic.js';
 
-const { URL: baseUrl = 'http://127.0.0.1:2147', MEMBER, OUTSIDER } = process.env;
+const { URL: baseUrl = 'http://127.0.0.1:2147', MEMBER, STEWARD, OUTSIDER } = process.env;
 const connect = (token?: string) => createClient<paths>({ baseUrl, headers: { Authorization: `Bearer ${token}` } });
-const [member, outsider] = [connect(MEMBER), connect(OUTSIDER)];
-const material = 'glass-cullet';
+const [member, steward, outsider] = [connect(MEMBER), connect(STEWARD), connect(OUTSIDER)];
+const newKey = () => ({ 'Idempotency-Key': crypto.randomUUID() });
 
-const party = (await outsider.GET('/my-page')).data?.parties[0]?.party ?? '';
-const { data, error } = await outsider.POST('/requests', {
-  params: { header: { 'Idempotency-Key': crypto.randomUUID(), 'Biolithic-On-Behalf-Of': party } },
+/** Returns the response's data, or throws its refusal. */
+async function ok<T>(request: Promise<{ data?: T; error?: unknown }>): Promise<T> {
+  const { data, error } = await request;
+  if (data === undefined) throw error;
+  return data;
+}
+
+/** A skip outlasts the operator's token, so each one gets a new token. */
+function skipTo(to: string | null) {
+  const operator = connect(execSync('biolithic token --operator').toString().trim());
+  return ok(operator.POST('/clock', { body: { to: to ?? '' } }));
+}
+
+// Propose, and call the vote.
+const material = 'glass-cullet';
+const { id } = await ok(
+  member.POST('/proposals', {
+    params: { header: newKey() },
+    body: {
+      title: 'No glass for outsiders',
+      prose: 'We need it ourselves.',
+      measure: {
+        kind: 'adopt-protocol',
+        protocol: 'our-glass',
+        clauses: [{ kind: 'untouchable', id: 'glass', materials: [material], parties: 'all-external' }],
+      },
+    },
+  }),
+);
+const path = { proposal: id };
+const step = () => ({ params: { header: newKey(), path } });
+const body = { textRevision: 1 };
+await ok(member.POST('/proposals/{proposal}/submission', step()));
+await ok(steward.POST('/proposals/{proposal}/admission', { ...step(), body }));
+const { position: waitFor } = await ok(steward.POST('/proposals/{proposal}/freeze', { ...step(), body }));
+
+// Vote.
+const vote = await ok(member.GET('/proposals/{proposal}', { params: { path, query: { waitFor } } }));
+await skipTo(vote.opensAt);
+await ok(member.PUT('/proposals/{proposal}/ballot', { ...step(), body: { choice: 'yes' } }));
+const closed = await skipTo(vote.closesAt);
+
+// Have a siphon attempt refused. The refusal's name gives its details their type.
+const party = (await ok(outsider.GET('/my-page'))).parties[0]?.party ?? '';
+const { error } = await outsider.POST('/requests', {
+  params: { header: { ...newKey(), 'Biolithic-On-Behalf-Of': party } },
   body: { party, material, quantity: { amount: '500', unit: 'KGM' }, purpose: 'Resale' },
 });
-if (error?.name === 'DeniedByProtocol') console.log('Refused by', error.details.clauses[0]?.protocol);
-else console.log(data?.id ?? error);
+if (error?.name !== 'DeniedByProtocol') throw error ?? new Error('The request was not refused.');
+console.log('Refused by', error.details.clauses.map(({ protocol }) => protocol).join(' and '));
 
-const stock = await member.GET('/series', { params: { query: { measure: 'inStock', material } } });
-for (const { start, amount } of stock.data?.rows ?? []) console.log(start, '█'.repeat(Number(amount) / 1e4), amount);
+// Chart a year's stock.
+const { rows } = await ok(member.GET('/series', { params: { query: { measure: 'inStock', material } } }));
+const most = Math.max(1, ...rows.map(({ amount }) => Number(amount)));
+for (const { start, amount } of rows) console.log(start, '█'.repeat((40 * Number(amount)) / most), amount);
+
+// Follow the feed until the attempt comes. An event's type gives its data their type.
+const query = { after: closed.position };
+const feed = await ok(member.GET('/feed', { params: { query }, parseAs: 'stream' }));
+for await (const line of createInterface({ input: Readable.from(feed ?? []) })) {
+  if (!line.startsWith('data: ')) continue;
+  const event: components['schemas']['FeedEvent'] = JSON.parse(line.slice(6));
+  if (event.type !== 'defence.siphon-attempted.v1') continue;
+  console.log('On record:', event.data.material);
+  process.exit();
+}

@@ -12,13 +12,18 @@ const NAMING = [
   [
     'States',
     '`state`, in a row and as a list’s filter.',
-    '`status` for the community, members and alerts. `standing` for parties and holds.',
+    '`status` for the community and members. `standing` for parties and holds.',
   ],
   [
     'Quantities',
     '`{"amount": "120.5", "unit": "KGM"}` in commands and events. In a row, `amount` and `unit` are fields of the row ' +
       'itself. An amount is an exact decimal in a string, never a number. The units are `KGM`, `TNE`, `GRM`, `LTR`, `MTQ` and `H87` (pieces).',
     '`/balances`, corrections, quotas and yield accounts have a `quantity` object in their rows. `/dashboard` has bare amounts.',
+  ],
+  [
+    'Events',
+    'The feed, its `types` filter and the record name an event in full: `custody.lot-registered.v1`.',
+    'A command’s response uses the short name: `LotRegistered`.',
   ],
   [
     'Times',

@@ -9,7 +9,7 @@ export interface Setup {
   readonly script: string;
 }
 
-export const SHELL_FUNCTIONS = `export URL=http://127.0.0.1:\${BIOLITHIC_PORT:-2147} PATH=$PWD/bin:$PATH
+export const SHELL_FUNCTIONS = `export URL=http://127.0.0.1:\${BIOLITHIC_PORT:-2147} PATH=$PWD/bin:$PWD/node_modules/.bin:$PATH
 reply=$(mktemp)
 api() { # TOKEN METHOD PATH [CURL OPTIONS]
   curl -sS -X "$2" "$URL$3" \${1:+-H "Authorization: Bearer $1"} -H 'Content-Type: application/json' \\

@@ -48,8 +48,14 @@ const GetTokens = () => (
   <section id="get-tokens">
     <h2>Get a service and tokens</h2>
     <p>
-      Start the example town with <code>{EXAMPLE_TOWN.start}</code>. Open bash in the same folder, and paste these two
-      functions. They need curl and jq. Every command needs an{' '}
+      A vote takes days, so try it on a service whose clock can skip ahead: the example town, or a new community with{' '}
+      <code>--clock simulated</code>. Only these have <code>POST /clock</code>. A token lasts 90 days of that clock, and{' '}
+      <code>POST /tokens</code> renews it.
+    </p>
+    <p>
+      Start the example town with <code>{EXAMPLE_TOWN.start}</code>, or with <code>npx biolithic start --example</code>{' '}
+      if you installed the package. Open bash in the same folder, and paste these two functions. They need curl and jq.
+      Every command needs an{' '}
       <a href="/docs/shared#Idempotency-Key">
         <code>Idempotency-Key</code>
       </a>
@@ -101,19 +107,11 @@ const TypedClient = () => (
     <p>Stay in the same shell, so that your program gets the tokens. The generator needs version 5 of TypeScript.</p>
     <pre>{GENERATE}</pre>
     <p>
-      Save this as <code>first.mts</code>. It has a siphon attempt refused, and charts a year’s stock.
+      Save this as <code>first.mts</code>. It proposes, votes, has a siphon attempt refused, charts a year’s stock and
+      reads the feed. It does not need the steps above. To run it twice, change the protocol’s code.
     </p>
     <pre>{recorded.program}</pre>
     <p>Check its types, and run it:</p>
     <pre>{RUN}</pre>
-    <p>
-      <TextWithInlineCode
-        text={
-          'The other steps translate in the same way. An id in the path goes into `params.path`, as in ' +
-          "`member.PUT('/proposals/{proposal}/ballot', { params: { header, path: { proposal } }, body })`. " +
-          'To skip ahead to the vote, start your program with `OPERATOR=$(biolithic token --operator)` in front.'
-        }
-      />
-    </p>
   </section>
 );

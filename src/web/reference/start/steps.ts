@@ -80,9 +80,7 @@ const VOTE: readonly Step[] = [
   {
     id: 'open',
     route: 'ClockController.move',
-    text:
-      'Skip ahead to the opening. Only the example and a simulated clock can do that. The operator’s token lasts ten ' +
-      'minutes of that clock, so get a new one for each skip.',
+    text: 'Skip ahead to the opening. The operator’s token lasts ten minutes of the service’s clock, so get a new one for each skip.',
     script: `api $(biolithic token --operator) POST /clock \\
   -d '{"to": "'$opens'"}'`,
   },
@@ -180,7 +178,7 @@ const WATCH: readonly Step[] = [
     route: 'EventsController.follow',
     text:
       'The feed streams Server-Sent Events; `sed` stops at the first. They are named, so `onmessage` gets nothing: ' +
-      'use `addEventListener` with the event’s type.',
+      'use `addEventListener` with the event’s type, or read the lines as the typed program below does.',
     script: `type=defence.siphon-attempted.v1
 sed '/^data:/q' <(curl -sN --max-time 20 \\
   "$URL/feed?types=$type&after=$closed" \\
