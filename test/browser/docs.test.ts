@@ -77,6 +77,10 @@ inBrowser('the API reference', (browser) => {
     expect([...new Set(broken)]).toEqual([]);
   });
 
+  test('says when a list can be null', () => {
+    expect(textOf(pages.get('/docs/lots') ?? '')).toContain('madeOf list of string, or null');
+  });
+
   test('loads nothing from other sites', async () => {
     const { headers } = await fetch(`${service.url}/docs`);
     expect(headers.get('content-security-policy')).toContain("default-src 'self'");
@@ -90,6 +94,11 @@ inBrowser('the API reference', (browser) => {
     ['not on roll', '/docs/refusals#NotOnRoll'],
     ['SiphonAttempted', '/docs/events#defence.siphon-attempted.v1'],
     ['AcknowledgedEvent', '/docs/types#AcknowledgedEvent'],
+    ['cast a vote', '/docs/voting#BallotController.cast'],
+    ['lend a tool', '/docs/handovers#LotController.offer'],
+    ['why refused', '/docs/siphon-attempts#RefusalController.why'],
+    ['pagination', '/docs/shared#pagination'],
+    ['csv', '/docs/shared#spreadsheets'],
     ['asOf', '/docs/shared#asOf'],
     ['inTrustFor', '/docs/lots#LotController.list'],
   ])('a search for "%s" leads first to %s', async (words, href) => {

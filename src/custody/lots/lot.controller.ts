@@ -144,10 +144,10 @@ export class LotController {
   @Post(':lot/offers')
   @ForLinkedPersons()
   @Describes(
-    'Offer a lot, or part of it',
+    'Offer or lend a lot, or part of it',
     'You must act for the holder to offer custody, and also for the owner to offer ownership. An offer that a ' +
       'protocol denies is refused and recorded. Otherwise the recipient accepts it next, with `POST ' +
-      '/lots/{lot}/offers/{transfer}/acceptance`, or declines it.',
+      '/lots/{lot}/offers/{transfer}/acceptance`, or declines it. To lend something, such as a tool, set `loan`.',
   )
   @Creates()
   @Rejects(

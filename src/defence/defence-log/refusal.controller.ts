@@ -73,7 +73,7 @@ export class RefusalController {
   @Get(':refusal')
   @ForLinkedPersons()
   @Describes(
-    'Get the explanation of a recorded refusal',
+    'Find out why a request or offer was refused',
     'Gives the rule, the clauses as they stood, and the conditions under which they would have allowed it. Pass ' +
       'the `position` that came with the refusal. For members and the party concerned.',
   )

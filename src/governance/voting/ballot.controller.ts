@@ -42,7 +42,7 @@ export class BallotController {
   @Put('ballot')
   @ForLinkedPersons()
   @Describes(
-    'Cast or change your ballot',
+    'Vote: cast or change your ballot',
     'For members on the vote’s roll, while the vote is open. Voting again replaces your earlier ballot. After ' +
       'the polls close, the service counts the ballots and certifies the result: read it with `GET ' +
       '/proposals/{proposal}`.',

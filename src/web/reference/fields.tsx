@@ -82,6 +82,7 @@ export function TypeName({ schema }: { readonly schema: Schema }): VNode {
     return (
       <>
         {items ? 'list' : 'map'} of <TypeName schema={inner} />
+        {[type].flat().includes('null') && ', or null'}
       </>
     );
   const parts = (allOf ?? alternativesOf(schema)).map((part) => <TypeName schema={part} />);

@@ -43,6 +43,20 @@ export const SHARED_PARAMETERS = {
   reads: ['asOf', 'waitFor', 'If-None-Match'],
 };
 
+/** What else that page explains. */
+export const SHARED_TOPICS = [
+  {
+    id: 'pagination',
+    title: 'Pagination',
+    text: 'A list has `rows`. If there are more, it also has `next`: pass that as `cursor` to get them. `limit` sets the size of a page.',
+  },
+  {
+    id: 'spreadsheets',
+    title: 'CSV and Excel spreadsheets',
+    text: 'Add `.csv` or `.xlsx` to the path of a list or of the figures to get up to 100,000 rows in one file. Other routes refuse these endings.',
+  },
+];
+
 const PROBLEM = 'application/problem+json';
 
 const isShared = ({ name }: Parameter): boolean => Object.values(SHARED_PARAMETERS).flat().includes(name);

@@ -1,8 +1,8 @@
 // Searches the reference. A match in a name, a path or a summary ranks above one in a description or a field's name.
-import { createSearchMatcher, toSearchable, wordsOf, type Searchable } from '#engine/kernel/search';
+import { toSearchable, wordsOf, type Searchable } from '#engine/kernel/search';
 import { API_GROUPS } from './groups.ts';
 import { eventHref, refusalHref, type Reference } from './reference.ts';
-import { schemasOf, SHARED_PARAMETERS, type Route } from './routes.ts';
+import { schemasOf, SHARED_PARAMETERS, SHARED_TOPICS, type Route } from './routes.ts';
 import { propertyNamesIn } from './schemas.ts';
 
 interface Entry {
@@ -37,6 +37,12 @@ function listEntries({
       href: `/docs/${page}`,
       title: name,
       text: description,
+    })),
+    ...SHARED_TOPICS.map(({ id, title, text }) => ({
+      kind: 'What routes share',
+      href: `/docs/shared#${id}`,
+      title,
+      text,
     })),
     ...routes.map((route) => ({
       kind: route.group.name,
@@ -86,9 +92,19 @@ const searchable = (text: string): Searchable => toSearchable(`${text} ${text.re
 
 const spelling = (text: string): string => wordsOf(text).join('');
 
-/** Drops a last e or s, so that "propose" finds "proposal", and "lots" finds "lot". */
-const toStems = (query: string): string => query.replace(/(?<=\p{L}{3})[es]\b/giu, '');
+const FILLERS = new Set(['a', 'an', 'the', 'how', 'to', 'do', 'i']);
 
+/** The words to look for. A last e or s is dropped, so that "propose" finds "proposal", and "lots" finds "lot". */
+const toStems = (query: string): string[] =>
+  wordsOf(query)
+    .filter((word) => !FILLERS.has(word))
+    .map((word) => word.replace(/(?<=\p{L}{3})[es]$/u, ''));
+
+/** Only the start of a word counts, or "lend" would find every calendar. */
+const countFound = (words: readonly string[], text: Searchable): number =>
+  words.filter((word) => text.includes(` ${word}`)).length;
+
+/** Finds the entries that have all the words, or else as many of them as any entry has. */
 export function createSearch(reference: Reference): (query: string) => Hit[] {
   const index = listEntries(reference).map((entry) => {
     const names = [entry.title, ...(entry.names ?? [])];
@@ -102,17 +118,18 @@ export function createSearch(reference: Reference): (query: string) => Hit[] {
     };
   });
   return (query) => {
-    const [matches, typed] = [createSearchMatcher(toStems(query)), spelling(query)];
-    const words = wordsOf(toStems(query));
-    if (typed === '') return [];
+    const [words, typed] = [toStems(query), spelling(query)];
+    const counts = index.map(({ all }) => countFound(words, all));
+    const most = Math.max(1, ...counts);
     const hits = index
-      .filter(({ all }) => matches(all))
+      .filter((_, at) => counts[at] === most)
       .map(({ entry, fields, spellings, head }) => {
-        const named = fields.filter((field) => field.toLowerCase().includes(typed));
+        const named = fields.filter((field) => field.toLowerCase().startsWith(typed));
+        const isInHead = countFound(words, head) === most;
         const tests = [
           spellings.includes(typed),
-          words.every((word) => head.includes(` ${word}`)),
-          matches(head),
+          isInHead && head.startsWith(` ${words[0]}`),
+          isInHead,
           named.some((field) => field.toLowerCase() === typed),
           true,
         ];

@@ -1,10 +1,10 @@
 // Describes once what would otherwise be repeated on hundreds of routes.
 import { COMMON_REFUSALS } from '#engine/http/openapi';
-import { Field, Parameters, Shape } from './fields.tsx';
+import { Field, Parameters, Shape, TextWithInlineCode } from './fields.tsx';
 import { Title } from './frame.tsx';
 import type { Reference } from './reference.ts';
 import { RefusalLinks } from './refusals.page.tsx';
-import { SHARED_PARAMETERS } from './routes.ts';
+import { SHARED_PARAMETERS, SHARED_TOPICS } from './routes.ts';
 
 export function SharedPage({ reference: { routes, dryRun, refusals } }: { readonly reference: Reference }) {
   const parameters = routes.flatMap(({ sharedParameters }) => sharedParameters);
@@ -18,7 +18,7 @@ export function SharedPage({ reference: { routes, dryRun, refusals } }: { readon
         <p>A command changes something, and a read does not. Each route says which of these parameters it takes.</p>
         <p>
           Send a token or a read key as <code>Authorization: Bearer TOKEN</code>.
-        </p>{' '}
+        </p>
       </Title>
       <section id="commands">
         <h2>Commands</h2>
@@ -28,6 +28,14 @@ export function SharedPage({ reference: { routes, dryRun, refusals } }: { readon
         <h2>Reads</h2>
         <Parameters list={named(SHARED_PARAMETERS.reads)} anchored />
       </section>
+      {SHARED_TOPICS.map(({ id, title, text }) => (
+        <section id={id}>
+          <h2>{title}</h2>
+          <p>
+            <TextWithInlineCode text={text} />
+          </p>
+        </section>
+      ))}
       <section id="headers">
         <h2>Response headers</h2>
         <dl class="api-fields">
