@@ -150,6 +150,7 @@ describe('given her membership', () => {
     const operator = await town.operator();
     const byOperator = await operator.posts('/tokens', { person: mara.id });
     expect(told(await operator.posts('/tokens', { person: town.community }))).toBe('404 PersonNotLinked');
+    expect(told(await operator.posts('/tokens'))).toBe('400 MalformedRequest');
     const acts = await mara.reads('/my-page/acts?limit=2', byOperator);
     expect(acts.body.rows).toEqual([
       expect.objectContaining({ what: 'TokenMinted', by: 'operator' }),

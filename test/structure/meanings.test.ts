@@ -32,9 +32,11 @@ test('a meaning names only properties that the event’s data has', () => {
 });
 
 test('the schemas leave out what the feed withholds', () => {
-  const { data } = describeEventsForApi(catalogue).types.find(({ name }) => name === 'TrusteeKeyReleased') ?? {};
-  expect(data?.properties).toHaveProperty('trustee');
-  expect(JSON.stringify(data)).not.toContain('"privateKey"');
+  const withheld = describeEventsForApi(catalogue).types.flatMap(({ name, data }) =>
+    (catalogue.describe(name).withheld ?? []).map((property) => ({ property, schema: JSON.stringify(data) })),
+  );
+  expect(withheld).toContainEqual({ property: 'privateKey', schema: expect.stringContaining('"trustee"') });
+  expect(withheld.filter(({ property, schema }) => schema.includes(`"${property}"`))).toEqual([]);
 });
 
 test('a sentence of the record names the event’s properties, and loses its links', () => {

@@ -113,6 +113,10 @@ describe('a workbook', () => {
     expect(await cellsOf(`${path}.xlsx`)).toEqual([expect.arrayContaining([heading])]);
   });
 
+  test('of an empty record has headings', async () => {
+    expect(await cellsOf('/record.xlsx?about=material:none')).toEqual([expect.arrayContaining(['Position'])]);
+  });
+
   test('lists members with their roles', async () => {
     expect(await workbook('/members.xlsx')).toContainEqual(
       expect.objectContaining({ Name: 'Kim', Status: 'Member', Roles: 'Keeper' }),

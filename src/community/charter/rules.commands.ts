@@ -253,12 +253,14 @@ export class StatedRules {
   @Nested(() => StatedDecisionRules)
   readonly decision?: StatedDecisionRules;
 
-  @Doc('The minimum time between freezing a proposal and opening its vote.')
+  @Doc(
+    'The minimum time between freezing a proposal and opening its vote. A community is founded with 3 days, unless you say otherwise.',
+  )
   @Optional()
   @Nested(() => StatedDuration)
   readonly reading?: StatedDuration;
 
-  @Doc('The minimum time a vote stays open.')
+  @Doc('The minimum time a vote stays open. A community is founded with 7 days, unless you say otherwise.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly voting?: StatedDuration;
@@ -285,7 +287,7 @@ export class StatedRules {
   @Nested(() => StatedDuration)
   readonly invitation?: StatedDuration;
 
-  @Doc('How long a token is valid.')
+  @Doc('How long a token is valid. A community is founded with 90 days, unless you say otherwise.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly token?: StatedDuration;

@@ -10,6 +10,7 @@ import {
   Command,
   Creates,
   Describes,
+  edgeRejections,
   ForIdentified,
   ForLinkedPersons,
   Rejects,
@@ -17,7 +18,7 @@ import {
   type LocalIssuer,
   type MintedToken,
 } from '#http';
-import { derivedId } from '#kernel';
+import { derivedId, OPERATOR } from '#kernel';
 import { EndTokens, MintToken } from './person.commands.ts';
 import { mintToken, TokenAnswer, Tokens } from './tokens.service.ts';
 import { Doc, Optional } from '#validation';
@@ -67,7 +68,7 @@ export class TokenController {
   @ForIdentified()
   @Describes(
     'Issue or renew a token',
-    'Send no body to get a new token for yourself. Your earlier ones work until they expire. The operator names a `person`, who then sees this among their acts.',
+    'Send no body to get a new token for yourself. It lasts 90 days, unless the charter says otherwise, and your earlier ones work until they expire. The operator names a `person`, who then sees this among their acts.',
   )
   @Creates()
   @Answers(TokenAnswer)
@@ -77,6 +78,10 @@ export class TokenController {
     @Acting() acting: Acting,
     @Req() request: FastifyRequest,
   ): Promise<TokenAnswer> {
+    if (acting.actor === OPERATOR && command.person === undefined)
+      throw edgeRejections.MalformedRequest({
+        problems: [{ property: 'person', problem: 'the operator must name a person' }],
+      });
     return this.tokens.mint(command, acting, callerOf(request).identity);
   }
 

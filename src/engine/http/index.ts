@@ -106,7 +106,6 @@ export { parsePeriod, PeriodQuery } from './requests/period.ts';
 export { callerOf, Viewing, type Identity } from './auth/caller.ts';
 export { CallerStanding, LogDisclosures, Renewals } from './auth/standing.ts';
 export { momentOf } from './requests/moment.ts';
-export type { Schema } from './openapi/api-schemas.ts';
 export { FEED_EVENT } from './feed/events.controller.ts';
 export { withTotal } from './responses/totals.ts';
 export { edgeRejections } from './problems/rejections.ts';

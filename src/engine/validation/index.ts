@@ -44,8 +44,8 @@ export const WithoutSpaces = (): PropertyDecorator =>
   );
 
 /** Instants are compared as text, which sorts correctly only for the years 0 to 9999 in UTC. */
-const isSortableInstant = (text: unknown): boolean =>
-  typeof text === 'string' && INSTANT.test(text) && /^\d{4}-/.test(instantOf(msOf(text)));
+const isUnsortableInstant = (text: unknown): boolean =>
+  typeof text === 'string' && INSTANT.test(text) && !/^\d{4}-/.test(instantOf(msOf(text)));
 
 /** An RFC 3339 instant with a UTC offset and a real calendar date. */
 export const IsInstant = (): PropertyDecorator =>
@@ -55,7 +55,7 @@ export const IsInstant = (): PropertyDecorator =>
     ValidateBy({
       name: 'isInOrder',
       validator: {
-        validate: isSortableInstant,
+        validate: (text) => !isUnsortableInstant(text),
         defaultMessage: () => '$property must be between the years 0 and 9999 in UTC',
       },
     }),

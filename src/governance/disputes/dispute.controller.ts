@@ -48,7 +48,8 @@ export class DisputeController {
     'Dispute a vote',
     'Open during the dispute period to anyone who was on the roll, was struck off it or claimed a place on it, to the proposer, ' +
       'and to any person or party the measure is about. Enactment waits for the ruling, except for emergency decisions. ' +
-      'Arbiters are drawn at random. A dispute with the same irregularity and remedy as an open one joins it, unless it names somebody new.',
+      'Arbiters are drawn at random. A dispute with the same irregularity and remedy as an open one joins it, unless it names somebody new. ' +
+      'If it joins one, `id` is that of your claim, and the event names the `dispute`.',
   )
   @Creates()
   @Rejects(

@@ -37,12 +37,14 @@ interface Unsealed {
 
 type KeyReleased = Extract<TrusteeEvent, { type: 'TrusteeKeyReleased' }>;
 
-/**
- * `serviceKey` is found only in older events. The service now releases its private key in the same way as a trustee.
- */
 export type UnsealingEvent = Event<
   'BallotsUnsealed',
-  Unsealed & { readonly proposal: string; readonly round: number; readonly serviceKey?: string }
+  Unsealed & {
+    readonly proposal: string;
+    readonly round: number;
+    /** Only in older events. The service now releases its private key in the same way as a trustee. */
+    readonly serviceKey?: string;
+  }
 >;
 
 export const unsealingEvents = describeEvents<UnsealingEvent>({

@@ -1,6 +1,6 @@
 // The schemas of the events' data, which `npm run event-schemas` generates from their types.
 import { readFileSync } from 'node:fs';
-import type { Schema } from '#http';
+import type { JsonSchema as Schema } from '#http';
 
 interface DataSchemas {
   /** By the event's name in code. They include `withheld` properties. */

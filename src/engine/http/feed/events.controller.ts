@@ -39,7 +39,10 @@ class FeedFilter {
   @Optional()
   @Transform(splitCommaList)
   @ArrayMaxSize(100)
-  @Matches(/^[a-z][a-z-]*\.[a-z][a-z-]*\.v[1-9][0-9]*$/, { each: true })
+  @Matches(/^[a-z][a-z-]*\.[a-z][a-z-]*\.v[1-9][0-9]*$/, {
+    each: true,
+    message: 'each of $property must be a full name from /docs/events, such as custody.lot-registered.v1',
+  })
   readonly types?: readonly string[];
 }
 
@@ -108,7 +111,7 @@ export class EventsController {
   @Public()
   @Resumes()
   @Describes(
-    'Live feed',
+    'Follow the live feed',
     'Streams the events you may see as Server-Sent Events. The `data` of each message is a `FeedEvent` as JSON, and its ' +
       'id is the log position: reconnect with `Last-Event-ID` to resume. ' +
       'Messages are named after the event’s type, so `onmessage` gets nothing: call `addEventListener(type, …)` for each ' +
@@ -161,7 +164,7 @@ export class EventsController {
   @Get('events')
   @Public()
   @Describes(
-    'Events in the log',
+    'Export the events in the log',
     'The events you may see, in log order, as JSON Lines with one `FeedEvent` on each line. ' +
       'A `Link` header with rel="next" points to the next page. To go on live, pass the last position to `/feed` as ' +
       '`after`. Its messages are named after the event’s type, so listen with `addEventListener`, not `onmessage`.',

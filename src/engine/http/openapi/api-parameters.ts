@@ -31,13 +31,13 @@ const WAIT_FOR = defineParameter(
   'waitFor',
   'query',
   POSITION,
-  'Wait briefly until the answer reflects this log position. Without it, a read just after a command may not show the result yet.',
+  'Wait briefly until the response reflects this log position. Without it, a read just after a command may not show the result yet.',
 );
 const IF_NONE_MATCH = defineParameter(
   'If-None-Match',
   'header',
   { type: 'string' },
-  'The ETag of an earlier answer. You get 304 if nothing has happened since, unless the answer depends on the time.',
+  'The ETag of an earlier response. You get 304 if nothing has happened since, unless the response depends on the time.',
 );
 const IDEMPOTENCY_KEY = defineParameter(
   'Idempotency-Key',
@@ -94,7 +94,7 @@ export const SHARED_PARAMETERS: Readonly<Record<string, Parameter>> = {
 };
 
 export const POSITION_HEADERS = {
-  'Biolithic-Position': { schema: POSITION, description: 'The log position this answer reflects.' },
+  'Biolithic-Position': { schema: POSITION, description: 'The log position this response reflects.' },
 };
 export const READ_HEADERS = {
   ...POSITION_HEADERS,

@@ -3,6 +3,7 @@ import { RequestMethod, type INestApplication } from '@nestjs/common';
 import { HTTP_CODE_METADATA, METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
 import { MetadataScanner, ModulesContainer } from '@nestjs/core';
 import { ACCESS, type Access } from '../auth/access.ts';
+import { FEED_EVENT, PUBLISHED_EVENT } from '../feed/events.controller.ts';
 import { ApiSchemas, type Schema } from './api-schemas.ts';
 import { routeMetadata, type RouteMetadata } from './metadata.ts';
 
@@ -33,6 +34,7 @@ export function rowSchemaOf(app: INestApplication, route: string): Schema | unde
   const { answers } =
     listApiRoutes(app).find(({ method, path }) => method === 'get' && path === toOpenApiPath(route))?.metadata ?? {};
   if (!answers?.as.endsWith('page')) return undefined;
+  if (answers.of === FEED_EVENT) return PUBLISHED_EVENT;
   return typeof answers.of === 'function' ? new ApiSchemas().schemaFromClass(answers.of) : answers.of;
 }
 

@@ -50,7 +50,7 @@ export class ClockController {
 
   @Get()
   @Public()
-  @Describes('What the simulated clock shows')
+  @Describes('Get the simulated time')
   @Answers('Clock', READING)
   read(): { now: Instant } {
     return { now: instantOf(this.dial.now()) };
