@@ -114,7 +114,7 @@ describe('a workbook', () => {
   });
 
   test('of an empty record has headings', async () => {
-    expect(await cellsOf('/record.xlsx?about=material:none')).toEqual([expect.arrayContaining(['Position'])]);
+    expect(await cellsOf('/record.xlsx?about=material:none')).toEqual([expect.arrayContaining(['Type', 'Time'])]);
   });
 
   test('lists members with their roles', async () => {
