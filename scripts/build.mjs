@@ -106,14 +106,9 @@ function copyLicences(out) {
   );
 }
 
-function copyCatalogues(out) {
-  mkdirSync(join(out, 'locales'));
-  for (const language of LANGUAGES.filter((one) => one !== 'en'))
-    copyFileSync(join(src, `locales/${language}.json`), join(out, `locales/${language}.json`));
-}
-
-function copyGeneratedData(out) {
-  for (const file of ['web/meanings/event-schemas.json', 'web/reference/start/recorded.json']) {
+/** The catalogues, and what the API reference shows. */
+function copyData(out) {
+  for (const file of globSync('**/*.json', { cwd: src })) {
     mkdirSync(dirname(join(out, file)), { recursive: true });
     copyFileSync(join(src, file), join(out, file));
   }
@@ -206,8 +201,7 @@ process.once('exit', cleanUp).once('SIGINT', interrupt).once('SIGTERM', interrup
 await compileService(staging);
 leaveArrowsUnnamed(staging);
 copyLicences(staging);
-copyCatalogues(staging);
-copyGeneratedData(staging);
+copyData(staging);
 await bundleAssets(join(staging, 'web/assets'));
 swapIn(staging);
 // With `npm run dev`, this process goes on to run the service, which handles signals itself.
