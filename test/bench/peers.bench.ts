@@ -2,6 +2,7 @@
 // Emmett's side checks no token, roll or charter, and keeps one plain table. Its packages are installed first.
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { protocolStatusView } from '#governance';
@@ -33,7 +34,7 @@ const PATIENCE = 30_000;
 type Mode = 'as-it-comes' | 'tuned';
 
 function install(): void {
-  if (existsSync(new URL('./peers/node_modules/@event-driven-io/emmett-sqlite', import.meta.url))) return;
+  if (existsSync(join(PEERS, 'node_modules', '@event-driven-io', 'emmett-sqlite'))) return;
   console.error('Installing what to compare with …');
   // Not `npm ci`: it refuses a lock whose optional packages for other platforms the registry in use does not have.
   execFileSync('npm', ['install', '--no-save', '--no-audit', '--no-fund', '--loglevel=error'], {
