@@ -41,6 +41,7 @@ function withoutRandomness(responses: Record<string, string>): Record<string, st
 shellTest('“Start here” shows the real responses and program (BIOLITHIC_TEST_RECORD=yes records them anew)', () =>
   withService('simulated', async (service) => {
     const { responses, programOutput } = await followStartHere(NEW_COMMUNITY, service);
+    expect(responses['contest']).toContain('"state": "contestable"');
     expect(responses['request']).toContain('"name": "DeniedByProtocol"');
     expect(programOutput[0]).toBe('Refused by glass-stays and our-glass');
     expect(programOutput.slice(-2)).toEqual([`2000-01-01 ${'█'.repeat(40)} 4960`, 'On record: glass-cullet']);

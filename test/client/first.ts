@@ -43,13 +43,18 @@ const step = () => ({ params: { header: newKey(), path } });
 const body = { textRevision: 1 };
 await ok(member.POST('/proposals/{proposal}/submission', step()));
 await ok(steward.POST('/proposals/{proposal}/admission', { ...step(), body }));
-const { position: waitFor } = await ok(steward.POST('/proposals/{proposal}/freeze', { ...step(), body }));
+const frozen = await ok(steward.POST('/proposals/{proposal}/freeze', { ...step(), body }));
 
 // Vote.
-const vote = await ok(member.GET('/proposals/{proposal}', { params: { path, query: { waitFor } } }));
+const read = (waitFor: number) => ok(member.GET('/proposals/{proposal}', { params: { path, query: { waitFor } } }));
+const vote = await read(frozen.position);
 await skipTo(vote.opensAt);
 await ok(member.PUT('/proposals/{proposal}/ballot', { ...step(), body: { choice: 'yes' } }));
 const closed = await skipTo(vote.closesAt);
+
+// A narrow result takes effect only after the time to dispute it.
+const result = await read(closed.position);
+if (result.state === 'contestable') await skipTo(result.contestableUntil);
 
 // Have a siphon attempt refused. The refusal's name gives its details their type.
 const party = (await ok(outsider.GET('/my-page'))).parties[0]?.party ?? '';

@@ -12,13 +12,13 @@ const NAMING = [
   [
     'States',
     '`state`, in a row and as a list’s filter.',
-    '`status` for the community and members. `standing` for parties and holds.',
+    '`status` for the community and members. `standing` for parties, your own ballot and delegation chains; a hold’s is a boolean.',
   ],
   [
     'Quantities',
     '`{"amount": "120.5", "unit": "KGM"}` in commands and events. In a row, `amount` and `unit` are fields of the row ' +
       'itself. An amount is an exact decimal in a string, never a number. The units are `KGM`, `TNE`, `GRM`, `LTR`, `MTQ` and `H87` (pieces).',
-    '`/balances`, corrections, quotas and yield accounts have a `quantity` object in their rows. `/dashboard` has bare amounts.',
+    '`/balances`, corrections, quotas and yield accounts have a `quantity` object in their rows. `/dashboard` has bare amounts. Calls for help and pledges count in integers.',
   ],
   [
     'Events',
@@ -29,7 +29,7 @@ const NAMING = [
     'Times',
     'Instants are in UTC, and days in the community’s time zone. `position` counts events in the log, and a row’s ' +
       '`since` is the position of its last change.',
-    '`frozenAt`, `pollsClosedAt`, `canvassedAt`, `enactedAt` and `doneAt` are positions where they are numbers.',
+    '`frozenAt`, `pollsClosedAt`, `canvassedAt`, `enactedAt` and `doneAt` are positions where they are numbers. `since` is a time where it is a string, as in `/sign-ins`.',
   ],
 ] as const;
 

@@ -33,7 +33,7 @@ export const NEW_COMMUNITY: Setup = {
 # Three founders accept the charter. Each becomes a steward and a keeper.
 api $(biolithic token --first-founder) POST /community -d '{"name": "Rivermouth",
   "timeZone": "UTC", "language": "en", "charterText": "What we reclaim is ours.",
-  "founderName": "Zara", "founders": 3, "foundersAreKeepers": true, "rules": {"voting": {"days": 1}}}'
+  "founderName": "Zara", "founders": 3, "foundersAreKeepers": true}'
 export STEWARD=$(last .token)
 town=$(last .id) third=$(last '.invitations[1] | .invitation, .code')
 join Rosa $(last '.invitations[0] | .invitation, .code')

@@ -95,10 +95,21 @@ const VOTE: readonly Step[] = [
   {
     id: 'close',
     route: 'ClockController.move',
-    text: 'Skip to the close. The service counts the ballots and enacts the result by itself.',
+    text: 'Skip to the close. The service counts the ballots, and by default enacts a clear result at once.',
     script: `api $(biolithic token --operator) POST /clock \\
   -d '{"to": "'$closes'"}'
 closed=$(last .position)`,
+  },
+  {
+    id: 'contest',
+    route: 'ProposalController.one',
+    text: 'A narrow result can be disputed first, so it is not yet in force. Skip that time too.',
+    script: `api $MEMBER GET "/proposals/$proposal?waitFor=$closed" |
+  jq '{state, contestableUntil}'
+if [ $(last .state) = contestable ]; then
+  closed=$(api $(biolithic token --operator) POST /clock \\
+    -d "$(last '{to: .contestableUntil}')" | jq .position)
+fi`,
   },
   {
     id: 'protocols',
