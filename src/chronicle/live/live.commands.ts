@@ -1,5 +1,5 @@
-import { IsIn, IsInt, IsUUID, Matches, Max, Min } from 'class-validator';
-import { Doc, IsText, Optional, PublicText } from '#validation';
+import { IsIn, IsInt, IsUUID, Max, Min } from 'class-validator';
+import { Doc, IsSha256, IsText, Optional, PublicText } from '#validation';
 import { LIVE_OCCASIONS, type LiveOccasion } from './live.events.ts';
 
 class OnLivePage {
@@ -38,7 +38,7 @@ export class PostLiveLine extends OnLivePage {
 
   @Doc('The hash of a picture that was uploaded with `POST /media` and described.')
   @Optional()
-  @Matches(/^[0-9a-f]{64}$/)
+  @IsSha256()
   readonly medium?: string;
 }
 

@@ -1,5 +1,5 @@
-import { IsIn, Matches } from 'class-validator';
-import { Doc, IsText, PublicText } from '#validation';
+import { IsIn } from 'class-validator';
+import { Doc, IsSha256, IsText, PublicText } from '#validation';
 import { CONSENTS, type Consent, type MediumFile } from './media.events.ts';
 
 /** Sent by the service once an upload is stored. */
@@ -10,7 +10,7 @@ export class AddMedium {
 
 class OnMedium {
   @Doc('The SHA-256 hash of the published file, in hex.')
-  @Matches(/^[0-9a-f]{64}$/)
+  @IsSha256()
   readonly medium!: string;
 }
 

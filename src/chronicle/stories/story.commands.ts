@@ -2,7 +2,7 @@
 import { Type } from 'class-transformer';
 import { IsIn, IsInt, IsUUID, Matches, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsText, Nested, Optional, PublicText } from '#validation';
+import { Doc, IsSha256, IsText, Nested, Optional, PublicText } from '#validation';
 import { QUOTE_KINDS, type Claim, type QuoteKind, type Reference } from './story.events.ts';
 import { TOTALS } from './totals.ts';
 
@@ -92,7 +92,7 @@ class OnStory {
 
 export class AddStoryMedium extends OnStory {
   @Doc('The hash of a media file that was uploaded with `POST /media` and described.')
-  @Matches(/^[0-9a-f]{64}$/)
+  @IsSha256()
   readonly medium!: string;
 }
 

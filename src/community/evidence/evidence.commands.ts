@@ -1,5 +1,5 @@
-import { IsInt, Matches, Max, Min } from 'class-validator';
-import { IsText } from '#validation';
+import { IsInt, Max, Min } from 'class-validator';
+import { IsSha256, IsText } from '#validation';
 
 /**
  * The upload route builds this command after storing the file, so the hash and size are measured, not supplied by the
@@ -7,7 +7,7 @@ import { IsText } from '#validation';
  */
 export class FileEvidence {
   /** SHA-256 of the bytes. */
-  @Matches(/^[0-9a-f]{64}$/)
+  @IsSha256()
   readonly hash!: string;
 
   /** In bytes. */

@@ -1,17 +1,17 @@
 // The API route that lists grandfathered holdings.
 import { Controller, Get } from '@nestjs/common';
-import { IsUUID, Matches } from 'class-validator';
+import { IsUUID } from 'class-validator';
 import type { Viewer } from '#kernel';
 import { Answers, Describes, ForLinkedPersons, Listing, Paging, Reading, Viewing, Views, answer, rowOf } from '#http';
 import { grandfatheredView, listGrandfatheredHoldings } from './grandfathered.view.ts';
 import { HELD_AS } from './grandfathering.ts';
-import { MATERIAL_CODE } from '../lots/material.commands.ts';
+import { IsMaterialCode } from '../lots/material.commands.ts';
 import { Doc, Optional } from '#validation';
 
 class GrandfatheredListing extends Paging {
   @Doc('Only holdings affected by the protocol with this code.')
   @Optional()
-  @Matches(MATERIAL_CODE)
+  @IsMaterialCode()
   readonly protocol?: string;
 
   @Doc('Only holdings of the party with this id.')

@@ -1,6 +1,6 @@
 // The command for adding photos to an accepted load.
-import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, Matches } from 'class-validator';
-import { Doc } from '#validation';
+import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray } from 'class-validator';
+import { Doc, IsSha256 } from '#validation';
 import { OnOffer } from '../lots/lot.commands.ts';
 import { MOST_PHOTOS } from './rejections.ts';
 
@@ -10,9 +10,6 @@ export class AddArrivalPhotos extends OnOffer {
   @ArrayMinSize(1)
   @ArrayMaxSize(MOST_PHOTOS)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, {
-    each: true,
-    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
-  })
+  @IsSha256({ each: true })
   readonly evidence!: readonly string[];
 }

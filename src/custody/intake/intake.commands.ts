@@ -3,12 +3,12 @@ import { IsBoolean, IsIn, IsUUID, Matches, ValidateIf } from 'class-validator';
 import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
 import { CUSTODY_MODELS, METHODS, type CustodyModel, type Method } from '../lots/lot.events.ts';
-import { MATERIAL_CODE } from '../lots/material.commands.ts';
+import { IsMaterialCode } from '../lots/material.commands.ts';
 import { IN_COUNT, type InCount } from '../movements/late-entry.ts';
 import { ENTRY_KINDS, type EntryKind } from './intake.events.ts';
 
 export class TakeInLoad {
-  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
+  @IsMaterialCode()
   readonly material!: string;
 
   @Doc('What the scale shows, including any tare. Or the volume, or the number of pieces.')
@@ -98,7 +98,7 @@ export class OpenMatter {
   @IsIn(ENTRY_KINDS)
   readonly kind!: EntryKind;
 
-  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
+  @IsMaterialCode()
   readonly material!: string;
 
   @Doc('How much material moved.')

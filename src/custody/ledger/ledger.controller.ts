@@ -2,7 +2,7 @@
 import { Controller, Get } from '@nestjs/common';
 import { IntersectionType, PickType } from '@nestjs/mapped-types';
 import { Type } from 'class-transformer';
-import { IsIn, IsInt, IsUUID, Matches, Min } from 'class-validator';
+import { IsIn, IsInt, IsUUID, Min } from 'class-validator';
 import type { Viewer } from '#kernel';
 import {
   Answers,
@@ -27,7 +27,7 @@ import {
 } from '#http';
 import { Names } from '#community/directory/names.service.ts';
 import { Doc, DocsFrom, Optional } from '#validation';
-import { MATERIAL_CODE } from '../lots/material.commands.ts';
+import { IsMaterialCode } from '../lots/material.commands.ts';
 import { readTimeZone } from './calendar.rows.ts';
 import { epcisDocument } from './epcis.ts';
 import { FIGURE_UNITS, MATERIAL_MEASURES, type MaterialMeasure } from './figures.ts';
@@ -40,7 +40,7 @@ import { traceLot } from './trace.ts';
 class LedgerListing extends Paging {
   @Doc('Only the material with this code.')
   @Optional()
-  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
+  @IsMaterialCode()
   readonly material?: string;
 
   @Doc('Only the accounts of the owner with this id.')
@@ -66,7 +66,7 @@ class MovementListing extends IntersectionType(Paging, PeriodQuery) {
 
   @Doc('Only the material with this code.')
   @Optional()
-  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
+  @IsMaterialCode()
   readonly material?: string;
 
   @Doc('Only the entries of the lot with this id.')

@@ -3,8 +3,8 @@ import 'reflect-metadata';
 import { ArrayMaxSize, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID, Matches } from 'class-validator';
 import { AMOUNT, UNITS, type Unit } from '#kernel';
 import { CUSTODY_MODELS, METHODS, PASSES, type CustodyModel, type Method, type Passes } from './lot.events.ts';
-import { MATERIAL_CODE } from './material.commands.ts';
-import { Doc, IsDay, IsInstant, IsText, Nested, Optional } from '#validation';
+import { IsMaterialCode } from './material.commands.ts';
+import { Doc, IsDay, IsInstant, IsSha256, IsText, Nested, Optional } from '#validation';
 
 /**
  * The format of a purpose code. It must not look like a party id, or an offer could name a party as its purpose and use
@@ -30,7 +30,7 @@ export class LoanTerms {
 }
 
 export class RegisterLot {
-  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
+  @IsMaterialCode()
   readonly material!: string;
 
   @Doc('How much material the lot contains.')
@@ -168,10 +168,7 @@ export class AcceptOffer extends OnOffer {
   @IsArray()
   @ArrayMaxSize(10)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, {
-    each: true,
-    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
-  })
+  @IsSha256({ each: true })
   readonly evidence?: readonly string[];
 
   @Doc('When the load arrived, if it is being recorded later.')

@@ -1,7 +1,7 @@
 // API routes for registering and listing lots, making and answering offers, and reading stock totals.
 import { Controller, Get, Post } from '@nestjs/common';
 import { OmitType } from '@nestjs/mapped-types';
-import { IsUUID, Matches } from 'class-validator';
+import { IsUUID } from 'class-validator';
 import { communityView } from '#community';
 import { protocolStatusView } from '#governance';
 import {
@@ -45,7 +45,7 @@ import {
 import { lotById, countLotsIfCheap, listLots, searchLots, listOverdueLots, sumBalances } from './lots.queries.ts';
 import { findActiveHoldOnLot, holdsView } from '../holds/index.ts';
 import { materialCustodyView } from './material-custody.view.ts';
-import { MATERIAL_CODE } from './material.commands.ts';
+import { IsMaterialCode } from './material.commands.ts';
 import { lotActionsFor } from './may.queries.ts';
 import { LOT_MAY } from './may.schemas.ts';
 import { GiveUpOwnership } from '../trust/trust.commands.ts';
@@ -67,7 +67,7 @@ class LotListing extends Paging {
 
   @Doc('Only lots of the material with this code.')
   @Optional()
-  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
+  @IsMaterialCode()
   readonly material?: string;
 
   @Doc('Only lots at the place with this id.')

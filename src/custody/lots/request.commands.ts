@@ -1,7 +1,7 @@
-import { IsUUID, Matches, ValidateIf } from 'class-validator';
+import { IsUUID, ValidateIf } from 'class-validator';
 import { Doc, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from './lot.commands.ts';
-import { MATERIAL_CODE } from './material.commands.ts';
+import { IsMaterialCode } from './material.commands.ts';
 
 export class RequestMaterial {
   @Doc('Id of the party making the request.')
@@ -15,7 +15,7 @@ export class RequestMaterial {
 
   @Doc('Code of the material wanted, to let a keeper choose the lot.')
   @Optional()
-  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
+  @IsMaterialCode()
   readonly material?: string;
 
   @Doc('How much of the material is wanted. Required with `material`.')

@@ -1,10 +1,10 @@
 // Commands for correcting a material's name, a place's name or a load's source.
-import { IsUUID, Matches } from 'class-validator';
+import { IsUUID } from 'class-validator';
 import { Doc, IsText, PublicText } from '#validation';
-import { MATERIAL_CODE } from '../lots/material.commands.ts';
+import { IsMaterialCode } from '../lots/material.commands.ts';
 
 export class RenameMaterial {
-  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
+  @IsMaterialCode()
   readonly material!: string;
 
   @Doc('The correct name. The material’s code stays the same.')

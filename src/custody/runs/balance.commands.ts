@@ -3,7 +3,7 @@ import { IsIn, Matches } from 'class-validator';
 import { AMOUNT, dimensionOf, UNITS, type Unit } from '#kernel';
 import { Doc, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
-import { MATERIAL_CODE } from '../lots/material.commands.ts';
+import { IsMaterialCode } from '../lots/material.commands.ts';
 
 /** The most product lines, and the most loss lines, in one batch. */
 export const MOST_LINES = 20;
@@ -25,7 +25,7 @@ export class WithMass {
 }
 
 export class BatchLine extends WithMass {
-  @Matches(MATERIAL_CODE, { message: 'material must be a material’s code in lower case, as listed by GET /materials' })
+  @IsMaterialCode()
   readonly material!: string;
 
   @Doc('How much of the material.')

@@ -1,7 +1,7 @@
 // Routes for uploading and downloading evidence.
 import { Controller, Get, Header, Post, Res, StreamableFile } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
-import { IsInt, IsString, Matches, Min } from 'class-validator';
+import { IsInt, IsString, Min } from 'class-validator';
 import {
   Acting,
   Answers,
@@ -20,12 +20,12 @@ import type { Viewer } from '#kernel';
 import { findEvidence } from './defence-log.queries.ts';
 import { defenceLogView } from './defence-log.view.ts';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
-import { Doc } from '#validation';
+import { Doc, IsSha256 } from '#validation';
 
 /** The response to an evidence upload. */
 export class FiledEvidence {
   @Doc('The file’s SHA-256 hash, which reports use to refer to it.')
-  @Matches(/^[0-9a-f]{64}$/)
+  @IsSha256()
   readonly hash!: string;
 
   @Doc('The file’s size in bytes.')

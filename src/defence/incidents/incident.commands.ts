@@ -1,8 +1,8 @@
 // Commands for alarms and incidents. Notes and phone numbers are personal data, so they are encrypted before they reach
 // the decider.
-import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, Matches, ValidateBy } from 'class-validator';
+import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, ValidateBy } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsInstant, IsText, Optional, PublicText } from '#validation';
+import { Doc, IsInstant, IsSha256, IsText, Optional, PublicText } from '#validation';
 import { ALARM_KINDS, type AlarmKind } from './incident.events.ts';
 import { readPhoneNumbers } from './phone-numbers.ts';
 
@@ -65,10 +65,7 @@ export class AddIncidentNote extends OnIncident {
   @IsArray()
   @ArrayMaxSize(10)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, {
-    each: true,
-    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
-  })
+  @IsSha256({ each: true })
   readonly evidence?: readonly string[];
 }
 

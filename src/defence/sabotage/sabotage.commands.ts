@@ -1,7 +1,7 @@
 // Commands for sabotage reports. Statements are personal data, so they are encrypted before they reach the decider.
-import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsUUID, Matches } from 'class-validator';
+import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
-import { Doc, IsInstant, IsText, Optional } from '#validation';
+import { Doc, IsInstant, IsSha256, IsText, Optional } from '#validation';
 import { MOST_EVIDENCE } from './sabotage.ts';
 
 export class ReportSabotage {
@@ -29,10 +29,7 @@ export class ReportSabotage {
   @IsArray()
   @ArrayMaxSize(MOST_EVIDENCE)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, {
-    each: true,
-    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
-  })
+  @IsSha256({ each: true })
   readonly evidence!: readonly string[];
 
   @Doc('When the sabotage happened, if known.')
@@ -50,10 +47,7 @@ export class AddSabotageEvidence {
   @ArrayMinSize(1)
   @ArrayMaxSize(MOST_EVIDENCE)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, {
-    each: true,
-    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
-  })
+  @IsSha256({ each: true })
   readonly evidence!: readonly string[];
 }
 

@@ -34,8 +34,11 @@ export const NOT_BLANK = /\S/;
 export const IsText = (most: number): PropertyDecorator =>
   combineDecorators(IsString(), Length(1, most), Matches(NOT_BLANK, { message: '$property must not be blank' }));
 
-export const IsSha256 = (): PropertyDecorator =>
-  Matches(/^[0-9a-f]{64}$/, { message: '$property must be 64 hexadecimal digits' });
+export const IsSha256 = ({ each = false } = {}): PropertyDecorator =>
+  Matches(/^[0-9a-f]{64}$/, {
+    each,
+    message: `${each ? 'each value in ' : ''}$property must be a SHA-256 hash of 64 hexadecimal digits`,
+  });
 
 /** Strips whitespace and invisible characters from a pasted or typed code. */
 export const WithoutSpaces = (): PropertyDecorator =>

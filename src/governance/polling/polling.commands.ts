@@ -12,7 +12,7 @@ import {
   MaxLength,
   Min,
 } from 'class-validator';
-import { Doc, IsText, ListOf, Optional, PublicText } from '#validation';
+import { Doc, IsSha256, IsText, ListOf, Optional, PublicText } from '#validation';
 import { MAX_CHOICE_LENGTH } from '../voting/ballot.commands.ts';
 import { CODE } from '../proposals/clause.commands.ts';
 import { OnProposal } from '../proposals/proposal.commands.ts';
@@ -101,7 +101,7 @@ export class EnterBatch extends AtStation {
     'SHA-256 of the scanned papers, already filed as evidence. ' +
       'In a secret vote the officers keep the file instead, since all members can read evidence.',
   )
-  @Matches(/^[0-9a-f]{64}$/, { message: 'scan must be a file’s SHA-256 hash, as 64 hexadecimal digits' })
+  @IsSha256()
   readonly scan!: string;
 }
 

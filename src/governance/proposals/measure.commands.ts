@@ -3,7 +3,7 @@ import { Equals, IsIn, IsUUID, Matches, MaxLength } from 'class-validator';
 import { OFFICES, PARTY_KINDS, type Clause, type Office, type PartyKind, type ProtocolOrigin } from '#community';
 import { StatedRules } from '#community/charter/rules.commands.ts';
 import { LiftBarrier, MandateRally, RaiseBarrier, RatifyEmergency } from '../sessions/mandate.commands.ts';
-import { Doc, IsInstant, IsText, ListOfKinds, Nested, Optional } from '#validation';
+import { Doc, IsInstant, IsSha256, IsText, ListOfKinds, Nested, Optional } from '#validation';
 import { CLAUSES, CODE } from './clause.commands.ts';
 
 export const PROTOCOL = { message: 'protocol must be up to 64 lower-case letters, digits and hyphens' };
@@ -19,7 +19,7 @@ export class StatedOrigin implements ProtocolOrigin {
   readonly protocol!: string;
 
   @Doc('The SHA-256 hash recorded when that community froze the text.')
-  @Matches(/^[0-9a-f]{64}$/, { message: 'textHash must be a SHA-256 hash of 64 hexadecimal digits' })
+  @IsSha256()
   readonly textHash!: string;
 
   @Doc('The address of the protocol’s public page in that community.')

@@ -4,7 +4,7 @@ import { FileEvidence } from '#community/evidence/evidence.commands.ts';
 import { FINDINGS, type Finding } from '#governance';
 import { NamesMembers } from '#governance/disputes/dispute.commands.ts';
 import { Personal } from '#runtime';
-import { Doc, IsText, Optional } from '#validation';
+import { Doc, IsSha256, IsText, Optional } from '#validation';
 
 class Statement {
   @Doc('What happened, and what you ask for. Members and the parties to the case can read it.')
@@ -17,10 +17,7 @@ class Statement {
   @IsArray()
   @ArrayMaxSize(10)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, {
-    each: true,
-    message: 'evidence must list the SHA-256 hashes of uploaded files, each as 64 hexadecimal digits',
-  })
+  @IsSha256({ each: true })
   readonly evidence?: readonly string[];
 }
 

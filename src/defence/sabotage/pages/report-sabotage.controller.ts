@@ -1,9 +1,9 @@
 // The form for reporting sabotage on the spot: where it happened, what happened, and a photo.
 import { Controller } from '@nestjs/common';
-import { ArrayMaxSize, ArrayUnique, IsArray, Matches } from 'class-validator';
+import { ArrayMaxSize, ArrayUnique, IsArray } from 'class-validator';
 import { ReportSabotage } from '../sabotage.commands.ts';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
-import { IsText, Optional } from '#validation';
+import { IsSha256, IsText, Optional } from '#validation';
 import { ChosenPlace } from '#custody/lots/pages/inline-registration.ts';
 import { readChosenSite } from '../../incidents/pages/site-field.tsx';
 import { readSites } from '../../incidents/pages/sites.ts';
@@ -22,7 +22,7 @@ class FilledReport extends ChosenPlace {
   @IsArray()
   @ArrayMaxSize(50)
   @ArrayUnique()
-  @Matches(/^[0-9a-f]{64}$/, { each: true })
+  @IsSha256({ each: true })
   readonly evidence: readonly string[] = [];
 }
 
