@@ -40,7 +40,7 @@ function told(emit: Emit, situation: keyof typeof SITUATIONS, seen: readonly See
     emit(stated(`visible/${what}-${situation}-p50`, 'ms', quantile(times, 0.5), times.length));
     emit(
       stated(`visible/${what}-${situation}-p99`, 'ms', quantile(times, 0.99), times.length, ['at most', bound]),
-      what === 'view' ? `99% of votes show within, ${SITUATIONS[situation]}` : undefined,
+      what === 'view' ? `Until a vote shows ${SITUATIONS[situation]}, 99th percentile` : undefined,
     );
   }
   // What of the view's time is the answer's own way.

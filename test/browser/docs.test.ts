@@ -81,6 +81,10 @@ inBrowser('the API reference', (browser) => {
     expect(textOf(pages.get('/docs/lots') ?? '')).toContain('madeOf list of string, or null');
   });
 
+  test('describes an upload’s dry run apart from a command’s', () => {
+    expect([...pages.values()].join('')).toContain('to check the file without recording anything');
+  });
+
   test('loads nothing from other sites', async () => {
     const { headers } = await fetch(`${service.url}/docs`);
     expect(headers.get('content-security-policy')).toContain("default-src 'self'");
@@ -96,6 +100,7 @@ inBrowser('the API reference', (browser) => {
     ['AcknowledgedEvent', '/docs/types#AcknowledgedEvent'],
     ['cast a vote', '/docs/voting#BallotController.cast'],
     ['lend a tool', '/docs/handovers#LotController.offer'],
+    ['sell', '/docs/handovers#SaleController.record'],
     ['why refused', '/docs/siphon-attempts#RefusalController.why'],
     ['pagination', '/docs/shared#pagination'],
     ['csv', '/docs/shared#spreadsheets'],
@@ -122,6 +127,7 @@ inBrowser('the API reference', (browser) => {
     for (const [fragment, address, shown] of [
       ['NotOnRoll', 'refusals#NotOnRoll', '#NotOnRoll'],
       ['events', 'events', 'h1'],
+      ['/requests', 'handovers#RequestController.ask', '[id="RequestController.ask"]'],
       ['type-CastBallot', 'voting#BallotController.cast', '[id="BallotController.cast"]'],
       ['/lots/LotController.one', 'lots#LotController.one', '[id="LotController.one"]'],
       ['custody.lot-registered.v1', 'events#custody.lot-registered.v1', '[id="custody.lot-registered.v1"] dl'],

@@ -330,8 +330,13 @@ describe('an ending that a route lacks', () => {
 
   test('stops a command before it runs', async () => {
     const headers = { authorization: `Bearer ${town.mara.token}`, 'idempotency-key': 'with-an-ending' };
-    const response = await fetch(`${town.service.url}/tokens.csv`, { method: 'POST', headers });
-    expect(await refusalOf(response)).toEqual([404, 'NoSpreadsheet']);
+    const post = (path: string) => fetch(town.service.url + path, { method: 'POST', headers });
+    const minted = async () => (await get('/events?types=community.token-minted.v1', town.mara)).text();
+    const before = await minted();
+    expect(await refusalOf(await post('/tokens.csv'))).toEqual([404, 'NoSpreadsheet']);
+    expect(await minted()).toBe(before);
+    await post('/tokens');
+    expect(await minted()).not.toBe(before);
   });
 
   test('is explained to a browser on a page', async () => {

@@ -10,7 +10,7 @@ export class SaleController {
   @Post(':lot/handovers')
   @ForLinkedPersons()
   @Describes(
-    'Record a sale, gift or return in one step',
+    'Sell in one step: record a sale, gift or return',
     'For keepers, where the other side is an outside party without a representative for transfers. Every clause and quota applies, and ' +
       'a refusal is recorded as a denied offer. Under a two-person clause the lot stays on offer until the second person confirms.',
   )

@@ -197,7 +197,7 @@ export class CarriedController {
   @Get('delegation')
   @ForLinkedPersons()
   @Describes(
-    'Get what happens to your delegated vote on a proposal',
+    'See how your delegated vote on a proposal is used',
     'Shows the chain of delegates and how the vote was cast. After the vote closes, it shows the chain at closing time.',
   )
   @Answers('DelegationChain', CHAIN)

@@ -61,8 +61,8 @@ export class ProposalController {
   @Describes(
     'Draft a proposal',
     'For members. A proposal is drafted, submitted, admitted, frozen and then voted on. Its `measure` says what ' +
-      'happens if it passes, such as adopting a protocol, changing the rules or electing someone. Next, submit it ' +
-      'with `POST /proposals/{proposal}/submission`, using the `id` in the response.',
+      'happens if it passes, such as adopting, amending or repealing a protocol, changing the rules or electing someone. ' +
+      'Next, submit it with `POST /proposals/{proposal}/submission`, using the `id` in the response.',
   )
   @Creates()
   @Rejects(

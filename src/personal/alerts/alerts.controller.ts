@@ -112,7 +112,7 @@ export class AlertsController {
 
   @Get('alerts/reach/:subject')
   @ForRoles('member', 'auditor')
-  @Describes('Get how many people and webhooks were alerted about something')
+  @Describes('Count the people and webhooks that were alerted about something')
   @Answers('AlertReach', reach)
   async reach(@Reading() at: Reading, @PathId('subject', SUBJECT) subject: string) {
     const { position, tables } = await this.views.read(alertsView, at);

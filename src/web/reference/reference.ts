@@ -105,10 +105,14 @@ function listRefusals(routes: readonly Route[], schemas: Types): RefusalEntry[] 
     .toSorted((a, b) => a.name.localeCompare(b.name, 'en'));
 }
 
-/** Where an operation id, a refusal, an event or a type is explained. `type-` in front of a name asks for the type. */
+/**
+ * Where an operation id, a path's first segment, a refusal, an event or a type is explained.
+ * `type-` in front of a name asks for the type.
+ */
 export function addressOf({ routes, refusals, events, typeAddresses }: Reference, name: string): string | undefined {
   if (refusals.has(name)) return refusalHref(name);
   const event = events.find((one) => one.type === name || one.name === name);
   if (event) return eventHref(event.type);
-  return routes.find(({ id }) => id === name)?.href ?? typeAddresses.get(name.replace(/^type-/, ''));
+  const route = routes.find(({ id, path }) => id === name || path.split('/')[1] === name);
+  return route?.href ?? typeAddresses.get(name.replace(/^type-/, ''));
 }

@@ -2,6 +2,7 @@
 import {
   COMMON_REFUSALS,
   placeIn,
+  sharedParameterName,
   type ApiAnswer,
   type OpenApi,
   type Operation,
@@ -37,8 +38,8 @@ export interface Route {
   readonly refusalDetails: readonly (readonly [string, Schema])[];
 }
 
-/** The parameters that are described once, on the page of what routes share. */
-export const SHARED_PARAMETERS = {
+/** The shared parameters, by their section on the page of what routes share. */
+export const PARAMETER_SECTIONS = {
   commands: ['Idempotency-Key', 'If-Match', 'Biolithic-On-Behalf-Of', 'Biolithic-Dry-Run'],
   reads: ['asOf', 'waitFor', 'If-None-Match'],
 };
@@ -53,13 +54,13 @@ export const SHARED_TOPICS = [
   {
     id: 'spreadsheets',
     title: 'CSV and Excel spreadsheets',
-    text: 'Add `.csv` or `.xlsx` to the path of a list or of the figures to get up to 100,000 rows in one file. Other routes refuse these endings.',
+    text: 'Add `.csv` or `.xlsx` to the path of a list that has `rows`, or of the figures, to get up to 100,000 rows in one file. Other routes refuse these endings.',
   },
 ];
 
 const PROBLEM = 'application/problem+json';
 
-const isShared = ({ name }: Parameter): boolean => Object.values(SHARED_PARAMETERS).flat().includes(name);
+const isShared = (parameter: Parameter): boolean => sharedParameterName(parameter) !== undefined;
 
 /** The routes that have a group, in the order of their pages. */
 export function listRoutes(paths: OpenApi['paths'], types: Types): Route[] {

@@ -2,7 +2,7 @@
 import { toSearchable, wordsOf, type Searchable } from '#engine/kernel/search';
 import { API_GROUPS } from './groups.ts';
 import { eventHref, refusalHref, type Reference } from './reference.ts';
-import { schemasOf, SHARED_PARAMETERS, SHARED_TOPICS, type Route } from './routes.ts';
+import { schemasOf, PARAMETER_SECTIONS, SHARED_TOPICS, type Route } from './routes.ts';
 import { propertyNamesIn } from './schemas.ts';
 
 interface Entry {
@@ -53,7 +53,7 @@ function listEntries({
       fields: [...route.parameters.map(({ name }) => name), ...schemasOf(route).flatMap(propertyNamesIn)],
       route,
     })),
-    ...Object.values(SHARED_PARAMETERS)
+    ...Object.values(PARAMETER_SECTIONS)
       .flat()
       .map((name) => ({
         kind: 'Parameter',

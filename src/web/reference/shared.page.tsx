@@ -4,7 +4,7 @@ import { Field, Parameters, Shape, TextWithInlineCode } from './fields.tsx';
 import { Title } from './frame.tsx';
 import type { Reference } from './reference.ts';
 import { RefusalLinks } from './refusals.page.tsx';
-import { SHARED_PARAMETERS, SHARED_TOPICS } from './routes.ts';
+import { PARAMETER_SECTIONS, SHARED_TOPICS } from './routes.ts';
 
 export function SharedPage({ reference: { routes, dryRun, refusals } }: { readonly reference: Reference }) {
   const parameters = routes.flatMap(({ sharedParameters }) => sharedParameters);
@@ -22,11 +22,11 @@ export function SharedPage({ reference: { routes, dryRun, refusals } }: { readon
       </Title>
       <section id="commands">
         <h2>Commands</h2>
-        <Parameters list={named(SHARED_PARAMETERS.commands)} anchored />
+        <Parameters list={named(PARAMETER_SECTIONS.commands)} anchored />
       </section>
       <section id="reads">
         <h2>Reads</h2>
-        <Parameters list={named(SHARED_PARAMETERS.reads)} anchored />
+        <Parameters list={named(PARAMETER_SECTIONS.reads)} anchored />
       </section>
       {SHARED_TOPICS.map(({ id, title, text }) => (
         <section id={id}>

@@ -1,4 +1,5 @@
 // The parameters and response headers of routes, for the OpenAPI document.
+import { isDeepStrictEqual } from 'node:util';
 import type { ApiSchemas, Schema } from './api-schemas.ts';
 import { withTermDescription } from './api-terms.ts';
 import type { RouteMetadata } from './metadata.ts';
@@ -83,7 +84,7 @@ const DRY_UPLOAD = defineParameter(
 );
 
 /** The parameters that many routes take, by their name in the document's components. */
-export const SHARED_PARAMETERS: Readonly<Record<string, Parameter>> = {
+const SHARED_PARAMETERS: Readonly<Record<string, Parameter>> = {
   AsOf: AS_OF,
   WaitFor: WAIT_FOR,
   IfNoneMatch: IF_NONE_MATCH,
@@ -92,6 +93,9 @@ export const SHARED_PARAMETERS: Readonly<Record<string, Parameter>> = {
   OnBehalfOf: ON_BEHALF_OF,
   DryRun: DRY_RUN,
 };
+
+export const sharedParameterName = (parameter: Parameter): string | undefined =>
+  Object.keys(SHARED_PARAMETERS).find((name) => isDeepStrictEqual(SHARED_PARAMETERS[name], parameter));
 
 export const POSITION_HEADERS = {
   'Biolithic-Position': { schema: POSITION, description: 'The log position this response reflects.' },

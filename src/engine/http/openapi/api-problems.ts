@@ -130,7 +130,7 @@ function problemSchemaOf(names: readonly string[], details: readonly RefusalDeta
     const here = names.filter((one) => refusals.includes(one));
     if (here.length === 0) return [];
     const reference = schemas.registerSchema(name, schemas.resolveSchema(schema));
-    return [withNames(here, { details: { ...reference, description: 'Facts about this case.' } })];
+    return [withNames(here, { details: { ...reference, description: 'The specifics of this refusal.' } })];
   });
   if (described.length === 0) return { allOf };
   const others = names.filter((one) => !details.some(({ refusals }) => refusals.includes(one)));

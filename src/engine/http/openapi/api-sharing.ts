@@ -1,7 +1,7 @@
 // Moves the parameters and refusals that many routes repeat into the document's components. That halves the document,
 // and the types that are generated from it.
 import { isDeepStrictEqual } from 'node:util';
-import { SHARED_PARAMETERS, type Parameter } from './api-parameters.ts';
+import { sharedParameterName, type Parameter } from './api-parameters.ts';
 import { sharedNameOf } from './api-problems.ts';
 import type { ApiAnswer, OpenApi } from './openapi.ts';
 
@@ -13,7 +13,7 @@ export function withSharedParts(api: OpenApi): object {
   const responses: Record<string, ApiAnswer> = { ...api.components.responses };
 
   function shareParameter(parameter: Parameter): object {
-    const [name] = Object.entries(SHARED_PARAMETERS).find(([, shared]) => isDeepStrictEqual(shared, parameter)) ?? [];
+    const name = sharedParameterName(parameter);
     if (name === undefined) return parameter;
     parameters[name] = parameter;
     return { $ref: `#/components/parameters/${name}` };

@@ -18,7 +18,9 @@ export abstract class ClockDial {
 
 class MoveClock {
   @Doc('The new time, in UTC. The clock cannot go back.')
-  @Matches(/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d{1,3})?Z$/)
+  @Matches(/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d{1,3})?Z$/, {
+    message: 'to must be a timestamp in UTC, such as 2147-03-21T10:00:00Z',
+  })
   readonly to!: string;
 }
 

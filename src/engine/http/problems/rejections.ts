@@ -103,11 +103,7 @@ export const edgeRejections = defineRejections({
     'Check it for typing errors. The API’s routes are listed at /docs.',
   ],
   MethodNotAllowed: [405, 'this address does not accept this HTTP method', 'See /docs for what each route accepts.'],
-  NoSpreadsheet: [
-    404,
-    'there is no spreadsheet at this address',
-    'Only lists and figures come as .csv or .xlsx. Leave out the ending.',
-  ],
+  NoSpreadsheet: [404, 'there is no spreadsheet at this address', 'Leave out the ending .csv or .xlsx.'],
   TooManyRows: [
     422,
     'the list is too long for a spreadsheet',

@@ -51,7 +51,7 @@ export function parseJsonBody(bytes: Buffer): unknown {
     value = JSON.parse(bytes.toString('utf8'));
   } catch {
     // The parser's message is left out because it quotes the body.
-    throw edgeRejections.NotJson();
+    throw edgeRejections.NotJson({ why: 'a syntax error, such as a missing quote or a comma too many' });
   }
   assertSafeJson(value, 1);
   return value;
