@@ -39,7 +39,7 @@ beforeAll(async () => {
   replicas = await Replicas.start(1_500);
   town = await TestTown.found(replicas.services[0] as ServiceHere, RULES);
   [gerda, gustav, aino] = [await town.member('Gerda'), await town.member('Gustav'), await town.member('Aino')];
-  await town.elects({ guardian: [gerda.id, gustav.id], arbiter: [aino.id] }, () => replicas.passes({ minutes: 5 }));
+  await town.elects({ guardian: [gerda.id, gustav.id], arbiter: [aino.id] }, replicas, { minutes: 5 });
   voters = [town.zara, town.oren, town.iva, gerda, gustav, aino, await town.member('Mara')];
 });
 afterAll(() => replicas?.close());

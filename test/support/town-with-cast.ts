@@ -76,7 +76,7 @@ async function inviteCast(town: TestTown) {
     await town.member(FULL_NAMES.anke),
   ];
   const offices = { guardian: [goro.id], chronicler: [chio.id], arbiter: [arno.id], auditor: [anke.id] };
-  await town.elects(offices, () => town.passes({ days: 1 }));
+  await town.elects(offices);
   const apollo = await town.applicant(FULL_NAMES.apollo);
   const [works, carts, meridian, aurelia] = [
     await town.party('facility', 'works'),

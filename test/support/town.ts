@@ -19,6 +19,10 @@ type Founders = readonly [Townsperson, Townsperson, Townsperson];
 /** Who sends it, `METHOD /path`, and the body. */
 type Request = [who: Somebody, request: string, body?: unknown, options?: CallOptions];
 
+interface MovableClock {
+  passes(time: Duration): Promise<unknown>;
+}
+
 interface Host extends Pick<TestService, 'url' | 'founderToken'> {
   /** Lets the town move the clock. */
   readonly simulated?: SimulatedService;
@@ -248,9 +252,9 @@ export class TestTown {
 
   /**
    * Grants roles by votes of the founders, all held together. Do this while there are few other members, or the quorum is missed.
-   * @param passes lets less time pass than a vote is open
+   * @param step how far the clock moves at a time: at most as long as a vote is open
    */
-  async elects(offices: Offices, passes: () => Promise<unknown> = () => this.passes({ days: 1 })): Promise<void> {
+  async elects(offices: Offices, clock: MovableClock = this, step: Duration = { days: 1 }): Promise<void> {
     const proposals: string[] = [];
     for (const [role, persons = []] of Object.entries(offices))
       for (const person of persons)
@@ -261,10 +265,12 @@ export class TestTown {
           const { state } = (await done(this.url, 'GET', `/proposals/${proposal}?waitFor=${await this.head()}`)).body;
           if (state === wanted) break;
           if (state === 'failed') throw new Error('the founders are too few to grant a role');
-          await passes();
+          await clock.passes(step);
         }
       }
     };
+    // Without a reading period, votes open in the background. Wait for that, or the first step could skip them whole.
+    await clock.passes({});
     await reach('voting');
     await Promise.all(
       proposals.flatMap((proposal) =>
