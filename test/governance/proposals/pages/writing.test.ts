@@ -361,6 +361,7 @@ describe('shares', () => {
       provenance: 'Shearing',
       model: 'segregated',
     });
+    await town.passes({});
     const atKim = await browserOf(town.service, kim.id);
     expect((await atKim.open('/yields')).html).toContain(`href="/yields/${district}"`);
     expect((await atKim.open(`/yields/${district}`)).text).toMatch(/Full share \(62.5%\)\s*125\skg/);
