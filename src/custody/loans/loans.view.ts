@@ -54,6 +54,9 @@ export const loansView = view<AnyLotEvent>()({
       if (rows.loan.current(lot)) rows.loan.close(lot);
       if (loan) rows.loan.open(lot, toRow(loan, to, owner));
     },
+    LoanExtended({ data: { lot, returnBy } }, { loan }) {
+      loan.change(lot, { returnBy });
+    },
     LotSplit({ data: { lot, part, loan, custodian, owner } }, rows) {
       forgetPutBack(rows, lot);
       if (loan) rows.loan.open(part, toRow(loan, custodian, owner));

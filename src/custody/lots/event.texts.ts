@@ -3,6 +3,7 @@
 export const materialsEvents = {
   acts: {
     CustodyOffered: 'Offered material',
+    LoanExtended: 'Changed the day of a loan',
     LotRegistered: 'Took in material',
     MaterialRegistered: 'Added a material',
     MaterialRequested: 'Asked for material',
@@ -26,6 +27,9 @@ export const materialsEvents = {
     'OfferAccepted arrival':
       '{to} [accepted](/transfers/{transfer}) lot {lot} from {from}: {what} sent, {arrival_arrived} arrived.',
     OfferLapsed: 'The offer of lot {lot} to {to} expired.',
+    LoanExtended: '{actor} set the day for {borrower} to give back lot {lot}: {returnBy}.',
+    'LoanExtended formerReturnBy':
+      '{actor} changed the day for {borrower} to give back lot {lot}, from {formerReturnBy} to {returnBy}.',
     MaterialRequested: '{party} [asked](/requests/{request}) {holder} for {what}.',
     OfferDeclined: '{to} declined {what} (lot {lot}) from {from}.',
     OfferWithdrawn: '{from} withdrew the offer of lot {lot} to {to}.',

@@ -1,4 +1,4 @@
-// Lot events: registration, transfers, time limits and trusts.
+// Lot events: registration, transfers, loans, time limits and trusts.
 import type { Denial, PartyId } from '#community';
 import { describeEvents, type Audience, type Event, type Instant, type Quantity } from '#kernel';
 
@@ -141,7 +141,29 @@ interface AcceptanceFields extends TransferEnds {
   readonly reports?: readonly ClauseInForce[];
 }
 
+/** The lender, or a keeper, changed the day on which a loan is due back. The lot stays where it is. */
+export type LoanExtended = Event<
+  'LoanExtended',
+  {
+    readonly lot: LotId;
+    readonly material: string;
+    /** Id of the party that owns the lot. */
+    readonly owner: PartyId;
+    /** Id of the party that lent the lot. */
+    readonly lender: PartyId;
+    /** Id of the party that has to give it back. */
+    readonly borrower: PartyId;
+    /** The end of the day on which it is now due back. It can be earlier than before, but is never in the past. */
+    readonly returnBy: Instant;
+    /** The end of the day on which it was due back before, if one was set. */
+    readonly formerReturnBy?: Instant;
+    /** Set if the borrower has yet to accept the loan. */
+    readonly unaccepted?: true;
+  }
+>;
+
 export type LotEvent =
+  | LoanExtended
   | Event<
       'LotRegistered',
       {
@@ -282,6 +304,11 @@ export const lotEvents = describeEvents<LotEvent>({
   OfferDeclined: { wire: 'custody.offer-declined.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
   OfferWithdrawn: { wire: 'custody.offer-withdrawn.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
   OfferLapsed: { wire: 'custody.offer-lapsed.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
+  LoanExtended: {
+    wire: 'custody.loan-extended.v1',
+    touches: touchesLotStream,
+    visibility: ({ owner, lender, borrower }) => membersAnd(owner, lender, borrower),
+  },
   CustodyEntrusted: {
     wire: 'custody.custody-entrusted.v1',
     touches: touchesLotStream,

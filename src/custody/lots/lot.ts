@@ -195,6 +195,12 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
         met: request === undefined ? held.met : [...held.met, request],
       };
     }
+    case 'LoanExtended': {
+      const { offer, loan } = lot;
+      const { returnBy } = event.data;
+      if (offer?.loan) return { ...lot, offer: { ...offer, loan: { ...offer.loan, returnBy } } };
+      return loan && { ...lot, loan: { ...loan, returnBy } };
+    }
     case 'OfferDeclined':
     case 'OfferWithdrawn': {
       const { offer: _settled, ...held } = lot;

@@ -118,6 +118,7 @@ class SentenceBuilder {
     if (isQuantity(value)) return formatExactQuantity(this.visit, value);
     if (Array.isArray(value)) return say.list(value.filter(isUuid).map((id) => this.nameAndRemember(id))) || undefined;
     if (typeof value !== 'string' || value === '') return undefined;
+    if (/returnBy$/i.test(name)) return say.end.date(value);
     if (name === 'role') return (words.clauses.roles as Templates)[value];
     if (name === 'material') return this.lookups.names.material(value);
     if (name.endsWith('protocol')) return this.lookups.names.protocolLink(value);
