@@ -206,7 +206,7 @@ export const OPTIONS = {
     takes: 'URLS',
     default: undefined,
     secret: true,
-    help: 'Where to post alerts, separated by spaces: `URL#secret=whsec_…` or `URL#format=chat`. Either may add `&only=alarm` and `&endings=yes`.',
+    help: 'Where to post alerts, separated by spaces: `URL#secret=whsec_…` or `URL#format=chat`. Either may add `&only=alarm`, `&endings=yes` and `&once=yes`.',
     parse: parseWebhooks,
   }),
   privateNeighbours: defineOption({

@@ -59,6 +59,7 @@ export const OPTIONAL_NOTICES = [
   'correction',
   'alarm',
   'call-for-help',
+  'loan-due',
 ] as const;
 export type OptionalNotice = (typeof OPTIONAL_NOTICES)[number];
 
@@ -102,14 +103,24 @@ const upcastNoticesChosenV1 = (before: NoticesChosen): NoticesChosen =>
     ? { ...before, off: [...before.off, 'result'] }
     : before;
 
+/**
+ * Upgrades a version 2 event, which had no `loan-due` notice. That notice is turned off for people who had turned off
+ * `offer-lapses`, so that whoever has unsubscribed stays unsubscribed.
+ */
+const upcastNoticesChosenV2 = (before: NoticesChosen): NoticesChosen =>
+  before.off.includes('offer-lapses') ? { ...before, off: [...before.off, 'loan-due'] } : before;
+
 export const contactEvents = describeEvents<ContactEvent>({
   ContactEntered: { wire: 'community.contact-entered.v1', visibility: visibleToOwner },
   ContactConfirmed: { wire: 'community.contact-confirmed.v1', visibility: visibleToOwner },
   ContactWithdrawn: { wire: 'community.contact-withdrawn.v1', visibility: visibleToOwner },
   NoticesChosen: {
-    wire: 'community.notices-chosen.v2',
+    wire: 'community.notices-chosen.v3',
     visibility: visibleToOwner,
-    upcasters: { 'community.notices-chosen.v1': upcastNoticesChosenV1 },
+    upcasters: {
+      'community.notices-chosen.v1': (before: NoticesChosen) => upcastNoticesChosenV2(upcastNoticesChosenV1(before)),
+      'community.notices-chosen.v2': upcastNoticesChosenV2,
+    },
   },
 });
 

@@ -332,7 +332,7 @@ export const joining = {
       ['Votes', ['vote-opens', 'vote-closes', 'result', 'sunset', 'delegate-gone']],
       ['Meetings', ['session', 'session-off']],
       ['Your own proposals', ['freeze', 'inadmissible', 'veto', 'rebase', 'ruling']],
-      ['About you', ['appointment', 'term-ends', 'offer-lapses', 'correction', 'refusal', 'token']],
+      ['About you', ['appointment', 'term-ends', 'offer-lapses', 'loan-due', 'correction', 'refusal', 'token']],
       ['Defence', ['alarm', 'call-for-help']],
     ] as readonly (readonly [string, readonly OptionalNotice[]])[],
     of: {
@@ -354,6 +354,7 @@ export const joining = {
       alarm: 'An alarm is raised for a place you look after',
       'call-for-help': 'Somebody calls for help',
       'offer-lapses': 'An offer to you expires soon',
+      'loan-due': 'Something you borrowed is due back',
       refusal: 'Your application is refused',
       token: 'An API token is created in your name',
     } as Readonly<Record<OptionalNotice, string>>,

@@ -17,7 +17,7 @@ import { ENDINGS, type PendingNotice } from '../notices/index.ts';
 import type { RecordDeliveries, TakeAlertRound } from './alert.commands.ts';
 import { TOPICS } from './webhook-option/index.ts';
 
-export const ALERT_KINDS = [...TOPICS, ...ENDINGS, 'relinking'] as const;
+export const ALERT_KINDS = [...TOPICS, ...ENDINGS, 'relinking', 'emergency', 'session-off', 'loan-due'] as const;
 export type AlertKind = (typeof ALERT_KINDS)[number];
 
 export interface AlertOwed extends PendingNotice {
@@ -51,11 +51,13 @@ export interface Delivery extends Outcome {
 const MINUTE = 60_000;
 
 /**
- * The time after which an alert is no longer sent, in ms. Alarms expire after 15 minutes instead of 60, because a late
- * siren does harm.
+ * How many minutes an alert is worth sending, if not 60. A late siren does harm, whereas a borrower's reminder is good
+ * from its morning until the evening.
  */
-export const alertExpiryOf = ({ kind, since }: AlertOwed): number =>
-  msOf(since) + (kind === 'alarm' ? 15 : 60) * MINUTE;
+const LIFETIMES: Readonly<Partial<Record<AlertKind, number>>> = { alarm: 15, 'loan-due': 12 * 60 };
+
+/** The time after which an alert is no longer sent, in ms. */
+export const alertExpiryOf = ({ kind, since }: AlertOwed): number => msOf(since) + (LIFETIMES[kind] ?? 60) * MINUTE;
 
 /** A round's length in ms: 15 seconds at first, doubling each round up to five minutes. */
 export const roundDurationMs = (round: number): number => Math.min(15_000 * 2 ** (round - 1), 5 * MINUTE);
@@ -67,7 +69,7 @@ export type AlertEvent =
   | Event<
       'AlertSent',
       Pick<AlertOwed, 'alert' | 'kind' | 'subject'> & {
-        /** An incident's place, or the title of a call for help or a gathering. */
+        /** An incident's place, what was borrowed, or the title of a call for help, a gathering or a meeting. */
         readonly title: string;
         readonly deliveries: readonly Delivery[];
         readonly isLast: boolean;

@@ -30,10 +30,10 @@ import { alertsView } from './alerts.view.ts';
 import { RenewPush, SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
 import { publicPushKey, PUSH_KEY } from './dispatch/index.ts';
 
-const SUBJECT = 'Id of an incident, a call for help or a proposal.';
+const SUBJECT = 'Id of an incident, a call for help, an emergency meeting or a proposal.';
 
 class UndeliveredListing extends Paging {
-  @Doc('Only alerts about the incident, call for help, gathering or proposal with this id.')
+  @Doc('Only alerts about the incident, call for help, gathering, meeting or proposal with this id.')
   @Optional()
   @IsUUID()
   readonly subject?: string;
@@ -70,7 +70,7 @@ export class AlertsController {
   @ForLinkedPersons()
   @Describes(
     'Switch push alerts on for a device',
-    'Members get Web Push messages for alarms at places they look after, calls for help, and closing votes they have not voted in.',
+    'Members get Web Push messages for alarms at places they look after, calls for help, emergency meetings, closing votes they have not voted in, and loans that they have to give back.',
   )
   @Creates()
   @Rejects('TooManyAlertDevices', 'NotSignedIn')

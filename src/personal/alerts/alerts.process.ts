@@ -1,9 +1,10 @@
-// Schedules alerts for the notices that are too urgent for email: alarms and calls for help, their endings, closing
-// votes, and relinkings.
+// Schedules alerts for the notices that email alone would bring too late: alarms and calls for help, their endings,
+// emergency sessions, closing votes, loans that are due back, and relinkings.
 import { hash } from 'node:crypto';
 import type { PersonEvent } from '#community';
+import type { LotEvent } from '#custody';
 import type { CallEvent } from '#defence/calls-for-help';
-import type { ProposalEvent, ReminderEvent } from '#governance';
+import type { ProposalEvent, ReminderEvent, SessionEvent } from '#governance';
 import type { GatheringEvent } from '#defence/gatherings';
 import type { IncidentEvent } from '#defence/incidents';
 import { msOf } from '#kernel';
@@ -15,9 +16,13 @@ import {
   scheduleCallForHelpNotice,
   scheduleEnding,
   scheduleReminder,
+  scheduleSessionNotice,
   scheduleVoteClosingNotice,
+  sessionNoticeKeys,
   noticeKey,
   reminderNoticeKey,
+  remindOfExtendedLoan,
+  remindOfLoan,
   type PendingNotice,
 } from '../notices/index.ts';
 import { process, type NewObligation } from '#runtime';
@@ -34,10 +39,18 @@ function scheduleFirstRound(notice: NewObligation, { position }: { readonly posi
 }
 
 export const alertingProcess = process<
-  AlertEvent | CallEvent | GatheringEvent | IncidentEvent | PersonEvent | ProposalEvent | ReminderEvent
+  | AlertEvent
+  | CallEvent
+  | GatheringEvent
+  | IncidentEvent
+  | LotEvent
+  | PersonEvent
+  | ProposalEvent
+  | ReminderEvent
+  | SessionEvent
 >()({
   name: 'alerting',
-  version: 4,
+  version: 5,
   opens: {
     IncidentOpened: (event) => scheduleFirstRound(scheduleAlarmNotice(event), event),
     AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleFirstRound(scheduleAlarmNotice(event), event)),
@@ -50,6 +63,13 @@ export const alertingProcess = process<
     VotingExtended: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     OverrideVotingOpened: (event) => scheduleFirstRound(scheduleVoteClosingNotice(event), event),
     VotersReminded: (event) => scheduleFirstRound(scheduleReminder(event), event),
+    SessionConvened: (event) =>
+      event.data.kind === 'emergency'
+        ? scheduleFirstRound(scheduleSessionNotice(event, 'emergency'), event)
+        : undefined,
+    SessionCalledOff: (event) => scheduleFirstRound(scheduleSessionNotice(event, 'session-off'), event),
+    OfferAccepted: (event) => remindOfLoan(event).map((notice) => scheduleFirstRound(notice, event)),
+    LoanExtended: (event) => remindOfExtendedLoan(event).map((notice) => scheduleFirstRound(notice, event)),
     // A first identity takes effect at once, and has no old devices to warn.
     RelinkingConfirmed: (event) =>
       msOf(event.data.effectiveAt) > event.time ? scheduleFirstRound(scheduleRelinkingNotice(event), event) : undefined,
@@ -66,6 +86,8 @@ export const alertingProcess = process<
     IdentityReplaced: relinkingNoticeKey,
     IncidentClosed: alarmNoticeKeys,
     CallForHelpEnded: ({ data: { call } }) => noticeKey('call-for-help', call),
+    SessionCalledOff: sessionNoticeKeys,
+    SessionClosed: sessionNoticeKeys,
     PollsClosed: ({ data: { proposal } }) => [noticeKey('vote-closes', proposal), reminderNoticeKey(proposal)],
   },
   run: ({ data }) => ({ command: 'TakeAlertRound', body: { owed: data as AlertOwed } }),

@@ -30,11 +30,13 @@ export const undeliveredAlert = objectOf<Undelivered>({
   kind: { type: 'string', enum: ALERT_KINDS, description: 'The kind of alert.' },
   subject: {
     type: 'string',
-    description: 'Id of the incident, call for help, gathering, proposal or relinked person.',
+    description:
+      'Id of the incident, call for help, gathering, meeting, proposal, relinked person or reminder of a loan.',
   },
   title: {
     type: 'string',
-    description: 'The place of an alarm, or the title of a call for help or a gathering. May be empty.',
+    description:
+      'The place of an alarm, what was borrowed, or the title of a call for help, a gathering or a meeting. May be empty.',
   },
   person: { type: ['string', 'null'], description: 'Id of the person it was for. Given only for alarms.' },
   webhook: { type: ['integer', 'null'], description: 'The webhook’s place in the operator’s list, from 1.' },

@@ -5,7 +5,7 @@ import { alertsEvents } from './event.texts.ts';
 export const alerts = {
   devices: {
     title: 'Alerts',
-    what: 'Get an alert on your phone when an alarm is raised at a place you look after, when somebody calls for help, and to remind you of a vote in which you have not voted.',
+    what: 'Get an alert on your phone for an alarm at a place you look after, a call for help or an emergency meeting. You are also reminded to vote, and to give back what you borrowed.',
     switchOn: 'Switch on alerts',
     on: 'Alerts are on for this device.',
     switchOffHere: 'Switch off alerts',
@@ -40,6 +40,9 @@ export const alerts = {
       'gathering-cancelled': 'Cancelled gathering',
       relinking: 'Warning of a new sign-in',
       'call-ended': 'End of a call for help',
+      emergency: 'Emergency meeting',
+      'session-off': 'Cancelled meeting',
+      'loan-due': 'Reminder of a loan',
     },
     device: 'A member’s device',
     webhook: message<{ number: number }>('Connected service (webhook {number})'),

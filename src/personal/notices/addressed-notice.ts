@@ -17,6 +17,10 @@ export interface Facts {
   readonly alarm?: IncidentKind;
   /** Set if an incident was closed as a false alarm. */
   readonly isFalseAlarm?: true;
+  /** The ids of the incidents that had become part of a closed one. */
+  readonly parts?: readonly string[];
+  /** Set if a loan's last day has passed. `at` is the end of that day. */
+  readonly isOverdue?: true;
   /** The path of the page with the details. */
   readonly path: string;
 }

@@ -1,8 +1,7 @@
 // Works out a notice's recipients and contents when it is sent, not when it is scheduled. That way nobody is notified
 // of something that is over or that they have already done.
 import { judgesOf, listSpeakersForParty, type CaseTables } from '#history/cases';
-import { admissionsOf, readCommunity, isEligibleForNewRolls, type CommunityTables } from '#community';
-import type { CustodyTables } from '#custody';
+import { admissionsOf, readCommunity, isEligibleForNewRolls } from '#community';
 import {
   awaitsBallot,
   awaitsShowOfHands,
@@ -23,13 +22,14 @@ import {
 import { after, type Instant } from '#kernel';
 import type { AddressedNotice } from './addressed-notice.ts';
 import { addressAlarm, addressCallForHelp, addressEnding, isMember, type CalloutTables } from './callouts.ts';
+import { addressLoanReminder, type LoanReminderTables } from './loan-reminders.ts';
+import { materialHandlersOf } from './material-handlers.ts';
 import { isBindingNotice, type PendingNotice } from './notice.ts';
 import { reminderSenderOf } from './reminder-notice.ts';
 
 /** The views that notices are built from, all as of the same log position. */
-export interface NoticeTables extends CalloutTables {
+export interface NoticeTables extends CalloutTables, LoanReminderTables {
   readonly governance: GovernanceTables;
-  readonly custody: CustodyTables;
   readonly delegations: DelegationTables;
   readonly disputes: DisputeTables;
   readonly cases: CaseTables;
@@ -127,6 +127,8 @@ export function addressNotice(owed: PendingNotice, tables: NoticeTables, now: In
       return addressSession(owed, tables, now);
     case 'offer-lapses':
       return addressOffer(subject, tables, now);
+    case 'loan-due':
+      return addressLoanReminder(owed, tables, now);
     case 'correction':
       return addressCorrection(owed, tables, now);
     case 'alarm':
@@ -143,11 +145,11 @@ export function addressNotice(owed: PendingNotice, tables: NoticeTables, now: In
   }
 }
 
-function addressSession(
+export function addressSession(
   { subject, since, facts = {} }: PendingNotice,
-  { community }: NoticeTables,
+  { community }: Pick<NoticeTables, 'community'>,
   now: Instant,
-): AddressedNotice | undefined {
+): Required<Pick<AddressedNotice, 'facts' | 'concerns'>> | undefined {
   const { title = '', at = since, until = since } = facts;
   if (until <= now) return undefined;
   return {
@@ -267,19 +269,6 @@ function addressProposalNotice(
     persons,
     facts: { title: row.title, path: `/proposals/${row.key}${path}`, ...(when === null ? {} : { at: when }) },
   };
-}
-
-/**
- * The people who handle material for a party. For the community, these are its keepers. For a registered party, they
- * are the representatives who may make transfers. A member handles their own.
- */
-function materialHandlersOf(party: string, community: CommunityTables, now: Instant): readonly string[] {
-  if (readCommunity(community)?.community === party)
-    return [...community.role.scan({ role: 'keeper' })].map(({ person }) => person);
-  if (!community.party.get(party)) return [party];
-  return [...community.representative.scan({ party })]
-    .filter(({ scope, until }) => (scope as readonly string[]).includes('transfers') && until > now)
-    .map(({ person }) => person);
 }
 
 function addressOffer(

@@ -91,25 +91,25 @@ const calloutsCutShort = (subject: string, at: Instant, tables: CalloutTables): 
 interface Ended {
   readonly facts: Facts;
   readonly ends: readonly Callout[];
-  /** Set for an incident that is part of another. People get one message, about the whole. */
-  readonly isPart?: boolean;
 }
 
+/** An incident that is part of another has no ending of its own: there is one message, about the whole. */
 function describeClosedIncident({ subject, since }: PendingNotice, tables: CalloutTables): Ended | undefined {
   const incident = findIncident(tables, subject);
-  if (!incident) return undefined;
+  if (!incident || incident.partOf !== null) return undefined;
+  const parts = listIncidentParts(tables.incidents, incident);
   return {
     facts: {
       title: incident.location ?? '',
       alarm: incident.kind,
       path: `/incidents/${subject}`,
       ...(incident.state === 'false-alarm' && { isFalseAlarm: true }),
+      ...(parts.length > 0 && { parts: parts.map(({ key }) => key) }),
     },
-    ends: [incident, ...listIncidentParts(tables.incidents, incident)].flatMap((one) => [
+    ends: [incident, ...parts].flatMap((one) => [
       calloutOfIncident(one, tables),
       ...calloutsCutShort(one.key, since, tables),
     ]),
-    isPart: incident.partOf !== null,
   };
 }
 
@@ -130,10 +130,10 @@ function describeEnded(owed: PendingNotice, tables: CalloutTables): Ended | unde
 export function addressEnding(owed: PendingNotice, tables: CalloutTables, now: Instant): AddressedNotice | undefined {
   const ended = now > after(owed.since, ENDING_LIFETIME) ? undefined : describeEnded(owed, tables);
   if (!ended) return undefined;
-  const { facts, ends, isPart } = ended;
+  const { facts, ends } = ended;
   return {
     facts: { ...facts, at: owed.since },
     ends,
-    concerns: (person) => !isPart && person !== owed.facts?.['by'] && ends.some(({ concerns }) => concerns(person)),
+    concerns: (person) => person !== owed.facts?.['by'] && ends.some(({ concerns }) => concerns(person)),
   };
 }

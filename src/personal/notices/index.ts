@@ -7,6 +7,7 @@ export type * from './addressed-notice.ts';
 export * from './addressing.ts';
 export { addressAlarm, addressCallForHelp, addressEnding } from './callouts.ts';
 export * from './letters.ts';
+export { addressLoanReminder, remindOfExtendedLoan, remindOfLoan } from './loan-reminders.ts';
 export * from './mailboxes.ts';
 export * from './notice-mailer.ts';
 export * from './notice.ts';

@@ -1,6 +1,6 @@
 // Composes a notice's subject and text in the reader's language.
 import { describeVoteResult } from '#governance';
-import { formatDeadlineInWords, formatTimeInWords } from '#kernel';
+import { formatDeadlineInWords, formatTimeInWords, msOf, type Instant } from '#kernel';
 import type { Language } from '#messages';
 import type { Facts } from './addressed-notice.ts';
 import { letterWordsIn } from './letters.words.ts';
@@ -27,6 +27,10 @@ const NOTICES_WITH_START_TIME: readonly NoticeKind[] = [
   ...ENDINGS,
 ];
 
+/** The day that ends at `end`, with its weekday. */
+const formatLastDay = (end: Instant, timeZone: string, language: Language): string =>
+  new Date(msOf(end) - 1).toLocaleDateString(language, { timeZone, dateStyle: 'full' });
+
 export interface SiteInfo {
   /** An IANA time zone name. */
   readonly timeZone: string;
@@ -37,17 +41,22 @@ export interface SiteInfo {
 /** A notice's subject and text, without the links and footer that an email adds. */
 export function composeNoticeText(
   kind: NoticeKind,
-  { title, at, certificate, byHands, alarm, isFalseAlarm }: Facts,
+  { title, at, certificate, byHands, alarm, isFalseAlarm, isOverdue }: Facts,
   language: Language,
   timeZone: string,
   code = '',
 ): SubjectAndText {
   const phrases = letterWordsIn(language);
   const inWords = byHands || NOTICES_WITH_START_TIME.includes(kind) ? formatTimeInWords : formatDeadlineInWords;
-  const wording = byHands ? phrases.showOfHands : isFalseAlarm ? phrases.falseAlarm : phrases.of[kind];
+  const wording =
+    (byHands && phrases.showOfHands) ??
+    (isFalseAlarm && phrases.falseAlarm) ??
+    (isOverdue && phrases.overdueLoan) ??
+    phrases.of[kind];
   const [subject, text] = wording({
     title: toSubjectLine(title),
     at: at === undefined ? '' : `${inWords(at, timeZone, language)} (${timeZone})`,
+    day: kind === 'loan-due' && at !== undefined ? formatLastDay(at, timeZone, language) : '',
     result: certificate === undefined ? '' : describeVoteResult(language, certificate),
     code,
     alarm: [phrases.alarms[alarm ?? 'other'], title].filter(Boolean).join(' – '),

@@ -118,6 +118,10 @@ export const letterWordsIn = translatable('letters', {
       'An offer to you expires soon: {title}',
       'Some {title} was offered to you, or to a party you represent. The offer expires on {at}.',
     ),
+    'loan-due': pair<{ title: string; day: string }>(
+      'Due back soon: {title}',
+      'Please give back what you borrowed by {day}: {title}. If you need more time, ask whoever lent it to you.',
+    ),
     session: pair<{ title: string; at: string }>('Meeting: {title}', 'The meeting “{title}” will be held on {at}.'),
     'session-off': pair<{ title: string; at: string }>(
       'Meeting cancelled: {title}',
@@ -157,6 +161,11 @@ export const letterWordsIn = translatable('letters', {
   falseAlarm: pair<{ at: string; alarm: string }>(
     'False alarm: {alarm}',
     'The incident was closed as a false alarm on {at}. You do not need to come.',
+  ),
+  /** Replaces `loan-due` once the last day has passed. */
+  overdueLoan: pair<{ title: string; day: string }>(
+    'Overdue: {title}',
+    'What you borrowed was due back on {day}: {title}. Please give it back, or ask whoever lent it to you for more time. If it is back already, ask them to record that.',
   ),
   alarms: {
     hurt: 'Somebody is hurt',

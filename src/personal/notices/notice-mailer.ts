@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
 import { casesView } from '#history/cases';
 import { readCommunity, communityView, deriveContactCode, CONTACT_KEY, pickNoticeLanguage } from '#community';
-import { materialCustodyView } from '#custody';
+import { loansView, materialCustodyView } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { gatheringsView } from '#defence/gatherings';
 import { incidentsView } from '#defence/incidents';
@@ -76,6 +76,7 @@ const NEVER_OTHERWISE_DISCHARGED: readonly NoticeKind[] = [
   'session-off',
   'objection',
   'alarm',
+  'loan-due',
   ...ENDINGS,
 ];
 
@@ -172,6 +173,7 @@ export class NoticeMailer {
       community,
       governance,
       custody,
+      loans,
       delegations,
       disputes,
       cases,
@@ -184,6 +186,7 @@ export class NoticeMailer {
       views.read(communityView, at),
       views.read(protocolStatusView, at),
       views.read(materialCustodyView, at),
+      views.read(loansView, at),
       views.read(delegationsView, at),
       views.read(disputesView, at),
       views.read(casesView, at),
@@ -201,6 +204,7 @@ export class NoticeMailer {
         return name ? this.parts.secrets.open(name) : undefined;
       }),
       custody: custody.tables,
+      loans: loans.tables,
       delegations: delegations.tables,
       disputes: disputes.tables,
       cases: cases.tables,

@@ -18,6 +18,7 @@ import type { GatheringEvent } from '#defence/gatherings';
 import { INCIDENT_KINDS, type Alarm, type IncidentEvent } from '#defence/incidents';
 import { instantOf, msOf, type Instant } from '#kernel';
 import { process, type NewObligation } from '#runtime';
+import { remindOfExtendedLoan, remindOfLoan } from './loan-reminders.ts';
 import type { Ending, NoticeEvent, NoticeKind, PendingNotice } from './notice.ts';
 import { reminderNoticeKey, scheduleReminder } from './reminder-notice.ts';
 
@@ -61,10 +62,19 @@ export function scheduleAlarmNotice(
   event: Happened & { readonly position: number; readonly data: Alarm & { readonly passedOn?: true } },
 ): NewObligation {
   const { incident, kind, by, contacts, location = '', tappedAt = instantOf(event.time), passedOn } = event.data;
-  const facts = { title: location, alarm: kind, by, contacts: contacts.join(), at: tappedAt };
+  const facts = {
+    title: location,
+    alarm: kind,
+    by,
+    contacts: contacts.join(),
+    at: tappedAt,
+    ...(passedOn && { passedOn: 'yes' }),
+  };
   const key = noticeKey('alarm', passedOn ? `${incident}.${kind}.${event.position}` : `${incident}.${kind}`);
   return { ...scheduleNotice(event, 'alarm', incident, { facts }), key };
 }
+/** Whether the notice repeats an alarm because its incident got a place. */
+export const isPassedOn = ({ facts }: PendingNotice): boolean => facts?.['passedOn'] !== undefined;
 export const alarmNoticeKeys = ({ data: { incident } }: { readonly data: { readonly incident: string } }): string[] =>
   INCIDENT_KINDS.map((kind) => noticeKey('alarm', `${incident}.${kind}`));
 
@@ -80,6 +90,14 @@ export const scheduleEnding = (
   kind: Ending,
   subject: string,
 ): NewObligation => scheduleNotice(event, kind, subject, { facts: { by: event.actor } });
+
+export function scheduleSessionNotice(
+  event: Happened & Extract<SessionEvent, { type: 'SessionConvened' | 'SessionCalledOff' }>,
+  kind: 'emergency' | 'session' | 'session-off',
+): NewObligation {
+  const { session, by, title, beginsAt: at, endsAt: until } = event.data;
+  return scheduleNotice(event, kind, session, { facts: { title, at, until, by } });
+}
 
 const voteNoticeKeys = ({ data: { proposal } }: { readonly data: { readonly proposal: string } }): string[] => [
   noticeKey('vote-opens', proposal),
@@ -122,7 +140,7 @@ const sunsetNoticeKey = ({ data: { protocol } }: { readonly data: { readonly pro
   noticeKey('sunset', protocol);
 const offerNoticeKey = ({ data: { transfer } }: { readonly data: { readonly transfer: string } }): string =>
   noticeKey('offer-lapses', transfer);
-const sessionNoticeKeys = ({ data: { session } }: { readonly data: { readonly session: string } }): string[] => [
+export const sessionNoticeKeys = ({ data: { session } }: { readonly data: { readonly session: string } }): string[] => [
   noticeKey('emergency', session),
   noticeKey('session', session),
 ];
@@ -162,7 +180,7 @@ export const noticesProcess = process<
   | UndertakingsEvent
 >()({
   name: 'telling',
-  version: 10,
+  version: 11,
   opens: {
     ContactEntered: (event) =>
       scheduleNotice(event, 'confirmation', event.data.person, {
@@ -282,22 +300,16 @@ export const noticesProcess = process<
       event.data.expiresAt === undefined
         ? undefined
         : scheduleNotice(event, 'offer-lapses', event.data.transfer, {}, reminderTime(event, event.data.expiresAt, 1)),
+    OfferAccepted: remindOfLoan,
+    LoanExtended: remindOfExtendedLoan,
     CorrectionMade(event) {
       const { correction, material, told } = event.data;
       return told.length === 0
         ? undefined
         : scheduleNotice(event, 'correction', correction, { facts: { material, parties: told.join() } });
     },
-    SessionConvened(event) {
-      const { session, kind, title, beginsAt: at, endsAt: until } = event.data;
-      return scheduleNotice(event, kind === 'emergency' ? 'emergency' : 'session', session, {
-        facts: { title, at, until },
-      });
-    },
-    SessionCalledOff(event) {
-      const { session, title, beginsAt: at, endsAt: until } = event.data;
-      return scheduleNotice(event, 'session-off', session, { facts: { title, at, until } });
-    },
+    SessionConvened: (event) => scheduleSessionNotice(event, event.data.kind === 'emergency' ? 'emergency' : 'session'),
+    SessionCalledOff: (event) => scheduleSessionNotice(event, 'session-off'),
     IncidentOpened: scheduleAlarmNotice,
     AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleAlarmNotice(event)),
     CallForHelpOpened: scheduleCallForHelpNotice,

@@ -98,7 +98,7 @@ function recordDelivery(
 
 export const noticesView = view<ContactEvent | NoticeEvent | PersonErased>()({
   name: 'notices',
-  version: 2,
+  version: 3,
   tables,
   project: {
     ContactEntered: ({ data: { person, contact, address, until } }, rows) =>

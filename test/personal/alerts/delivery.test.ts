@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
 import { jwtVerify } from 'jose';
+import { USUAL_EMERGENCY } from '#community/charter/pages/suggested-rules.ts';
 import { createLogger } from '#engine/http/opening';
 import { SYSTEM_ACTOR } from '#kernel';
 import { Dispatcher } from '#personal/alerts/dispatch';
@@ -35,12 +36,13 @@ beforeAll(async () => {
   receivers = await openReceivers();
   // Whatever name an endpoint has, its connection leads to the receivers here, and nothing is looked up.
   restore = insteadOfConnecting(() => connect(receivers.port, '127.0.0.1'));
-  [chat, siren] = [receivers.webhook('chat'), receivers.webhook('siren', '&only=alarm')];
+  [chat, siren] = [receivers.webhook('chat'), receivers.webhook('siren', '&only=alarm&once=yes')];
   room = receivers.webhook('room', '&format=chat&only=call-for-help');
   log = receivers.webhook('log', '&endings=yes&only=call-for-help');
   [kims, zaras, maras] = [receivers.phone('kim'), receivers.phone('zara'), receivers.phone('mara')];
   town = await openTownWithYard({
     logger,
+    rules: { emergency: USUAL_EMERGENCY },
     argv: [
       '--webhooks',
       [chat, siren, room, log].map(({ option }) => option).join(' '),
@@ -163,6 +165,29 @@ describe('an alarm that gets its place afterwards', () => {
     await does(town.lee, `POST /incidents/${incident}/closure`, { cause: 'A loose hose' });
     for (const phone of [maras, kims])
       expect(titlesOn(phone)).toEqual(['Alarm: Leak – Cistern', 'All clear: Leak – Cistern']);
+  });
+
+  test('tells webhooks the place, but does not ring a siren that asked to ring once', async () => {
+    const site = await newPlace('Quarry');
+    const incident = await town.makes(town.mara, 'POST /incidents', { kind: 'break-in' });
+    await passes({});
+    await does(town.mara, `POST /incidents/${incident}/location`, { site });
+    expect(chat.verified()).toMatchObject([{ data: { id: incident } }, { data: { id: incident, location: 'Quarry' } }]);
+    expect(siren.ids()).toEqual(chat.ids().slice(0, 1));
+    // Something new at that place rings it again.
+    await raise(site, 'hurt');
+    await passes({});
+    expect(siren.ids()).toHaveLength(2);
+  });
+
+  test('and joins another incident ends once for a webhook, which learns the ids of the parts', async () => {
+    const site = await newPlace('Smithy');
+    const [whole, part] = [await raise(site), await town.makes(town.mara, 'POST /incidents', { kind: 'heat' })];
+    for (const subject of [whole, part]) await callForIce(subject);
+    await does(town.mara, `POST /incidents/${part}/location`, { site });
+    await later();
+    await does(town.lee, `POST /incidents/${whole}/closure`, { cause: 'A stuck fan' });
+    expect(log.verified()).toMatchObject([{ type: 'incident.closed', data: { id: whole, parts: [part] } }]);
   });
 
   test('and joins another incident sends no all-clear until both are closed, and then only one', async () => {
@@ -376,6 +401,39 @@ describe('an ending', () => {
     await dispatcher.stop();
     expect(written).toMatchObject([{ owed }, { deliveries: [], isLast: true }]);
     expect(kims.shown()).toEqual([]);
+  });
+});
+
+describe('a meeting', () => {
+  const meeting = { title: 'The flood', place: 'Hall' };
+
+  test('in an emergency alerts the phones of all other members and no webhook, and so does its cancellation', async () => {
+    const measure = { kind: 'mandate-rally', purpose: 'Sandbags', place: 'The dyke', until: town.in({ days: 9 }) };
+    const proposal = await town.makes(town.mara, 'POST /proposals', { title: 'Sandbags', prose: 'Now.', measure });
+    await town.does(town.mara, `POST /proposals/${proposal}/submission`);
+    await town.does(town.zara, `POST /proposals/${proposal}/admission`);
+    const times = { beginsAt: town.in({ hours: 7 }), endsAt: town.in({ hours: 9 }) };
+    const emergency = { ...meeting, ...times, kind: 'emergency', proposals: [proposal] };
+    const session = await town.makes(town.zara, 'POST /sessions', emergency);
+    await passes({});
+    // A phone that comes back on during the meeting still gets it.
+    expect(receivers.at('mara')[0]?.headers).toMatchObject({ urgency: 'high', ttl: String(9 * 3_600) });
+    await does(town.zara, `POST /sessions/${session}/cancellation`, { reason: 'The water is falling.' });
+    await does(town.mara, `POST /proposals/${proposal}/withdrawal`);
+    const path = `/sessions/${session}/agenda`;
+    for (const phone of [kims, maras])
+      expect(phone.shown()).toMatchObject([
+        { title: 'Emergency meeting: The flood', path, isUrgent: true },
+        { title: 'Meeting cancelled: The flood', replaces: [path] },
+      ]);
+    expect([zaras.shown(), chat.ids(), siren.ids(), log.ids()].flat()).toEqual([]);
+  });
+
+  test('of the ordinary kind alerts nobody, nor does its cancellation', async () => {
+    const session = await town.makes(town.zara, 'POST /sessions', { ...meeting, items: [{ words: 'Drains' }] });
+    await passes({});
+    await does(town.zara, `POST /sessions/${session}/cancellation`, { reason: 'Snow' });
+    expect([kims, maras].flatMap(titlesOn)).toEqual([]);
   });
 });
 

@@ -116,7 +116,7 @@ describe('the operator’s webhooks', () => {
   const secret = `whsec_${'ab+/'.repeat(8)}`;
   const read = (text: string) => readConfig([], { BIOLITHIC_WEBHOOKS: text }).webhooks;
 
-  const plain = { takesEndings: false, isChat: false };
+  const plain = { takesEndings: false, ringsOnce: false, isChat: false };
 
   test('each have a secret, and get every alert but endings unless told otherwise', () => {
     expect(read(`https://chat.example/a?b=c#secret=${secret}\n http://siren.lan/#only=alarm&secret=${secret}`)).toEqual(
@@ -141,13 +141,14 @@ describe('the operator’s webhooks', () => {
   test.each([
     ['https://chat.example/hidden#format=slack', 'takes format=chat, or no format='],
     [`https://chat.example/hidden#secret=${secret}&endings=no`, 'takes endings=yes, or no endings='],
+    [`https://chat.example/hidden#secret=${secret}&once=no`, 'takes once=yes, or no once='],
     ['chat.example/hidden', 'must be an http or https URL'],
     ['https://chat.example/hidden', 'needs #secret='],
     ['https://chat.example/hidden#secret=whsec_c2hvcnQ=', 'at least 24 bytes'],
     [`https://chat.example/hidden#secret=${secret}&only=alarms`, 'takes only= with some of alarm,'],
     [
       `https://chat.example/hidden#secret=${secret}&for=alarm`,
-      'takes only secret=, only=, endings=yes and format=chat',
+      'takes only secret=, only=, endings=yes, once=yes and format=chat',
     ],
     [`https://chat.example/hidden#secret=${secret} `.repeat(2), 'the same URL twice'],
   ])('stop the service from starting if invalid, without quoting the setting: %s', (text, reason) => {

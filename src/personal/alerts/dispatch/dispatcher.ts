@@ -2,37 +2,16 @@
 // a round, and then sends in the background. So a slow receiver delays neither the other receivers nor the next alarm.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readCommunity, communityView, pickNoticeLanguage } from '#community';
-import { callsView } from '#defence/calls-for-help';
-import { gatheringsView } from '#defence/gatherings';
-import { incidentsView } from '#defence/incidents';
-import { responseView } from '#defence/response';
-import { protocolStatusView } from '#governance';
 import { derivedId, instantOf, Rejection, SYSTEM_ACTOR, type Clock } from '#kernel';
-import {
-  noticesView,
-  addressAlarm,
-  addressCallForHelp,
-  addressEnding,
-  addressVote,
-  type AddressedNotice,
-} from '../../notices/index.ts';
-import {
-  runInSteps,
-  type CommandExecutor,
-  type ReaderOf,
-  type Secrets,
-  type Submission,
-  type Tables,
-  type View,
-  type Views,
-} from '#runtime';
+import { noticesView } from '../../notices/index.ts';
+import { runInSteps, type CommandExecutor, type Secrets, type Submission, type Views } from '#runtime';
 import type { RecordDeliveries, TakeAlertRound } from '../alert.commands.ts';
 import { roundDurationMs, alertExpiryOf, type AlertOwed, type Delivery, type Outcome } from '../alert.ts';
 import { alertsView } from '../alerts.view.ts';
+import { addressAlert, type ReadView } from './addressing.ts';
 import { buildPushMessage, buildWebhookPayload } from './messages.ts';
 import { RESPONSE_TIMEOUT_MS } from './http-post.ts';
 import { findWaitingReceivers, type Receiver } from './receivers.ts';
-import { addressRelinking } from './relinking.ts';
 import { PUSH_KEY, WebPush } from './web-push.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 import { sendWebhook } from './webhook.ts';
@@ -68,8 +47,6 @@ interface Round {
   readonly errands: readonly PendingSend[];
   readonly isObsolete?: true;
 }
-
-type ReadView = <T extends Tables>(view: View<T>) => Promise<ReaderOf<T>>;
 
 const toDelivery = (to: Receiver, outcome: Outcome): Delivery => ({
   receiver: to.receiver,
@@ -124,31 +101,12 @@ export class Dispatcher {
     await this.push.close();
   }
 
-  /** @returns undefined if the alert is no longer needed */
-  private async address(owed: AlertOwed, read: ReadView): Promise<AddressedNotice | undefined> {
-    const now = instantOf(this.parts.clock.now());
-    const community = await read(communityView);
-    if (owed.kind === 'relinking') return addressRelinking(owed, community);
-    if (owed.kind === 'vote-closes')
-      return addressVote(owed, { community, governance: await read(protocolStatusView) }, now);
-    const [incidents, responses, calls, gatherings] = await Promise.all([
-      read(incidentsView),
-      read(responseView),
-      read(callsView),
-      read(gatheringsView),
-    ]);
-    const tables = { community, incidents, responses, calls, gatherings };
-    if (owed.kind === 'alarm') return addressAlarm(owed, tables);
-    if (owed.kind === 'call-for-help') return addressCallForHelp(owed, tables, now);
-    return this.parts.clock.now() < alertExpiryOf(owed) ? addressEnding(owed, tables, now) : undefined;
-  }
-
   private async prepareRound(owed: AlertOwed): Promise<Round> {
     const { views, log, clock, site, webhooks } = this.parts;
     const { position } = log.head();
     const read: ReadView = async (view) => (await views.read(view, { asOf: position, waitFor: position })).tables;
     const [about, community, alerts, notices] = await Promise.all([
-      this.address(owed, read),
+      addressAlert(owed, read, instantOf(clock.now())),
       read(communityView),
       read(alertsView),
       read(noticesView),

@@ -8,17 +8,20 @@ import type { WebhookTarget } from '../webhook-option/index.ts';
 import { buildChatMessage } from './chat.ts';
 import type { PushMessage } from './web-push.ts';
 
-const isUrgent = ({ kind, facts }: AlertOwed): boolean => kind === 'alarm' || facts?.['occasion'] === 'incident';
+const isUrgent = ({ kind, facts }: AlertOwed): boolean =>
+  kind === 'alarm' || kind === 'emergency' || facts?.['occasion'] === 'incident';
 
 const DAY = 86_400_000;
 
 /**
  * The time, in ms, until which the push service should keep a message for an offline phone. Calls for help and vote
- * reminders are kept until their deadline, but for a day at most. Endings are kept for a day, to outlast what they end.
+ * reminders are kept until their deadline, and news of a session until its end, but for a day at most. Endings are kept
+ * for a day, to outlast what they end.
  */
-function pushExpiryOf(owed: AlertOwed, { at }: Facts, now: number): number {
-  if (isEnding(owed.kind)) return now + DAY;
-  return owed.kind === 'alarm' || at === undefined ? alertExpiryOf(owed) : Math.min(msOf(at), now + DAY);
+function pushExpiryOf(owed: AlertOwed, { at, isOverdue }: Facts, now: number): number {
+  if (isEnding(owed.kind) || isOverdue) return now + DAY;
+  const until = owed.facts?.['until'] ?? at;
+  return owed.kind === 'alarm' || until === undefined ? alertExpiryOf(owed) : Math.min(msOf(until), now + DAY);
 }
 
 export function buildPushMessage(
@@ -29,16 +32,16 @@ export function buildPushMessage(
   now: number,
 ): PushMessage {
   const [title, body] = composeNoticeText(owed.kind, facts, language, timeZone);
-  const replaces = ends?.map(({ path }) => path);
+  const replaces = owed.kind === 'session-off' ? [facts.path] : ends?.map(({ path }) => path);
   return {
     payload: { title, body, language, path: facts.path, tag: owed.alert, isUrgent: isUrgent(owed), replaces },
     // An ending must wake a sleeping phone too, although it need not stay on the screen.
-    isUrgent: isUrgent(owed) || isEnding(owed.kind),
+    isUrgent: isUrgent(owed) || replaces !== undefined,
     seconds: Math.max(0, Math.ceil((pushExpiryOf(owed, facts, now) - now) / 1000)),
   };
 }
 
-/** A relinking goes only to the person's own devices. */
+/** The other kinds go only to people's own devices. */
 const WEBHOOK_TYPES: Readonly<Partial<Record<AlertKind, string>>> = {
   alarm: 'alarm.raised',
   'call-for-help': 'call_for_help.opened',
@@ -48,10 +51,10 @@ const WEBHOOK_TYPES: Readonly<Partial<Record<AlertKind, string>>> = {
   'call-ended': 'call_for_help.ended',
 };
 
-function webhookDetailsOf(kind: AlertKind, { title, at, alarm, isFalseAlarm }: Facts): object {
+function webhookDetailsOf(kind: AlertKind, { title, at, alarm, isFalseAlarm, parts }: Facts): object {
   const incident = defined({ kind: alarm, location: title || undefined });
   if (kind === 'alarm') return { ...incident, raisedAt: at };
-  if (kind === 'incident-closed') return { ...incident, falseAlarm: isFalseAlarm === true };
+  if (kind === 'incident-closed') return { ...incident, falseAlarm: isFalseAlarm === true, ...defined({ parts }) };
   return isEnding(kind) ? { title } : { title, until: at };
 }
 

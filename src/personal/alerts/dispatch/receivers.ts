@@ -2,7 +2,7 @@
 // alert.
 import { hash } from 'node:crypto';
 import { msOf } from '#kernel';
-import { reminderSenderOf, type AddressedNotice } from '../../notices/index.ts';
+import { isPassedOn, reminderSenderOf, type AddressedNotice } from '../../notices/index.ts';
 import type { AlertOwed, Delivery } from '../alert.ts';
 import { pushDevicesOf } from '../alerts.queries.ts';
 import type { AlertTables, Device } from '../alerts.view.ts';
@@ -36,7 +36,8 @@ export function* findWaitingReceivers(
     const before = tables.delivery.get(`${alert}/${receiver}`);
     if (!before || before.cause === 'Unavailable') waiting.push({ receiver, wasTried: before !== undefined, ...to });
   };
-  const isWantedBy = ({ topics, takesEndings }: WebhookTarget): boolean =>
+  const isWantedBy = ({ topics, takesEndings, ringsOnce }: WebhookTarget): boolean =>
+    !(ringsOnce && isPassedOn(owed)) &&
     topics.some((topic) => (ends ? takesEndings && ends.some((ended) => ended.kind === topic) : topic === kind));
   // A reminder that somebody sends is only for those who have not voted, and a chat has other readers too.
   for (const webhook of reminderSenderOf(owed) === undefined ? webhooks : [])
@@ -48,8 +49,8 @@ export function* findWaitingReceivers(
     if (!concerns(person)) continue;
     const devices = pushDevicesOf(tables, person).filter(({ at }) => msOf(at) <= msOf(since));
     for (const device of devices) addIfWaiting(device.subscription, { person, device });
-    // Somebody who is being let back in is expected to have no device.
-    if (persons && devices.length === 0 && round === 1 && kind !== 'relinking') addIfWaiting(person, { person });
+    // Only for an alarm is it a failure to have no device, because somebody must then phone that person.
+    if (kind === 'alarm' && devices.length === 0 && round === 1) addIfWaiting(person, { person });
   }
   return waiting;
 }

@@ -17,6 +17,11 @@ const PATHS = {
   relinking: '/members',
 };
 
+function pathOf({ kind, subject }: Undelivered): string {
+  if (kind === 'loan-due') return '/loans';
+  return kind === 'emergency' || kind === 'session-off' ? `/sessions/${subject}/agenda` : `${PATHS[kind]}/${subject}`;
+}
+
 function describeMiss(visit: Visit, { person, webhook, cause, status, at }: Undelivered) {
   const { undelivered: words } = visit.words.alerts;
   const device = webhook === null ? words.device : words.webhook({ number: webhook });
@@ -43,11 +48,12 @@ export function UndeliveredAlertsPage({
         <b>{words.title}</b>
       </Headline>
       {[...Map.groupBy(rows, (row) => `${row.kind} ${row.subject}`).values()].map((missed) => {
-        const { kind, subject: id, title } = missed[0] as Undelivered;
+        const first = missed[0] as Undelivered;
+        const { kind, title } = first;
         return (
           <section>
             <h2>
-              <a href={visit.to(`${PATHS[kind]}/${id}`)}>{[words.kinds[kind], title].filter(Boolean).join(': ')}</a>
+              <a href={visit.to(pathOf(first))}>{[words.kinds[kind], title].filter(Boolean).join(': ')}</a>
             </h2>
             <UnreachedList visit={visit} misses={missed.map((row) => describeMiss(visit, row))} />
           </section>

@@ -13,10 +13,12 @@ export interface WebhookTarget {
   readonly topics: readonly Topic[];
   /** Off by default, because a siren rings at every request. */
   readonly takesEndings: boolean;
+  /** Whether to leave out an alarm that is repeated only because it got its place, which a siren cannot say. */
+  readonly ringsOnce: boolean;
   readonly isChat: boolean;
 }
 
-const SETTINGS = ['secret', 'only', 'endings', 'format'];
+const SETTINGS = ['secret', 'only', 'endings', 'once', 'format'];
 
 /** Standard Webhooks asks for at least 24 bytes. */
 const SECRET = /^whsec_(?:[A-Za-z0-9+/]{4}){8,}(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
@@ -30,13 +32,13 @@ function parseWebhook(text: string, number: number): WebhookTarget {
   // In base64, a plus sign is not a space.
   const settings = new URLSearchParams(url.hash.slice(1).replaceAll('+', '%2B'));
   if ([...settings.keys()].some((name) => !SETTINGS.includes(name)))
-    throw wrong('takes only secret=, only=, endings=yes and format=chat after the #');
+    throw wrong('takes only secret=, only=, endings=yes, once=yes and format=chat after the #');
   const isSet = (name: string, value: string): boolean => {
     if (settings.getAll(name).some((given) => given !== value))
       throw wrong(`takes ${name}=${value}, or no ${name}= at all`);
     return settings.has(name);
   };
-  const [takesEndings, isChat] = [isSet('endings', 'yes'), isSet('format', 'chat')];
+  const [takesEndings, ringsOnce, isChat] = [isSet('endings', 'yes'), isSet('once', 'yes'), isSet('format', 'chat')];
   const secret = settings.get('secret') ?? undefined;
   if (secret === undefined ? !isChat : !SECRET.test(secret))
     throw wrong(
@@ -45,7 +47,7 @@ function parseWebhook(text: string, number: number): WebhookTarget {
   const topics = settings.has('only') ? settings.getAll('only').join().split(',') : [...TOPICS];
   if (!topics.every(isTopic)) throw wrong(`takes only= with some of ${TOPICS.join(',')}`);
   url.hash = '';
-  return { number, url: url.href, secret, topics, takesEndings, isChat };
+  return { number, url: url.href, secret, topics, takesEndings, ringsOnce, isChat };
 }
 
 /** @throws Error that says what is wrong, without quoting any URL or secret */
