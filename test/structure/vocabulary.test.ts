@@ -18,8 +18,23 @@ const VOCABULARY = {
     resolution: /only a statement|as a statement/i,
     'random draw': /\bby lot\b/i,
   },
-  de: { Abschöpfversuch: /abgewiesene\w* Anfrage|\bSteine?\b/i, '„…“': /”/ },
-  pt: { reunião: /\bsess(ão|ões) de emergência|\bna sessão\b/i, 'tentativa de desvio': /pedidos? recusados?/i },
+  de: {
+    Abschöpfversuch: /abgewiesene\w* Anfrage|\bSteine?\b/i,
+    '„…“': /”/,
+    Protokoll: /Niederschrift/,
+    Lagerhalter: /\b(das|ins|vom|aus dem) Lager\b|^im Lager$/i,
+    Aufnahmeantrag: /bewerb/i,
+    Notbeschluss: /Eilentscheidung/,
+  },
+  pt: {
+    reunião: /\bsess(ão|ões) de emergência|\bna sessão\b/i,
+    'tentativa de desvio': /pedidos? recusados?/i,
+    // Alone, a "fuga" is an escape, an accepted complaint has only been received, and a "pilha" is a battery.
+    'fuga de líquido ou gás': /\bfuga\b(?! de líquido)/i,
+    procedente: /queixa.* foi aceite|aceit\w+ a queixa/i,
+    monte: /\bpilhas?\b/i,
+    contestar: /impugn/i,
+  },
 };
 
 /** Spreadsheet headings and generated titles are read by programs, so they never change. */
@@ -48,4 +63,12 @@ test.each(Object.entries(VOCABULARY))('no text in %s uses a word that another ha
     return Object.entries(words).flatMap(([word, replaced]) => (replaced.test(text) ? `${key}: say ${word}` : []));
   });
   expect(found).toEqual([]);
+});
+
+test('German says Protokoll only for the minutes of a meeting', () => {
+  const english = englishCatalogue();
+  const others = Object.entries(readCatalogue('de')).filter(
+    ([key, text]) => /protokoll/i.test(text) && !/\bminutes\b/i.test(english[key] ?? ''),
+  );
+  expect(others).toEqual([]);
 });

@@ -617,14 +617,14 @@ describe('a session’s papers', () => {
       .split('\n')
       .filter((line) => line !== '');
     expect(lines).toEqual([
-      '# Niederschrift: Frühling',
+      '# Protokoll: Frühling',
       'Sitzung von Mossgate, Main hall.',
       '- Eröffnet: T4 durch Noor. (Position 4)',
       '- Sie dauert noch an.',
       '## Anwesend',
       '1 Person war anwesend: Noor.',
       '## Tagesordnung',
-      'Es stand nichts darauf.',
+      'Es stand nichts auf der Tagesordnung.',
       '## Ergebnisse',
       '- Löffel: Noor \\*bringt\\* sie. (Position 6)',
       '## Behandelt',
