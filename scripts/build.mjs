@@ -114,11 +114,34 @@ function copyData(out) {
   }
 }
 
+const CONTAINER_QUERY = /^@container (?:\w+ )?\((min|max)-width: ([\d.]+)r?em\) (\{$.*?^\})/gms;
+
+/** About how much of the window's width the margins around a chart or a story take, in em. */
+const MARGINS = 7;
+
+/** Repeats each container query as a media query, for browsers that have none. */
+function addMediaQueries({ path }) {
+  const css = readFileSync(path, 'utf8');
+  if (css.replace(CONTAINER_QUERY, '').includes('@container'))
+    throw new Error(`${path}: a container query must be at the top level, and ask for one width in em.`);
+  const contents = css.replace(CONTAINER_QUERY, (query, bound, width, rules) => {
+    const media = `@media (${bound}-width: ${Number(width) + MARGINS}em) ${rules}`;
+    return `${query} @supports not (container-type: inline-size) { ${media} }`;
+  });
+  return { contents, loader: 'css' };
+}
+
+/** The build refuses or rewrites syntax that the oldest browsers lack. `structure/oldest-browsers` checks APIs and CSS. */
 const FOR_BROWSERS = {
   bundle: true,
   minify: true,
   format: 'esm',
-  target: ['es2022', 'safari16'],
+  target: require('../package.json').browserslist.map((browser) => browser.replace(' ', '')),
+  // Otherwise esbuild hides such a pattern in `new RegExp`, where it throws on the phone.
+  logOverride: { 'unsupported-regexp': 'error' },
+  // esbuild counts `\p{L}` as missing wherever the Unicode tables are not the latest.
+  supported: { 'regexp-unicode-property-escapes': true },
+  plugins: [{ name: 'container-queries', setup: ({ onLoad }) => onLoad({ filter: /\.css$/ }, addMediaQueries) }],
   external: ['*.woff2'],
   jsx: 'automatic',
   jsxImportSource: 'preact',
@@ -141,7 +164,9 @@ function bundleYard(out, language) {
 }
 
 async function bundleAssets(out) {
-  const scripts = readdirSync(join(src, 'web/browser')).filter((name) => /^[a-z-]+\.(island|worker)\.tsx?$/.test(name));
+  const scripts = readdirSync(join(src, 'web/browser')).filter((name) =>
+    /^[a-z\d-]+\.(island|worker)\.tsx?$/.test(name),
+  );
   const entries = [
     'web/assets/style.css',
     'web/reference/api-reference.css',
@@ -164,6 +189,7 @@ async function bundleAssets(out) {
   }
   copyFileSync(join(font, 'LICENSE'), join(out, 'font-licence.txt'));
   copyFileSync(join(dirname(require.resolve('qr')), 'LICENSE'), join(out, 'qr-reader-licence.txt'));
+  copyFileSync(join(root, 'node_modules/@hpke/dhkem-x25519/LICENSE'), join(out, 'x25519-licence.txt'));
   for (const name of globSync('*.{svg,webmanifest}', { cwd: join(src, 'web/assets') }))
     copyFileSync(join(src, 'web/assets', name), join(out, name));
 

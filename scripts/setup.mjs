@@ -17,7 +17,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The devDependencies that build.mjs uses. */
-const BUILD_TOOLS = ['@swc/core', 'esbuild', 'qr', '@fontsource-variable/atkinson-hyperlegible-next'];
+const BUILD_TOOLS = [
+  '@swc/core',
+  'esbuild',
+  'qr',
+  '@hpke/dhkem-x25519',
+  '@fontsource-variable/atkinson-hyperlegible-next',
+];
 const RUNTIME = 'node_modules/node/bin/node';
 /** npm passes its flags on to scripts. Those of `npm install --global` or `npm pack --dry-run` are not meant for this install. */
 const OUTER_FLAGS = /^npm_config_(global|location|dry_run)$/i;

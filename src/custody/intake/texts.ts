@@ -6,6 +6,7 @@ export const intake = {
   ...intakeEvents,
   title: 'Yard',
   back: 'Back to the yard',
+  alarm: 'Alarm',
   scale: 'The scale shows',
   howMuch: 'How much?',
   somebody: 'somebody',

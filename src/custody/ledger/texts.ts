@@ -110,6 +110,7 @@ export const ledger = {
     epcis: 'Download the whole history for other software (EPCIS 2.0)',
   },
   labels: {
+    print: 'Print',
     title: 'Print labels',
     how: 'Print this page at 100% on A4. A sheet has 21 labels of 63.5 × 38.1 mm. The newest lots come first.',
     none: 'There are no lots to label.',

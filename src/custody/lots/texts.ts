@@ -182,7 +182,7 @@ export const materials = {
   label: {
     title: 'Label',
     code: 'QR code that opens this page',
-    print: 'If you print this page, only the label is printed.',
+    print: 'Print the label',
   },
 
   changed: {

@@ -9,6 +9,6 @@ export const LOCALES = {
 
 export type Language = keyof typeof LOCALES;
 
-const isLanguage = (code: string): code is Language => Object.hasOwn(LOCALES, code);
+const isLanguage = (code: string): code is Language => Object.keys(LOCALES).includes(code);
 
 export const LANGUAGES: readonly Language[] = Object.keys(LOCALES).filter(isLanguage);

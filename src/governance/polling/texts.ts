@@ -233,7 +233,7 @@ const trustees = {
   until: message<{ deadline: string }>('If too few release their keys by {deadline}, the vote fails.'),
   released: 'Key released',
   needsScript:
-    'Keys are handled in your browser. That takes JavaScript, HTTPS and a recent browser. You can also use the command line: biolithic trustee.',
+    'Nothing is sent until your browser has checked the key. That takes JavaScript and HTTPS. Reload the page, or use the command line: biolithic trustee.',
   make: {
     title: 'Become a trustee',
     how: 'Your browser makes a key for this vote only. You keep it until the vote closes, and then release it so that the ballots can be counted.',

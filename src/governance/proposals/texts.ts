@@ -211,7 +211,7 @@ export const decisions = {
   rankHint: 'Give your favourite a 1. Options can share a number, and those without one come last.',
   statusQuo: 'Everything stays as it is',
   needsScript:
-    'This ballot is encrypted in your browser before it is sent. That takes scripts, HTTPS and a browser from the last two years. Without them, vote from the command line: biolithic ballot.',
+    'Nothing is sent until your browser has encrypted this ballot. That takes JavaScript and HTTPS. Reload the page, or vote from the command line: biolithic ballot.',
   fixed:
     'A ballot was cast from your old device. That ballot stands, and cannot be changed or withdrawn. If it was not you, tell a steward, and dispute the result if the charter allows it.',
   fixedReceipt: 'See your receipt',

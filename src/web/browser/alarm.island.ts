@@ -1,5 +1,5 @@
 // Makes the alarm buttons work on a bad connection. Shows advice at once, warns that the alarm is not sent yet, and
-// retries.
+// retries. If this script fails, the form is posted without it.
 import { cacheAlarmPage } from './alarm/copy.ts';
 import {
   deliverAlarm,
@@ -10,6 +10,7 @@ import {
   type UnsentAlarm,
 } from './alarm/unsent.ts';
 import { newIdempotencyKey } from './new-key.ts';
+import { watchButtons } from './send-form.ts';
 
 const RETRY_INTERVAL_MS = 5_000;
 /** An alarm whose request takes longer than this is shown as not sent. */
@@ -23,6 +24,8 @@ const site = /^\/alarm\/([0-9a-f-]{36})$/.exec(location.pathname)?.[1];
 
 let unsent = loadUnsentAlarms(reader);
 let isSending = false;
+
+const findUnsent = (kind: string) => unsent.find(({ body }) => body.kind === kind && body.site === site);
 
 function showSiteName(): void {
   const heading = document.querySelector<HTMLElement>('[data-unnamed]');
@@ -51,11 +54,10 @@ function showAdvice({ body }: UnsentAlarm): void {
 async function sendUnsentAlarms(): Promise<void> {
   const sending = unsent;
   const slow = setTimeout(() => showDeliveryState('waiting'), SLOW_REQUEST_MS);
-  const deliveries = await Promise.all(sending.map(deliverAlarm));
-  clearTimeout(slow);
+  const deliveries = await Promise.all(sending.map(deliverAlarm)).finally(() => clearTimeout(slow));
   const settled = sending.filter((_, index) => ['sent', 'refused'].includes(deliveries[index]?.state ?? ''));
   unsent = unsent.filter((alarm) => !settled.includes(alarm));
-  const outcome = deliveries.find(({ state }) => state !== 'sent') ?? deliveries.at(-1);
+  const outcome = deliveries.find(({ state }) => state !== 'sent') ?? deliveries[deliveries.length - 1];
   // If a later alarm is still being sent, let its result decide what the page shows.
   if (!outcome || (outcome.state === 'sent' && unsent.length > 0)) return;
   showDeliveryState(outcome.state);
@@ -65,27 +67,46 @@ async function sendUnsentAlarms(): Promise<void> {
 async function retryUnsentAlarms(): Promise<void> {
   if (isSending || unsent.length === 0) return;
   isSending = true;
-  await sendUnsentAlarms();
-  isSending = false;
+  await sendUnsentAlarms().finally(() => (isSending = false));
 }
 
-function onAlarmSubmit(event: SubmitEvent): void {
-  const kind = (event.submitter as HTMLButtonElement | null)?.value;
-  if (kind === undefined) return;
-  event.preventDefault();
-  const again = unsent.find(({ body }) => body.kind === kind && body.site === site);
+async function raiseAlarm(kind: string): Promise<void> {
+  const again = findUnsent(kind);
   const alarm = again ?? { key: newIdempotencyKey(), reader, body: { kind, site, tappedAt: new Date().toISOString() } };
   if (!again) unsent = [...unsent, alarm];
   storeAlarm(alarm);
   showAdvice(alarm);
   showDeliveryState('sending');
-  void sendUnsentAlarms();
+  await sendUnsentAlarms();
+}
+
+/** Sends the form as a browser without scripts would. The stored alarm goes, or the next page would send it again. */
+function postPlainly(form: HTMLFormElement, kind: string): void {
+  if (site !== undefined) form.action = `/alarm/${site}`;
+  form.append(Object.assign(document.createElement('input'), { type: 'hidden', name: 'kind', value: kind }));
+  form.submit();
+  const stored = findUnsent(kind);
+  if (stored) removeStoredAlarm(stored);
+  unsent = unsent.filter((alarm) => alarm !== stored);
+}
+
+function takeOverButtons(form: HTMLFormElement): void {
+  const lastPressed = watchButtons(form);
+  form.addEventListener('submit', (event) => {
+    const kind = lastPressed()?.value;
+    if (kind === undefined) return;
+    event.preventDefault();
+    raiseAlarm(kind).catch((error: unknown) => {
+      console.error('The alarm is sent as a plain form.', error);
+      postPlainly(form, kind);
+    });
+  });
 }
 
 const form = document.querySelector<HTMLFormElement>('form.tap');
 if (form) {
   showSiteName();
-  form.addEventListener('submit', onAlarmSubmit);
+  takeOverButtons(form);
   const [discard] = queryAll('[data-discard]');
   discard?.addEventListener('click', () => {
     // Ask first: the discard button appears where the alarm buttons were, so a double tap could hit it.
@@ -95,7 +116,7 @@ if (form) {
   });
   for (const event of ['online', 'visibilitychange']) addEventListener(event, () => void retryUnsentAlarms());
   setInterval(() => void retryUnsentAlarms(), RETRY_INTERVAL_MS);
-  const latest = unsent.at(-1);
+  const latest = unsent[unsent.length - 1];
   if (latest) {
     showAdvice(latest);
     showDeliveryState('sending');

@@ -1,5 +1,7 @@
 // Uploads an evidence file as soon as it is chosen. Submitting the form waits for the upload. If the upload failed, the
 // user is asked whether to submit without the file.
+import { watchButtons } from './send-form.ts';
+
 interface Settings {
   /** The upload URL. */
   readonly to: string;
@@ -36,8 +38,9 @@ function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void 
   const status = place.querySelector('p') as HTMLElement;
   const remove = place.querySelector('button') as HTMLButtonElement;
   let running: XMLHttpRequest | undefined;
-  /** The submit event that is postponed until the upload finishes. */
-  let held: SubmitEvent | undefined;
+  /** The button whose press is postponed until the upload finishes. */
+  let held: HTMLButtonElement | undefined;
+  const lastPressed = watchButtons(form);
   let hasFailed = false;
 
   function showStatus(text: string, isFailure = false): void {
@@ -72,7 +75,7 @@ function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void 
     running = held = undefined;
     hash.value = (response as { readonly hash: string }).hash;
     showStatus(words.added);
-    if (pressed) form.requestSubmit(pressed.submitter);
+    pressed?.click();
   }
 
   field.addEventListener('change', () => {
@@ -90,7 +93,7 @@ function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void 
 
   form.addEventListener('submit', (event) => {
     if (running) {
-      held = event;
+      held = lastPressed();
       showStatus(`${words.sending} ${words.waiting}`);
     } else if (!hasFailed || confirm(words.without)) return;
     event.preventDefault();
@@ -106,5 +109,3 @@ function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void 
 const attachment = document.querySelector<HTMLElement>('[data-attachment]');
 const around = attachment?.closest('form');
 if (attachment && around) enableAttachmentField(attachment, around);
-
-export {};

@@ -50,7 +50,6 @@ function toggleSealingError(isVisible: boolean): void {
 
 // Web Crypto is only available over HTTPS and on localhost.
 if (form && button && 'subtle' in crypto) {
-  button.disabled = false;
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     toggleSealingError(false);
@@ -59,4 +58,7 @@ if (form && button && 'subtle' in crypto) {
       .then((choice) => submitSealedChoice(form, choice))
       .catch(() => toggleSealingError(true));
   });
-} else toggleSealingError(true);
+  // Until here the button is disabled and the page says why, so a script that fails cannot let a readable choice out.
+  button.disabled = false;
+  toggleSealingError(false);
+}

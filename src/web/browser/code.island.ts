@@ -1,5 +1,7 @@
 // Copies a link's secret code from the URL fragment, which servers never see, into the form and hides the field.
 // The code stays in the URL, so that the page still works after a phone unloads and restores the tab.
+import { sendForm } from './send-form.ts';
+
 const { hash, pathname } = location;
 // A user who leaves to sign in comes back without the fragment, so the code is kept in session storage.
 const kept = sessionStorage.getItem(pathname);
@@ -14,8 +16,6 @@ const isRefused = document.getElementById('mend') !== null;
 if (form && field) {
   if (field.value === '' && isCode(code)) field.value = code;
   if (isCode(field.value)) (field.closest('.field') as HTMLElement).hidden = true;
-  if (isCode(field.value) && !isRefused && form.dataset['code'] === 'send') form.requestSubmit();
+  if (isCode(field.value) && !isRefused && form.dataset['code'] === 'send') sendForm(form);
 }
 document.querySelector('[data-leaves]')?.addEventListener('click', () => sessionStorage.setItem(pathname, code));
-
-export {};

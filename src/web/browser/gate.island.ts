@@ -1,4 +1,5 @@
 // Scans a label at a gate, and sends the form as if its code had been typed.
+import { sendForm } from './send-form.ts';
 import { toCameraFailure, scanQrCodes } from './yard/scanner.ts';
 
 const LABEL = /\/(?:lots|containers)\/([0-9a-f-]{36})/;
@@ -15,7 +16,7 @@ function enableScanButton(button: HTMLButtonElement, note: HTMLElement, field: H
     if (id === undefined) return void showNote('foreign');
     stopScanning();
     field.value = id;
-    field.form?.requestSubmit();
+    if (field.form) sendForm(field.form);
   }
   async function startScanning(): Promise<void> {
     // Remove the previous label's result, so that nobody mistakes it for the new one.

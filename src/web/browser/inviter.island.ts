@@ -5,7 +5,7 @@ const [unnamed, named, name] = ['[data-unnamed]', '[data-named]', '[data-inviter
 );
 
 if (unnamed && named && name && /^[\w-]{43}$/.test(code)) {
-  const invitation = location.pathname.split('/').at(-1) ?? '';
+  const invitation = location.pathname.split('/').pop() ?? '';
   const answer = await fetch(`/invitations/${invitation}/reading`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },

@@ -1,4 +1,6 @@
 // Polls a live page for changes every ten seconds, without holding a connection. New lines load when the reader taps.
+import { timeLimit } from './time-limit.ts';
+
 interface Report {
   readonly edition: string;
   readonly lines: { readonly rows: readonly { readonly key: string }[]; readonly next?: string };
@@ -21,7 +23,7 @@ function showChanges({ edition, lines }: Report): void {
   const isListed = ({ id }: Element): boolean => keys.includes(id);
   // Mark lines that the server no longer lists as gone. Skip those below the last line that is still listed: new lines
   // may just have pushed them onto the next page.
-  const compared = lines.next === undefined ? shown : shown.slice(0, shown.findLastIndex(isListed) + 1);
+  const compared = lines.next === undefined ? shown : shown.slice(0, shown.map(isListed).lastIndexOf(true) + 1);
   for (const line of compared) line.classList.toggle('gone', !isListed(line));
   if (edition === page?.dataset['edition']) return button.remove();
   const firstShown = keys.findIndex((key) => shown.some(({ id }) => id === key));
@@ -37,7 +39,7 @@ async function pollForChanges(): Promise<void> {
   const headers = { accept: 'application/json', ...(lastEtag !== null && { 'if-none-match': lastEtag }) };
   const request = { headers, credentials: 'omit', cache: 'no-store' } as const;
   try {
-    const response = await fetch(location.pathname, { ...request, signal: AbortSignal.timeout(POLL_INTERVAL_MS) });
+    const response = await fetch(location.pathname, { ...request, signal: timeLimit(POLL_INTERVAL_MS) });
     if (!response.ok) return;
     showChanges((await response.json()) as Report);
     lastEtag = response.headers.get('etag');
@@ -47,7 +49,7 @@ async function pollForChanges(): Promise<void> {
 }
 
 if (page) {
-  status.role = 'status';
+  status.setAttribute('role', 'status');
   page.append(status);
   button.className = 'btn fresh';
   button.addEventListener('click', () => {

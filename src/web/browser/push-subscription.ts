@@ -29,5 +29,5 @@ export async function renewSubscription(pushManager: PushManager): Promise<strin
   const { publicKey, signIn } = await ask<{ publicKey: string; signIn: string }>();
   const body = JSON.stringify({ ...(await subscribeWithKey(pushManager, publicKey)), signIn });
   const { events } = await ask<{ events: { data: { subscription: string } }[] }>({ method: 'PUT', body });
-  return events.at(-1)?.data.subscription ?? '';
+  return events.pop()?.data.subscription ?? '';
 }

@@ -3,7 +3,7 @@
 function followFragment(): void {
   const fragment = location.hash.slice(1);
   const target = document.getElementById(fragment);
-  const name = fragment.split('/').at(-1);
+  const name = fragment.split('/').pop();
   if (!target && name) return location.replace(`/docs/${name}`);
   for (let fold = target?.closest('details'); fold; fold = fold.parentElement?.closest('details')) fold.open = true;
   target?.scrollIntoView();

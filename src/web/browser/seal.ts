@@ -1,6 +1,7 @@
 // Encrypts a ballot in the browser, in the format of the API documentation. The key is discarded at once, so not even
 // the voter can prove how they voted.
 import { Aes256Gcm, CipherSuite, DhkemX25519HkdfSha256, HkdfSha256 } from '@hpke/core';
+import { loadX25519Fallback } from './x25519-fallback.ts';
 
 export interface Sealing {
   readonly length: number;
@@ -17,7 +18,11 @@ type Bytes = Uint8Array<ArrayBuffer>;
 
 const FORMAT_LABEL = 'biolithic sealed ballot 1';
 const KEY_BYTES = 32;
-const suite = new CipherSuite({ kem: new DhkemX25519HkdfSha256(), kdf: new HkdfSha256(), aead: new Aes256Gcm() });
+
+async function createSuite(): Promise<CipherSuite> {
+  const kem = (await loadX25519Fallback())?.kem ?? new DhkemX25519HkdfSha256();
+  return new CipherSuite({ kem, kdf: new HkdfSha256(), aead: new Aes256Gcm() });
+}
 
 const encodeUtf8 = (text: string): Bytes => new TextEncoder().encode(text) as Bytes;
 export const fromBase64Url = (text: string): Bytes =>
@@ -91,6 +96,7 @@ export async function sealWithContentKey(
     key,
     encodeUtf8(choice.padEnd(sealing.length)),
   );
+  const suite = await createSuite();
   const shares = await splitKey(contentKey, sealing);
   const parts = await Promise.all(
     sealing.trustees.map(async (trustee, place) => {

@@ -132,7 +132,7 @@ export function Document({
         {top}
         <Header visit={visit} {...tabs} />
         {community && <Tabs visit={visit} {...tabs} replay={replay} />}
-        <div class="frame">
+        <div class={strata ? 'frame with-core' : 'frame'}>
           {strata && <CoreAside visit={visit} strata={strata} marks={marks} />}
           <div class="page">
             {isPast && <PastBar visit={visit} marks={marks} replay={replay} />}

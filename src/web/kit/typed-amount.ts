@@ -5,7 +5,7 @@
  * ambiguous, so they are read in the way that the reader's language formats numbers.
  */
 export function parseAmount(typed: string, language: string): string | undefined {
-  const text = typed.trim().replace(/(?<=\d)[\s'’](?=\d{3}(?!\d))/g, '');
+  const text = typed.trim().replace(/(\d)[\s'’](?=\d{3}(?!\d))/g, '$1');
   const readings = [
     /^([1-9]\d{0,2}(?:,\d{3})+|\d*)(?:\.(\d{1,9}))?$/,
     /^([1-9]\d{0,2}(?:\.\d{3})+|\d*)(?:,(\d{1,9}))?$/,

@@ -1,5 +1,6 @@
 // A container's page: what is inside, what its holder can do with it, and its label.
 import type { LotRow } from '#custody';
+import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
@@ -95,7 +96,9 @@ function ContainerLabel({ visit: { words, community }, row, address }: Container
           {community?.name}
         </p>
       </div>
-      <p class="soft">{label.print}</p>
+      <div class="acts">
+        <PrintButton text={label.print} />
+      </div>
     </Section>
   );
 }

@@ -101,7 +101,9 @@ export class YardPages {
     const yard = await loadYard(visit);
     const { title } = visit.words.custody.intake;
     if (!yard) return this.pages.show(visit, { title, main: YardMembersOnlyNotice({ visit, title }) });
-    const script = visit.refused ? {} : { scripts: [`yard-${visit.say.language}`], refreshesItself: true };
+    const script = visit.refused
+      ? {}
+      : { scripts: [`yard-${visit.say.language}`, 'alarm-copy'], refreshesItself: true };
     const main = YardPage({ visit, yard, screen, refusal: await loadRuleRefusal(visit, visit.refused?.rejection) });
     return this.pages.show(visit, { title, main, manifest: 'yard', ...script });
   }

@@ -1,5 +1,6 @@
 import type { LotRow } from '#custody';
 import type { Page } from '#runtime';
+import { PrintButton } from '#web/kit/print-button.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { quantityOf } from '#kernel';
 import { stockListHref, parseLotFilters } from '../../lots/pages/stock.ts';
@@ -23,7 +24,8 @@ export function LabelsPage({
           <b>{labels.title}</b>
         </h1>
         <p class="quote">{page.rows.length === 0 ? labels.none : labels.how}</p>
-        <p class="foot">
+        <p class="acts">
+          {page.rows.length > 0 && <PrintButton text={labels.print} isMain />}
           <a href={stockListHref(visit, parseLotFilters(visit))}>{labels.choose}</a>
         </p>
       </div>

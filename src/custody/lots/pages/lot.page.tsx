@@ -1,6 +1,7 @@
 import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { BindingProtocol, StandingBarrier } from '#governance';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
+import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { describeClauseForLot } from '#web/kit/clause.ts';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
@@ -117,7 +118,9 @@ function LotLabel({ seen: { visit, tables, row, address } }: { readonly seen: Lo
           {community?.name}
         </p>
       </div>
-      <p class="soft">{materials.label.print}</p>
+      <div class="acts">
+        <PrintButton text={materials.label.print} />
+      </div>
     </Section>
   );
 }

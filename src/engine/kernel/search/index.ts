@@ -25,6 +25,8 @@ const FOLDABLE = new RegExp(`[${Object.keys(FOLDED).join('')}]`, 'g');
 /** Scripts that are written without spaces: each letter is a word. */
 const UNSPACED = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/gu;
 const WORD = /[\p{L}\p{N}]+/gu;
+/** What is left when a cut splits a surrogate pair. */
+const HALF_A_LETTER = /[\ud800-\udbff]$/;
 
 /** Splits a text into runs of letters and digits, in lower case and without accents. */
 export function wordsOf(text: string): string[] {
@@ -34,7 +36,7 @@ export function wordsOf(text: string): string[] {
     .toLowerCase()
     .replace(FOLDABLE, (letter) => FOLDED[letter] as string);
   const words = folded.replace(UNSPACED, ' $& ').match(WORD) ?? [];
-  return words.map((word) => (word.length > LONGEST ? word.slice(0, LONGEST).toWellFormed() : word));
+  return words.map((word) => (word.length > LONGEST ? word.slice(0, LONGEST).replace(HALF_A_LETTER, '\ufffd') : word));
 }
 
 const UMLAUT = /([aou])\u0308/gi;

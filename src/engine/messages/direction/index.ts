@@ -30,7 +30,7 @@ function pairMarks(line: string): { readonly paired: string; readonly isExposed:
   const open: { readonly at: number; readonly closer: string }[] = [];
   for (const [at, piece] of pieces.entries()) {
     if (!MARK.test(piece)) continue;
-    if (piece === open.at(-1)?.closer) open.pop();
+    if (piece === open[open.length - 1]?.closer) open.pop();
     else if (piece === POP_ISOLATE || piece === POP_EMBEDDING) pieces[at] = '';
     else open.push({ at, closer: piece >= '\u2066' ? POP_ISOLATE : POP_EMBEDDING });
   }

@@ -1,11 +1,12 @@
 import { describeMinutedEvent, tellersIn, type Entry, type Minutes, type SessionRow } from '#governance';
+import { PrintButton } from '#web/kit/print-button.tsx';
 import { compareNames } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { PrintedKeyAndCheckpoint, type KeyAndCheckpoint } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import type { Visit } from '#web/visit.ts';
-import { PaperFoot, PaperHead, PrintButton } from './paper.tsx';
+import { PaperFoot, PaperHead } from './paper.tsx';
 
 /** An item in the minutes: either from the agenda, or decided outside it. */
 export interface MinutesItem {
@@ -151,7 +152,7 @@ export function MinutesPage({ visit, seen: { row, minutes, agenda, besides, addr
       <Headline
         actions={
           <>
-            {minutes && <PrintButton visit={visit} />}
+            {minutes && <PrintButton text={visit.words.sessions.print} />}
             <a href={visit.to(`/sessions/${row.key}`)}>{sessions.seeAgenda}</a>
           </>
         }

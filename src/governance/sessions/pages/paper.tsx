@@ -12,10 +12,3 @@ export const PaperHead = ({ visit, what }: { readonly visit: Visit; readonly wha
 export const PaperFoot = ({ visit, address }: { readonly visit: Visit; readonly address: string }) => (
   <p class="on-paper source">{visit.words.sessions.source({ address, entry: visit.say.number(visit.position) })}</p>
 );
-
-/** Hidden until a script enables it. Without JavaScript, readers print from the browser's menu. */
-export const PrintButton = ({ visit }: { readonly visit: Visit }) => (
-  <button class="btn line" type="button" data-print hidden>
-    {visit.words.sessions.print}
-  </button>
-);

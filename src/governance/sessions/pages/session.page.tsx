@@ -6,6 +6,7 @@ import {
   type SessionRow,
 } from '#governance';
 import { after } from '#kernel';
+import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -18,7 +19,7 @@ import type { Visit } from '#web/visit.ts';
 import type { AgendaItemOnPage } from './agenda.ts';
 import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
 import { composeMeetingMessage, ShareSection } from '../../proposals/pages/share.tsx';
-import { PaperFoot, PaperHead, PrintButton } from './paper.tsx';
+import { PaperFoot, PaperHead } from './paper.tsx';
 
 interface SessionPageData {
   readonly row: SessionRow;
@@ -89,7 +90,7 @@ function SessionHeader({ visit, seen }: Props) {
             )}
             <More visit={visit}>
               {possible.revise && !visit.isPast && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
-              <PrintButton visit={visit} />
+              <PrintButton text={visit.words.sessions.print} />
             </More>
           </>
         }

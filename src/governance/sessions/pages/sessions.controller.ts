@@ -99,7 +99,7 @@ export class SessionPages {
     };
     return this.pages.show(visit, {
       title: row.title,
-      scripts: ['print', ...SHARE_SCRIPTS],
+      scripts: SHARE_SCRIPTS,
       marks: this.timelineMarksOf(visit, row),
       main: SessionPage({ visit, seen }),
     });
@@ -126,7 +126,6 @@ export class SessionPages {
     const seen = { row, minutes: found, ...dealt, seal, address: this.publicUrlOf(visit, `${row.key}/minutes`) };
     return this.pages.show(visit, {
       title: `${visit.words.sessions.minutes.title}: ${row.title}`,
-      scripts: ['print'],
       marks: this.timelineMarksOf(visit, row),
       main: MinutesPage({ visit, seen }),
     });

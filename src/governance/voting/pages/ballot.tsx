@@ -193,21 +193,14 @@ export function BallotForm({ visit, row, possible }: Props) {
         <legend>{hasVoted ? decisions.change : decisions.yourVote}</legend>
         <BallotFields visit={visit} row={row} chosen={refused?.typed.get('choice') ?? ballot?.choice} />
       </fieldset>
-      {sealing !== undefined && (
-        <>
-          <noscript>
-            <p>
-              <b>{decisions.needsScript}</b>
-            </p>
-          </noscript>
-          <p data-cannot hidden>
-            <b>{decisions.needsScript}</b>
-          </p>
-        </>
-      )}
       <button class="btn wide tall" disabled={sealing !== undefined}>
         {decisions.cast}
       </button>
+      {sealing !== undefined && (
+        <p data-cannot role="alert">
+          <b>{decisions.needsScript}</b>
+        </p>
+      )}
       <p>{decisions.seen[privacy]({ until: row.closesAt === null ? '' : visit.formatDeadline(row.closesAt) })}</p>
       {!hasVoted && row.delegation !== null && (
         <p>

@@ -19,7 +19,7 @@ function encodeRanking(places: Readonly<Record<string, string>>): string {
     if (place !== '') groups.set(Number(place), [...(groups.get(Number(place)) ?? []), option]);
   return (
     [...groups]
-      .toSorted(([a], [b]) => a - b)
+      .sort(([a], [b]) => a - b)
       .map(([, options]) => options.join('='))
       .join('>') || ABSTAIN
   );

@@ -1,5 +1,6 @@
 // Stores and delivers unsent alarms. Each alarm is stored first, then retried unchanged with the same idempotency key
 // until the server answers.
+import { timeLimit } from '../time-limit.ts';
 
 export interface UnsentAlarm {
   readonly key: string;
@@ -40,22 +41,27 @@ export const loadUnsentAlarms = (reader: string | undefined): UnsentAlarm[] =>
     .filter((alarm) => alarm.reader === reader)
     .sort((a, b) => a.body.tappedAt.localeCompare(b.body.tappedAt));
 
-async function postAlarm({ key, body }: UnsentAlarm): Promise<Delivery> {
-  const answer = await fetch('/incidents', {
-    method: 'POST',
-    headers: { accept: 'application/json', 'content-type': 'application/json', 'idempotency-key': key },
-    body: JSON.stringify(body),
-    signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
-  });
-  // This throws on a Wi-Fi hotspot's sign-in page, which is not JSON, so the alarm is retried.
-  const { events } = (await answer.json()) as { readonly events: readonly [{ data: { incident: string } }] };
-  if (answer.ok) return { state: 'sent', page: `/incidents/${events[0].data.incident}` };
+async function readDelivery(answer: Response): Promise<Delivery> {
+  // A Wi-Fi hotspot's sign-in page is not JSON, so the alarm is retried.
+  const body: { readonly events?: readonly { data: { incident: string } }[] } | undefined = await answer
+    .json()
+    .catch(() => undefined);
+  if (!body) return { state: 'waiting' };
+  const raised = body.events?.[0];
+  if (answer.ok && raised) return { state: 'sent', page: `/incidents/${raised.data.incident}` };
   if (answer.status === 401) return { state: 'signed-out' };
   return { state: FINAL_STATUSES.includes(answer.status) ? 'refused' : 'waiting' };
 }
 
+/** Only a request that gets no answer counts as waiting. A fault in this script rejects, because waiting will not mend it. */
 export async function deliverAlarm(alarm: UnsentAlarm): Promise<Delivery> {
-  const delivery = await postAlarm(alarm).catch((): Delivery => ({ state: 'waiting' }));
+  const request = new Request('/incidents', {
+    method: 'POST',
+    headers: { accept: 'application/json', 'content-type': 'application/json', 'idempotency-key': alarm.key },
+    body: JSON.stringify(alarm.body),
+    signal: timeLimit(REQUEST_TIMEOUT_MS),
+  });
+  const delivery = await fetch(request).then(readDelivery, (): Delivery => ({ state: 'waiting' }));
   if (delivery.state === 'sent' || delivery.state === 'refused') removeStoredAlarm(alarm);
   return delivery;
 }

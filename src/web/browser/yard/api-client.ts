@@ -1,5 +1,6 @@
 // The yard app's HTTP requests. Each throws unless the server gives a definite answer.
 import { YARD_DATA, type Entry, type Outcome, type Yard, type YardWords } from '#custody/intake/pages/screens';
+import { timeLimit } from '../time-limit.ts';
 
 const TIMEOUT_MS = 20_000;
 const PHOTO_TIMEOUT_MS = 180_000;
@@ -14,7 +15,7 @@ export async function fetchYard(): Promise<{
   readonly html: string;
   readonly headers: Headers;
 }> {
-  const answer = await fetch('/yard', { headers: { accept: 'text/html' }, signal: AbortSignal.timeout(TIMEOUT_MS) });
+  const answer = await fetch('/yard', { headers: { accept: 'text/html' }, signal: timeLimit(TIMEOUT_MS) });
   const html = await answer.text();
   // Check that the page is ours, and not a Wi-Fi hotspot's sign-in page.
   if (!answer.ok || !html.includes('data-position=')) throw new Error(`the yard did not answer: ${answer.status}`);
@@ -29,7 +30,7 @@ async function postOrStatus<T>(
   body: Blob | string,
   timeoutMs: number,
 ): Promise<T | number> {
-  const answer = await fetch(path, { method: 'POST', headers, body, signal: AbortSignal.timeout(timeoutMs) });
+  const answer = await fetch(path, { method: 'POST', headers, body, signal: timeLimit(timeoutMs) });
   if (FINAL.includes(answer.status)) return answer.status;
   if (!answer.ok) throw new Error(`${path} answered ${answer.status}`);
   return (await answer.json()) as T;

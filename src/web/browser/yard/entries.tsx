@@ -187,7 +187,7 @@ export function OutboxEntries(props: Props) {
         <ul class="yard-rows" aria-label={title} aria-live="polite">
           {entries
             .filter(belongs)
-            .toReversed()
+            .reverse()
             .map((entry) => (
               <EntryRow key={entry.order} {...props} entry={entry} />
             ))}

@@ -1,5 +1,7 @@
-// Starts the offline yard app. If the browser cannot store entries, the server-rendered page stays in use.
-import { render } from 'preact';
+// Starts the offline yard app. If the browser cannot store entries, or a screen fails, the
+// server-rendered page stays in use.
+import { render, type ComponentChildren } from 'preact';
+import { useErrorBoundary } from 'preact/hooks';
 import { YARD_DATA, type Fields, type Yard, type YardWords } from '#custody/intake/pages/screens';
 import { isolateRenderedTexts } from '../../kit/isolation.ts';
 import { workerAddress } from '../worker-address.ts';
@@ -21,16 +23,43 @@ function readTypedFields(root: Element): Fields {
   return typed['amount'] ? typed : {};
 }
 
+/** Marks an address at which the app has failed. The mark is gone on the next page, so the app gets another try. */
+const PLAIN = '#plain';
+
+function fallBackToPlainPage(error: unknown): void {
+  console.error('The yard goes on without its app.', error);
+  history.replaceState(null, '', PLAIN);
+  location.reload();
+}
+
+function PlainPageOnError({ children }: { readonly children: ComponentChildren }) {
+  const [error] = useErrorBoundary(fallBackToPlainPage);
+  return error ? null : <>{children}</>;
+}
+
+function showApp(root: Element, outbox: Outbox): void {
+  const [typed, focused] = [readTypedFields(root), document.activeElement?.id];
+  root.replaceChildren();
+  isolateRenderedTexts();
+  render(
+    <PlainPageOnError>
+      <App outbox={outbox} typed={typed} />
+    </PlainPageOnError>,
+    root,
+  );
+  if (focused) document.getElementById(focused)?.focus();
+}
+
 export async function startYardApp(words: YardWords): Promise<void> {
   const [root, json] = [document.querySelector('.yard'), document.getElementById(YARD_DATA)?.textContent];
   if (!root || !json) return;
   const outbox = new Outbox(await EntryStore.open(), JSON.parse(json) as Yard, words);
   await outbox.load();
-  const [typed, focused] = [readTypedFields(root), document.activeElement?.id];
-  root.replaceChildren();
-  isolateRenderedTexts();
-  render(<App outbox={outbox} typed={typed} />, root);
-  if (focused) document.getElementById(focused)?.focus();
+  try {
+    if (location.hash !== PLAIN) showApp(root, outbox);
+  } catch (error) {
+    return fallBackToPlainPage(error);
+  }
 
   const sync = () => void outbox.sync();
   for (const event of ['online', 'offline', 'visibilitychange']) addEventListener(event, sync);

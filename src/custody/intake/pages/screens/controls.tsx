@@ -181,10 +181,18 @@ export const AmountInput = ({ form, label, children }: Omit<Control, 'name'>) =>
   </div>
 );
 
+/** On a phone, the yard's bar takes the place of the header and its link to the alarm. */
+export const AlarmLink = ({ say }: { readonly say: YardFormats }) => (
+  <a class="yard-alarm" href="/alarm">
+    {say.words.alarm}
+  </a>
+);
+
 export const YardScreenHeading = ({ say, title }: { readonly say: YardFormats; readonly title: string }) => (
   <div class="yard-bar">
     <h1 tabindex={-1}>{title}</h1>
     <a href="/yard">{say.words.back}</a>
+    <AlarmLink say={say} />
   </div>
 );
 

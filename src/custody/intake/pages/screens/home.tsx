@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { WaitingList } from '#custody/lots/pages/waiting.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { AlarmLink } from './controls.tsx';
 import { LotList, type Listing } from './lots.tsx';
 
 /**
@@ -53,6 +54,7 @@ export function YardHomeScreen({
           {title}: {yard.keeper.name}
         </b>
         <span role="status">{offlineSince !== undefined && words.noNetwork({ time: say.time(offlineSince) })}</span>
+        <AlarmLink say={say} />
       </div>
       <h1 class="yard-say" tabindex={-1}>
         {lead} <b>{point}</b>
