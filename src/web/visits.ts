@@ -3,6 +3,7 @@ import { Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@
 import type { FastifyRequest } from 'fastify';
 import { communityView, PUBLIC, SELF } from '#community';
 import {
+  BROWSER_ISSUER,
   callerOf,
   EvidenceLimit,
   LogReader,
@@ -25,7 +26,7 @@ import { Visit, type VisitFacts } from './visit.ts';
 function viewerOfRequest(request: FastifyRequest): { readonly viewer: Viewer; readonly signIn?: string | undefined } {
   try {
     const { viewer, identity } = callerOf(request);
-    return { viewer, signIn: identity?.issuer === 'browser' ? identity.subject : undefined };
+    return { viewer, signIn: identity?.issuer === BROWSER_ISSUER ? identity.subject : undefined };
   } catch {
     return { viewer: PUBLIC };
   }

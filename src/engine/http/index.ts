@@ -60,7 +60,7 @@ export { runInSteps } from '#runtime';
 export { readAssetBytes, assetPath } from './responses/assets.ts';
 export { Acting, NOBODY } from './commands/acting.ts';
 export { Command } from './commands/command.ts';
-export { BrowserSessions } from './auth/browser-sessions.ts';
+export { BrowserSessions, type SignedInBrowser } from './auth/browser-sessions.ts';
 export { cookieHeader, readCookie } from './auth/cookies.ts';
 export { CALENDAR, renderCalendar, type CalendarEntry } from './responses/calendar.ts';
 export { Commands } from './commands/commands.ts';
@@ -103,7 +103,7 @@ export { formToBody, OPENED_OVER, applyFormToRequest, submittedFieldsOf } from '
 export { asksForPage, FormRoute, PageRoute } from './requests/representation.ts';
 export { Listing, Paging, PathId, Reading, parseReading } from './requests/reading.ts';
 export { parsePeriod, PeriodQuery } from './requests/period.ts';
-export { callerOf, Viewing, type Identity } from './auth/caller.ts';
+export { BROWSER_ISSUER, callerOf, Viewing, type Identity } from './auth/caller.ts';
 export { CallerStanding, LogDisclosures, Renewals } from './auth/standing.ts';
 export { momentOf } from './requests/moment.ts';
 export { FEED_EVENT } from './feed/events.controller.ts';

@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { isSameCode, isUuid, msOf, SIGN_IN_KEY, computeSignedCode, type Clock } from '#kernel';
 import type { Secrets } from '#runtime';
-import type { Identity } from './caller.ts';
+import { BROWSER_ISSUER, type Identity } from './caller.ts';
 import { cookieHeader, readCookie } from './cookies.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 import type { CallerStanding } from './standing.ts';
@@ -87,7 +87,7 @@ export class BrowserSessions {
     if (!device) return undefined;
     const [now, from, expiresAt] = [this.clock.now(), msOf(device.renewedAt ?? device.since), msOf(device.expiresAt)];
     const identity: Identity = {
-      issuer: 'browser',
+      issuer: BROWSER_ISSUER,
       subject: signIn,
       id: device.identity,
       person,

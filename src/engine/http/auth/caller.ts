@@ -5,6 +5,9 @@ import { isUuid, type AccessKeyKind, type Viewer } from '#kernel';
 import { edgeRejections } from '../problems/rejections.ts';
 import type { CallerStanding } from './standing.ts';
 
+/** The issuer of an identity that comes from a sign-in cookie. Its subject is the sign-in's id. */
+export const BROWSER_ISSUER = 'browser';
+
 /** The contents of a verified token. Roles never come from the token. */
 export interface Identity {
   readonly issuer: string;

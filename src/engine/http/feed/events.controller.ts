@@ -7,7 +7,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { maySee, msOf, type Viewer } from '#kernel';
 import { runtimeRejections } from '#runtime';
 import { Public } from '../auth/access.ts';
-import { callerOf, type Caller } from '../auth/caller.ts';
+import { BROWSER_ISSUER, callerOf, type Caller } from '../auth/caller.ts';
 import { Answers, Describes, Rejects, Resumes } from '../openapi/describe.ts';
 import { Feed } from './feed.ts';
 import { FeedReader, type FeedAccess } from './feed-reader.ts';
@@ -214,8 +214,14 @@ export class EventsController {
       .send(text);
   }
 
+  /** False once the token or sign-in has expired or was ended, or its person was erased or given another identity. */
   private isStillValid({ identity }: Caller): boolean {
-    return identity === undefined || (identity.expiresAt > this.clock.now() && !this.standing.isEndedToken(identity));
+    if (identity === undefined) return true;
+    const { person, issuer, subject, expiresAt } = identity;
+    if (expiresAt <= this.clock.now() || this.standing.personBehind(identity) !== person) return false;
+    return issuer === BROWSER_ISSUER
+      ? this.standing.devicesOf(person).some(({ signIn }) => signIn === subject)
+      : !this.standing.isEndedToken(identity);
   }
 
   /**

@@ -23,7 +23,7 @@ export interface FeedReaderOptions {
    * roles expires.
    */
   readonly sight: () => FeedAccess;
-  /** Whether the reader's token is still valid. */
+  /** Whether the reader's token or sign-in is still valid. */
   readonly isEntitled: () => boolean;
   readonly onEnd: () => void;
 }
@@ -65,9 +65,7 @@ export class FeedReader {
 
   /** Keeps the connection alive, and sends the current position even if the reader could see none of the events. */
   heartbeat(): void {
-    if (this.state === 'ended') return;
-    if (!this.options.isEntitled()) return this.end('token expired');
-    if (this.state === 'blocked') return;
+    if (this.state === 'ended' || this.endUnlessEntitled() || this.state === 'blocked') return;
     this.write(this.told === this.cursor ? ': \n\n' : `: \nid: ${this.cursor}\n\n`);
     this.told = this.cursor;
   }
@@ -84,6 +82,17 @@ export class FeedReader {
     this.options.onEnd();
   }
 
+  /** Returns true if it has ended the stream. */
+  private endUnlessEntitled(): boolean {
+    try {
+      if (this.options.isEntitled()) return false;
+      this.end('token expired');
+    } catch {
+      this.end('log unavailable');
+    }
+    return true;
+  }
+
   private refreshAccess(): void {
     this.standingSeen = this.feed.standingChanges;
     this.sight = this.options.sight();
@@ -98,7 +107,7 @@ export class FeedReader {
   private sendNextBatch(): void {
     if (this.state !== 'scheduled') return;
     this.state = 'idle';
-    if (!this.options.isEntitled()) return this.end('token expired');
+    if (this.endUnlessEntitled()) return;
     let batch: FeedBatch;
     try {
       if (this.standingSeen !== this.feed.standingChanges || this.sight.isOver()) this.refreshAccess();
