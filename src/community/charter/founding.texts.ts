@@ -6,7 +6,7 @@ export const founding = {
   few: message<{ count: number }>('<spelled>{count}</spelled>'),
   nothing: 'There is no community here yet',
   whoBegins: 'Whoever started this service has a link to set one up. It is in the terminal where the service runs.',
-  another: 'This command prints another link:',
+  another: 'Whoever runs the service can print another link with this command:',
   eachStart: 'Each start of the service prints another link.',
   start: 'Start a community',
   yours: 'You set it up, but you do not own it. Everybody has one vote.',

@@ -57,9 +57,13 @@ export class Standing implements CallerStanding {
     return this.load(person, personStream(id)).tokensEndedAt;
   }
 
-  private describeWhyIdentityEnded({ id }: Identity): string {
-    const of = this.claimOf(id) ?? id;
-    return this.load(person, personStream(of)).isErased ? 'the person was erased' : 'replaced by another identity';
+  /** Whether the person that this identity signed in as was erased. */
+  wasErased({ id }: Pick<Identity, 'id'>): boolean {
+    return this.load(person, personStream(this.claimOf(id) ?? id)).isErased === true;
+  }
+
+  private describeWhyIdentityEnded(identity: Identity): string {
+    return this.wasErased(identity) ? 'the person was erased' : 'replaced by another identity';
   }
 
   /** The person that an identity now signs in as. Undefined if it was replaced or erased. */

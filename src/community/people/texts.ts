@@ -19,7 +19,21 @@ export const signIn = {
   lostAll: message<{ time: string }>(
     'Otherwise ask a steward to let you back in. That takes a second person, and a wait of {time}. If you are the only steward, ask whoever runs the service for a sign-in link.',
   ),
+  noSteward:
+    'No steward is signed in any more, so nobody can let you back in. Ask whoever runs the service for a sign-in link. This command prints one:',
+  yourName: 'your name',
   notAMember: 'Not a member yet? Then you need an invitation.',
+  /** Why this browser has no access. */
+  why: {
+    waiting: 'This device is waiting to be let back in.',
+    claimEnded: 'The request to let this device back in was stopped, or has expired. Ask a steward for a new link.',
+    erased: 'This device was signed out, because your name was erased and your membership ended.',
+    replaced:
+      'This device was signed out, because it was reported lost and you were let back in on another one. If that was not you, tell a steward at once.',
+    ended: 'This device was signed out from another device, or was not used for a long time.',
+    expired: 'This device was signed out, because it was not used for a long time.',
+  },
+  seeWait: 'See what happens next',
   broken: 'This link is not complete',
   another: 'Open it again from the original message, or ask for a new one.',
   getAnother: 'Get a new link',

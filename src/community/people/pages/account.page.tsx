@@ -5,7 +5,8 @@ import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 import { issuerSignInPath } from './account.ts';
-import { SignInByEmailForm, OtherWaysToSignIn } from './sign-in.page.tsx';
+import { SignInByEmailForm, OtherWaysToSignIn, SignedOutNotice } from './sign-in.page.tsx';
+import type { WhySignedOut } from './why-signed-out.ts';
 
 interface AccountProps {
   readonly visit: Visit;
@@ -19,7 +20,8 @@ export function AccountSignInPage({
   issuer,
   to,
   isPosted,
-}: AccountProps & { readonly to: string; readonly isPosted: boolean }) {
+  signedOut,
+}: AccountProps & { readonly to: string; readonly isPosted: boolean; readonly signedOut: WhySignedOut | undefined }) {
   const { signIn } = visit.words;
   const { account } = signIn;
   return (
@@ -27,6 +29,7 @@ export function AccountSignInPage({
       <Headline detail={visit.community ? account.how({ issuer }) : account.beforeFounding}>
         <b>{signIn.title}</b>
       </Headline>
+      <SignedOutNotice visit={visit} signedOut={signedOut} />
       <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
       <p>
         <ButtonLink wide href={issuerSignInPath(to)}>

@@ -4,6 +4,7 @@ import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
 import { communityView, readSignInPath, SELF, type SignInEvent, type SignInLink } from '#community';
 import { SignInByLink, SignOut } from '../sign-in.commands.ts';
+import { Standing } from '../standing.service.ts';
 import {
   Acting,
   BrowserSessions,
@@ -23,12 +24,14 @@ import {
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { NoCommunityPage } from '../../charter/pages/founding/founding.page.tsx';
 import { returnToQuery, safeRedirectPath } from './account.ts';
 import { AccountSignInPage, SignedOutPage, UnknownAccountPage } from './account.page.tsx';
 import { SignInMailer } from './sign-in-mailer.ts';
 import { describeDevice } from './device.ts';
 import { AskForLink } from './sign-in.commands.ts';
 import { SignInByLinkPage, SignInOptionsPage } from './sign-in.page.tsx';
+import { isAnyStewardSignedIn, whySignedOut, type WhySignedOut } from './why-signed-out.ts';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
@@ -62,29 +65,52 @@ export class SignInPages {
     private readonly limits: HourlyLimits,
     private readonly post: Post,
     private readonly pendingSignIns: PendingSignIns,
+    private readonly standing: Standing,
     @Optional() @Inject(OpenIdIssuer) private readonly issuer?: OpenIdIssuer,
   ) {}
 
   @Page('sign-in')
   async howTo(@Visiting() visit: Visit, @Req() request?: FastifyRequest): Promise<Html> {
+    const title = visit.words.frame.signIn;
+    // Before the founding, only the founder's link signs anybody in.
+    if (!visit.community && !this.issuer)
+      return this.pages.show(visit, { title, main: NoCommunityPage({ visit, isByAccount: false }) });
+    const signedOut = whySignedOut(visit, request && this.browsers.readVerifiedCookie(request), this.standing);
     const [isAsked, isPosted] = [visit.query['asked'] !== undefined, this.post.means !== 'file'];
     const main =
       this.issuer && !isAsked
-        ? await this.renderAccountSignIn(visit, this.issuer, isPosted)
-        : SignInOptionsPage({ visit, isAsked, isPosted });
-    const page = this.pages.show(visit, { title: visit.words.frame.signIn, main });
+        ? await this.renderAccountSignIn(visit, this.issuer, isPosted, signedOut)
+        : SignInOptionsPage({
+            visit,
+            isAsked,
+            isPosted,
+            signedOut,
+            hasSteward: isAnyStewardSignedIn(visit, this.standing),
+          });
+    const page = this.pages.show(visit, { title, main });
     const { to = '/' } = visit.query;
     if (!request || this.issuer || returnToQuery(to) === '') return page;
     // A link from another device cannot know which page this browser wanted, so the browser remembers it.
     return page.withCookie(await this.pendingSignIns.toCookieHeader(request, { to }));
   }
 
-  private async renderAccountSignIn(visit: Visit, of: OpenIdIssuer, isPosted: boolean): Promise<VNode> {
+  private async renderAccountSignIn(
+    visit: Visit,
+    of: OpenIdIssuer,
+    isPosted: boolean,
+    signedOut: WhySignedOut | undefined,
+  ): Promise<VNode> {
     const { query, community } = visit;
     const issuer = of.name;
     if (query['out'] !== undefined) return SignedOutPage({ visit, issuer, url: await of.signOutUrl() });
     if (query['unknown'] !== undefined && community) return UnknownAccountPage({ visit, issuer });
-    return AccountSignInPage({ visit, issuer, to: community ? safeRedirectPath(query['to']) : '/founding', isPosted });
+    return AccountSignInPage({
+      visit,
+      issuer,
+      to: community ? safeRedirectPath(query['to']) : '/founding',
+      isPosted,
+      signedOut,
+    });
   }
 
   /**
@@ -114,7 +140,7 @@ export class SignInPages {
       title: visit.words.frame.signIn,
       alone: true,
       scripts: ['code'],
-      main: SignInByLinkPage({ visit, link: readSignInLink(visit) }),
+      main: SignInByLinkPage({ visit, link: readSignInLink(visit), isByAccount: this.issuer !== undefined }),
     });
   }
 

@@ -1,10 +1,13 @@
+import type { ComponentChildren } from 'preact';
 import type { SignInLink } from '#community';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm, Field } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
+import { AnotherFoundingLink } from '../../charter/pages/founding/founding.page.tsx';
 import { returnToQuery, safeRedirectPath } from './account.ts';
 import { describeRecoveryWait } from './recovery-wait.ts';
+import type { WhySignedOut } from './why-signed-out.ts';
 
 interface HowProps {
   readonly visit: Visit;
@@ -12,6 +15,22 @@ interface HowProps {
   readonly isAsked: boolean;
   /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
+  readonly signedOut: WhySignedOut | undefined;
+  readonly hasSteward: boolean;
+}
+
+export function SignedOutNotice({ visit, signedOut }: Pick<HowProps, 'visit' | 'signedOut'>) {
+  if (!signedOut) return null;
+  const { signIn, standing } = visit.words;
+  const claimed = signedOut.why === 'waiting' ? signedOut.claimed : undefined;
+  return (
+    <p class="meanwhile">
+      <b>{signIn.why[signedOut.why]}</b>{' '}
+      {claimed?.effectiveAt &&
+        `${standing.relinking.back.recognised({ when: visit.formatDayAndTime(claimed.effectiveAt) }).join(' ')} `}
+      {claimed && <a href={`/return/${claimed.person}`}>{signIn.seeWait}</a>}
+    </p>
+  );
 }
 
 /** The form that requests a sign-in link by email. */
@@ -30,7 +49,7 @@ export function SignInByEmailForm({ visit }: { readonly visit: Visit }) {
 
 interface WaysProps {
   readonly visit: Visit;
-  readonly ways: readonly string[];
+  readonly ways: readonly ComponentChildren[];
 }
 
 function WaysToSignIn({ visit, ways }: WaysProps) {
@@ -54,16 +73,24 @@ export const OtherWaysToSignIn = (props: WaysProps) => (
   </>
 );
 
-export function SignInOptionsPage({ visit, isAsked, isPosted }: HowProps) {
+export function SignInOptionsPage({ visit, isAsked, isPosted, signedOut, hasSteward }: HowProps) {
   const { signIn } = visit.words;
   const isReturned = visit.refused !== undefined;
-  const ways = [signIn.otherDevice, signIn.lostAll({ time: describeRecoveryWait(visit) }), signIn.notAMember];
+  const lostAll = hasSteward ? (
+    signIn.lostAll({ time: describeRecoveryWait(visit) })
+  ) : (
+    <>
+      {signIn.noSteward} <code>biolithic sign-in "{signIn.yourName}"</code>
+    </>
+  );
+  const ways = [signIn.otherDevice, lostAll, signIn.notAMember];
   if (!isPosted)
     return (
       <div class="slim">
         <Headline>
           <b>{signIn.title}</b>
         </Headline>
+        <SignedOutNotice visit={visit} signedOut={signedOut} />
         <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
         <WaysToSignIn visit={visit} ways={ways} />
         <p class="soft apart">{signIn.noPost}</p>
@@ -74,7 +101,7 @@ export function SignInOptionsPage({ visit, isAsked, isPosted }: HowProps) {
       <Headline detail={isAsked ? signIn.look : signIn.how}>
         <b>{isAsked ? signIn.asked : signIn.title}</b>
       </Headline>
-      {isAsked && <p>{signIn.nothingCame}</p>}
+      {isAsked ? <p>{signIn.nothingCame}</p> : <SignedOutNotice visit={visit} signedOut={signedOut} />}
       <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
       {(!isAsked || isReturned) && <SignInByEmailForm visit={visit} />}
       <OtherWaysToSignIn visit={visit} ways={ways} />
@@ -82,11 +109,18 @@ export function SignInOptionsPage({ visit, isAsked, isPosted }: HowProps) {
   );
 }
 
+interface LinkProps {
+  readonly visit: Visit;
+  readonly link: SignInLink | undefined;
+  /** Whether people sign in through an external identity provider. */
+  readonly isByAccount: boolean;
+}
+
 /**
  * The page that a sign-in link opens. The link's code is in the URL fragment, which browsers never send to a server. A
  * script copies it into the form. Without JavaScript, the reader must copy it by hand.
  */
-export function SignInByLinkPage({ visit, link }: { readonly visit: Visit; readonly link: SignInLink | undefined }) {
+export function SignInByLinkPage({ visit, link, isByAccount }: LinkProps) {
   const { signIn } = visit.words;
   if (!link)
     return (
@@ -108,7 +142,8 @@ export function SignInByLinkPage({ visit, link }: { readonly visit: Visit; reado
         {signIn.into} <b>{visit.community?.name ?? 'Biolithic'}</b>
       </Headline>
       <ErrorSummary visit={visit} labels={{ code: signIn.code }} />
-      {isOver && (
+      {isOver && !visit.community && <AnotherFoundingLink visit={visit} isByAccount={isByAccount} />}
+      {isOver && visit.community && (
         <p>
           <ButtonLink variant="secondary" href={`/sign-in${returnToQuery(visit.query['to'])}`}>
             {signIn.getAnother}

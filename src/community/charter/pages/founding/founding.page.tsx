@@ -17,21 +17,30 @@ import { PublicityChoice } from './publicity.tsx';
 
 const FOUNDERS = 3;
 
-/** @param isByAccount whether people sign in through an external identity provider */
-export function NoCommunityPage({ visit, isByAccount }: { readonly visit: Visit; readonly isByAccount: boolean }) {
+interface UnfoundedProps {
+  readonly visit: Visit;
+  /** Whether people sign in through an external identity provider. */
+  readonly isByAccount: boolean;
+}
+
+export function AnotherFoundingLink({ visit, isByAccount }: UnfoundedProps) {
+  const { founding } = visit.words;
+  if (isByAccount) return <p>{founding.eachStart}</p>;
+  return (
+    <p>
+      {founding.another} <code>biolithic sign-in --first-founder</code>
+    </p>
+  );
+}
+
+export function NoCommunityPage({ visit, isByAccount }: UnfoundedProps) {
   const { founding } = visit.words;
   return (
     <>
       <Headline detail={founding.whoBegins}>
         <b>{founding.nothing}</b>
       </Headline>
-      {isByAccount ? (
-        <p class="soft">{founding.eachStart}</p>
-      ) : (
-        <p class="soft">
-          {founding.another} <code>biolithic sign-in --first-founder</code>
-        </p>
-      )}
+      <AnotherFoundingLink visit={visit} isByAccount={isByAccount} />
     </>
   );
 }

@@ -1,0 +1,39 @@
+// Works out why a browser that was signed in, or asked to be, has no access.
+import { findRelinkingClaimedBy, type RelinkingShown } from '#community';
+import type { SignedInBrowser } from '#http';
+import type { Visit } from '#web/visit.ts';
+import { listActiveStewards } from '../relinking.queries.ts';
+import type { Standing } from '../standing.service.ts';
+import { isRelinkingPending } from './pending-claim.ts';
+
+export type WhySignedOut =
+  | { readonly why: 'waiting'; readonly claimed: RelinkingShown }
+  | { readonly why: 'claimEnded' | 'erased' | 'replaced' | 'ended' | 'expired' };
+
+/** @param browser the sign-in that the browser's cookie names */
+export function whySignedOut(
+  { viewer, people, now }: Visit,
+  browser: SignedInBrowser | undefined,
+  standing: Standing,
+): WhySignedOut | undefined {
+  if (!browser || viewer.linked) return undefined;
+  if (viewer.person !== undefined) {
+    if (standing.claimOf(viewer.person) === undefined) return undefined;
+    const claimed = findRelinkingClaimedBy(people, viewer.person);
+    const isWaiting =
+      claimed && isRelinkingPending(claimed, now) && (claimed.identity ?? viewer.person) === viewer.person;
+    return isWaiting ? { why: 'waiting', claimed } : { why: 'claimEnded' };
+  }
+  if (standing.wasErased({ id: browser.person })) return { why: 'erased' };
+  const device = standing.devicesOf(browser.person).find(({ signIn }) => signIn === browser.signIn);
+  if (!device) return { why: 'ended' };
+  return { why: standing.personBehind({ id: device.identity }) === undefined ? 'replaced' : 'expired' };
+}
+
+/** Without a signed-in steward, nobody can start a recovery. */
+export const isAnyStewardSignedIn = ({ people, now }: Visit, standing: Standing): boolean =>
+  listActiveStewards(people).some((steward) =>
+    standing
+      .devicesOf(steward)
+      .some(({ identity, expiresAt }) => expiresAt > now && standing.personBehind({ id: identity }) === steward),
+  );
