@@ -30,6 +30,7 @@ import {
   movementsRegistry,
   namesRegistry,
   runsRegistry,
+  salesRegistry,
   ticketsRegistry,
   trustRegistry,
 } from '#custody';
@@ -126,6 +127,7 @@ export const features: readonly Registered[] = [
   myPageRegistry,
   accessKeysRegistry,
   loansRegistry,
+  salesRegistry,
 ];
 
 export const catalogue = new EventCatalogue(features.flatMap((feature) => feature.events ?? []));

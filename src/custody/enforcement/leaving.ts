@@ -50,7 +50,7 @@ const NIL = '00000000-0000-0000-0000-000000000000';
 export const ANY_OUTSIDER = NIL;
 
 /** An outsider with no exemption, no quota and no history. */
-const STRANGER: Holder = {
+export const STRANGER: Holder = {
   kind: 'external',
   id: ANY_OUTSIDER,
   party: {
@@ -152,7 +152,7 @@ function checkLotMayLeave(lot: HeldLot, namedRecipient: string | undefined, load
  * A loader that reads each fold from the log only once, however many lots are checked. It can load nothing but folds,
  * which is all that these checks need.
  */
-function createCachingLoader(log: WholeLog): Load {
+export function createCachingLoader(log: WholeLog): Load {
   const states = new Map<string, unknown>();
   const load: WholeLog['fold'] = <E extends Event, S>(fold: Fold<E, S>, stream: string) => {
     const key = `${fold.name} ${stream}`;
@@ -162,11 +162,13 @@ function createCachingLoader(log: WholeLog): Load {
   return load as Load;
 }
 
+export const dryRunAct = (now: Instant): Act => ({ actor: SYSTEM_ACTOR, now, commandId: NIL, newId: () => NIL });
+
 export const mayLeaveInquiry: Inquiry<LeavingQuery, readonly LotLeaving[]> = {
   name: 'may-leave',
   answer(log, { lots, to, now }) {
     const load = createCachingLoader(log);
-    const act: Act = { actor: SYSTEM_ACTOR, now, commandId: NIL, newId: () => NIL };
+    const act = dryRunAct(now);
     return lots.flatMap((id) => {
       const lot = load(lotFold, lotStream(id));
       return lot.status === 'held' ? [checkLotMayLeave(lot, to, load, act)] : [];

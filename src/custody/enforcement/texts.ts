@@ -11,6 +11,7 @@ export const refused = {
     'barrier-response': 'It is blocked for now',
     reporting: 'A report is missing',
   },
+  foreseen: 'This will be refused, and recorded as a blocked offer.',
   barrier: 'A barrier keeps it here',
   rule: message<{ title: string }>('Protocol: {title}'),
   decided: message<{ day: string }>('Decided by vote on {day}.'),

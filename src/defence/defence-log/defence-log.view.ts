@@ -41,6 +41,7 @@ const tables = {
   deniedOffer: temporal({ ...refusalColumns, from: 'text', intendedReceiver: 'text', request: 'text?' }, [
     ['from'],
     ['lot'],
+    ['intendedReceiver'],
   ]),
   /** Uploaded evidence files, keyed by the file's hash. */
   evidence: temporal({ size: 'integer', mediaType: 'text', by: 'text', filedAt: 'instant' }),
@@ -116,7 +117,7 @@ type DefenceEvent = AttemptEvent | CharterEvent | EvidenceEvent | IncidentEvent 
 
 export const defenceLogView = view<DefenceEvent>()({
   name: 'defence-log',
-  version: 8,
+  version: 9,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => setTimeZone(rows, data.timeZone),

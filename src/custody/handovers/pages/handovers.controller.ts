@@ -13,7 +13,7 @@ import {
 } from '#custody';
 import { defenceLogView, findEvidence } from '#defence/defence-log';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
-import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
+import { Acting, Command, ForLinkedPersons, Inquiries, notFound, SeeOther, type Html } from '#http';
 import { renderHandoverCases } from '#history/cases/pages/on-subject.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -22,6 +22,7 @@ import type { Visit } from '#web/visit.ts';
 import { loadLotActions } from '../../lots/pages/acts.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { renderForeseenRefusal } from '../../sales/pages/foreseen-refusal.tsx';
 import { ArrivalPage } from './arrival.page.tsx';
 import { RequestMaterialPage } from './asking.page.tsx';
 import {
@@ -56,6 +57,7 @@ export class HandoverPages {
     private readonly forms: Forms,
     private readonly pages: Pages,
     private readonly adding: InlineRegistration,
+    private readonly inquiries: Inquiries,
   ) {}
 
   @Page('transfers')
@@ -81,7 +83,14 @@ export class HandoverPages {
     const request = requestById(seen.tables, viewer, refused?.typed.get('request') ?? query['request'] ?? '');
     return this.pages.show(visit, {
       title: words.materials.offer.title,
-      main: OfferPage({ ...seen, row, acts, request }),
+      scripts: ['handover'],
+      main: OfferPage({
+        ...seen,
+        row,
+        acts,
+        request,
+        foreseen: await renderForeseenRefusal(visit, row, this.inquiries),
+      }),
     });
   }
 

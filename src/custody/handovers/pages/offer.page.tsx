@@ -1,4 +1,5 @@
 // The page for offering all or part of a lot, also in answer to a request.
+import type { ComponentChildren } from 'preact';
 import { transferById, type CustodyTables, type LotRow, type RequestRow } from '#custody';
 import { commandIdOfRequest, derivedId, quantityOf } from '#kernel';
 import { ErrorSummary } from '#web/kit/form.tsx';
@@ -18,6 +19,7 @@ interface OfferPageProps {
   readonly acts: LotActionData | undefined;
   readonly request: RequestRow | undefined;
   readonly refusal: RefusalExplained | undefined;
+  readonly foreseen: ComponentChildren;
 }
 
 /**
@@ -38,7 +40,7 @@ function describeEarlierOffer(visit: Visit, tables: CustodyTables): string | und
   );
 }
 
-export function OfferPage({ visit, tables, row, acts, request, refusal }: OfferPageProps) {
+export function OfferPage({ visit, tables, row, acts, request, refusal, foreseen }: OfferPageProps) {
   const {
     materials,
     custody: {
@@ -73,6 +75,7 @@ export function OfferPage({ visit, tables, row, acts, request, refusal }: OfferP
             visit={visit}
             row={row}
             acts={acts}
+            foreseen={foreseen}
             {...(request && suggestNextLoad({ visit, tables, request }, row))}
           />
         )}

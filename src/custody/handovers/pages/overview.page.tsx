@@ -5,23 +5,17 @@ import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem, Badge } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
-import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { partiesReaderActsFor } from '../../lots/pages/handled-parties.ts';
-import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
+import { describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { mayRequestMaterial } from './ask-link.tsx';
+import { BlockedOffers } from './blocked-offers.tsx';
 import type { HandoversOverview } from './overview.ts';
-
-/** For example, `From all of us to Harbour Roofing, 3 May`. */
-const describeRoute = (visit: Visit, from: string, to: string, at: string): string =>
-  visit.words.custody.handovers.overview.route({
-    giver: partyAsObject(visit, from),
-    receiver: partyAsObject(visit, to),
-    day: visit.say.day(at),
-  });
+import { describeRoute } from './route.ts';
 
 /** A buyer who already holds the lot gets it from its owner. */
 const giverOf = ({ from, to, owner }: TransferRow): string => (from === to ? owner : from);
@@ -57,36 +51,6 @@ function OpenOffers({ visit, tables, tasks, open }: HandoversOverview) {
         ))}
       </List>
       <Pager visit={visit} next={open.next} param="open" anchor="open" label={words.olderOffers} />
-    </Section>
-  );
-}
-
-function BlockedOffers({ visit, tables, blocked }: HandoversOverview) {
-  const { overview: words } = visit.words.custody.handovers;
-  return blocked.length === 0 ? null : (
-    <Section title={words.blocked}>
-      <p class="soft">{words.blockedWhy}</p>
-      <List>
-        {blocked.map((row) => (
-          <ListItem
-            href={visit.to(`/denied-offers/${row.key}`)}
-            title={describeMaterialAmount(visit, tables, row)}
-            detail={
-              <>
-                {describeRoute(visit, row.from, row.intendedReceiver, row.at)}
-                {row.causes.map(({ title, to }) => (
-                  <div>
-                    <Phrase of={words.blockedBy({ title, link: linkTo(visit.to(to)) })} />
-                  </div>
-                ))}
-              </>
-            }
-          />
-        ))}
-      </List>
-      <p>
-        <a href={visit.to('/denied-offers')}>{words.allBlocked}</a>
-      </p>
     </Section>
   );
 }

@@ -8,10 +8,7 @@ import {
   type TransferRow,
   type TransferState,
 } from '#custody';
-import { decidingRulesOf, defenceLogView, listDeniedOffers } from '#defence/defence-log';
-import { protocolStatusView } from '#governance';
 import type { Page } from '#runtime';
-import { findRuleLink } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import { containerOfferTasks, offersOfUnpackedLots } from '../../containers/pages/offers.ts';
 import { paginate } from '../../ledger/pages/links.tsx';
@@ -19,12 +16,12 @@ import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
 import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
 import { describeRequestedMaterial } from '../../lots/pages/requests.ts';
 import type { TaskLine } from '../../lots/pages/waiting.tsx';
-import { handoverTasks } from './stock-parts.ts';
+import { loadBlockedOffers } from './blocked-offers.tsx';
+import { handoverTasks } from './stock-parts.tsx';
 
 /** The most offers, and the most requests, that wait for one of the reader's parties. */
 const MOST_TASKS = 20;
 const OPEN_PER_PAGE = 5;
-const LATEST_BLOCKED = 3;
 const SETTLED_PER_PAGE = 12;
 /** The most transfers to read for each side and state of an outsider's party. The spreadsheet has them all. */
 const MOST_OWN = 100;
@@ -94,15 +91,6 @@ function listOpenOffers(visit: Visit, tables: CustodyTables): Page<TransferRow> 
   }
   const all = listOwnTransfers(visit, tables, ['offered']);
   return { ...paginate({ query: { cursor: after } }, all, OPEN_PER_PAGE), count: all.length };
-}
-
-async function loadBlockedOffers(visit: Visit) {
-  if (!visit.viewer.member) return [];
-  const [defence, governance] = [await visit.read(defenceLogView), await visit.read(protocolStatusView)];
-  return listDeniedOffers(defence, visit.viewer, { limit: LATEST_BLOCKED }).rows.map((row) => ({
-    ...row,
-    causes: decidingRulesOf(row).flatMap((id) => findRuleLink(governance, id) ?? []),
-  }));
 }
 
 export async function loadHandoversOverview(visit: Visit) {

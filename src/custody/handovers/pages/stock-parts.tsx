@@ -6,6 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { materialInSentence, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
+import { BlockedOffers, loadBlockedOffers } from './blocked-offers.tsx';
 import { renderEndedOffers } from './ended.page.tsx';
 import { differenceInWords, breakDownLoad } from './load.tsx';
 
@@ -58,6 +59,13 @@ export const handoverTasks = async (visit: Visit): Promise<Task[]> => [
 ];
 
 export const handoversParts: StockParts = {
-  onLot: (visit, lot, tables) => ({ section: renderEndedOffers(visit, lot, tables) }),
+  onLot: async (visit, lot, tables) => ({
+    section: (
+      <>
+        {renderEndedOffers(visit, lot, tables)}
+        <BlockedOffers visit={visit} tables={tables} blocked={await loadBlockedOffers(visit, lot.key)} />
+      </>
+    ),
+  }),
   tasks: handoverTasks,
 };

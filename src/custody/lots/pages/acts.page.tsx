@@ -148,7 +148,14 @@ export function LoadAmountField({
   return <AmountField {...field} name="amount" hint={hint} unit={held.unit} />;
 }
 
-export function OfferLotForm({ visit, row, acts, request, wanted }: Props & Partial<NextLoad>) {
+export function OfferLotForm({
+  visit,
+  row,
+  acts,
+  request,
+  wanted,
+  foreseen,
+}: Props & Partial<NextLoad> & { readonly foreseen: ComponentChildren }) {
   const { say } = visit;
   const words = visit.words.materials.offer;
   const load = visit.words.custody.handovers.offer;
@@ -168,6 +175,7 @@ export function OfferLotForm({ visit, row, acts, request, wanted }: Props & Part
         ) : (
           <RecipientField visit={visit} recipients={recipients} />
         )}
+        {foreseen}
         <input type="hidden" name="unit" value={held.unit} />
         <LoadAmountField
           visit={visit}

@@ -9,7 +9,7 @@ import { salesParts } from '../../sales/pages/stock-parts.tsx';
 import { loansParts } from '../../loans/pages/stock-parts.tsx';
 import { intakeParts } from '../../intake/pages/stock-parts.ts';
 import { correctionsParts } from '../../corrections/pages/stock-parts.ts';
-import { handoversParts } from '../../handovers/pages/stock-parts.ts';
+import { handoversParts } from '../../handovers/pages/stock-parts.tsx';
 import { heapsParts } from '../../heaps/pages/stock-parts.ts';
 import { countsParts } from '../../counts/pages/stock-parts.ts';
 import { containersParts } from '../../containers/pages/stock-parts.ts';

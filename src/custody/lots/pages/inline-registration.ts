@@ -14,6 +14,7 @@ import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { wordsIn } from '#web/words';
+import { partyCommandId } from './refused-buyers.ts';
 import { FilledMaterial, toRegisterMaterialCommand } from './intake.form.ts';
 import { isSameName, materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts';
 import { privateBuyersPartyId, privateBuyersCommandId } from '../../sales/pages/sale-options.ts';
@@ -72,6 +73,9 @@ export function requireName(property: string, name: string | undefined): string 
   });
 }
 
+export const findPartyNamed = (visit: Visit, kind: 'external' | 'facility', name: string): Named | undefined =>
+  listActiveParties(visit, kind).find((one) => isSameName(one.name, name));
+
 /**
  * Registers a material, place or party that somebody names in another form, and returns its id or code. An existing one
  * with the same name is reused, so a rejected form can safely be resubmitted.
@@ -121,9 +125,9 @@ export class InlineRegistration {
     }
     if (to !== NEW_OPTION && to !== NEW_FACILITY) return to;
     const [kind, name] = [to === NEW_OPTION ? 'external' : 'facility', requireName('newParty', newParty)] as const;
-    const known = listActiveParties(visit, kind).find((one) => isSameName(one.name, name));
+    const known = findPartyNamed(visit, kind, name);
     const command = Object.assign(new RegisterParty(), { kind, name });
-    return known?.id ?? this.runInOwnName(command, acting, derivedId(acting.commandId, 'party'));
+    return known?.id ?? this.runInOwnName(command, acting, partyCommandId(acting.commandId));
   }
 
   /** Runs the command in the actor's own name, even if the form acts on behalf of a party. */

@@ -3,6 +3,7 @@ import { isActiveParty } from '#community';
 import { areManyMembers, searchMembers } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
+import { loadRefusedBuyerTest } from './refused-buyers.ts';
 
 interface Recipient {
   readonly id: string;
@@ -37,8 +38,9 @@ export async function listRecipients(
   } = visit;
   const sortedWithoutCustodian = (some: readonly Recipient[]): Recipient[] =>
     sortByName(some.filter(({ id }) => id !== custodian));
+  const isRefusedBuyer = await loadRefusedBuyerTest(visit);
   const parties = [...people.party.scan()]
-    .filter(isActiveParty)
+    .filter((party) => isActiveParty(party) && !isRefusedBuyer(party.key))
     .map(({ key, name, kind }) => ({ id: key, name, kind }));
   const allowedPartiesOfKind = (kind: string): Recipient[] =>
     sortedWithoutCustodian(parties.filter((one) => one.kind === kind && !closed.has(one.id)));

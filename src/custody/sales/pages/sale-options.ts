@@ -29,7 +29,7 @@ export interface Buyers {
 }
 
 /** Returns undefined if the reader cannot sell the lot to anybody. */
-export function listBuyers(visit: Visit, lot: LotRow): Buyers | undefined {
+export function listBuyers(visit: Visit, lot: LotRow, isLeftOut?: (party: string) => boolean): Buyers | undefined {
   const { owner, custodian } = lot;
   if (!isLotAvailable(visit, lot) || !viewerActsFor(visit, owner, 'transfers')) return undefined;
   const holds = viewerActsFor(visit, custodian, 'transfers');
@@ -41,7 +41,7 @@ export function listBuyers(visit: Visit, lot: LotRow): Buyers | undefined {
     return holder.length > 0 ? { listed: holder, isOpenToAll: false } : undefined;
   const shared = privateBuyersPartyId(visit);
   const outside = [...listActiveParties(visit, 'external'), ...listActiveParties(visit, 'carrier')].filter(
-    ({ id }) => id !== custodian && (holds || hasNoAccount(visit, id)),
+    ({ id }) => id !== custodian && !isLeftOut?.(id) && (holds || hasNoAccount(visit, id)),
   );
   const first = visit.people.party.get(shared)
     ? outside.filter(({ id }) => id === shared)

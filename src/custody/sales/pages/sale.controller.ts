@@ -7,7 +7,16 @@ import { lotById, materialCustodyView, type LotEvent, type LotRow } from '#custo
 import { RecordHandover } from '../sale.commands.ts';
 import { saleRejections } from '../index.ts';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
-import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
+import {
+  Acting,
+  Command,
+  ForLinkedPersons,
+  Inquiries,
+  notFound,
+  SeeOther,
+  type Acknowledgement,
+  type Html,
+} from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { buildLotHoldNotice } from '#defence/response/pages/on-lot.tsx';
@@ -16,6 +25,8 @@ import type { Visit } from '#web/visit.ts';
 import { allocationPurposesFor } from '../../lots/pages/acts.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadRefusedBuyerTest } from '../../lots/pages/refused-buyers.ts';
+import { renderForeseenRefusal } from './foreseen-refusal.tsx';
 import { listBuyers, isKeeper, isRecordedOnBehalf, mayRecordReturn } from './sale-options.ts';
 import { FilledReturn, FilledSale, parseLoadFields } from './sale.form.ts';
 import { ReturnPage, SalePage } from './sale.page.tsx';
@@ -51,12 +62,13 @@ export class SalePages {
     private readonly forms: Forms,
     private readonly pages: Pages,
     private readonly adding: InlineRegistration,
+    private readonly inquiries: Inquiries,
   ) {}
 
   @Page('sale')
   async selling(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const seen = await loadSalePageData(visit);
-    const buyers = listBuyers(visit, seen.row);
+    const buyers = listBuyers(visit, seen.row, await loadRefusedBuyerTest(visit));
     if (!buyers && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
     const purposes =
       seen.row.owner === visit.community?.community ? allocationPurposesFor(seen.governance, seen.row) : [];
@@ -65,7 +77,14 @@ export class SalePages {
     return this.pages.show(visit, {
       title,
       alone: true,
-      main: SalePage({ ...seen, buyers, purposes, onHold }),
+      scripts: ['handover'],
+      main: SalePage({
+        ...seen,
+        buyers,
+        purposes,
+        onHold,
+        foreseen: await renderForeseenRefusal(visit, seen.row, this.inquiries),
+      }),
     });
   }
 

@@ -76,10 +76,11 @@ interface SalePageProps extends SaleFormProps {
   readonly purposes: readonly string[];
   /** If the lot is on hold, the notice to show instead of the form. */
   readonly onHold: ComponentChildren;
+  readonly foreseen: ComponentChildren;
 }
 
 export function SalePage(seen: SalePageProps) {
-  const { visit, row, buyers, purposes, onHold } = seen;
+  const { visit, row, buyers, purposes, onHold, foreseen } = seen;
   const { sale: words } = visit.words.custody.sales;
   const { offer } = visit.words.materials;
   const listed = (buyers?.listed ?? []).map(
@@ -94,7 +95,7 @@ export function SalePage(seen: SalePageProps) {
     >
       {onHold}
       {buyers && !onHold && (
-        <PostForm action={`/lots/${row.key}/sale`}>
+        <PostForm action={`/lots/${row.key}/sale`} data-passes="ownership-and-custody">
           {buyers.isOpenToAll ? (
             <SelectOrNew
               {...who}
@@ -108,6 +109,7 @@ export function SalePage(seen: SalePageProps) {
           ) : (
             <Select {...who} hint={words.holderOnly} options={listed} />
           )}
+          {foreseen}
           {purposes.length > 0 && (
             <Select
               visit={visit}

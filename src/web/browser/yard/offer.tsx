@@ -22,11 +22,14 @@ import {
   type Screen,
   type YardLot,
 } from '#custody/intake/pages/screens';
+import { ForeseenRefusal } from './foreseen.tsx';
 import { OpenRequestField, requestFieldsOfOffer } from './request.tsx';
 
 /** A handover to an outside party is hard to correct, so the keeper must say who will own the material. */
 const mustChooseOwner = ({ yard }: Screen, lot: YardLot, { to = '' }: Fields): boolean =>
   yard.actsFor.includes(lot.owner) && (to === NEW_NAME_OPTION || yard.outsiders.includes(to));
+
+const passesOf = ({ ownership }: Fields) => (ownership === 'yes' ? 'ownership-and-custody' : 'custody');
 
 function checkOffer(screen: Screen, lot: YardLot, fields: Fields): CheckResult {
   const { say } = screen;
@@ -45,8 +48,7 @@ function checkOffer(screen: Screen, lot: YardLot, fields: Fields): CheckResult {
     to: to ? undefined : say.words.faults.choose,
     ownership: mustChooseOwner(screen, lot, fields) && !fields['ownership'] ? say.words.faults.choose : undefined,
   };
-  const passes = fields['ownership'] === 'yes' ? 'ownership-and-custody' : 'custody';
-  const body = { to, quantity, passes, ...requestFieldsOfOffer(screen, lot, fields) };
+  const body = { to, quantity, passes: passesOf(fields), ...requestFieldsOfOffer(screen, lot, fields) };
   const party = newParty === undefined ? to : undefined;
   return toCheckResult(
     faults,
@@ -104,6 +106,13 @@ export function OfferForm({
         {yard.mayAdd && <option value={NEW_NAME_OPTION}>{words.newParty}</option>}
       </SelectInput>
       {to === NEW_NAME_OPTION && <TextInput form={form} name="newParty" label={words.partyName} />}
+      {!isOffline && !id.startsWith(TEMPORARY_LOT_PREFIX) && (
+        <ForeseenRefusal
+          key={id}
+          lot={id}
+          fields={{ ...form.fields, unit: held.unit, passes: passesOf(form.fields) }}
+        />
+      )}
       {yard.withoutAccount?.includes(to) && <p class="hint">{words.noAccount}</p>}
       <OpenRequestField yard={yard} say={say} lot={lot} form={form} />
       {mustChoose && <OwnershipChoice say={say} form={form} />}

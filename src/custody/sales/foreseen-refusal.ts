@@ -1,0 +1,41 @@
+// Finds out whether a handover would be refused, before anybody sends it. Unlike a command's dry run, it also works
+// for a buyer who is not registered yet.
+import { defined, type Instant, type Quantity, type RejectionJson } from '#kernel';
+import type { Inquiry } from '#runtime';
+import { ANY_OUTSIDER, createCachingLoader, dryRunAct, STRANGER } from '../enforcement/leaving.ts';
+import { isUnrepresented } from '../lots/holder.ts';
+import { lotStream, type Passes } from '../lots/lot.events.ts';
+import { lotFold } from '../lots/lot.ts';
+import { loadOfferContext } from '../lots/transfer.context.ts';
+import { decideAuthorisedOffer } from '../lots/transfer.ts';
+import { recordBothSides } from './recorded-handover.ts';
+
+interface PlannedHandover {
+  readonly lot: string;
+  /** The recipient's id, or `ANY_OUTSIDER`. */
+  readonly to: string;
+  readonly passes: Passes;
+  readonly purpose?: string;
+  /** The whole lot by default. */
+  readonly quantity?: Quantity;
+  readonly now: Instant;
+}
+
+export const foreseenRefusalInquiry: Inquiry<PlannedHandover, RejectionJson | null> = {
+  name: 'foreseen-refusal',
+  answer(log, { lot: id, quantity, now, ...terms }) {
+    const [load, act] = [createCachingLoader(log), dryRunAct(now)];
+    const whole = load(lotFold, lotStream(id));
+    if (whole.status === 'absent') return null;
+    // Only the rules matter here, so the part is not really split off.
+    const lot = { ...whole, ...defined({ quantity }) };
+    const transfer = act.newId();
+    const loaded = loadOfferContext(lot, { ...terms, transfer }, load, act);
+    const recipient = terms.to === ANY_OUTSIDER ? STRANGER : loaded.recipient;
+    const context = { ...act, ...loaded, recipient, destination: undefined };
+    const decision = isUnrepresented(recipient, now)
+      ? recordBothSides(lot, terms, { absent: [recipient], taker: context.membership }, context)
+      : decideAuthorisedOffer(lot, terms, context, transfer);
+    return decision.accepted ? null : decision.rejection.toJSON();
+  },
+};

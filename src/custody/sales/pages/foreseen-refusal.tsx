@@ -1,0 +1,70 @@
+// Names the rules that would refuse a handover, while its form is being filled in. The `handover` script asks for the
+// form's page again, with the fields in the query.
+import type { VNode } from 'preact';
+import { ANY_OUTSIDER, type LotRow } from '#custody';
+import { mandatesView, protocolStatusView } from '#governance';
+import type { Inquiries } from '#http';
+import { defined, isUuid, quantity, quantityOf, Rejection, UNITS } from '#kernel';
+import { NEW_OPTION } from '#web/kit/form.tsx';
+import { parseAmount } from '#web/kit/typed-amount.ts';
+import type { Visit } from '#web/visit.ts';
+import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { findPartyNamed } from '../../lots/pages/inline-registration.ts';
+import { PASSES } from '../../lots/lot.events.ts';
+import { foreseenRefusalInquiry } from '../foreseen-refusal.ts';
+import { privateBuyersPartyId } from './sale-options.ts';
+
+function chosenRecipient(visit: Visit): string | undefined {
+  const { to, newParty = '' } = visit.query;
+  if (to === NEW_OPTION) return findPartyNamed(visit, 'external', newParty)?.id ?? ANY_OUTSIDER;
+  if (to === privateBuyersPartyId(visit) && !visit.people.party.get(to)) return ANY_OUTSIDER;
+  return isUuid(to) ? to : undefined;
+}
+
+function readPlannedHandover(visit: Visit, row: LotRow) {
+  const { query, now, say } = visit;
+  const to = chosenRecipient(visit);
+  const amount = parseAmount(query['amount'] ?? '', say.language);
+  const unit = UNITS.find((one) => one === query['unit']) ?? quantityOf(row).unit;
+  const passes = PASSES.find((one) => one === query['passes']) ?? 'custody';
+  const part = amount === undefined ? undefined : quantity(amount, unit);
+  return (
+    to && { lot: row.key, to, passes, now, ...defined({ quantity: part, purpose: query['purpose'] || undefined }) }
+  );
+}
+
+/** Only members are told. An outsider who holds a lot could otherwise probe the rules without leaving a record. */
+async function explainForeseenRefusal(visit: Visit, row: LotRow, inquiries: Inquiries) {
+  const { member, person } = visit.viewer;
+  const planned = readPlannedHandover(visit, row);
+  if (!member || person === undefined || !planned) return undefined;
+  const refusal = await inquiries.answer(foreseenRefusalInquiry, planned, { by: person, asOf: visit.position });
+  if (!refusal) return undefined;
+  const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
+  return explainRuleRefusal(visit, governance, mandates, Rejection.fromJSON(refusal));
+}
+
+/** The element is always there, so that the script can fill it and a screen reader announces the change. */
+export async function renderForeseenRefusal(visit: Visit, row: LotRow, inquiries: Inquiries): Promise<VNode> {
+  const refusal = await explainForeseenRefusal(visit, row, inquiries);
+  const { refused } = visit.words.materials;
+  return (
+    <div id="foreseen" role="status">
+      {refusal && (
+        <div class="wrong">
+          <p>
+            <b>{refused.foreseen}</b>
+          </p>
+          {refusal.barriers.map((text) => (
+            <p>{text}</p>
+          ))}
+          {refusal.rules.map(({ title, says }) => (
+            <p>
+              {refused.rule({ title })}. {says.join(' ')}
+            </p>
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,32 @@
+// Asks the service whether a handover would be refused, while its form is being filled in.
+import { fetchPage } from './fetch-page.ts';
+
+/** How long to wait for further typing. */
+const PAUSE_MS = 250;
+
+const FIELDS = ['to', 'newParty', 'amount', 'unit', 'passes', 'purpose'];
+
+/**
+ * Returns a function to call whenever the form changes. It fills `notice` from the page at `path`. Without a
+ * connection the notice stays empty, and the service decides when the form arrives.
+ */
+export function watchHandover(notice: Element, path: string): (fields: Readonly<Record<string, unknown>>) => void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let latest = '';
+
+  async function show(query: string): Promise<void> {
+    const fresh =
+      query === '' ? undefined : (await fetchPage(`${path}?${query}`)).responseXML?.getElementById('foreseen');
+    if (query === latest && notice.textContent !== (fresh?.textContent ?? ''))
+      notice.replaceChildren(...(fresh?.childNodes ?? []));
+  }
+
+  return (fields) => {
+    const given = FIELDS.flatMap((name) => (typeof fields[name] === 'string' ? [[name, fields[name]]] : []));
+    const query = fields['to'] ? new URLSearchParams(given).toString() : '';
+    if (query === latest) return;
+    latest = query;
+    clearTimeout(timer);
+    timer = setTimeout(() => void show(query), PAUSE_MS);
+  };
+}
