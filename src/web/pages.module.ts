@@ -7,6 +7,7 @@ import { ExamplePages } from './example/example.controller.ts';
 import { FeatureTasks } from './feature-tasks.ts';
 import { Forms } from './forms.ts';
 import { Core } from './frame/strata.ts';
+import { Overtaken } from './overtaken.ts';
 import { Pages } from './pages.ts';
 import { LocalTimeQueryHook } from './picked-moment.ts';
 import { Finders } from './search/finder.ts';
@@ -28,6 +29,7 @@ export class PagesModule {
         Core,
         Forms,
         Lookups,
+        Overtaken,
         Pages,
         LocalTimeQueryHook,
         Visits,

@@ -15,7 +15,8 @@ import {
 import { ModuleRef, Reflector } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
 import { catchError, from, type Observable } from 'rxjs';
-import { AdmitsUpload, FormRoute, PageRoute, Public, ReadsForm, rejectionOf, type Html } from '#http';
+import { AdmitsUpload, FormRoute, Html, PageRoute, Public, ReadsForm, rejectionOf } from '#http';
+import { OVERTAKEN_NOTE } from './frame/refused.tsx';
 import type { Visit } from './visit.ts';
 import { Visits } from './visits.ts';
 
@@ -61,7 +62,13 @@ class RejectedFormInterceptor implements NestInterceptor {
     const controller = this.modules.get<Record<string, PageMethod>>(context.getClass(), { strict: false });
     const shown = controller[page] as PageMethod;
     const visit = await this.visits.begin(this.asPageRequest(context, shown), rejection);
-    return shown.call(controller, visit);
+    if (visit.refused?.overtakenBy === undefined) return shown.call(controller, visit);
+    // The page may have gone with what the other person did, or have lost its form. Then the refusal gets its own.
+    const again = await shown.call(controller, visit).catch((failure: unknown) => {
+      throw rejectionOf(failure)?.status === 404 ? rejection : failure;
+    });
+    if (again instanceof Html && again.text.includes(`id="${OVERTAKEN_NOTE}"`)) return again;
+    throw rejection;
   }
 
   /**

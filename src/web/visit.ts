@@ -25,6 +25,8 @@ const THOUSANDFOLD: Partial<Record<Unit, Unit>> = { GRM: 'KGM', KGM: 'TNE', LTR:
 export interface RefusedForm {
   readonly rejection: Rejection;
   readonly typed: ReadonlyMap<string, string>;
+  /** What somebody else has just done, if the form was refused because they were faster. */
+  readonly overtakenBy?: string | undefined;
 }
 
 export interface VisitFacts {

@@ -19,6 +19,7 @@ import { noticesView } from '#personal/notices';
 import { PRESENT } from '#runtime';
 import { OfferedTabs } from './frame/offered-tabs.ts';
 import { NameIndex } from './name-index.ts';
+import { Overtaken } from './overtaken.ts';
 import { parseLocalTime } from './formats.ts';
 import { Visit, type VisitFacts } from './visit.ts';
 
@@ -43,6 +44,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly clock: ServiceClock,
     private readonly secrets: Secrets,
     private readonly evidenceLimit: EvidenceLimit,
+    private readonly overtaken: Overtaken,
   ) {}
 
   /**
@@ -76,15 +78,18 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     const { position, tables: people } =
       asOf === undefined ? present : await this.views.read(communityView, { asOf, waitFor: asOf });
     const isPast = asOf !== undefined;
-    return this.createVisit({
+    const facts = {
       request,
       position,
       people,
       isPast,
       tabs: await this.tabs.list(viewerOfRequest(request).viewer, request.url),
       now: isPast ? (chosen ?? createPositionTimeLookup(this.log)(position)) : this.clock.now(),
-      refused: refused && { rejection: refused, typed: new Map(submittedFieldsOf(request)) },
-    });
+    };
+    const visit = await this.createVisit({ ...facts, refused: undefined });
+    if (!refused) return visit;
+    const [typed, overtakenBy] = [new Map(submittedFieldsOf(request)), await this.overtaken.describe(visit, refused)];
+    return this.createVisit({ ...facts, refused: { rejection: refused, typed, overtakenBy } });
   }
 
   /** Creates a visit for a JSON route, at the position and time that the route is reading. */

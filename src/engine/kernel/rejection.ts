@@ -17,6 +17,8 @@ export class Rejection extends Error {
   readonly details: Details;
   /** The log position at which the refusal was recorded, if it was. */
   readonly recordedAt?: number;
+  /** The stream of the command that was refused. The executor sets it, and clients never see it. */
+  stream?: string;
 
   constructor(name: string, status: number, reason: string, rule: string, details: Details = {}, recordedAt?: number) {
     super(reason);

@@ -103,18 +103,21 @@ export class CommandExecutor {
     const began = performance.now();
     const bound = this.findBinding(submission.command);
     let outcome: ExecutionOutcome = 'failed';
+    let stream: string | undefined;
     try {
       if (this.closing) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
       this.clockWatch.assertTrusted();
       const execution = this.prepareExecution(bound, submission);
-      if (this.queues.depth(execution.stream) >= MAX_QUEUE)
-        throw runtimeRejections.TooMuchContention({ retryAfter: 1 });
+      stream = execution.stream;
+      if (this.queues.depth(stream) >= MAX_QUEUE) throw runtimeRejections.TooMuchContention({ retryAfter: 1 });
       const markAsResent = (): void => void (outcome = 'answered-again');
-      const answer = await this.queues.run(execution.stream, () => this.loop.run(execution, markAsResent));
+      const answer = await this.queues.run(stream, () => this.loop.run(execution, markAsResent));
       if (outcome === 'failed') outcome = 'accepted';
       return answer;
     } catch (error) {
-      if (error instanceof Rejection && outcome === 'failed') outcome = 'refused';
+      if (!(error instanceof Rejection)) throw error;
+      if (outcome === 'failed') outcome = 'refused';
+      if (stream !== undefined) error.stream = stream;
       throw error;
     } finally {
       this.observer.executed?.(bound.name, outcome, performance.now() - began);

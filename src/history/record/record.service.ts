@@ -2,7 +2,7 @@
 // logged.
 import { Injectable } from '@nestjs/common';
 import { LogDisclosures, LogReader, Views } from '#http';
-import { EventCatalogue, maySee, type Recorded, type Viewer } from '#kernel';
+import { EventCatalogue, isUuid, maySee, type Recorded, type Viewer } from '#kernel';
 import { toRecordedEvent } from '#runtime';
 import {
   findBallotRuns,
@@ -21,6 +21,9 @@ export interface RecordPage {
   /** The cursor for older entries: the position of the last entry on this page. Omitted if there are no more. */
   readonly before?: number;
 }
+
+/** How far to look back past the service's own steps, such as sealing a roll and opening the vote. */
+const LATEST_IN_STREAM = 20;
 
 @Injectable()
 export class RecordReader {
@@ -41,6 +44,19 @@ export class RecordReader {
   /** The position of the next entry about a subject, searching up to the present. */
   async findNextPosition(viewer: Viewer, about: string, position: number): Promise<number | undefined> {
     return findNextEntryPosition((await this.views.read(recordView)).tables, viewer, about, position);
+  }
+
+  /** What the viewer may see of the latest command that a person sent to a stream, up to a position. */
+  async readLatestAct(viewer: Viewer, stream: string, upTo: number): Promise<Recorded[]> {
+    const from = Math.max(0, (this.log.streamHead(stream)?.revision ?? 0) - LATEST_IN_STREAM);
+    const byPeople = this.log
+      .readStream(stream, { from, upTo })
+      .filter((one) => !one.void && isUuid(one.metadata.actor));
+    const latest = byPeople.filter(({ commandId }) => commandId === byPeople.at(-1)?.commandId);
+    return this.readVisibleEntries(
+      viewer,
+      latest.map(({ position }) => position),
+    );
   }
 
   private readonly tablesAt = async (position: number): Promise<RecordTables> =>

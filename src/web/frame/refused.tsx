@@ -41,6 +41,15 @@ function Kept({
   );
 }
 
+export const OVERTAKEN_NOTE = 'overtaken';
+
+/** For the slower of two people. Nothing went wrong, so it does not look like an error. */
+export const OvertakenNote = ({ visit: { words, refused } }: { readonly visit: Visit }) => (
+  <p class="meanwhile" role="alert" id={OVERTAKEN_NOTE}>
+    <b>{words.refused.overtaken}</b> {refused?.overtakenBy}
+  </p>
+);
+
 export function Refused({
   visit,
   request,
@@ -88,12 +97,13 @@ export function Refused({
   }
   // `Unavailable` can come before the form's origin is checked.
   const mayRetry = status === 503 && rejection.name !== 'Unavailable' && typed.length > 0;
+  const overtakenBy = visit.refused?.overtakenBy;
   return (
     <>
       <h1>
-        <b>{refused.title({ status, isOurFault: status >= 500 })}</b>
+        <b>{overtakenBy === undefined ? refused.title({ status, isOurFault: status >= 500 }) : refused.overtaken}</b>
       </h1>
-      <p class="big">{refusalText(visit, rejection)}</p>
+      <p class="big">{overtakenBy ?? refusalText(visit, rejection)}</p>
       {rejection.recordedAt !== undefined && <p>{refused.onRecord}</p>}
       {mayRetry && <Kept visit={visit} url={request.url} typed={typed} />}
       <p class={mayRetry ? 'acts' : undefined}>

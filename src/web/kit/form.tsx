@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { ComponentChildren, FormHTMLAttributes, InputHTMLAttributes } from 'preact';
 import { CONSTRAINT, type PropertyProblem } from '#http';
 import type { PublicWhen } from '#validation';
-import { refusalText } from '../frame/refused.tsx';
+import { OvertakenNote, refusalText } from '../frame/refused.tsx';
 import type { Visit } from '../visit.ts';
 import { publicNoteFor } from './public-note.tsx';
 
@@ -80,6 +80,7 @@ export function ErrorSummary({
   readonly text?: string | undefined;
 }) {
   if (!visit.refused) return null;
+  if (visit.refused.overtakenBy !== undefined) return <OvertakenNote visit={visit} />;
   const problems = validationProblemsOf(visit);
   return (
     <div class="wrong" role="alert" tabindex={-1} id="mend" autofocus>

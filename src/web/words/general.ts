@@ -127,6 +127,7 @@ export const refused = {
   mend: message<{ count: number }>('{count, plural, =1 {One thing to correct} other {{count} things to correct}}'),
   failed: 'It was our fault, not yours. Nothing was recorded. Try again in a moment.',
   onRecord: 'This refusal is on record.',
+  overtaken: 'Somebody else has already dealt with this.',
 };
 
 /** Validation messages for form fields, by error code. */

@@ -45,7 +45,8 @@ export function AdmitForm({ visit, seen: { row, possible, opensOnAdmission, suit
 /** The message for a steward who has admitted the proposal, but whose call of its vote was refused. */
 export function explainUnopenedVote({ visit, seen: { row } }: ProposalProps): string | undefined {
   const { refused, words } = visit;
-  return refused?.typed.has(OPENS_VOTE) && row.state === 'deliberation'
+  // With `WrongPhase`, it was the admission that was refused.
+  return refused?.typed.has(OPENS_VOTE) && row.state === 'deliberation' && refused.rejection.name !== 'WrongPhase'
     ? `${words.decisions.calling.notOpened} ${refusalText(visit, refused.rejection)}`
     : undefined;
 }

@@ -1,0 +1,43 @@
+// Recognises a form that was refused because somebody else was faster, and says what they did.
+import { Injectable } from '@nestjs/common';
+import { joinIntoActs } from '#history/record';
+import { createEventDescriber } from '#history/record/pages/sentences.ts';
+import { RecordReader } from '#history/record/record.service.ts';
+import type { Rejection } from '#kernel';
+import { toPlainText } from '#messages';
+import type { Visit } from './visit.ts';
+
+/** The refusals that mean that the matter has moved on. Any other refusal has a reason that the reader needs to know. */
+export const MOVED_ON: ReadonlySet<string> = new Set(
+  [
+    ['InvitationNotOpen', 'NotAnApplicant', 'NoSuchImport', 'ErasureNotRequested', 'AlreadyErased'],
+    ['SuspendedAlready', 'NoSuspensionMoved', 'NotSuspended', 'NothingToAppeal'],
+    ['RelinkingUnderWay', 'NoRelinking', 'StrikingUnderWay', 'NoStriking'],
+    ['WrongPhase', 'NoLongerWithdrawable', 'AlreadyConcluded', 'AmendmentSettled', 'CommentIsHidden', 'NoAppeal'],
+    ['RollLiesOpen', 'ObjectionIsSettled', 'ClaimIsSettled', 'NoHandsAwaited', 'DisputeSettled', 'CaseClosed'],
+    ['SessionIsOpen', 'NoSuchSession'],
+    ['NoSuchOffer', 'AlreadyOffered', 'RequestSettled', 'RequestBeingAnswered', 'NotOnLoan', 'MatterResolvedAlready'],
+    ['CorrectionSettled', 'NoDifferenceWaiting', 'NoOpenDifference', 'NothingWaitsOnRun', 'RunStruckOut'],
+    ['IncidentOver', 'OnHoldAlready', 'HoldOver', 'CallEnded', 'GatheringOver'],
+    ['StoryAlreadyPublished', 'LivePageAlreadyOpen'],
+  ].flat(),
+);
+
+/** An older act may not be the cause: an offer, for one, also ends by expiring. */
+const JUST_NOW_MS = 60 * 60_000;
+
+@Injectable()
+export class Overtaken {
+  constructor(private readonly record: RecordReader) {}
+
+  /** What somebody else has just done, in the record's words. Undefined if that is not why the form was refused. */
+  async describe(visit: Visit, { name, stream }: Rejection): Promise<string | undefined> {
+    if (stream === undefined || !MOVED_ON.has(name)) return undefined;
+    const [act] = joinIntoActs(await this.record.readLatestAct(visit.viewer, stream, visit.position));
+    if (!act) return undefined;
+    const [{ actor, time }] = act.main;
+    if (actor === visit.viewer.person || visit.say.now - time > JUST_NOW_MS) return undefined;
+    const tell = await createEventDescriber(visit);
+    return act.main.map((event) => toPlainText(tell(event))).join(' ');
+  }
+}
