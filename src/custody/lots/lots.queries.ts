@@ -12,6 +12,7 @@ import {
   type Viewer,
 } from '#kernel';
 import type { Page } from '#runtime';
+import { withoutLabelWord } from './label-word.ts';
 import { toPartyAudiences, type CustodyTables, type LinkRow, type LotRow } from './material-custody.queries.ts';
 
 type Lots = Pick<CustodyTables, 'lot' | 'material'>;
@@ -65,10 +66,9 @@ export function listLots(
   });
 }
 
-/** Turns a number as printed on a label (`c22e 3d1c`), or a full id from a URL, into the stored form (`c22e3d1c`). */
+/** Turns a number as printed on a label (`Lot c22e 3d1c`), or a full id from a URL, into the stored form (`c22e3d1c`). */
 const normaliseLotNumber = (search: string): string =>
-  search
-    .trim()
+  withoutLabelWord(search)
     .replace(/^([0-9a-f]{4})[\s-]+([0-9a-f]{1,4})$/i, '$1$2')
     .replace(/^([0-9a-f]{8})-[0-9a-f-]+$/i, '$1');
 

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { matchesSearch } from '#engine/kernel/search';
+import { withoutLabelWord } from '../../../lots/label-word.ts';
 import { MaterialSwatch } from '#web/kit/material.tsx';
 import { YardScreenHeading } from './controls.tsx';
 import { isAboveZero } from './sums.ts';
@@ -51,7 +52,7 @@ export function FindLotScreen({
   const { yard, say } = listing;
   const { lots: words } = say.words;
   const [search, setSearch] = useState(sought);
-  const isFound = matchesSearch(search);
+  const isFound = matchesSearch(withoutLabelWord(search));
   const lotMatchesSearch = (lot: YardLot) => {
     const material = yard.materials.find(({ id }) => id === lot.material);
     const number = [say.label(lot.id), lot.id.slice(0, 8)];
