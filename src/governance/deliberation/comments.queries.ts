@@ -28,6 +28,9 @@ export interface CommentsRead {
   readonly secrets: Pick<Secrets, 'open'>;
 }
 
+/** How many comments a proposal's page shows at once. */
+export const COMMENTS_PER_PAGE = 100;
+
 const audienceOf = ({ shown }: CommentRow): readonly Audience[] => [shown as 'community' | 'public'];
 
 /**
@@ -112,6 +115,26 @@ export function listAppealsForSteward(
 
 /** Whether a comment is neither withdrawn nor hidden. */
 export const isStandingComment = ({ state }: CommentRow): boolean => state === 'shown' || state === 'restored';
+
+/**
+ * The replies in each thread since the viewer last wrote in it, newest first. Pages file every reply under the thread's
+ * first comment, so one that follows the viewer's own reply answers them too.
+ * @param limit how many of the viewer's latest comments, and of each thread's latest replies, to read
+ */
+export function listRepliesTo({ comment }: CommentTables, viewer: Viewer, limit: number): CommentRow[][] {
+  const { person: author } = viewer;
+  if (author === undefined) return [];
+  const listLatest = (where: { author: string } | { replyTo: string }) =>
+    comment.list({ where, order: 'newest', limit }).rows;
+  const own = listLatest({ author }).filter(isStandingComment);
+  const threads = new Set(own.flatMap(({ key, replyTo }) => (replyTo === null ? [key] : [key, replyTo])));
+  return [...threads].map((replyTo) => {
+    const replies = listLatest({ replyTo });
+    const answered = replies.findIndex((reply) => reply.author === author);
+    const later = answered === -1 ? replies : replies.slice(0, answered);
+    return later.filter((reply) => isStandingComment(reply) && maySee(viewer, audienceOf(reply)));
+  });
+}
 
 export const countStandingComments = ({ comment }: CommentTables, proposal: string): number =>
   [...comment.scan({ proposal })].filter(isStandingComment).length;

@@ -29,7 +29,7 @@ const tables = {
       decidedAt: 'instant?',
       decisionReason: 'text?',
     },
-    [['proposal'], ['state']],
+    [['proposal'], ['state'], ['author'], ['replyTo']],
   ),
   /** Every version, keyed by `<CommentId>.<n>` and counted from 1. */
   commentText: temporal({ comment: 'text', text: 'text', writtenAt: 'instant' }, [['comment']]),
@@ -72,7 +72,7 @@ const projectAppealDecision =
 
 export const commentsView = view<CommentEvent>()({
   name: 'comments',
-  version: 1,
+  version: 2,
   tables,
   project: {
     CommentMade({ data: { comment, proposal, author, shown, text, replyTo = null }, time }, rows) {

@@ -7,6 +7,7 @@ const ON_RECORD = 'Everybody who can see the comment can read this.';
 export const moderation = {
   title: message<{ name: string }>('A comment by {name}'),
   edited: 'edited',
+  erased: 'This comment was erased.',
   earlier: 'Earlier versions',
   more: 'More versions',
   hiddenBy: message<{ name: string; reason: string }>('{name} hid this comment: “{reason}”'),

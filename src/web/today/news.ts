@@ -1,7 +1,7 @@
 // What happened since a member's last visit.
 import { listPublishedStories, storiesView } from '#chronicle/stories';
 import { listActsOfPerson, OFFICES, type ActsTables, type CommunityTables } from '#community';
-import { isStandingComment, type Measure } from '#governance';
+import { COMMENTS_PER_PAGE, findVisibleProposal, isStandingComment, listRepliesTo, type Measure } from '#governance';
 import { listSharedIdeas } from '#governance/proposals/pages/ideas/shared.ts';
 import { after, type Instant } from '#kernel';
 import type { MyPageTables } from '#personal/my-page';
@@ -37,7 +37,11 @@ const entryAt = (href: string, at: Instant, title: string, detail: string): Date
 });
 
 /** Other people's recent comments on the reader's latest ideas and proposals, unless the reader has commented since. */
-export function listNewComments(visit: Visit, { governance, comments }: MyPageTables): DatedEntry[] {
+function listCommentsOnOwn(
+  visit: Visit,
+  { governance, comments }: MyPageTables,
+  told: ReadonlySet<string>,
+): DatedEntry[] {
   const { person: proposer } = visit.viewer;
   if (proposer === undefined) return [];
   const own = governance.proposal.list({ where: { proposer }, order: 'newest', limit: MOST_OWN_PROPOSALS }).rows;
@@ -46,11 +50,33 @@ export function listNewComments(visit: Visit, { governance, comments }: MyPageTa
     const latest = comments.comment.list({ where: { proposal }, order: 'newest', limit: MOST_COMMENTS }).rows;
     const answer = latest.findIndex(({ author }) => author === proposer);
     const fresh = (answer === -1 ? latest : latest.slice(0, answer)).filter(
-      (comment) => isStandingComment(comment) && after(comment.madeAt, COMMENT_IS_NEWS) > visit.now,
+      (comment) =>
+        isStandingComment(comment) && !told.has(comment.key) && after(comment.madeAt, COMMENT_IS_NEWS) > visit.now,
     );
     const detail = () => visit.words.today.news.comments({ count: fresh.length, isIdea: phase === 'draft' });
     return fresh[0] ? entryAt(`/proposals/${proposal}`, fresh[0].madeAt, title, detail()) : [];
   });
+}
+
+/** Replies to the reader, one entry for each thread, and then the other comments on the reader's own proposals. */
+export function listNewComments(visit: Visit, tables: MyPageTables): DatedEntry[] {
+  const { viewer, words, say } = visit;
+  const since = lastVisitOf(visit, tables.acts);
+  const threads = listRepliesTo(tables.comments, viewer, MOST_COMMENTS).map((replies) =>
+    replies.filter(({ madeAt }) => madeAt > since),
+  );
+  const entries = threads.flatMap((replies) => {
+    const first = replies.at(-1);
+    const row = first && findVisibleProposal(tables.governance, viewer, first.proposal);
+    if (!first || !row) return [];
+    // In a long discussion, the reply may not be on the proposal's first page.
+    const isOnOnePage = tables.comments.comment.count({ proposal: row.key }) <= COMMENTS_PER_PAGE;
+    const href = `/proposals/${row.key}${isOnOnePage ? '#c-' : '/comments/'}${first.key}`;
+    const names = say.list([...new Set(replies.toReversed().map(({ author }) => visit.name(author)))]);
+    return entryAt(href, first.madeAt, row.title, words.today.news.replies({ count: replies.length, names }));
+  });
+  const told = new Set(threads.flat().map(({ key }) => key));
+  return [...entries.toSorted((a, b) => b.at.localeCompare(a.at)), ...listCommentsOnOwn(visit, tables, told)];
 }
 
 const listNewIdeas = (visit: Visit, { governance, comments }: MyPageTables, since: Instant): DatedEntry[] =>

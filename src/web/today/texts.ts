@@ -62,6 +62,9 @@ const news = {
   comments: message<{ count: number; isIdea: boolean }>(
     '{count, plural, =1 {1 recent comment} other {{count} recent comments}} on your {isIdea, select, true {idea} other {proposal}}',
   ),
+  replies: message<{ count: number; names: string }>(
+    '{count, plural, =1 {A reply} other {{count} replies}} to your comment, from {names}',
+  ),
   idea: message<{ name: string }>('New idea from {name}'),
   proposal: message<{ name: string }>('New proposal from {name}'),
   minutes: message<{ day: string }>('Minutes of the meeting on {day}'),

@@ -59,6 +59,12 @@ function CommentActionLinks({ possible, visit, one }: Props & { readonly possibl
   );
 }
 
+/** Erasure destroys the key to all that a person wrote, and to their name. So this holds on a page about the past too. */
+function isErased({ people, open }: Visit, person: string): boolean {
+  const name = people.person.get(person)?.name;
+  return !name || open(name) === undefined;
+}
+
 function CommentText({ visit, one }: Props) {
   const { withdrawn, hidden, moderation } = visit.words.decisions;
   const { text, hiddenBy, reason, state } = one;
@@ -72,7 +78,9 @@ function CommentText({ visit, one }: Props) {
           {text !== null && ` ${moderation.confidential}`}
         </p>
       )}
-      {text === null && state !== 'withdrawn' && !isHidden(one) && <p class="soft">{hidden}</p>}
+      {text === null && state !== 'withdrawn' && !isHidden(one) && (
+        <p class="soft">{isErased(visit, one.author) ? moderation.erased : hidden}</p>
+      )}
     </>
   );
 }

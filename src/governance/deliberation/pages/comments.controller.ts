@@ -3,6 +3,7 @@ import { Controller, Injectable } from '@nestjs/common';
 import { Disclosures } from '#community/people/disclosures.service.ts';
 import {
   authorsOfRestrictedText,
+  COMMENTS_PER_PAGE,
   findCommentWithHistory,
   listComments,
   commentsView,
@@ -15,7 +16,10 @@ import type { Visit } from '#web/visit.ts';
 import { CommentPage } from './comment.page.tsx';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 
-const pageOptionsAfter = (after: string | undefined) => ({ limit: 100, ...(after === undefined ? {} : { after }) });
+const pageOptionsAfter = (after: string | undefined) => ({
+  limit: COMMENTS_PER_PAGE,
+  ...(after === undefined ? {} : { after }),
+});
 
 /**
  * Loads comments. Access depends on a comment's current state, even on a page about the past. Every reading of a hidden
