@@ -6,6 +6,11 @@ export const attachments = {
   several: message<{ count: number }>('{count, plural, =1 {1 attached file} other {# attached files}}'),
   original: 'Original',
   unnamed: 'A file',
+  numbered: message<{ name: string; number: number }>('{name} ({number})'),
+  attachedAt: message<{ when: string }>('attached {when}'),
+  sameName: message<{ name: string }>('The file is attached. Does it replace the earlier {name}?'),
+  removeEarlier: 'Yes, remove the earlier one',
+  keepBoth: 'No, keep both',
   forMembers: message<{ count: number }>(
     '{count, plural, =1 {A file is attached} other {# files are attached}}, which only members can open.',
   ),

@@ -32,6 +32,7 @@ import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { renderRevisionWarning } from '../../sessions/pages/emergency-offer.page.tsx';
 import { AttachFile, RemoveAttachment } from '../attachment.commands.ts';
 import { AttachmentsPage } from './attachments.page.tsx';
+import { attachmentsPath, namesakesOf } from './attachments.tsx';
 
 /** Checks before the upload is filed, because evidence stays for good. The decider checks again. */
 async function assertMayAttach(visit: Visit): Promise<void> {
@@ -59,6 +60,9 @@ export class AttachmentPages {
     const files = listAttachments(texts, visit, proposal);
     const replaces = visit.submittedField('replaces') ?? visit.query['replaces'];
     const replaced = mayChange ? files.find(({ key }) => key === replaces) : undefined;
+    const namesake = mayChange
+      ? files.find((file) => file.key === visit.query['namesake'] && namesakesOf(file, files).length > 1)
+      : undefined;
     return this.pages.show(visit, {
       title: visit.words.attachments.title,
       alone: true,
@@ -67,6 +71,7 @@ export class AttachmentPages {
         row,
         files,
         replaced,
+        namesake,
         mayChange,
         warning: await renderRevisionWarning(visit, row),
       }),
@@ -91,7 +96,11 @@ export class AttachmentPages {
     );
     const replaces = visit.submittedField('replaces');
     const command = await toValidatedCommand(AttachFile, { ...visit.params, hash, name, replaces });
-    return this.forms.choose(command, acting, `/proposals/${command.proposal}`);
+    const { proposal } = command;
+    const files = replaces === undefined ? listAttachments(await visit.read(textsView), visit, proposal) : [];
+    const namesake = files.findLast((earlier) => earlier.name === command.name && earlier.hash !== hash);
+    const next = namesake ? `${attachmentsPath(proposal)}?namesake=${namesake.key}` : `/proposals/${proposal}`;
+    return this.forms.choose(command, acting, next);
   }
 
   @Form(':attachment/removal', 'all')

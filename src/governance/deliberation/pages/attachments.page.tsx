@@ -2,12 +2,13 @@
 import type { ComponentChildren } from 'preact';
 import { MOST_ATTACHMENTS, type Attachment, type ProposalRow } from '#governance';
 import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { FileField } from '#web/kit/file.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
-import { AttachmentItem, attachmentNameOf, attachmentsPath } from './attachments.tsx';
+import { AttachmentItem, attachmentLabelOf, attachmentsPath } from './attachments.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -15,6 +16,8 @@ interface Props {
   readonly files: readonly Attachment[];
   /** The file that the proposer has chosen to replace. */
   readonly replaced: Attachment | undefined;
+  /** An earlier file with the name of the one that the proposer has just attached. */
+  readonly namesake: Attachment | undefined;
   readonly mayChange: boolean;
   readonly warning: ComponentChildren;
 }
@@ -32,9 +35,21 @@ function UploadForm({ visit, row, replaced }: Props) {
   );
 }
 
-function FileActions({ visit, file }: { readonly visit: Visit; readonly file: Attachment }) {
+function NamesakeChoice({ visit, row, namesake }: Props & { readonly namesake: Attachment }) {
   const words = visit.words.attachments;
-  const [at, name] = [attachmentsPath(file.proposal), attachmentNameOf(visit, file)];
+  return (
+    <div class="acts">
+      <ActionButton action={`${attachmentsPath(row.key)}/${namesake.key}/removal`}>{words.removeEarlier}</ActionButton>
+      <ButtonLink variant="secondary" href={`/proposals/${row.key}`}>
+        {words.keepBoth}
+      </ButtonLink>
+    </div>
+  );
+}
+
+function FileActions({ visit, file, files }: Props & { readonly file: Attachment }) {
+  const words = visit.words.attachments;
+  const [at, name] = [attachmentsPath(file.proposal), attachmentLabelOf(visit, file, files)];
   return (
     <div class="acts">
       <a href={`${at}?replaces=${file.key}`} aria-label={words.replacing({ name })}>
@@ -47,10 +62,11 @@ function FileActions({ visit, file }: { readonly visit: Visit; readonly file: At
   );
 }
 
-function headlineOf({ visit, files, replaced, mayChange }: Props): string {
+function headlineOf({ visit, files, replaced, namesake, mayChange }: Props): string {
   const words = visit.words.attachments;
   if (!mayChange) return words.title;
-  if (replaced) return words.replacing({ name: attachmentNameOf(visit, replaced) });
+  if (replaced) return words.replacing({ name: attachmentLabelOf(visit, replaced, files) });
+  if (namesake) return words.sameName({ name: attachmentLabelOf(visit, namesake, files) });
   if (files.length === 0) return words.attach;
   return files.length < MOST_ATTACHMENTS ? words.another : words.title;
 }
@@ -64,7 +80,8 @@ function noteOf({ visit, row, mayChange }: Props): string | undefined {
 }
 
 export function AttachmentsPage(props: Props) {
-  const { visit, row, files, replaced, mayChange } = props;
+  const { visit, row, files, replaced, namesake, mayChange } = props;
+  const isEditing = mayChange && !namesake;
   const words = visit.words.attachments;
   const hasRoom = replaced !== undefined || files.length < MOST_ATTACHMENTS;
   return (
@@ -77,18 +94,19 @@ export function AttachmentsPage(props: Props) {
       </Headline>
       {props.warning}
       <ErrorSummary visit={visit} labels={{ name: words.label, replaces: words.replace }} />
-      {mayChange && (hasRoom ? <UploadForm {...props} /> : <p>{words.full({ most: MOST_ATTACHMENTS })}</p>)}
+      {isEditing && (hasRoom ? <UploadForm {...props} /> : <p>{words.full({ most: MOST_ATTACHMENTS })}</p>)}
       {files.length > 0 && !replaced && (
         <section class="attached" aria-label={words.title}>
           <List>
             {files.map((file) => (
-              <AttachmentItem visit={visit} file={file}>
-                {mayChange && <FileActions visit={visit} file={file} />}
+              <AttachmentItem visit={visit} file={file} files={files}>
+                {isEditing && <FileActions {...props} file={file} />}
               </AttachmentItem>
             ))}
           </List>
         </section>
       )}
+      {namesake && <NamesakeChoice {...props} namesake={namesake} />}
     </>
   );
 }

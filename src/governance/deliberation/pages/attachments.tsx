@@ -17,8 +17,17 @@ import type { Visit } from '#web/visit.ts';
 
 export const attachmentsPath = (proposal: string): string => `/proposals/${proposal}/attachments`;
 
-export const attachmentNameOf = ({ words }: Visit, { name }: Attachment): string =>
+const attachmentNameOf = ({ words }: Visit, { name }: Attachment): string =>
   name === null ? words.attachments.unnamed : isolate(name);
+
+export const namesakesOf = (file: Attachment, files: readonly Attachment[]): Attachment[] =>
+  files.filter(({ name }) => name === file.name);
+
+/** A file's name, with a number if another of these files has the same one. */
+export function attachmentLabelOf(visit: Visit, file: Attachment, files: readonly Attachment[]): string {
+  const [name, namesakes] = [attachmentNameOf(visit, file), namesakesOf(file, files)];
+  return namesakes.length > 1 ? visit.words.attachments.numbered({ name, number: namesakes.indexOf(file) + 1 }) : name;
+}
 
 /** A file as a line of text. The time tells it from a replacement of the same name. */
 export const describeAttachment = (visit: Visit, file: Attachment): string =>
@@ -27,17 +36,20 @@ export const describeAttachment = (visit: Visit, file: Attachment): string =>
 interface ItemProps {
   readonly visit: Visit;
   readonly file: Attachment;
+  /** All the files of the proposal. */
+  readonly files: readonly Attachment[];
   readonly children?: ComponentChildren;
 }
 
 /** A photo opens without its GPS position, which fails if it is damaged. Every file can be downloaded as it came. */
-export function AttachmentItem({ visit, file, children }: ItemProps) {
+export function AttachmentItem({ visit, file, files, children }: ItemProps) {
   const words = visit.words.attachments;
-  const [name, download] = [attachmentNameOf(visit, file), `${attachmentsPath(file.proposal)}/${file.key}`];
+  const [name, download] = [attachmentLabelOf(visit, file, files), `${attachmentsPath(file.proposal)}/${file.key}`];
   const isPhoto = canStripMetadata(file);
   const detail = (
     <>
       {formatFileSize(visit, file.size)}
+      {namesakesOf(file, files).length > 1 && ` · ${words.attachedAt({ when: visit.say.dayAndTime(file.attachedAt) })}`}
       {isPhoto && (
         <>
           {' · '}
@@ -79,7 +91,7 @@ export async function renderAttachments(visit: Visit, proposal: string, possible
   const list = (
     <List>
       {files.map((file) => (
-        <AttachmentItem visit={visit} file={file} />
+        <AttachmentItem visit={visit} file={file} files={files} />
       ))}
     </List>
   );

@@ -169,3 +169,16 @@ test('the freeze fixes the files, and outsiders can check the vote without learn
     });
   }
 });
+
+test('a proposer is asked whether a file replaces one of the same name, and members can tell the two apart', async () => {
+  const { at, files, download } = await proposalWithQuote();
+  const { location } = await atOren.upload(files, new File(['One pallet truck: £790'], quote.name));
+  const question = await atOren.open(location ?? '');
+  expect(question.text).toContain('Does it replace the earlier Hartley’s quote.pdf (1)?');
+  expect((await atIva.open(at)).text).toMatch(/quote\.pdf \(1\) 1 kB · attached \d.* Hartley’s quote\.pdf \(2\) 1 kB/);
+
+  await atOren.send(`${download}/removal`, fieldsOn(question.html, `${download}/removal`));
+  const { text: left, html } = await atIva.open(at);
+  expect(left).toContain('Attached files Hartley’s quote.pdf 1 kB');
+  expect(html).not.toContain(download);
+});
