@@ -187,6 +187,9 @@ const isContestable = ({ status, contestableUntil }: ExistingProposal, now: Inst
   contestableUntil !== undefined &&
   now < contestableUntil;
 
+/** The judges who stepped aside from any dispute about the proposal, in any round of voting. */
+export const everSteppedAside = (state: Disputes): string[] => state.flatMap(({ steppedAside }) => steppedAside);
+
 /** What is needed to tell who can judge a dispute. */
 export interface BenchContext extends Candidates {
   /** The representatives of the parties that the measure is about. */
@@ -202,12 +205,14 @@ export interface BenchContext extends Candidates {
  */
 export const drawTermsFor = (
   vote: ExistingProposal,
+  state: Disputes,
   isClaimant: (person: string) => boolean,
   { holders, members, representatives, hands }: BenchContext,
 ): DrawTerms => ({
   holders,
   members,
   isBarred: (person) => isClaimant(person) || hasConflictOfInterest(vote, person, representatives),
+  steppedAside: everSteppedAside(state),
   lastResort: hands,
 });
 
@@ -305,7 +310,7 @@ export const disputeDecider = decider<DisputeEvent, Disputes>()({
           },
         });
       if (onVote.length >= MAX_DISPUTES_PER_VOTE) return refuse(disputeRejections.TooManyDisputes());
-      const terms = drawTermsFor(proposal, (person) => person === actor, context);
+      const terms = drawTermsFor(proposal, state, (person) => person === actor, context);
       const misnamed = checkNames(named, terms, rule.arbiters, context);
       if (misnamed) return refuse(misnamed);
       return accept({

@@ -42,6 +42,8 @@ export interface Candidates {
 
 export interface DrawTerms extends Candidates {
   readonly isBarred: (person: string) => boolean;
+  /** Those who stepped aside from a dispute on the same subject. Like people named, they leave a seat to be filled. */
+  readonly steppedAside?: readonly string[];
   /** People who are drawn only if nobody else is left. */
   readonly lastResort?: readonly string[];
 }
@@ -87,16 +89,17 @@ export function fillSeats(seed: string, seats: number, pools: Iterable<DrawPool>
 }
 
 export interface Draw extends DrawPool {
-  /** The further pools that were needed, because the complaint names people who could have been drawn. */
+  /** The further pools that were needed, because people who could have been drawn are named or stepped aside. */
   readonly reserves?: readonly DrawPool[];
   readonly judges: readonly string[];
 }
 
 export function drawPanel(seed: string, terms: DrawTerms, panel: number, named: readonly string[]): Draw {
   const { office, candidates, seats } = findUsualBench(terms, panel);
+  const without = [...named, ...(terms.steppedAside ?? [])];
   function* pools(): Generator<DrawPool> {
-    yield { office, candidates: candidates.filter((one) => !named.includes(one)) };
-    yield* poolsOf(terms, JUDGE_ROLES, named);
+    yield { office, candidates: candidates.filter((one) => !without.includes(one)) };
+    yield* poolsOf(terms, JUDGE_ROLES, without);
   }
   const { judges, used } = fillSeats(seed, seats, pools());
   const [first = { office, candidates: [] }, ...reserves] = used;
@@ -125,7 +128,7 @@ export function findSuccessor(
   without: readonly string[],
   holds: Holds,
 ): { readonly judge: string; readonly from: DrawPool } | undefined {
-  for (const pool of poolsOf(terms, JUDGE_ROLES, without)) {
+  for (const pool of poolsOf(terms, JUDGE_ROLES, [...without, ...(terms.steppedAside ?? [])])) {
     const { office } = pool;
     const order = drawCandidates(seed, shortlistOf(seed, pool), Infinity);
     const judge = order.find((one) => holds(office, one));

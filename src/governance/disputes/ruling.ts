@@ -17,6 +17,7 @@ import {
   claimantOf,
   disputes,
   drawTermsFor,
+  everSteppedAside,
   isDisputedBy,
   isAwaitingRuling,
   resumesFieldAfterSettling,
@@ -45,8 +46,14 @@ export const arbiterReplacementKey = ({ dispute, arbiter }: Pick<ReplaceArbiter,
 /**
  * The replacement for an arbiter who left office before giving an opinion. Undefined if none is needed or available.
  */
-function findReplacementArbiter(arbiter: string, dispute: Dispute, holds: Holds, now: Instant): string | undefined {
-  const { status, arbiters = [], steppedAside, lot, opinions, until } = dispute;
+function findReplacementArbiter(
+  arbiter: string,
+  dispute: Dispute,
+  steppedAside: readonly string[],
+  holds: Holds,
+  now: Instant,
+): string | undefined {
+  const { status, arbiters = [], lot, opinions, until } = dispute;
   const isArbiter = (person: string): boolean => lot !== undefined && holds(roleRequiredOf(person, lot), person);
   const isMissing =
     status === 'open' &&
@@ -101,7 +108,7 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
       return withOpenDispute(state, proposal, id, (dispute, present) => {
         if (dispute.arbiters) return refuse(disputeRejections.DisputeSettled());
         const seed = computeDrawSeed((present.roll as NonNullable<typeof present.roll>).root, secret, id);
-        const terms = drawTermsFor(present, (person) => isDisputedBy(dispute, person), context);
+        const terms = drawTermsFor(present, state, (person) => isDisputedBy(dispute, person), context);
         const { office, judges: arbiters, ...pools } = drawPanel(seed, terms, dispute.panel, dispute.named);
         const drawn: DisputeEvent = {
           type: 'ArbitersDrawn',
@@ -145,12 +152,12 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
     StepAsideFromDispute({ dispute: id }: StepAsideFromDispute, state, context: Context & Act): Decision<DisputeEvent> {
       const { proposal, holds, actor, now } = context;
       return withOpenDispute(state, proposal, id, (dispute, present) => {
-        const { arbiters, lot, opinions, named, steppedAside, until } = dispute;
+        const { arbiters, lot, opinions, named, until } = dispute;
         if (!lot || !arbiters?.includes(actor)) return refuse(disputeRejections.NotAnArbiter());
         if (!isAwaitingRuling(dispute, present, now)) return refuse(disputeRejections.DisputeSettled({ until }));
         if (opinions.some(({ arbiter }) => arbiter === actor)) return refuse(panelRejections.TooLateToStepAside());
-        const terms = drawTermsFor(present, (person) => isDisputedBy(dispute, person), context);
-        const next = findSuccessor(lot.seed, terms, [...named, ...arbiters, ...steppedAside], holds);
+        const terms = drawTermsFor(present, state, (person) => isDisputedBy(dispute, person), context);
+        const next = findSuccessor(lot.seed, terms, [...named, ...arbiters], holds);
         if (!next) return refuse(panelRejections.NobodyToStepIn());
         return accept({
           type: 'ArbiterReplaced',
@@ -166,7 +173,7 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
       { holds, now }: Context & Act,
     ): Decision<DisputeEvent> {
       const dispute = state.find((one) => one.dispute === id);
-      const successor = dispute && findReplacementArbiter(arbiter, dispute, holds, now);
+      const successor = dispute && findReplacementArbiter(arbiter, dispute, everSteppedAside(state), holds, now);
       if (successor === undefined)
         return refuse(
           disputeRejections.DisputeSettled(),

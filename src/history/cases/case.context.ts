@@ -5,6 +5,8 @@ import type { Load } from '#runtime';
 import { evidenceFilerFold, type Speaker } from './case.decider.ts';
 import { caseStream, docketStream } from './case.events.ts';
 import { docketFold, type Case } from './case.ts';
+import { listSteppedAside } from './cases.queries.ts';
+import { casesView } from './cases.view.ts';
 import { loadCaseMatter, toNamedSubject } from './matter.ts';
 import { isOurPartyInLog, findPartySpokenFor } from './sides.ts';
 
@@ -21,6 +23,10 @@ export function loadDocketStream(state: Case, load: Load): object {
 
 export const loadPeopleInvolved = (state: Case, load: Load): readonly string[] =>
   state.status === 'absent' ? [] : (loadCaseMatter(toNamedSubject(state), load)?.acted ?? []);
+
+/** A subject has one open case at a time, so when a case opens, nobody can step aside from the earlier ones any more. */
+export const loadSteppedAside = (subject: string, position: number, load: Load): Promise<string[]> =>
+  load.closedSet(casesView, position, (tables) => listSteppedAside(tables, subject));
 
 export function loadStatementContext(
   parties: readonly string[],

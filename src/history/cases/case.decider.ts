@@ -51,6 +51,8 @@ interface OpeningContext extends Speaker, Candidates, Act {
   readonly firstNames: readonly string[] | null;
   /** The people who may not judge, whoever is named. */
   readonly barred: readonly string[];
+  /** The judges who stepped aside from earlier cases about the same subject. */
+  readonly steppedAsideBefore: readonly string[];
   readonly holds: Holds;
   readonly rule: DisputeRule | undefined;
 }
@@ -89,13 +91,13 @@ function checkNotRepeated({ changedAt = 0 }: Matter, earlier: Docket): Rejection
 }
 
 function checkCaseNames(named: readonly string[], context: OpeningContext): Rejection | undefined {
-  const { firstNames, holders, members, barred, actor, rule } = context;
+  const { firstNames, holders, members, barred, steppedAsideBefore: steppedAside, actor, rule } = context;
   if (firstNames)
     return named.every((one) => firstNames.includes(one))
       ? undefined
       : rejections.FirstNamesKept({ named: firstNames });
   const isBarred = (person: string): boolean => person === actor || barred.includes(person);
-  return checkNames(named, { holders, members, isBarred }, ruleForCases(rule).arbiters, context);
+  return checkNames(named, { holders, members, isBarred, steppedAside }, ruleForCases(rule).arbiters, context);
 }
 
 export const caseEventFields = ({ case: id, subject, parties }: KnownCase): OfCase => ({ case: id, subject, parties });

@@ -15,7 +15,13 @@ import {
   StepAsideFromCase,
   WithdrawCase,
 } from './case.commands.ts';
-import { loadDocketStream, loadPeopleInvolved, loadStatementContext, caseStreamForCommand } from './case.context.ts';
+import {
+  loadDocketStream,
+  loadPeopleInvolved,
+  loadStatementContext,
+  loadSteppedAside,
+  caseStreamForCommand,
+} from './case.context.ts';
 import {
   caseCorrectionDecider,
   caseEvidenceDecider,
@@ -37,6 +43,8 @@ export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
       ...loadStatementContext(matter?.entitled ?? [], command.evidence ?? [], load, act),
       ...(await loadCandidatesForNames(command.named, load, act.now)),
       barred: matter ? [...matter.acted, ...listPeopleWithConflictOfInterest(matter.parties, load, act.now)] : [],
+      steppedAsideBefore:
+        matter && command.named?.length ? await loadSteppedAside(matter.subject, load.positionAt(act.now), load) : [],
       holds: createRoleCheck(load),
       firstNames: matter ? load(firstNamesFold, docketStream(matter.subject)) : null,
       matter,
@@ -89,11 +97,12 @@ const drawStreams: StreamsOf<typeof drawJudgesDecider> = {
   stream: caseStreamForCommand,
   async context(_, load, { now }, state) {
     const holds = createRoleCheck(load);
-    if (state.status === 'absent') return { ...NO_CANDIDATES, holds, barred: [], seed: '' };
+    if (state.status === 'absent') return { ...NO_CANDIDATES, holds, barred: [], steppedAsideBefore: [], seed: '' };
     return {
       ...(await loadCandidatesAt(state.openedAt, load)),
       holds,
       barred: [...loadPeopleInvolved(state, load), ...listPeopleWithConflictOfInterest(state.parties, load, now)],
+      steppedAsideBefore: await loadSteppedAside(state.subject, state.openedAt, load),
       seed: drawSecretOf(load.key('lot'), docketStream(state.subject), 1),
     };
   },

@@ -1,11 +1,13 @@
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { provideFinder } from '#web/search/finder.ts';
 import { provideTasks } from '#web/tasks.ts';
 import * as handlers from './case.handlers.ts';
 import { CasesController } from './cases.controller.ts';
 import { casesRegistry } from './index.ts';
 import { CaseOutlooks } from './outlook.service.ts';
 import { CasePages, correctionForm, stepAsideForm, withdrawalForm } from './pages/cases.controller.ts';
+import { finder } from './pages/finder.ts';
 import { caseTasks } from './pages/tasks.ts';
 
 @Global()
@@ -15,7 +17,7 @@ import { caseTasks } from './pages/tasks.ts';
     handlers: [handlers],
     controllers: [CasesController],
     pages: [CasePages, correctionForm, stepAsideForm, withdrawalForm],
-    providers: [CaseOutlooks, provideTasks(caseTasks)],
+    providers: [CaseOutlooks, provideTasks(caseTasks), provideFinder(finder)],
   }),
 )
 export class CasesModule {}

@@ -43,7 +43,7 @@ export function caseById(tables: CaseTables, viewer: Viewer, id: string): CaseRo
 export const listCases = (
   tables: CaseTables,
   viewer: Viewer,
-  where: { readonly subject?: string; readonly lot?: string; readonly state?: CaseState },
+  where: { readonly subject?: string; readonly lot?: string; readonly material?: string; readonly state?: CaseState },
   asked: RequestedPage = {},
 ): Page<CaseRow> =>
   readVisiblePage(
@@ -51,6 +51,10 @@ export const listCases = (
     audienceOf,
     (later) => tables.case.find({ where, order: 'newest', ...toPageOptions(asked, later) }) as Page<CaseRow>,
   );
+
+/** The judges who stepped aside from any case about a handover, lot or refusal. */
+export const listSteppedAside = (tables: CaseTables, subject: string): string[] =>
+  [...tables.case.scan({ subject })].flatMap(({ steppedAside }) => steppedAside as CaseRow['steppedAside']);
 
 /** A case's statements, decrypted, oldest first. The first one is the complaint. */
 export const listCaseStatements = (

@@ -36,7 +36,7 @@ const tables = {
       steppedAside: 'json',
       opinions: 'json',
     },
-    [['subject'], ['lot'], ['state']],
+    [['subject'], ['lot'], ['material'], ['state']],
   ),
   /** The statements given in cases, keyed by log position. Their text is encrypted. */
   statement: temporal(
@@ -64,7 +64,7 @@ const closeCase = ({ data, time }: Recorded<CaseEvent>, rows: Rows, state: CaseS
 
 export const casesView = view<CaseEvent>()({
   name: 'cases',
-  version: 4,
+  version: 5,
   tables,
   project: {
     CaseOpened(event, rows) {

@@ -29,11 +29,17 @@ interface DrawContext extends Candidates, Act {
    * same judges.
    */
   readonly seed: string;
+  /** The judges who stepped aside from earlier cases about the same subject. */
+  readonly steppedAsideBefore: readonly string[];
 }
 
-const drawTermsFor = ({ statements }: KnownCase, { holders, members, barred }: DrawContext): DrawTerms => ({
+const drawTermsFor = (
+  { statements, steppedAside }: KnownCase,
+  { holders, members, barred, steppedAsideBefore }: DrawContext,
+): DrawTerms => ({
   holders,
   members,
+  steppedAside: [...steppedAsideBefore, ...steppedAside],
   isBarred: (person) => barred.includes(person) || statements.some(({ by }) => by === person),
 });
 
@@ -50,11 +56,10 @@ export const drawJudgesDecider = decider<CaseEvent, Case>()({
     StepAsideFromCase: (_: StepAsideFromCase, state, context: DrawContext) =>
       decideIfOpen(state, context.now, (open) => {
         const { seed, holds, actor } = context;
-        const { bench, opinions, named, steppedAside } = open;
+        const { bench, opinions, named } = open;
         if (!bench?.judges.includes(actor)) return refuse(rejections.NotAJudgeOfTheCase());
         if (actor in opinions) return refuse(panelRejections.TooLateToStepAside());
-        const without = [...named, ...bench.judges, ...steppedAside];
-        const next = findSuccessor(seed, drawTermsFor(open, context), without, holds);
+        const next = findSuccessor(seed, drawTermsFor(open, context), [...named, ...bench.judges], holds);
         if (!next) return refuse(panelRejections.NobodyToStepIn());
         return accept({ type: 'CaseJudgeReplaced', data: { ...caseEventFields(open), before: actor, ...next } });
       }),

@@ -15,6 +15,7 @@ export const GROUPS = [
   'parties',
   'people',
   'defence',
+  'disputes',
   'stories',
 ] as const;
 export type Group = (typeof GROUPS)[number];

@@ -21,6 +21,7 @@ const vocabulary = {
     parties: 'party parties buyer buyers carrier facility',
     people: 'person people member members',
     defence: 'incident incidents alarm barrier barriers',
+    disputes: 'dispute disputes disputed complaint complaints',
     stories: 'story stories',
   },
   /** Words that lead to a page, besides its name. */
@@ -75,6 +76,7 @@ export const search = {
     parties: 'Parties and facilities',
     people: 'People',
     defence: 'Defence',
+    disputes: 'Disputes',
     stories: 'Stories',
   },
   more: {
@@ -86,6 +88,7 @@ export const search = {
     parties: 'More parties and facilities',
     people: 'More people',
     defence: 'More incidents and barriers',
+    disputes: 'More disputes',
     stories: 'More stories',
   },
   inForce: message<{ day: string }>('Protocol in force since {day}'),

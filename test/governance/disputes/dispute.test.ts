@@ -513,6 +513,21 @@ describe('an arbiter who steps aside', () => {
     stepAside('s', replaced).thenRefused('NobodyToStepIn');
   });
 
+  test('is not drawn for another dispute about the proposal, whose panel keeps its size', () => {
+    const { state } = given(rulingDecider, opened(), drawn(), replaced, opened(NOOR, OTHER), context(town)).when(
+      'DrawArbiters',
+      { proposal: P, dispute: OTHER },
+    );
+    expect(state.at(-1)?.arbiters?.toSorted()).toEqual(['b', 'c', 's']);
+  });
+
+  test('does not step in for an arbiter of another dispute about the proposal', () => {
+    const other = [opened(NOOR, OTHER), drawn(['b', 'c', 's'], OTHER)];
+    given(rulingDecider, opened(), drawn(), replaced, other, context(town))
+      .when('StepAsideFromDispute', { proposal: P, dispute: OTHER }, { actor: 'b', now: CLOSES })
+      .thenRefused('NobodyToStepIn');
+  });
+
   test('must not have given an opinion', () => {
     stepAside('a', opinion('a', 'upheld')).thenRefused('TooLateToStepAside');
     stepAside('a', opinion('b', 'upheld')).then(replaced);

@@ -130,10 +130,13 @@ describe('correcting a statement', () => {
 
 describe('the draw', () => {
   const draws = (arbiter: string[], steward: string[], barred: string[]) =>
-    given(drawJudgesDecider, opened, { holders: { arbiter, steward }, members: () => [], barred, seed: 'seed' }).when(
-      'DrawCaseJudges',
-      on,
-    );
+    given(drawJudgesDecider, opened, {
+      holders: { arbiter, steward },
+      members: () => [],
+      barred,
+      steppedAsideBefore: [],
+      seed: 'seed',
+    }).when('DrawCaseJudges', on);
 
   test('picks arbiters, or stewards if every arbiter is barred', () => {
     draws(['ada'], ['zara'], []).then(drawn(['ada'], 'arbiter'));
@@ -158,6 +161,7 @@ describe('a judge who steps aside', () => {
       ...town,
       holds: () => true,
       barred: ['kim'],
+      steppedAsideBefore: [],
       seed: 'seed',
     }).when('StepAsideFromCase', on, { actor });
   const replaced: CaseEvent = {

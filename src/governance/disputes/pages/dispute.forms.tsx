@@ -33,12 +33,17 @@ async function loadDisputedVote(visit: Visit) {
   const subject = await loadProposalSubject(visit);
   const { row } = subject;
   const { disputes: words } = visit.words;
-  const disputes = disputesAbout(await visit.read(disputesView), row.key).filter(({ round }) => round === row.round);
+  const tables = await visit.read(disputesView);
+  const disputes = disputesAbout(tables, row.key).filter(({ round }) => round === row.round);
   const joined = visit.viewer.member ? disputes.find(({ key }) => key === visit.query['join']) : undefined;
   const least = row.certificate === null ? undefined : fewestBallotsToChangeOutcome(row.certificate as Certificate);
   const details = (
     <>
-      {joined ? <p>{words.joining({ name: visit.name(joined.by) })}</p> : <WhoWouldRule visit={visit} vote={row} />}
+      {joined ? (
+        <p>{words.joining({ name: visit.name(joined.by) })}</p>
+      ) : (
+        <WhoWouldRule visit={visit} tables={tables} vote={row} />
+      )}
       {least !== undefined && <p>{words.margin({ count: least, formatted: visit.say.number(least) })}</p>}
     </>
   );

@@ -50,6 +50,14 @@ export function findOwnDisputeClaim(
   return [...dispute.scan({ proposal, by: person })].find((one) => one.round === round);
 }
 
+/** Members see every dispute about a vote. Anybody else sees only the one that hears their own claim. */
+export function listVisibleDisputes(visit: Visit, tables: DisputeTables, vote: ProposalRow): DisputeRow[] {
+  if (visit.viewer.member) return disputesAbout(tables, vote.key);
+  const own = findOwnDisputeClaim(visit, tables, vote.key, vote.round);
+  const heard = own && tables.dispute.get(own.heardIn ?? own.key);
+  return heard ? [heard] : [];
+}
+
 export type DisputeStage = Exclude<DisputeSummary['state'], 'withdrawn'>;
 
 export function disputeStageOf({ state, round, lot }: Omit<DisputeRow, 'reasons'>, vote: ProposalRow): DisputeStage {
@@ -106,6 +114,7 @@ export function remedyOutcomeOf(
 /** Who could be drawn to rule if the reader disputed the vote now. Returns undefined if nobody is eligible. */
 export function findEligibleArbiters(
   { people, viewer, now }: Visit,
+  tables: DisputeTables,
   vote: ProposalRow,
 ): { readonly office: Bench; readonly candidates: readonly string[] } | undefined {
   const measure = vote.measure as Measure;
@@ -114,6 +123,7 @@ export function findEligibleArbiters(
   );
   const isBarred = (person: string): boolean =>
     person === viewer.person || person === vote.proposer || measureConcerns(measure, person, representatives);
-  const bench = findUsualBench({ ...candidatesIn(people), isBarred }, 1);
-  return bench.seats === 0 ? undefined : bench;
+  const steppedAside = disputesAbout(tables, vote.key).flatMap(({ lot }) => (lot as Panel | null)?.steppedAside ?? []);
+  const { office, candidates, seats } = findUsualBench({ ...candidatesIn(people), isBarred }, 1);
+  return seats === 0 ? undefined : { office, candidates: candidates.filter((one) => !steppedAside.includes(one)) };
 }

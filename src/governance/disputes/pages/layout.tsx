@@ -22,7 +22,7 @@ export interface DisputeSummary {
   readonly openedAt: Instant;
 }
 
-const describeOpening = (visit: Visit, { by, openedAt }: DisputeSummary): string =>
+export const describeOpening = (visit: Visit, { by, openedAt }: DisputeSummary): string =>
   visit.words.disputes.opened({ party: by && visit.nameOf(by), day: visit.say.day(openedAt) });
 
 export const DisputeListItem = ({ visit, dispute }: { readonly visit: Visit; readonly dispute: DisputeSummary }) => (

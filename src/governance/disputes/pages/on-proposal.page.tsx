@@ -1,13 +1,12 @@
 // The disputes section of a proposal's page: existing disputes, and a link to open one.
-import { disputesView, type Irregularity, type ProposalRow } from '#governance';
+import { disputesView, type DisputeTables, type Irregularity, type ProposalRow } from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { List } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
   findEligibleArbiters,
-  disputesAbout,
-  findOwnDisputeClaim,
+  listVisibleDisputes,
   mayDisputeVote,
   summariseVoteDispute,
   whyCannotDispute,
@@ -16,13 +15,14 @@ import { DisputeListItem } from './layout.tsx';
 
 interface Props {
   readonly visit: Visit;
+  readonly tables: DisputeTables;
   readonly vote: ProposalRow;
 }
 
 /** Each person can dispute a vote only once, so tell them beforehand who would hear the dispute. */
-export function WhoWouldRule({ visit, vote }: Props) {
+export function WhoWouldRule({ visit, tables, vote }: Props) {
   const { bench: words } = visit.words.disputes;
-  const bench = findEligibleArbiters(visit, vote);
+  const bench = findEligibleArbiters(visit, tables, vote);
   if (!bench)
     return (
       <>
@@ -45,8 +45,8 @@ export function WhoWouldRule({ visit, vote }: Props) {
 }
 
 /** Who would judge is said on the form, unless nobody could. */
-function OpenDisputeOffer({ visit, vote }: Props) {
-  if (!findEligibleArbiters(visit, vote)) return <WhoWouldRule visit={visit} vote={vote} />;
+function OpenDisputeOffer({ visit, tables, vote }: Props) {
+  if (!findEligibleArbiters(visit, tables, vote)) return <WhoWouldRule visit={visit} tables={tables} vote={vote} />;
   return (
     <div class="acts">
       <ButtonLink variant="secondary" href={`/proposals/${vote.key}/dispute`}>
@@ -60,9 +60,7 @@ export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
   if (vote.round === 0) return null;
   const { disputes: words } = visit.words;
   const tables = await visit.read(disputesView);
-  const own = findOwnDisputeClaim(visit, tables, vote.key, vote.round);
-  const heard = own && tables.dispute.get(own.heardIn ?? own.key);
-  const listed = visit.viewer.member ? disputesAbout(tables, vote.key) : heard ? [heard] : [];
+  const listed = listVisibleDisputes(visit, tables, vote);
   const isOffered = await mayDisputeVote(visit, tables, vote);
   if (listed.length === 0 && !isOffered) {
     const closed = visit.viewer.member && whyCannotDispute(visit, vote);
@@ -82,7 +80,7 @@ export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
           })}
         </List>
       )}
-      {isOffered && <OpenDisputeOffer visit={visit} vote={vote} />}
+      {isOffered && <OpenDisputeOffer visit={visit} tables={tables} vote={vote} />}
     </Section>
   );
 }

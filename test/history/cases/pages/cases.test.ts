@@ -319,6 +319,23 @@ test('a steward who is named is heard instead of drawn, also when the case is op
   expect((await rana.open(path)).html).not.toMatch(/\b(Zara|Oren)\b/);
 });
 
+test('a judge who stepped aside is not drawn when the case is opened again, and the panel keeps its size', async () => {
+  const subject = await sale();
+  const judgesOf = async (path: string) => (await town.reads<{ judges: string[] }>(town.kim, path)).judges.toSorted();
+  const first = await opens(rana, subject);
+  expect((await oren.send(`${first}/recusal`)).location).toBe(first);
+  await rana.send(`${first}/withdrawal`);
+  const second = await opens(rana, subject);
+  expect(await judgesOf(second)).not.toContain(town.oren.id);
+  expect(await judgesOf(second)).toEqual(await judgesOf(first));
+  expect(await judgesOf(second)).toHaveLength(3);
+  await kim.send(`${second}/statements`, { statement: 'Our scale is old.' });
+  for (const judge of [zara, await browserOf(town.service, town.iva.id)])
+    await judge.send(`${second}/opinions`, { finding: 'upheld', reasons: 'The scale is off.' });
+  const file = await kim.open(second.replace('/cases', '/case-files/case'));
+  expect(file.text).toContain('Repeating the random draw gives the same judges.');
+});
+
 test('a member who is not involved is offered no dispute, and is told who can open one if they try', async () => {
   const named = await sale();
   for (const path of [`/lots/${named.lot}`, `/transfers/${named.transfer}/arrival`])

@@ -1,0 +1,41 @@
+// Finds disputes by what they are about. What was said in them is encrypted, and is never searched.
+import { casesView, listCases } from '../index.ts';
+import { disputesView } from '#governance';
+import { listVisibleDisputes, summariseVoteDispute } from '#governance/disputes/pages/dispute.ts';
+import { describeOpening, type DisputeSummary } from '#governance/disputes/pages/layout.tsx';
+import { findProposals } from '#governance/proposals/pages/finder.ts';
+import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
+import type { Visit } from '#web/visit.ts';
+import { readSubjectTables, summariseCase } from './subject.ts';
+
+/** A title names a party or a lot in the reader's words, so it has no index. This many of the latest are searched. */
+const MOST_LATEST = 200;
+/** How many of the materials that match to list older disputes about. */
+const MOST_MATERIALS = 4;
+
+const toCandidate = (visit: Visit, dispute: DisputeSummary): Candidate => ({
+  href: dispute.href,
+  title: dispute.title,
+  at: dispute.openedAt,
+  describe: () => [visit.words.disputes.badges[dispute.state], describeOpening(visit, dispute)],
+});
+
+async function findCases(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
+  const [cases, tables] = [await visit.read(casesView), await readSubjectTables(visit)];
+  const materials = tables.custody.material.find({ ...wanted, limit: MOST_MATERIALS }).rows;
+  return [
+    ...listCases(cases, visit.viewer, {}, { limit: MOST_LATEST }).rows,
+    ...materials.flatMap(({ key }) => listCases(cases, visit.viewer, { material: key }, { limit: wanted.limit }).rows),
+  ].map((row) => ({ ...toCandidate(visit, summariseCase(visit, tables, row)), keywords: row.lot ?? '' }));
+}
+
+async function findDisputedVotes(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
+  const [tables, votes] = [await visit.read(disputesView), await findProposals(visit, wanted)];
+  return votes.flatMap((vote) =>
+    listVisibleDisputes(visit, tables, vote).map((row) => toCandidate(visit, summariseVoteDispute(visit, row, vote))),
+  );
+}
+
+export const finder: Finder = {
+  disputes: async (visit, wanted) => [...(await findCases(visit, wanted)), ...(await findDisputedVotes(visit, wanted))],
+};
