@@ -75,7 +75,7 @@ export class StockCountController {
     'NotAtCountedPlace',
     'CountTooOld',
   )
-  @Rejects('NotHappenedYet', 'PiecesAreWhole', 'UnitsDoNotAgree')
+  @Rejects('NotHappenedYet', 'PiecesAreWhole', 'UnitsDoNotAgree', 'OnlyOwnerWritesOffLoan')
   count(@Command(CountPlace) command: CountPlace, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

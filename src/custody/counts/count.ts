@@ -18,6 +18,7 @@ import {
   type Quantity,
 } from '#kernel';
 import { asUnpacked } from '../containers/container.ts';
+import { loanRejections } from '../loans/rejections.ts';
 import { actsFor, isInNameOf, isOutside } from '../lots/holder.ts';
 import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
@@ -88,6 +89,14 @@ function bookDifference({ lot, context }: Line, { count, counted, book, occurred
   return movement.events;
 }
 
+/** A borrower cannot write off a loan, so they cannot count it away either. The community's own counts are exempt. */
+function isLossOfBorrowedLot({ lot, context }: Line, { outcome, counted, book }: Comparison): boolean {
+  const { custodian, owner, membership } = context;
+  if (!lot.loan || outcome !== 'booked' || !isNegative(subtract(counted, book))) return false;
+  const isOurs = custodian.kind === 'community' || custodian.kind === 'facility';
+  return !isOurs && !actsFor(owner, { act: context, membership }, 'transfers');
+}
+
 function countLot(line: Line, { place, location }: ReturnType<typeof placeFieldsOf>, isAlone: boolean): Events {
   const {
     lot: { lot },
@@ -101,6 +110,7 @@ function countLot(line: Line, { place, location }: ReturnType<typeof placeFields
   const wasThere = whenCounted.place === undefined ? whenCounted.location === location : whenCounted.place === place;
   if (!wasThere) throw rejections.NotAtCountedPlace({ lot });
   const comparison = compareWithBooks(line);
+  if (isLossOfBorrowedLot(line, comparison)) throw loanRejections.OnlyOwnerWritesOffLoan({ lot });
   const waits =
     !isAlone &&
     comparison.outcome === 'booked' &&

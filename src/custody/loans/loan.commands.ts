@@ -1,6 +1,6 @@
-// The command with which a keeper records that a loan came back. Lending is an offer with `loan`.
+// Commands for changing a loan's day, and for recording that it came back. Lending is an offer with `loan`.
 import { IsUUID } from 'class-validator';
-import { Doc, Nested, Optional } from '#validation';
+import { Doc, IsDay, IsInstant, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
 
 export class RecordLoanReturn {
@@ -16,4 +16,18 @@ export class RecordLoanReturn {
   @Optional()
   @IsUUID()
   readonly place?: string;
+
+  @Doc('When it came back, if it is being recorded later.')
+  @Optional()
+  @IsInstant()
+  readonly occurredAt?: string;
+}
+
+export class ExtendLoan {
+  @IsUUID()
+  readonly lot!: string;
+
+  @Doc('The new last day of the loan, in the community’s time zone, such as `2147-03-21`.')
+  @IsDay()
+  readonly until!: string;
 }

@@ -1,4 +1,4 @@
-// API routes for listing loans and recording their return. A lot is lent by an offer or a handover with `loan`.
+// API routes for listing loans, changing their day and recording their return. A lot is lent by an offer or a handover with `loan`.
 import { Controller, Get, Post } from '@nestjs/common';
 import { Names, namesSchema } from '#community/directory/names.service.ts';
 import {
@@ -17,7 +17,7 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { RecordLoanReturn } from './loan.commands.ts';
+import { ExtendLoan, RecordLoanReturn } from './loan.commands.ts';
 import { listLoans } from './loans.queries.ts';
 import { loansView } from './loans.view.ts';
 
@@ -32,6 +32,8 @@ const loanRow = rowOf(
     owner: 'The owner’s id.',
     returnBy: 'The end of the day on which it is due back, if one was set. After that it is overdue.',
     accepted: 'False while the borrower has yet to accept the offer.',
+    extendedBy: 'Id of the person who last changed the day, if anybody has since this borrower got it.',
+    extendedAt: 'When they changed it.',
   },
   { names: namesSchema(NAMED) },
 );
@@ -53,11 +55,25 @@ export class LoanController {
     return this.names.answerPage(position, viewer, NAMED, listLoans(tables, viewer, { after: cursor, limit }));
   }
 
+  @Post(':lot/extension')
+  @ForLinkedPersons()
+  @Describes(
+    'Change the day on which a loan is due back',
+    'For the lender, or a keeper if the lender has no account or has left. Never for the borrower. ' +
+      'The day may also be brought forward, or set for the first time. A protocol’s time limit does not move.',
+  )
+  @Rejects('NoSuchLot', 'NotOnLoan', 'OwnLoan', 'NotTheLender', 'InAnotherName')
+  @Rejects('ReturnDayHasPassed', 'DueThatDayAlready')
+  extend(@Command(ExtendLoan) command: ExtendLoan, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
   @Post(':lot/return')
   @ForLinkedPersons()
   @Describes(
     'Record the return of a loan',
     'For keepers. The lot goes back to its lender in one step, and the transfer’s `enteredFor` names who did not confirm it. ' +
+      'If the lender has left, it goes to the community. `occurredAt` moves no time limit, and undoes no breach of one. ' +
       'Every clause applies. Under a two-person clause the lot stays on offer until the second person confirms. ' +
       'A loan that was never accepted is withdrawn. A lent part is merged back into its lot where that is possible.',
   )
@@ -65,6 +81,7 @@ export class LoanController {
   @Rejects('LoanNotAccepted', 'AlreadyOffered', 'LotIsEmpty', 'LotIsPacked', 'LotOnHold')
   @Rejects('DeniedByProtocol', 'DeniedByBarrier', 'TakingNotReserved', 'FacilityNotInUse', 'FacilityDoesNotTake')
   @Rejects('NotEnoughInLot', 'NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree', 'NoSuchPlace', 'PlaceIsInOtherHands')
+  @Rejects('NotHappenedYet', 'NotInLotThen')
   record(@Command(RecordLoanReturn) command: RecordLoanReturn, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

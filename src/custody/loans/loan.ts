@@ -1,6 +1,6 @@
 // A loan is a handover of custody that is meant to come back. Offers and acceptances carry its terms, so every clause
 // and quota applies to it as to any other handover.
-import type { Charter } from '#community';
+import type { Charter, PartyId } from '#community';
 import { addDays, defined, instantOf, msOf, msOfLocalTime, type Instant, type Rejection } from '#kernel';
 import { isOutside, type Holder } from '../lots/holder.ts';
 import type { Loan } from '../lots/lot.events.ts';
@@ -8,11 +8,19 @@ import type { HeldLot, OpenOffer } from '../lots/lot.ts';
 import type { OfferTerms, TransferContext } from '../lots/transfer.context.ts';
 import { loanRejections as rejections } from './rejections.ts';
 
-/** When the loan's last day ends in the community's time zone. */
-function returnDeadlineOf({ loan }: OfferTerms, charter: Charter): Instant | undefined {
-  if (loan?.until === undefined || charter.status === 'absent') return undefined;
-  return instantOf(msOfLocalTime(`${addDays(loan.until, 1)}T00:00`, charter.timeZone));
-}
+/** When a loan's last day ends in the community's time zone. */
+export const endOfLastDay = (until: string, charter: Charter): Instant =>
+  instantOf(msOfLocalTime(`${addDays(until, 1)}T00:00`, charter.status === 'absent' ? 'UTC' : charter.timeZone));
+
+const returnDeadlineOf = ({ loan }: OfferTerms, charter: Charter): Instant | undefined =>
+  loan?.until === undefined ? undefined : endOfLastDay(loan.until, charter);
+
+/** The terms on which a lot is lent, or offered as a loan. */
+export const loanOf = ({ loan, offer }: HeldLot): Loan | undefined => offer?.loan ?? loan;
+
+/** Who has to give a lent lot back. That stays their duty while the community holds it in trust for them. */
+export const borrowerOf = ({ offer, trust, custodian }: HeldLot): PartyId =>
+  offer?.loan ? offer.to : (trust?.for ?? custodian);
 
 /** Whether the offer would take a loan that has no day for its return out of the community. */
 const leavesWithoutDay = ({ loan, owner }: HeldLot, { to, passes }: OfferTerms, recipient: Holder): boolean =>
@@ -41,10 +49,15 @@ export const loanOfferedBy = ({ lot, custodian }: HeldLot, terms: OfferTerms, ch
 
 /**
  * A loan follows the lot, so a borrower cannot end it by passing the lot on. It ends when the lender or the owner has
- * the lot again, or the lot is sold.
+ * the lot again, or the lot is sold. The community takes it back for a lender who has left, and may never answer.
  */
-export function loanAfterHandover({ loan }: HeldLot, offer: OpenOffer): Loan | undefined {
+export function loanAfterHandover(
+  { loan }: HeldLot,
+  offer: OpenOffer,
+  { lender, recipient }: TransferContext,
+): Loan | undefined {
   const { from, to, owner, passes } = offer;
-  const ends = passes !== 'custody' || to === owner || [from, to].includes(loan?.lender ?? '');
+  const isTakenBackForLender = lender?.kind === 'former' && recipient.kind === 'community';
+  const ends = passes !== 'custody' || to === owner || [from, to].includes(loan?.lender ?? '') || isTakenBackForLender;
   return offer.loan ?? (ends ? undefined : loan);
 }

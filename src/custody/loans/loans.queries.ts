@@ -8,6 +8,7 @@ import type { loansView } from './loans.view.ts';
 type T = (typeof loansView)['tables'];
 export type LoanTables = ReaderOf<T>;
 export type LoanRow = Read<T['loan']['columns']>;
+export type LoanHandoverRow = Read<T['handover']['columns']>;
 
 const whoMaySeeLoan = ({ lender, borrower, owner }: LoanRow): readonly Audience[] => [
   'community',
@@ -25,7 +26,7 @@ export function loanOfLot({ loan }: LoanTables, viewer: Viewer, lot: string): Lo
 export const listLoans = ({ loan }: LoanTables, viewer: Viewer, page: RequestedPage = {}): Page<LoanRow> =>
   readVisiblePage(viewer, whoMaySeeLoan, (later) => loan.list(toPageOptions(page, later)));
 
-/** Up to `limit` loans for each of the parties, on one side. The caller must speak for them. */
+/** Up to `limit` loans for each of the parties, on one side. The reader must be a member, or speak for them. */
 export const listLoansOf = (
   { loan }: LoanTables,
   side: 'borrower' | 'lender',

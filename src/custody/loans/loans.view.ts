@@ -1,6 +1,7 @@
 // The view of what is on loan, or offered as a loan. A row is keyed by its lot, and closed when the loan ends.
+import { instantOf } from '#kernel';
 import { temporal, view, type Row, type RowsOf } from '#runtime';
-import type { Loan } from '../lots/lot.events.ts';
+import type { Loan, LotEvent } from '../lots/lot.events.ts';
 import type { AnyLotEvent } from '../lots/lot.ts';
 
 const columns = {
@@ -10,6 +11,8 @@ const columns = {
   returnBy: 'instant?',
   /** False while the loan is only an offer. */
   accepted: 'boolean',
+  extendedBy: 'text?',
+  extendedAt: 'instant?',
 } as const;
 
 const tables = {
@@ -18,6 +21,20 @@ const tables = {
   emptied: temporal(columns),
   /** The transfer that last brought a lent part back into a lot, until the lot is next split or offered. */
   putBack: temporal({ transfer: 'text' }),
+  /** What a transfer meant for a loan, keyed by the transfer. The rows outlast the loan. */
+  handover: temporal(
+    {
+      /** Either `lent`, `passed-on` or `returned`. */
+      step: 'text',
+      /** Who got the loan if it was lent, and otherwise who had it until then. */
+      borrower: 'text',
+      /** The day that was agreed at the time. */
+      returnBy: 'instant?',
+      /** The log position of the acceptance, by which a ledger entry finds the row. */
+      acceptance: 'integer?',
+    },
+    [['acceptance']],
+  ),
 };
 
 type Rows = RowsOf<typeof tables>;
@@ -28,6 +45,8 @@ const toRow = ({ lender, returnBy }: Loan, borrower: string, owner: string, acce
   owner,
   returnBy: returnBy ?? null,
   accepted,
+  extendedBy: null,
+  extendedAt: null,
 });
 
 function dropOffer({ data: { lot } }: { readonly data: { readonly lot: string } }, { loan }: Rows): void {
@@ -38,24 +57,42 @@ function forgetPutBack({ putBack }: Rows, lot: string): void {
   if (putBack.current(lot)) putBack.close(lot);
 }
 
+type Offer = Extract<LotEvent, { type: 'CustodyOffered' }>['data'];
+
+function noteHandover({ lot, transfer, loan: terms, to, owner, passes }: Offer, { loan, handover }: Rows): void {
+  const row = terms ? toRow(terms, to, owner) : loan.current(lot);
+  if (!row || passes !== 'custody') return;
+  const step = terms ? 'lent' : [row.lender, owner].includes(to) ? 'returned' : 'passed-on';
+  handover.open(transfer, { step, borrower: row.borrower, returnBy: row.returnBy, acceptance: null });
+}
+
 export const loansView = view<AnyLotEvent>()({
   name: 'loans',
-  version: 1,
+  version: 2,
   tables,
   project: {
-    CustodyOffered({ data: { lot, loan, to, owner } }, rows) {
+    CustodyOffered({ data }, rows) {
+      const { lot, loan, to, owner } = data;
+      noteHandover(data, rows);
       forgetPutBack(rows, lot);
       if (loan) rows.loan.open(lot, toRow(loan, to, owner, false));
     },
     OfferDeclined: dropOffer,
     OfferWithdrawn: dropOffer,
     OfferLapsed: dropOffer,
-    OfferAccepted({ data: { lot, loan, to, owner } }, rows) {
-      if (rows.loan.current(lot)) rows.loan.close(lot);
+    OfferAccepted({ data: { lot, transfer, loan, to, owner }, position }, rows) {
+      const before = rows.loan.current(lot);
+      if (before && rows.handover.current(transfer))
+        rows.handover.change(transfer, {
+          acceptance: position,
+          returnBy: before.returnBy,
+          ...(!loan && { step: 'returned' }),
+        });
+      if (before) rows.loan.close(lot);
       if (loan) rows.loan.open(lot, toRow(loan, to, owner));
     },
-    LoanExtended({ data: { lot, returnBy } }, { loan }) {
-      loan.change(lot, { returnBy });
+    LoanExtended({ data: { lot, returnBy }, actor, time }, { loan }) {
+      if (loan.current(lot)) loan.change(lot, { returnBy, extendedBy: actor, extendedAt: instantOf(time) });
     },
     LotSplit({ data: { lot, part, loan, custodian, owner } }, rows) {
       forgetPutBack(rows, lot);

@@ -18,7 +18,7 @@ function isFreeToMerge(lot: HeldLot, context: TransferContext): boolean {
 
 /**
  * The merge that follows the end of a loan, or of its offer. There is none if the two lots lie apart or cannot be
- * merged now: the loan ends all the same.
+ * merged now: the loan ends all the same. The merge is dated like the return, so that it explains what a later count found.
  */
 export function putBack(
   lent: HeldLot,
@@ -27,7 +27,9 @@ export function putBack(
 ): AnyLotEvent[] {
   const { loanSource: source } = context;
   if (source?.status !== 'held' || activeHoldsOnLot(lent, context).length > 0) return [];
-  const movement = new Movement(context, [source, lent]);
+  const occurredAt = ending.type === 'OfferAccepted' ? ending.data.occurredAt : undefined;
+  // The handover has checked the date already, and the daily stocks know nothing of its earlier steps.
+  const movement = new Movement({ ...context, dailyStocks: new Map() }, [source, lent], occurredAt);
   movement.add(ending);
   const part = movement.lot(lent.lot);
   const isBeside = part.place === source.place && part.location === source.location;
@@ -40,7 +42,7 @@ export function putBack(
     return [];
   movement.merge(part.lot, source.lot);
   const afterLoan = ending.data.transfer;
-  return movement.events.flatMap((event) =>
-    event.type === 'LotMerged' ? { ...event, data: { ...event.data, afterLoan } } : [],
-  );
+  return movement.events
+    .filter((event) => event !== ending)
+    .map((event) => (event.type === 'LotMerged' ? { ...event, data: { ...event.data, afterLoan } } : event));
 }

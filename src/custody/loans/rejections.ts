@@ -1,4 +1,4 @@
-// Rejections for lending a lot, and for recording its return.
+// Rejections for lending a lot, changing its day, and recording its return.
 import { defineRejections } from '#kernel';
 
 export const loanRejections = defineRejections({
@@ -22,9 +22,24 @@ export const loanRejections = defineRejections({
   LoanNotAccepted: [
     409,
     'the borrower has not accepted this loan, so it can only end as a whole',
-    'Record the return without an amount or a place.',
+    'Record the return without an amount, a place or a date.',
   ],
   ReturnDayHasPassed: [422, 'the return date has passed', 'Choose today or a later day.'],
+  DueThatDayAlready: [
+    409,
+    'it is already due back on that day',
+    'Nothing more is needed, unless you meant another day.',
+  ],
+  OwnLoan: [
+    403,
+    'you cannot change the day of your own loan',
+    'Ask the lender, or another keeper if the community lent it.',
+  ],
+  NotTheLender: [
+    403,
+    'only the lender can change the day of a loan',
+    'Ask them, or a keeper if the community lent it.',
+  ],
   NotOnLoan: [409, 'this lot is not on loan', 'It may be back already. Reload to see where things stand.'],
   OnlyKeepersRecordReturns: [
     403,

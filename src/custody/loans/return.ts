@@ -1,16 +1,25 @@
 // Decides on a keeper's word that a loan came back. It is recorded as a handover to the lender that the borrower did
 // not confirm. A loan that the borrower never accepted is withdrawn instead.
-import { holdsRole, memberStream, membership, type Membership } from '#community';
+import {
+  charter,
+  CHARTER_STREAM,
+  holdsRole,
+  memberStream,
+  membership,
+  type Membership,
+  type PartyId,
+} from '#community';
 import { decider, defined, refuse, type Act, type Decision } from '#kernel';
 import type { Load } from '#runtime';
 import { loadDestination } from '../heaps/destination.ts';
-import { actsFor, isInNameOf, isOutside, isUnrepresented, type Holder } from '../lots/holder.ts';
+import { actsFor, isInNameOf, isOutside, isUnrepresented, loadHolder, type Holder } from '../lots/holder.ts';
 import { lotFold, type AnyLotEvent, type Lot } from '../lots/lot.ts';
 import { custodyRejections } from '../lots/rejections.ts';
 import { loadHolderIfAny, loadOfferContext } from '../lots/transfer.context.ts';
 import { endOffer } from '../lots/transfer.ts';
 import { recordBothSides, type HandoverContext } from '../sales/recorded-handover.ts';
 import type { RecordLoanReturn } from './loan.commands.ts';
+import { borrowerOf, loanOf } from './loan.ts';
 import { findHome } from './putting-back.ts';
 import { loanRejections as rejections } from './rejections.ts';
 
@@ -21,28 +30,34 @@ interface ReturnContext extends HandoverContext {
   readonly lendingMember: Membership | undefined;
 }
 
+/** The lender or, for one who has left, the community. */
+function findWhoTakesBack(lender: PartyId, load: Load): PartyId {
+  const rules = load(charter, CHARTER_STREAM);
+  return rules.status !== 'absent' && loadHolder(lender, rules, load).kind === 'former' ? rules.community : lender;
+}
+
 export function loadReturnContext(
-  { quantity, place }: RecordLoanReturn,
+  { quantity, place, occurredAt }: RecordLoanReturn,
   load: Load,
   act: Act,
   lot: Lot,
 ): Omit<ReturnContext, keyof Act> {
   const held = lot.status === 'held' ? lot : undefined;
   // Without a loan the command is refused, whoever is loaded as the recipient.
-  const to = (held?.loan ?? held?.offer?.loan)?.lender ?? act.actor;
+  const lender = (held && loanOf(held)?.lender) ?? act.actor;
+  const to = findWhoTakesBack(lender, load);
   const offer = loadOfferContext(
     lot,
-    { to, passes: 'custody', transfer: act.newId(), ...defined({ quantity }) },
+    { to, passes: 'custody', transfer: act.newId(), ...defined({ quantity, occurredAt }) },
     load,
     act,
   );
-  const home = place ?? (held && findHome(held, offer.loanSource))?.place;
-  const borrower = held?.offer?.loan ? held.offer.to : held?.trust?.for;
+  const home = place ?? (held && to === lender ? findHome(held, offer.loanSource)?.place : undefined);
   return {
     ...offer,
     isLoanReturn: true,
     destination: home === undefined ? undefined : loadDestination(home, load),
-    borrower: borrower === undefined ? offer.custodian : loadHolderIfAny(borrower, offer.charter, load),
+    borrower: loadHolderIfAny(held && borrowerOf(held), offer.charter, load),
     lendingMember: offer.recipient.kind === 'member' ? load(membership, memberStream(to)) : undefined,
   };
 }
@@ -50,11 +65,15 @@ export function loadReturnContext(
 export const returnDecider = decider<AnyLotEvent, Lot>()({
   ...lotFold,
   decide: {
-    RecordLoanReturn({ quantity, place }: RecordLoanReturn, lot: Lot, context: ReturnContext): Decision<AnyLotEvent> {
+    RecordLoanReturn(
+      { quantity, place, occurredAt }: RecordLoanReturn,
+      lot: Lot,
+      context: ReturnContext,
+    ): Decision<AnyLotEvent> {
       const { borrower, recipient: lender, lendingMember, membership: keeper, now } = context;
       if (lot.status === 'absent') return refuse(custodyRejections.NoSuchLot());
       if (!holdsRole(keeper, 'keeper')) return refuse(rejections.OnlyKeepersRecordReturns());
-      if (!lot.loan && !lot.offer?.loan) return refuse(rejections.NotOnLoan());
+      if (!loanOf(lot)) return refuse(rejections.NotOnLoan());
       if (!isInNameOf(context, lender)) return refuse(custodyRejections.InAnotherName());
       const absent = [borrower, lender].filter(
         (side) => !actsFor(side, { act: context, membership: keeper }, 'transfers'),
@@ -64,10 +83,10 @@ export const returnDecider = decider<AnyLotEvent, Lot>()({
       if (couldAccept && (isOutside(lender) || !absent.includes(borrower)))
         return refuse(rejections.LenderMustAccept());
       if (lot.offer?.loan)
-        return (quantity ?? place)
+        return (quantity ?? place ?? occurredAt)
           ? refuse(rejections.LoanNotAccepted())
           : endOffer('OfferWithdrawn', { lot, offer: lot.offer }, context);
-      const terms = { to: lender.id, passes: 'custody', ...defined({ quantity }) } as const;
+      const terms = { to: lender.id, passes: 'custody', ...defined({ quantity, occurredAt }) } as const;
       return recordBothSides(lot, terms, { absent, taker: lendingMember ?? keeper }, context);
     },
   },

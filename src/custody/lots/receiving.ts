@@ -176,7 +176,7 @@ export function completeHandover(handover: Handover, context: HandoverContext): 
   const data = {
     ...transferFieldsOf(lot, offer),
     ...newStayFields(lot, terms, context),
-    ...defined({ reserved, arrival, entered, loan: loanAfterHandover(lot, offer) }),
+    ...defined({ reserved, arrival, entered, loan: loanAfterHandover(lot, offer, context) }),
   };
   const accepted = { type: 'OfferAccepted', data } as const;
   const events = [...before, accepted, ...putBack(lot, accepted, context)];

@@ -35,6 +35,8 @@ export interface TransferContext extends Act {
   /** The account summaries of the custodian, owner and recipient, keyed by party id. */
   readonly reckonings: Readonly<Record<string, AccountSummary>>;
   readonly dailyStocks: DailyStocks;
+  /** Set while the lot is on loan. */
+  readonly lender?: Holder | undefined;
   /** The lot that a borrowed part was taken from, if this transfer may end the loan. */
   readonly loanSource?: Lot | undefined;
 }
@@ -117,6 +119,7 @@ function loadTransferContext(
     ...parties,
     reckonings: Object.fromEntries([...giverSummaries, [parties.recipient.id, recipientSummary]]),
     dailyStocks: loadDailyStocks([lot], offered.occurredAt, standing.charter, load),
+    lender: lot.loan && loadParty(lot.loan.lender),
     loanSource: loan && load(lotFold, lotStream(loan.source)),
   };
 }
