@@ -8,7 +8,17 @@ export const loans = {
     until: 'When is it due back?',
     untilHint: 'You can leave this empty if the borrower is a member.',
     note: 'The owner stays the same. The borrower accepts it on their Today page. For an outside party without an account, a keeper records it.',
+    earlier: 'It was lent earlier',
+    when: 'When was it lent?',
     act: 'Lend it',
+  },
+  extend: {
+    title: 'Change the day',
+    limitStays: message<{ day: string }>('This does not move the protocol’s time limit, which is {day}.'),
+    act: 'Save the new day',
+    changed: message<{ name: string | undefined; day: string }>(
+      'The day was changed on {day}{hasName, select, true { by {name}} other {}}.',
+    ),
   },
   amountHint: message<{ amount: string }>('Up to {amount}.'),
   /** The lot's location while a member has it. It stays in the record, so it cannot name them. */
@@ -24,6 +34,7 @@ export const loans = {
     terms: message<{ lender: string | undefined; day: string | undefined }>(
       'It is a loan from {hasLender, select, true {{lender}} other {the community}}{hasDay, select, true {, and is due back on {day}} other {}}.',
     ),
+    since: message<{ day: string }>('The record will say that you have had it since {day}.'),
     act: 'Yes, I have it',
   },
   giveBack: {
@@ -35,12 +46,16 @@ export const loans = {
   undoGivingBack: { title: 'You have given it back', act: 'I still have it' },
   acceptBack: {
     title: 'Is it back?',
-    text: message<{ borrower: string }>('{borrower} has given it back. Accepting puts it where it was before.'),
+    text: message<{ borrower: string; day: string }>(
+      '{borrower} gave it back on {day}. Accepting records that day, and puts it where it was before.',
+    ),
     act: 'Yes, it is back',
   },
   back: {
     title: 'It is on loan',
-    otherwise: 'Return only some of it, or choose another place',
+    otherwise: 'It came back earlier, in part, or to another place',
+    earlier: 'It came back earlier',
+    when: 'When did it come back?',
     amount: 'How much is back?',
     samePlace: 'Where it was before',
     unaccepted: 'It is back, or never left',
@@ -48,6 +63,23 @@ export const loans = {
   waitsFor: {
     suspension: message<{ lender: string }>('It can go back once {lender} is no longer suspended.'),
     lender: message<{ lender: string }>('The borrower has to give it back here, and {lender} has to accept it.'),
+    keeper: message<{ lender: string }>(
+      '{lender} has left, so a keeper takes it back for them. Its owner stays the same.',
+    ),
+  },
+  /** What a handover meant for a loan. */
+  handover: {
+    lent: message<{ day: string | undefined }>('This is a loan{hasDay, select, true {, agreed until {day}} other {}}.'),
+    passedOn: message<{ day: string | undefined }>('It stays on loan{hasDay, select, true { until {day}} other {}}.'),
+    returned: 'This is the return of a loan.',
+    inTime: message<{ day: string }>('The loan was due on {day}, and came back in time.'),
+    late: message<{ day: string }>('The loan was due on {day}, and came back late.'),
+  },
+  steps: { lent: 'Loan', 'passed-on': 'Loan passed on', returned: 'Loan returned' },
+  /** The titles of disputes. */
+  disputed: {
+    lent: message<{ goods: string; borrower: string }>('Loan of {goods} to {borrower}'),
+    returned: message<{ goods: string; borrower: string }>('Return of {goods} lent to {borrower}'),
   },
   putBack: {
     cameBack: message<{ goods: string; borrower: string; day: string }>('{goods} came back from {borrower} on {day}.'),
@@ -56,6 +88,7 @@ export const loans = {
     ),
   },
   onLoan: 'On loan',
+  notAccepted: 'Not yet accepted',
   overdue: 'Overdue',
   isOverdue: 'It is overdue',
   tasks: {
@@ -74,7 +107,10 @@ export const loans = {
     ),
     how: 'Open a lot to give it back, or to record its return.',
     yours: 'You have borrowed',
+    theirs: 'Borrowed',
     others: 'Lent out',
+    leaving: 'Leaving does not end a loan. What is borrowed must still go back.',
+    erasure: 'Settle these loans first. After the erasure, the record no longer names this person.',
     more: 'More loans',
   },
 };

@@ -1,6 +1,6 @@
 // Loads the handover, lot or refusal that a case is about (its "matter"), with the parties and people involved.
 import { charter, CHARTER_STREAM, type LoadNow, type PartyId } from '#community';
-import { attemptStream, lotFold, lotStream, type AnyLotEvent, type AttemptEvent } from '#custody';
+import { attemptStream, borrowerOf, lotFold, lotStream, type AnyLotEvent, type AttemptEvent } from '#custody';
 import { defined, type Fold } from '#kernel';
 import type { SubjectKind } from './case.events.ts';
 
@@ -83,8 +83,8 @@ function loadSubjectFacts({ lot, transfer, refusal }: NamedSubject, load: LoadNo
   }
   const held = load(lotFold, lotStream(lot));
   if (held.status === 'absent') return undefined;
-  const { material, owner, custodian } = held;
-  const entitled = [...new Set([owner, custodian])];
+  const { material, owner, custodian, loan } = held;
+  const entitled = [...new Set([owner, custodian, ...(loan ? [loan.lender, borrowerOf(held)] : [])])];
   return { about: 'lot', subject: lot, lot, material, entitled, ...load(lotActorsFold, lotStream(lot)) };
 }
 

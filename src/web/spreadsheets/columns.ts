@@ -1,5 +1,5 @@
 // Builds spreadsheet columns from the rows that the API returns to the viewer.
-import { lotNumberOf, type CustodyTables, type HeapTables } from '#custody';
+import { lotNumberOf, type CustodyTables, type HeapTables, type LoanTables } from '#custody';
 import type { GovernanceTables } from '#governance';
 import { inBaseUnit, isUuid, UNITS, type Quantity } from '#kernel';
 import { formatLotNumber } from '#custody/lots/pages/naming.ts';
@@ -22,6 +22,7 @@ export interface Column {
 export interface Lookups {
   readonly custody: CustodyTables;
   readonly heaps: HeapTables;
+  readonly loans: LoanTables;
   readonly governance: GovernanceTables;
 }
 

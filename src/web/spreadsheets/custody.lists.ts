@@ -5,6 +5,7 @@ import { formatExactQuantity, unitName } from '../kit/amount.tsx';
 import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
+import { lentLotColumns, loanDetailColumns, loanMovementColumns, loanTransferColumns } from './loan.columns.ts';
 
 /**
  * The columns for a lot's source and weighing ticket. A heap mixes many deliveries, so it has no single source or
@@ -109,6 +110,7 @@ const lotColumns = (make: Columns): Column[] => [
   make.name('offeredTo'),
   make.date('leaveBy'),
   make.materialCode(),
+  ...lentLotColumns(make),
 ];
 
 /** The day on which an entry counts and, in the list of a measure, what it adds to that measure. */
@@ -123,6 +125,8 @@ function countingColumns(make: Columns): Column[] {
     make.name('outsideParty'),
   ];
 }
+
+const nestedMovementColumns = (make: Columns): Column[] => [...countingColumns(make), ...loanMovementColumns(make)];
 
 const movementColumns = (make: Columns): Column[] => [
   make.date('at'),
@@ -145,7 +149,7 @@ const movementColumns = (make: Columns): Column[] => [
   make.text('reason'),
   make.name('by'),
   make.date('recordedAt'),
-  ...countingColumns(make),
+  ...nestedMovementColumns(make),
 ];
 
 const arrivalColumns = (make: Columns): Column[] =>
@@ -165,15 +169,24 @@ const transferColumns = (make: Columns): Column[] => [
   make.text('reason'),
   make.name('offeredBy'),
   make.date('settledAt'),
+  make.date('occurredAt', ({ state, arrivedAt, settledAt }) => state === 'accepted' && (arrivedAt ?? settledAt)),
+  ...loanTransferColumns(make),
 ];
 
+const nestedTransferColumns = (make: Columns): Column[] => [...arrivalColumns(make), ...loanTransferColumns(make)];
+
 export const CUSTODY_LISTS: ListSheets = {
-  '/lots': { title: 'lots', columns: lotColumns },
-  '/lots/overdue': { title: 'lots', columns: lotColumns },
-  '/movements': { title: 'movements', columns: movementColumns, nested: countingColumns },
+  '/lots': { title: 'lots', columns: lotColumns, nested: lentLotColumns },
+  '/lots/overdue': { title: 'lots', columns: lotColumns, nested: lentLotColumns },
+  '/loans': {
+    title: 'loans',
+    columns: (make) => [...loanDetailColumns(make), make.name('borrower'), make.name('lender'), make.name('owner')],
+    nested: loanDetailColumns,
+  },
+  '/movements': { title: 'movements', columns: movementColumns, nested: nestedMovementColumns },
   '/ledger': { title: 'ledger', columns: ledgerAccountColumns },
-  '/transfers': { title: 'transfers', columns: transferColumns, nested: arrivalColumns },
-  '/transfers/unexplained': { title: 'transfers', columns: transferColumns, nested: arrivalColumns },
+  '/transfers': { title: 'transfers', columns: transferColumns, nested: nestedTransferColumns },
+  '/transfers/unexplained': { title: 'transfers', columns: transferColumns, nested: nestedTransferColumns },
   '/materials': {
     title: 'materials',
     columns: ({ text }) => [

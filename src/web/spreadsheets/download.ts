@@ -1,5 +1,5 @@
 // Exports a list as a file: a workbook for people, or a CSV file with stable columns for programs.
-import { heapsView, materialCustodyView } from '#custody';
+import { heapsView, loansView, materialCustodyView } from '#custody';
 import { protocolStatusView } from '#governance';
 import type { SheetFile, WholeList } from '#http';
 import { withMaterialsNamed } from '#custody/ledger/pages/sheet.ts';
@@ -24,13 +24,14 @@ const LISTS: ListSheets = { ...CUSTODY_LISTS, ...COMMUNITY_LISTS, ...FIGURE_LIST
 export const findSheetSettings = (route: string): ListSheet => LISTS[route] ?? {};
 
 async function createColumnBuilder(visit: Visit, { rows, schema }: WholeList, headings: Words): Promise<Columns> {
-  const [custody, heaps, governance] = await Promise.all([
+  const [custody, heaps, loans, governance] = await Promise.all([
     visit.read(materialCustodyView),
     visit.read(heapsView),
+    visit.read(loansView),
     visit.read(protocolStatusView),
   ]);
   const shapes = rows.length === 0 && schema ? [blankValueFor(schema) as Row] : rows;
-  return new Columns(visit, { custody, heaps, governance }, shapes, headings);
+  return new Columns(visit, { custody, heaps, loans, governance }, shapes, headings);
 }
 
 function layOutList(make: Columns, { route, rows }: WholeList): Workbook {

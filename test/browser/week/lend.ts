@@ -1,4 +1,4 @@
-// Zara lends two of ten ladders to Mara, sees that they are overdue, and records their return.
+// Zara lends two of ten ladders to Mara, sets their day, sees that they are overdue, and records their return.
 import type { Page } from 'playwright-core';
 import { follow, home, sees, submit, turnTo } from '../founders.ts';
 import type { Group } from './group.ts';
@@ -28,9 +28,11 @@ export async function lendAndGetBack({ zara, mara, passes }: Group): Promise<voi
   await follow(zara, /^Lend$/);
   await zara.getByLabel('To whom?').selectOption({ label: 'Mara' });
   await zara.getByLabel('How much?').fill('2');
+  await submit(zara, 'Lend it');
+  await zara.getByText('Change the day').click();
   const due = zara.getByLabel('When is it due back?');
   await due.fill((await due.getAttribute('min')) ?? '');
-  await submit(zara, 'Lend it');
+  await submit(zara, 'Save the new day');
   await sees(zara, /Offered to Mara as a loan until/);
 
   await openFromToday(mara, /2 pieces of ladders/);

@@ -13,6 +13,7 @@ import { ConfirmStriking, StopStriking } from '../standing.commands.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Disclosures } from '../../people/disclosures.service.ts';
+import { renderLoansOf } from '#custody/loans/pages/loan-section.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -50,6 +51,7 @@ export class MemberStandingPages {
       striking,
       suspension,
       isLost,
+      loans: await renderLoansOf(visit, id),
       roles: listRoleHolders(people, viewer, open, { person: id }).rows,
       parties: listAppointments(people, viewer, id, now),
       possible: availableMemberActions(people, viewer, id, striking),

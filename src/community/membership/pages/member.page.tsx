@@ -1,4 +1,5 @@
 // A member's page: their status, roles and history, and the actions that the reader can take.
+import type { VNode } from 'preact';
 import {
   type AppointmentShown,
   type HolderShown,
@@ -31,6 +32,7 @@ interface MemberPageProps {
   /** True if the member has lost all their devices and the reader may know that. */
   readonly isLost: boolean;
   readonly possible: AvailableMemberActions;
+  readonly loans: VNode;
 }
 
 /** Shows a steward's proposal to strike off a member who has died or moved away, with buttons to confirm or stop it. */
@@ -198,7 +200,10 @@ export function MemberPage(props: MemberPageProps) {
         </section>
       )}
       <div class="two">
-        <RolesAndParties {...props} />
+        <div>
+          <RolesAndParties {...props} />
+          {props.loans}
+        </div>
         <MembershipHistory {...props} />
       </div>
     </>

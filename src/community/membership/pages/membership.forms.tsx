@@ -3,6 +3,7 @@ import { ApplyAnew, LeaveCommunity, MoveStriking } from '../standing.commands.ts
 import { CorrectName } from '../../people/naming.commands.ts';
 import { LayDownRole } from '../office.commands.ts';
 import { OFFICES, readPersonName } from '#community';
+import { renderLoansOf } from '#custody/loans/pages/loan-section.tsx';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
@@ -14,9 +15,15 @@ function loadPersonSubject({ people, viewer, open, params: { person = '' } }: Vi
   return { title, href: person === viewer.person ? '/my-page' : `/members/${person}` };
 }
 
+const renderLoansOfLeaver = (visit: Visit, person = '') =>
+  renderLoansOf(visit, person, visit.words.custody.loans.list.leaving);
+
 const resignationForm = commandForm(LeaveCommunity, {
   path: 'membership/resignation',
-  subject: myPageSubject,
+  subject: async (visit) => ({
+    ...myPageSubject(visit),
+    details: await renderLoansOfLeaver(visit, visit.viewer.person),
+  }),
   text: (words) => words.membership.resign,
 });
 
@@ -52,7 +59,10 @@ const nameForm = commandForm(CorrectName, {
 
 const strikingForm = commandForm(MoveStriking, {
   path: 'members/:person/striking',
-  subject: loadPersonSubject,
+  subject: async (visit) => ({
+    ...loadPersonSubject(visit),
+    details: await renderLoansOfLeaver(visit, visit.params['person']),
+  }),
   text: (words) => words.standing.gone,
   sample: () => ({ because: 'moved-away' as const }),
   next: ({ person }) => `/members/${person}`,

@@ -8,6 +8,7 @@ import { defenceLogView, listRefusedRequests } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';
 import { Acting, Command, Commands, ForLinkedPersons, runInSteps, SeeOther, type Html } from '#http';
 import { matchesSearch } from '#engine/kernel/search';
+import { renderLoansOf } from '#custody/loans/pages/loan-section.tsx';
 import { Forms } from '#web/forms.ts';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import { sortByName } from '#web/kit/order.ts';
@@ -139,6 +140,7 @@ export class PartyPages {
           : summariseStock(visit, custody, asked, await runInSteps(sumBalances(custody, viewer, asked))).heading,
       requests: listRequests(custody, viewer, { party, limit: RECENT_REQUESTS_SHOWN }).rows,
       refused: listRefusedRequests(defence, viewer, { party, limit: 1 }).rows.length > 0,
+      loans: await renderLoansOf(visit, party),
       reports: await renderPartyReports(visit, party),
     };
   }

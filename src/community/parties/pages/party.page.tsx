@@ -25,6 +25,7 @@ export interface Dealings {
    * A summary of the party's stock, such as `Meridian holds 4 tonnes in 3 lots.` Undefined if the party holds nothing.
    */
   readonly holds: Sentence | undefined;
+  readonly loans: VNode;
   /** Newest first. */
   readonly requests: readonly RequestRow[];
   /** Whether a protocol has ever refused one of the party's requests. */
@@ -219,6 +220,7 @@ export function PartyPage(props: PartyPageProps) {
           <ProposedNameSection visit={visit} party={party} />
           <div class="party-cards">
             <HoldingsSection visit={visit} party={party} dealings={dealings} />
+            {dealings.loans}
             <RequestsSection visit={visit} party={party} dealings={dealings} />
             {dealings.reports}
             <RepresentativesSection {...props} />

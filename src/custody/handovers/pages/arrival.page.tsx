@@ -1,6 +1,6 @@
 // The page for accepting a load: the weighed amount, any refused part with its reason, and where to store it.
 import { checkArrivalAmounts, tolerancePercent } from '../arrival.ts';
-import type { CustodyTables, TransferRow } from '#custody';
+import { loanOfLot, type CustodyTables, type LoanTables, type TransferRow } from '#custody';
 import { dimensionOf, quantityOf, Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
 import { AmountField, formatExactQuantity, formatExactNumber, unitName } from '#web/kit/amount.tsx';
@@ -12,12 +12,14 @@ import { describeOwner } from '../../lots/pages/naming.ts';
 import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
+import { describeLoan } from '../../loans/pages/describe-loan.ts';
 import { parseArrivalAmounts } from './handovers.form.ts';
 import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, type Load } from './load.tsx';
 
 export interface ArrivalPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
+  readonly loans: LoanTables;
   readonly transfer: TransferRow;
   readonly refusal: RefusalExplained | undefined;
 }
@@ -165,6 +167,7 @@ export function ArrivalPage(seen: ArrivalPageProps) {
     },
   } = visit.words;
   const { load, headline, effects } = previewArrival(seen);
+  const loan = loanOfLot(seen.loans, visit.viewer, transfer.lot);
   const labels = {
     arrived: words.amount[dimensionOf(quantityOf(transfer).unit)],
     refused: words.refused,
@@ -197,6 +200,7 @@ export function ArrivalPage(seen: ArrivalPageProps) {
             isGiven: transfer.passes !== 'custody',
             ...describeOwner(visit, transfer.owner),
           })}{' '}
+          {loan && describeLoan(visit, loan)}{' '}
           <span id="effects" data-preview>
             {effects}
           </span>

@@ -3,6 +3,7 @@ import { Controller } from '@nestjs/common';
 import { AddArrivalPhotos } from '../photos.commands.ts';
 import { ExplainDifference } from '../difference.commands.ts';
 import {
+  loansView,
   lotById,
   materialCustodyView,
   lotActionsFor,
@@ -43,7 +44,14 @@ import { RecordPage } from './record.page.tsx';
 async function loadHandoverPageData(visit: Visit) {
   if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
   const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
-  return { visit, tables, governance, refusal: explainRuleRefusal(visit, governance, await visit.read(mandatesView)) };
+  const loans = await visit.read(loansView);
+  return {
+    visit,
+    tables,
+    governance,
+    loans,
+    refusal: explainRuleRefusal(visit, governance, await visit.read(mandatesView)),
+  };
 }
 
 async function requireTransferFromPath(visit: Visit): Promise<TransferRow> {

@@ -1,5 +1,5 @@
 // A load at a glance: what was offered, and how much of it is accepted, refused and missing.
-import type { CustodyTables, TransferRow } from '#custody';
+import type { CustodyTables, LoanHandoverRow, TransferRow } from '#custody';
 import { isNegative, isPositive, negated, quantityOf, subtract, type Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
@@ -42,7 +42,12 @@ export const formatNonBreaking = (visit: Visit, amount: Quantity): string =>
 export const giverNameOf = (visit: Visit, { offeredBy, from }: TransferRow): string =>
   visit.nameOf(offeredBy) ?? visit.name(from);
 
-export function offerInWords(visit: Visit, tables: CustodyTables, transfer: TransferRow): string {
+export function offerInWords(
+  visit: Visit,
+  tables: CustodyTables,
+  transfer: TransferRow,
+  loan?: LoanHandoverRow,
+): string {
   const {
     materials,
     custody: { handovers },
@@ -51,8 +56,8 @@ export function offerInWords(visit: Visit, tables: CustodyTables, transfer: Tran
     amount: formatNonBreaking(visit, quantityOf(transfer)),
     material: materialInSentence(visit, tables, transfer.material),
   });
-  return isRecordedReturn(transfer)
-    ? handovers.load.cameBack({ giver: visit.name(transfer.from), what })
+  return isRecordedReturn(transfer) || (loan?.step === 'returned' && transfer.state === 'accepted')
+    ? handovers.load.cameBack({ giver: visit.name(loan?.borrower ?? transfer.from), what })
     : handovers.load.offered({ giver: giverNameOf(visit, transfer), what });
 }
 

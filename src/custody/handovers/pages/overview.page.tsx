@@ -1,5 +1,5 @@
 // The Handovers tab.
-import type { TransferRow } from '#custody';
+import type { LoanTables, TransferRow } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem, Badge } from '#web/kit/list.tsx';
@@ -12,6 +12,7 @@ import type { Visit } from '#web/visit.ts';
 import { partiesReaderActsFor } from '../../lots/pages/handled-parties.ts';
 import { describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { isOutsider } from '../../lots/pages/community-stock.ts';
+import { LoanBadge, LoanStepBadge } from '../../loans/pages/loan-badge.tsx';
 import { mayRequestMaterial } from './ask-link.tsx';
 import { BlockedOffers } from './blocked-offers.tsx';
 import type { HandoversOverview } from './overview.ts';
@@ -36,7 +37,7 @@ function Tasks({ visit, tasks }: HandoversOverview) {
   );
 }
 
-function OpenOffers({ visit, tables, tasks, open }: HandoversOverview) {
+function OpenOffers({ visit, tables, loans, tasks, open }: HandoversOverview) {
   const { overview: words } = visit.words.custody.handovers;
   const rows = open.rows.filter(({ lot }) => !tasks.some(({ href }) => href === `/lots/${lot}`));
   return rows.length === 0 && open.next === undefined ? null : (
@@ -47,7 +48,9 @@ function OpenOffers({ visit, tables, tasks, open }: HandoversOverview) {
             href={visit.to(`/lots/${row.lot}`)}
             title={describeMaterialAmount(visit, tables, row)}
             detail={describeRoute(visit, giverOf(row), row.to, row.sentAt ?? row.offeredAt)}
-          />
+          >
+            <LoanBadge visit={visit} loans={loans} lot={row.lot} />
+          </ListItem>
         ))}
       </List>
       <Pager visit={visit} next={open.next} param="open" anchor="open" label={words.olderOffers} />
@@ -56,14 +59,22 @@ function OpenOffers({ visit, tables, tasks, open }: HandoversOverview) {
 }
 
 /** An ordinary handover needs no badge. */
-function OutcomeBadge({ visit, row: { state, passes, to } }: { readonly visit: Visit; readonly row: TransferRow }) {
+function OutcomeBadge({
+  visit,
+  loans,
+  row: { key, state, passes, to },
+}: {
+  readonly visit: Visit;
+  readonly loans: LoanTables;
+  readonly row: TransferRow;
+}) {
   const { outcomes } = visit.words.custody.handovers.overview;
   if (state === 'declined' || state === 'withdrawn' || state === 'lapsed') return <Badge>{outcomes[state]}</Badge>;
-  if (passes === 'custody') return null;
+  if (passes === 'custody') return <LoanStepBadge visit={visit} loans={loans} transfer={key} />;
   return <Badge tone="good">{isOutsider(visit, to) ? outcomes.sold : outcomes.newOwner}</Badge>;
 }
 
-function SettledOffers({ visit, tables, settled: { rows, next } }: HandoversOverview) {
+function SettledOffers({ visit, tables, loans, settled: { rows, next } }: HandoversOverview) {
   const { overview: words } = visit.words.custody.handovers;
   return rows.length === 0 && next === undefined ? null : (
     <Section id="settled" title={words.settled}>
@@ -74,7 +85,7 @@ function SettledOffers({ visit, tables, settled: { rows, next } }: HandoversOver
             title={describeMaterialAmount(visit, tables, { ...row, amount: row.accepted ?? row.amount })}
             detail={describeRoute(visit, giverOf(row), row.to, row.arrivedAt ?? row.settledAt ?? row.offeredAt)}
           >
-            <OutcomeBadge visit={visit} row={row} />
+            <OutcomeBadge visit={visit} loans={loans} row={row} />
           </ListItem>
         ))}
       </List>

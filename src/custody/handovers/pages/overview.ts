@@ -3,6 +3,7 @@ import {
   listOpenOffersTo,
   listOpenRequestsTo,
   listTransfers,
+  loansView,
   materialCustodyView,
   type CustodyTables,
   type TransferRow,
@@ -98,6 +99,7 @@ export async function loadHandoversOverview(visit: Visit) {
   return {
     visit,
     tables,
+    loans: await visit.read(loansView),
     tasks: await loadTasks(visit, tables),
     open: listOpenOffers(visit, tables),
     blocked: await loadBlockedOffers(visit),

@@ -19,6 +19,7 @@ import { quantityOf } from '#kernel';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
+import { describeLoanHandover } from '../../loans/pages/describe-loan.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import type { ArrivalPageProps } from './arrival.page.tsx';
 import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, formatNonBreaking } from './load.tsx';
@@ -131,6 +132,12 @@ export function RecordPage(seen: RecordPageProps) {
   const { record: words } = visit.words.custody.handovers;
   const load = breakDownLoad(transfer);
   const difference = differenceInWords(visit, load);
+  const loan = seen.loans.handover.get(transfer.key);
+  const detail = (loan ?? difference) && (
+    <>
+      {loan && describeLoanHandover(visit, loan, transfer)} {difference && <b>{difference}</b>}
+    </>
+  );
   const actions = (
     <>
       <ButtonLink variant="secondary" href={visit.to(`/lots/${transfer.lot}`)}>
@@ -143,8 +150,8 @@ export function RecordPage(seen: RecordPageProps) {
   );
   return (
     <>
-      <Headline detail={difference && <b>{difference}</b>} actions={actions}>
-        {offerInWords(visit, tables, transfer)}
+      <Headline detail={detail} actions={actions}>
+        {offerInWords(visit, tables, transfer, loan)}
       </Headline>
       <div class="handover">
         <RefusalNotice

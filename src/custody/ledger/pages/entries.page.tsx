@@ -1,6 +1,6 @@
 // Lists ledger entries like a bank statement: what happened, the amount, and the lot's balance afterwards.
 import { isMixed, findTheftFromLot, type HeapTables } from '../../heaps/index.ts';
-import { findLotUnchecked, chainOfCustody, lotById, type LinkRow } from '#custody';
+import { findLotUnchecked, chainOfCustody, lotById, type LinkRow, type LoanTables } from '#custody';
 import { quantityInUnit, type EntryKind, type LedgerEntryRow, type LedgerTables } from '../index.ts';
 import { timingOfEntry } from '../ledger.queries.ts';
 import type { MovementFilter, MovementRow } from '../movements.queries.ts';
@@ -11,6 +11,7 @@ import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { HappenedAndRecordedDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
+import { describeLoanHandover } from '../../loans/pages/describe-loan.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import { describeCustodyLink, type Method } from '../../lots/pages/lot.ts';
 import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
@@ -56,10 +57,17 @@ function EntryDescription({ visit, row, heaps }: EntryProps & WithHeaps) {
 }
 
 /** Says who signed for the lot. For a handover, it links to the handover's record. */
-function SignatureLine({ visit, custody, link }: LedgerProps & { readonly link: LinkRow }) {
-  const entered =
-    link.transfer === null ? undefined : describeRecordedOnBehalf(visit, custody.transfer.get(link.transfer));
-  const text = describeCustodyLink(visit, link, findLotUnchecked(custody, link.lot)?.method as Method, entered);
+function SignatureLine({
+  visit,
+  custody,
+  loans,
+  link,
+}: LedgerProps & { readonly loans: LoanTables; readonly link: LinkRow }) {
+  const transfer = link.transfer === null ? undefined : custody.transfer.get(link.transfer);
+  const loan = transfer && loans.handover.get(transfer.key);
+  const entered = describeRecordedOnBehalf(visit, transfer);
+  const signed = describeCustodyLink(visit, link, findLotUnchecked(custody, link.lot)?.method as Method, entered);
+  const text = loan ? `${signed} ${describeLoanHandover(visit, loan, transfer)}` : signed;
   return link.transfer === null ? <>{text}</> : <a href={visit.to(`/transfers/${link.transfer}/arrival`)}>{text}</a>;
 }
 
@@ -163,6 +171,7 @@ function describeWayOut(visit: Visit, { corrects, outsideParty, owner }: Movemen
 
 export interface Listing extends LedgerProps, WithHeaps {
   readonly ledger: LedgerTables;
+  readonly loans: LoanTables;
   readonly page: Page<MovementRow>;
 }
 
@@ -171,6 +180,7 @@ export function LedgerEntryList({
   visit,
   custody,
   ledger,
+  loans,
   lot,
   measure,
   page: { rows },
@@ -194,7 +204,7 @@ export function LedgerEntryList({
             )}
             <div>
               {link ? (
-                <SignatureLine visit={visit} custody={custody} link={link} />
+                <SignatureLine visit={visit} custody={custody} loans={loans} link={link} />
               ) : (
                 (wayOut ?? <EntryDescription visit={visit} row={row} heaps={heaps} />)
               )}

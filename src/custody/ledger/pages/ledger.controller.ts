@@ -2,7 +2,7 @@
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { heapsView } from '../../heaps/index.ts';
-import { searchLots, materialCustodyView } from '#custody';
+import { loansView, searchLots, materialCustodyView } from '#custody';
 import { collectAllPages, listLedgerAccounts } from '../ledger.queries.ts';
 import { FIGURE_UNITS, ledgerView, MATERIAL_MEASURES } from '../index.ts';
 import { listMovements, sumMovements } from '../movements.queries.ts';
@@ -84,7 +84,8 @@ export class LedgerPages {
         after: cursorOf(visit),
       });
       const sums = sumMovements(ledger, visit.viewer, filter);
-      const main = MovementsPage({ ...reader, ledger, filter, page, heaps, sums });
+      const loans = await visit.read(loansView);
+      const main = MovementsPage({ ...reader, ledger, filter, page, heaps, loans, sums });
       return withLaterEntries(visit, this.views, filter, main);
     });
   }

@@ -1,5 +1,6 @@
 // What the ledger adds to a lot's page.
 import { heapsView } from '../../heaps/index.ts';
+import { loansView } from '../../loans/index.ts';
 import { listMovements } from '../movements.queries.ts';
 import { ledgerView } from '../index.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
@@ -11,8 +12,7 @@ export const ledgerParts: StockParts = {
   async onLot(visit, { key: lot }, custody) {
     const ledger = await visit.read(ledgerView);
     const page = listMovements(ledger, visit.viewer, { lot, limit: ENTRIES_ON_A_LOT });
-    return page.rows.length === 0
-      ? {}
-      : { section: EntriesOfLot({ visit, custody, ledger, lot, page, heaps: await visit.read(heapsView) }) };
+    const [heaps, loans] = [await visit.read(heapsView), await visit.read(loansView)];
+    return page.rows.length === 0 ? {} : { section: EntriesOfLot({ visit, custody, ledger, lot, page, heaps, loans }) };
   },
 };

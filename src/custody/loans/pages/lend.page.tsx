@@ -1,5 +1,5 @@
 // The form for lending all or part of a lot.
-import { dayOf } from '#kernel';
+import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import { onBehalfOf, type LotActionData } from '../../lots/pages/acts.ts';
 import { MemberSearch, RecipientField } from '../../lots/pages/acts.page.tsx';
@@ -23,20 +23,18 @@ export function LendPage(seen: SaleFormProps & { readonly acts: LotActionData | 
   const action = `/lots/${row.key}/loan`;
   const recipients = acts?.recipients && listBorrowers(seen, acts.recipients);
   return (
-    <SaleFormLayout {...seen} title={words.title} labels={{ amount: words.amount, until: words.until }}>
+    <SaleFormLayout
+      {...seen}
+      title={words.title}
+      labels={{ amount: words.amount, until: words.until, when: words.when }}
+    >
       <MemberSearch visit={visit} recipients={recipients} action={action} />
       {recipients && (
         <PostForm action={action} onBehalfOf={onBehalfOf(visit, row.custodian)}>
           <RecipientField visit={visit} recipients={recipients} mayAddFacility={false} />
           <LoanAmountField visit={visit} row={row} label={words.amount} />
-          <Field
-            visit={visit}
-            name="until"
-            type="date"
-            label={words.until}
-            hint={words.untilHint}
-            min={dayOf(visit.say.now, visit.say.timeZone)}
-          />
+          <Field visit={visit} name="until" type="date" label={words.until} hint={words.untilHint} />
+          <BackdateField visit={visit} summary={words.earlier} label={words.when} />
           <SubmitWithNote {...seen} text={words.act} note={words.note} />
         </PostForm>
       )}

@@ -1,8 +1,8 @@
-// Routes for the Loans tab, for lending a lot and for recording its return.
+// Routes for the Loans tab, and for lending a lot, changing its day and recording its return.
 import { Controller } from '@nestjs/common';
 import { loanOfLot, loansView, materialCustodyView } from '#custody';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
-import { dayOf, defined } from '#kernel';
+import { dayOf, defined, msOf } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { NEW_OPTION } from '#web/kit/form.tsx';
 import { Pages } from '#web/pages.ts';
@@ -12,6 +12,7 @@ import { OfferCustody } from '../../lots/lot.commands.ts';
 import type { LotEvent } from '../../lots/lot.events.ts';
 import { loadLotActions } from '../../lots/pages/acts.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
+import { occurredAtField } from '../../movements/movement.ts';
 import { isRecordedOnBehalf } from '../../sales/pages/sale-options.ts';
 import {
   handedOverLotPath,
@@ -21,18 +22,20 @@ import {
 } from '../../sales/pages/sale.controller.ts';
 import { parseLoadFields } from '../../sales/pages/sale.form.ts';
 import { RecordHandover } from '../../sales/sale.commands.ts';
-import { RecordLoanReturn } from '../loan.commands.ts';
+import { ExtendLoan, RecordLoanReturn } from '../loan.commands.ts';
 import { loanRejections } from '../rejections.ts';
 import { lotPathAfterLoan } from './after-loan.ts';
+import { ExtensionPage, mayExtendLoan } from './extension.page.tsx';
 import { LendPage } from './lend.page.tsx';
 import { FilledLoan, FilledLoanReturn } from './loan.form.ts';
 import { LoansPage } from './loans.page.tsx';
 import { mayRecordLoanReturn, ReturnPage } from './return.page.tsx';
 
 /** Call this before registering a new borrower, whose name would otherwise become public even though the loan fails. */
-function refuseUnlessDayIsAhead({ say }: Visit, until: string | undefined): void {
+function refuseUnlessDaysFit({ say, now }: Visit, until: string | undefined, lentAt: string | undefined): void {
+  const { occurredAt = now } = occurredAtField(lentAt, now);
   if (until === undefined) throw loanRejections.ReturnDayNeeded();
-  if (until < dayOf(say.now, say.timeZone)) throw loanRejections.ReturnDayHasPassed();
+  if (until < dayOf(msOf(occurredAt), say.timeZone)) throw loanRejections.ReturnDayHasPassed();
 }
 
 @Controller()
@@ -73,13 +76,29 @@ export class LoanPages {
     const row = await loadRequestedLot(visit);
     const load = parseLoadFields(visit, row, filled);
     if (filled.to === NEW_OPTION) {
-      refuseUnlessDayIsAhead(visit, until);
+      refuseUnlessDaysFit(visit, until, load.occurredAt);
       await refuseIfOnHold(visit, row);
     }
     const to = await this.adding.resolveRecipient(visit, acting, filled);
     const command = isRecordedOnBehalf(visit, filled.to, to) ? new RecordHandover() : new OfferCustody();
     Object.assign(command, load, { to, passes: 'custody', loan: defined({ until }) });
     return this.forms.carryOut(command, acting, handedOverLotPath);
+  }
+
+  @Page('lots/:lot/loan/extension')
+  async extending(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const seen = await loadSalePageData(visit);
+    const found = loanOfLot(await visit.read(loansView), visit.viewer, seen.row.key);
+    const loan = found && mayExtendLoan(visit, found) ? found : undefined;
+    if (!loan && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
+    const { title } = visit.words.custody.loans.extend;
+    return this.pages.show(visit, { title, alone: true, main: ExtensionPage({ ...seen, loan }) });
+  }
+
+  @Form('lots/:lot/loan/extension', 'extending')
+  @ForLinkedPersons()
+  extend(@Command(ExtendLoan) command: ExtendLoan, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
   }
 
   @Page('lots/:lot/loan/return')

@@ -5,12 +5,16 @@ import { LoanTerms } from '../../lots/lot.commands.ts';
 import { ChosenRecipient } from '../../lots/pages/inline-registration.ts';
 import { RecordLoanReturn } from '../loan.commands.ts';
 
-class FilledAmount extends PickType(RecordLoanReturn, ['lot'] as const) {
+class FilledLoad extends PickType(RecordLoanReturn, ['lot'] as const) {
   @Optional()
   @IsText(40)
   readonly amount?: string;
+
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
 }
 
-export class FilledLoan extends IntersectionType(FilledAmount, ChosenRecipient, LoanTerms) {}
+export class FilledLoan extends IntersectionType(FilledLoad, ChosenRecipient, LoanTerms) {}
 
-export class FilledLoanReturn extends IntersectionType(FilledAmount, PickType(RecordLoanReturn, ['place'] as const)) {}
+export class FilledLoanReturn extends IntersectionType(FilledLoad, PickType(RecordLoanReturn, ['place'] as const)) {}

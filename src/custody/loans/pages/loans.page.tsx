@@ -1,21 +1,12 @@
 // The Loans tab: what the reader has borrowed, what is overdue, and the rest.
-import {
-  isLoanOverdue,
-  listLoans,
-  listLoansOf,
-  listOverdueLoans,
-  type CustodyTables,
-  type LoanRow,
-  type LoanTables,
-} from '#custody';
+import { listLoans, listLoansOf, listOverdueLoans, type CustodyTables, type LoanTables } from '#custody';
 import { Headline } from '#web/kit/headline.tsx';
-import { Badge, List, ListItem } from '#web/kit/list.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
-import { Section } from '#web/kit/section.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { describeMaterialAmount } from '../../lots/pages/naming.ts';
-import { describeLoan } from './describe-loan.ts';
+import { LoanSection } from './loan-section.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -24,39 +15,6 @@ interface Props {
 }
 
 const PER_SECTION = 50;
-
-function LoanSection({
-  visit,
-  custody,
-  title,
-  rows,
-}: Props & { readonly title: string; readonly rows: readonly LoanRow[] }) {
-  const { overdue, givenBack } = visit.words.custody.loans;
-  return rows.length === 0 ? null : (
-    <Section title={title}>
-      <List>
-        {rows.map((loan) => {
-          const lot = custody.lot.get(loan.key);
-          return (
-            lot && (
-              <ListItem
-                href={visit.to(`/lots/${loan.key}`)}
-                title={describeMaterialAmount(visit, custody, lot)}
-                detail={
-                  lot.offeredTo === loan.lender
-                    ? `${describeLoan(visit, loan)} ${givenBack}`
-                    : describeLoan(visit, loan)
-                }
-              >
-                {isLoanOverdue(loan, visit.now) && <Badge tone="alarm">{overdue}</Badge>}
-              </ListItem>
-            )
-          );
-        })}
-      </List>
-    </Section>
-  );
-}
 
 /** Members page through every loan. Others get those of their own parties. */
 function listForReader({ visit: { viewer, query, now }, loans }: Props) {
@@ -84,7 +42,16 @@ export function LoansPage(seen: Props) {
   const { borrowed, lent, next, count } = listForReader(seen);
   return (
     <>
-      <Headline detail={count > 0 && !visit.isPast && words.how}>
+      <Headline
+        detail={count > 0 && !visit.isPast && words.how}
+        actions={
+          count > 0 && (
+            <More visit={visit}>
+              <SpreadsheetLink visit={visit} list="/loans" />
+            </More>
+          )
+        }
+      >
         <Phrase of={words.heading({ count })} />
       </Headline>
       <div class="halves">

@@ -5,11 +5,13 @@ import {
   isLoanOverdue,
   viewerActsFor,
   type CustodyTables,
+  type LoanHandoverRow,
   type LoanRow,
   type LotRow,
   type TransferRow,
 } from '#custody';
 import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Badge } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -19,7 +21,8 @@ import { ActionPanel, offersPathOf } from '../../lots/pages/answers.page.tsx';
 import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
 import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
-import { describeLoan, lenderNameOf, returnDayOf } from './describe-loan.ts';
+import { describeLoanHandover, describeLoanInFull, hasLenderLeft, lenderNameOf, returnDayOf } from './describe-loan.ts';
+import { ExtensionFold } from './extension.page.tsx';
 import { describeUnconfirmedReturn } from './return.page.tsx';
 
 export interface LoanOnLot {
@@ -29,15 +32,19 @@ export interface LoanOnLot {
   readonly loan: LoanRow;
 }
 
-export function LoanNotice({ visit, row, loan, note }: LoanOnLot & { readonly note?: string | undefined }) {
+export function LoanNotice({ note, ...seen }: LoanOnLot & { readonly note?: string | undefined }) {
+  const { visit, row, loan } = seen;
   const { overdue, givenBack } = visit.words.custody.loans;
   return (
-    <p class="quote">
-      {describeLoan(visit, loan)} {note}{' '}
-      {row.offeredTo === loan.lender
-        ? givenBack
-        : isLoanOverdue(loan, visit.now) && <Badge tone="alarm">{overdue}</Badge>}
-    </p>
+    <>
+      <p class="quote">
+        {describeLoanInFull(visit, loan)} {note}{' '}
+        {row.offeredTo === loan.lender
+          ? givenBack
+          : isLoanOverdue(loan, visit.now) && <Badge tone="alarm">{overdue}</Badge>}
+      </p>
+      <ExtensionFold {...seen} />
+    </>
   );
 }
 
@@ -46,14 +53,27 @@ export function PutBackNotice({
   visit,
   tables,
   transfer,
-}: Pick<LoanOnLot, 'visit' | 'tables'> & { readonly transfer: TransferRow }) {
+  handover,
+}: Pick<LoanOnLot, 'visit' | 'tables'> & {
+  readonly transfer: TransferRow;
+  readonly handover: LoanHandoverRow | undefined;
+}) {
   const { cameBack, calledOff } = visit.words.custody.loans.putBack;
-  const { state, from, to, settledAt, offeredAt } = transfer;
-  const told = { goods: describeMaterialAmount(visit, tables, transfer), day: visit.say.day(settledAt ?? offeredAt) };
+  const { state, from, to, arrivedAt, settledAt, offeredAt } = transfer;
+  const told = {
+    goods: describeMaterialAmount(visit, tables, transfer),
+    day: visit.say.day(arrivedAt ?? settledAt ?? offeredAt),
+  };
   return (
     <p class="quote">
       {state === 'accepted'
-        ? `${cameBack({ ...told, borrower: partyAsObject(visit, from) })} ${describeRecordedOnBehalf(visit, transfer) ?? ''}`
+        ? [
+            cameBack({ ...told, borrower: partyAsObject(visit, handover?.borrower ?? from) }),
+            describeRecordedOnBehalf(visit, transfer),
+            handover?.returnBy && describeLoanHandover(visit, handover, transfer),
+          ]
+            .filter(Boolean)
+            .join(' ')
         : calledOff({ ...told, borrower: partyAsObject(visit, to) })}
     </p>
   );
@@ -94,29 +114,41 @@ function OfferAnswers({
   );
 }
 
-/** One tap, because a member who takes a ladder has nothing to weigh and no store to choose. */
-export function AcceptLoanForm(seen: LoanOnLot) {
-  const { visit, loan } = seen;
+/**
+ * One tap, because a member who takes a ladder has nothing to weigh and no store to choose. A loan that was entered
+ * late is accepted as of its own day.
+ */
+export function AcceptLoanForm(seen: LoanOnLot & { readonly offer: TransferRow }) {
+  const {
+    visit,
+    loan,
+    offer: { sentAt },
+  } = seen;
   const { accept: words } = visit.words.custody.loans;
   const { location } = wordsIn(pickNoticeLanguage(visit.community?.language ?? null)).custody.loans;
   return (
     <ActionPanel title={words.title}>
-      <p>{words.terms({ lender: lenderNameOf(visit, loan), day: returnDayOf(visit, loan) })}</p>
-      <OfferAnswers {...seen} act={words.act} values={{ location }} />
+      <p>
+        {words.terms({ lender: lenderNameOf(visit, loan), day: returnDayOf(visit, loan) })}{' '}
+        {sentAt !== null && words.since({ day: visit.say.day(sentAt) })}
+      </p>
+      <OfferAnswers {...seen} act={words.act} values={{ location, ...(sentAt !== null && { occurredAt: sentAt }) }} />
     </ActionPanel>
   );
 }
 
-export function AcceptReturnForm(seen: LoanOnLot) {
-  const { visit, row, loan } = seen;
+/** The return is dated to when the borrower gave it back, however long the lender takes to confirm that. */
+export function AcceptReturnForm(seen: LoanOnLot & { readonly offer: TransferRow }) {
+  const { visit, row, loan, offer } = seen;
+  const occurredAt = offer.sentAt ?? offer.offeredAt;
   const { acceptBack: words } = visit.words.custody.loans;
   return (
     <ActionPanel title={words.title}>
       <p>
-        {words.text({ borrower: visit.name(loan.borrower) })}{' '}
+        {words.text({ borrower: visit.name(loan.borrower), day: visit.say.day(occurredAt) })}{' '}
         {describeWhoSeesPlace(visit, { from: loan.borrower, owner: row.owner, to: loan.lender })}
       </p>
-      <OfferAnswers {...seen} act={words.act} />
+      <OfferAnswers {...seen} act={words.act} values={{ occurredAt }} />
     </ActionPanel>
   );
 }
@@ -127,7 +159,7 @@ export function GiveBackForm(seen: LoanOnLot) {
   return (
     <LoanPanel {...seen} title={words.title}>
       <p>
-        {describeLoan(visit, loan)} {words.note}
+        {describeLoanInFull(visit, loan)} {words.note}
       </p>
       <div class="acts">
         <ActionButton
@@ -161,9 +193,22 @@ export function RecordReturnForm(seen: LoanOnLot) {
   const { visit, row, loan } = seen;
   const { loans, sales } = visit.words.custody;
   const action = `/lots/${row.key}/loan/return`;
+  // It cannot go back to the place of a lender who has left, so the keeper has to choose one.
+  if (hasLenderLeft(visit, loan))
+    return (
+      <LoanPanel {...seen} title={loans.back.title}>
+        <p>
+          {describeLoanInFull(visit, loan)} {loans.waitsFor.keeper({ lender: visit.capitalisedName(loan.lender) })}
+        </p>
+        <div class="acts">
+          <ButtonLink href={action}>{sales.back.title}</ButtonLink>
+        </div>
+        <ExtensionFold {...seen} />
+      </LoanPanel>
+    );
   return (
     <LoanPanel {...seen} title={loans.back.title}>
-      <p>{describeLoan(visit, loan)}</p>
+      <p>{describeLoanInFull(visit, loan)}</p>
       <div class="acts">
         <ActionButton action={action}>{sales.back.act}</ActionButton>
       </div>
@@ -174,6 +219,7 @@ export function RecordReturnForm(seen: LoanOnLot) {
       <p>
         <a href={action}>{loans.back.otherwise}</a>
       </p>
+      <ExtensionFold {...seen} />
     </LoanPanel>
   );
 }
@@ -187,10 +233,11 @@ export function EndUnacceptedLoanForm(seen: LoanOnLot) {
     : { action: `/lots/${row.key}/loan/return` };
   return (
     <LoanPanel {...seen} title={words.title}>
-      <p>{describeLoan(visit, loan)}</p>
+      <p>{describeLoanInFull(visit, loan)}</p>
       <div class="acts">
         <ActionButton {...form}>{words.unaccepted}</ActionButton>
       </div>
+      <ExtensionFold {...seen} />
     </LoanPanel>
   );
 }

@@ -1,5 +1,6 @@
-// The form for recording that a part of a loan came back, or that it went to another place.
+// The form for recording that a loan came back earlier, in part, or to another place.
 import { hasNoAccount, viewerActsFor, type LoanRow, type LotRow } from '#custody';
+import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
@@ -7,12 +8,14 @@ import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
 import { isCommunityOrFacility, isKeeper } from '../../sales/pages/sale-options.ts';
 import { SaleFormLayout, SubmitWithNote, type SaleFormProps } from '../../sales/pages/sale.page.tsx';
 import { LoanAmountField } from './amount-field.tsx';
-import { describeLoan } from './describe-loan.ts';
+import { describeLoan, hasLenderLeft } from './describe-loan.ts';
 
 /** The command still checks for itself. */
-export function mayRecordLoanReturn(visit: Visit, row: LotRow, { lender, borrower, accepted }: LoanRow): boolean {
+export function mayRecordLoanReturn(visit: Visit, row: LotRow, loan: LoanRow): boolean {
+  const { lender, borrower, accepted } = loan;
   if (visit.isPast || !isKeeper(visit) || row.container !== null || (accepted && row.transfer !== null)) return false;
-  if (viewerActsFor(visit, lender, 'transfers') || hasNoAccount(visit, lender)) return true;
+  if (viewerActsFor(visit, lender, 'transfers') || hasNoAccount(visit, lender) || hasLenderLeft(visit, loan))
+    return true;
   return visit.people.member.get(lender)?.status === 'member' && !viewerActsFor(visit, borrower, 'transfers');
 }
 
@@ -24,11 +27,16 @@ export const describeUnconfirmedReturn = (visit: Visit, { borrower }: LoanRow): 
 export function ReturnPage(seen: SaleFormProps & { readonly loan: LoanRow | undefined }) {
   const { visit, tables, row, loan } = seen;
   const { loans, sales } = visit.words.custody;
+  const goesToLender = loan && !hasLenderLeft(visit, loan);
   const places = visiblePlaces(visit, tables)
-    .filter(({ party }) => party === loan?.lender || isCommunityOrFacility(visit, party))
+    .filter(({ party }) => (goesToLender && party === loan.lender) || isCommunityOrFacility(visit, party))
     .map(({ key, name }) => [key, name] as const);
   return (
-    <SaleFormLayout {...seen} title={sales.back.title} labels={{ amount: loans.back.amount, place: sales.back.place }}>
+    <SaleFormLayout
+      {...seen}
+      title={sales.back.title}
+      labels={{ amount: loans.back.amount, place: sales.back.place, when: loans.back.when }}
+    >
       {loan && (
         <PostForm action={`/lots/${row.key}/loan/return`}>
           <p>{describeLoan(visit, loan)}</p>
@@ -38,8 +46,9 @@ export function ReturnPage(seen: SaleFormProps & { readonly loan: LoanRow | unde
             name="place"
             label={sales.back.place}
             hint={describeWhoSeesPlace(visit, { from: loan.borrower, owner: row.owner })}
-            options={[['', loans.back.samePlace], ...places]}
+            options={goesToLender ? [['', loans.back.samePlace], ...places] : places}
           />
+          <BackdateField visit={visit} summary={loans.back.earlier} label={loans.back.when} />
           <SubmitWithNote {...seen} text={sales.back.act} note={describeUnconfirmedReturn(visit, loan)} />
         </PostForm>
       )}

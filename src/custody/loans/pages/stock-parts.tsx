@@ -7,6 +7,7 @@ import {
   missingConfirmationRoles,
   transferById,
   viewerActsFor,
+  type TransferRow,
 } from '#custody';
 import { protocolStatusView } from '#governance';
 import { dimensionOf, quantityOf } from '#kernel';
@@ -23,14 +24,14 @@ import {
   RecordReturnForm,
   type LoanOnLot,
 } from './on-lot.page.tsx';
+import { hasLenderLeft } from './describe-loan.ts';
 import { mayRecordLoanReturn } from './return.page.tsx';
 import { loanTasks } from './tasks.ts';
 
 /** An offer that is packed, passes ownership or still needs a second person keeps the usual form. */
-async function mayAcceptInOneTap({ visit, tables, row, loan }: LoanOnLot): Promise<boolean> {
+async function mayAcceptInOneTap({ visit, row, loan }: LoanOnLot, offer: TransferRow): Promise<boolean> {
   const { viewer, people, now } = visit;
-  const offer = tables.transfer.get(row.transfer ?? '');
-  if (offer?.passes !== 'custody' || row.container !== null) return false;
+  if (offer.passes !== 'custody' || row.container !== null) return false;
   const isForReader = loan.accepted
     ? offer.to === loan.lender && viewerActsFor(visit, offer.to, 'transfers')
     : offer.to === viewer.person;
@@ -51,12 +52,13 @@ const hasGivenBack = ({ visit, row, loan }: LoanOnLot): boolean =>
   !viewerActsFor(visit, loan.lender, 'transfers');
 
 async function showLoan(seen: LoanOnLot): Promise<LotParts> {
-  const { visit, row, loan } = seen;
+  const { visit, tables, row, loan } = seen;
   const notice = <LoanNotice {...seen} />;
   if (visit.isPast || findActiveHoldOnLot(await visit.read(holdsView), row, visit.now)) return { notice };
-  if (await mayAcceptInOneTap(seen))
+  const offer = tables.transfer.get(row.transfer ?? '');
+  if (offer && (await mayAcceptInOneTap(seen, offer)))
     return {
-      notice: loan.accepted ? <AcceptReturnForm {...seen} /> : <AcceptLoanForm {...seen} />,
+      notice: loan.accepted ? <AcceptReturnForm {...seen} offer={offer} /> : <AcceptLoanForm {...seen} offer={offer} />,
       answersOffer: true,
     };
   if (mayEndUnacceptedLoan(seen))
@@ -68,6 +70,8 @@ async function showLoan(seen: LoanOnLot): Promise<LotParts> {
   const lender = { lender: visit.name(loan.lender) };
   if (visit.people.member.get(loan.lender)?.status === 'suspended')
     return { notice: <LoanNotice {...seen} note={waitsFor.suspension(lender)} /> };
+  if (hasLenderLeft(visit, loan))
+    return { notice: <LoanNotice {...seen} note={waitsFor.keeper({ lender: visit.capitalisedName(loan.lender) })} /> };
   if (isLotAvailable(visit, row) && viewerActsFor(visit, row.custodian, 'transfers'))
     return { notice: <GiveBackForm {...seen} />, hasMainButton: true };
   return isKeeper(visit) ? { notice: <LoanNotice {...seen} note={waitsFor.lender(lender)} /> } : { notice };
@@ -81,7 +85,9 @@ export const loansParts: StockParts = {
     if (loan) return showLoan({ visit, tables, row, loan });
     const putBack = loans.putBack.get(row.key);
     const transfer = putBack && transferById(tables, visit.viewer, putBack.transfer);
-    const notice = transfer && <PutBackNotice visit={visit} tables={tables} transfer={transfer} />;
+    const notice = transfer && (
+      <PutBackNotice visit={visit} tables={tables} transfer={transfer} handover={loans.handover.get(transfer.key)} />
+    );
     if (!isLotAvailable(visit, row) || !viewerActsFor(visit, row.custodian, 'transfers')) return { notice };
     // People lend tools and crates every week, but seldom a heap.
     const isBeside = dimensionOf(quantityOf(row).unit) === 'count';

@@ -1,15 +1,20 @@
 // Finds materials, lots and places.
 import {
   findEmptyLotByNumber,
+  isLoanOverdue,
+  loanOfLot,
+  loansView,
   lotById,
   materialCustodyView,
   sumBalancesSync,
   type CustodyTables,
+  type LoanRow,
   type LotRow,
 } from '#custody';
 import { maySee } from '#kernel';
 import type { Candidate, Finder, Wanted } from '#web/search/finder.ts';
 import type { Visit } from '#web/visit.ts';
+import { describeLoan } from '../../loans/pages/describe-loan.ts';
 import { withoutOutsiders } from './community-stock.ts';
 import { describeMaterialAmount, formatLotName, formatLotNumber } from './naming.ts';
 
@@ -74,9 +79,16 @@ function findLotsByNumber({ viewer }: Visit, tables: CustodyTables, { anyOf, lim
   ]);
 }
 
-function toLotCandidate(visit: Visit, tables: Pick<CustodyTables, 'material'>, row: LotRow): Candidate {
+function describeWhereabouts(visit: Visit, { custodian, heldFrom, location }: LotRow, loan: LoanRow | undefined) {
+  const { search, custody } = visit.words;
+  return loan
+    ? [describeLoan(visit, loan).replace(/\.$/, ''), isLoanOverdue(loan, visit.now) && custody.loans.overdue]
+    : [search.heldBy({ name: visit.name(custodian), day: visit.say.day(heldFrom) }), location];
+}
+
+function toLotCandidate(visit: Visit, tables: Pick<CustodyTables, 'material'>, row: LotRow, loan?: LoanRow): Candidate {
   const { search } = visit.words;
-  const { key, number, material, amount, custodian, location, provenance, heldFrom } = row;
+  const { key, number, material, amount, location, provenance, heldFrom } = row;
   const { name = material, wasteCode, formerNames = [] } = tables.material.get(material) ?? {};
   const isEmpty = amount === '0';
   return {
@@ -86,9 +98,7 @@ function toLotCandidate(visit: Visit, tables: Pick<CustodyTables, 'material'>, r
     keywords: [key, formatLotNumber(number), location, material, wasteCode, ...(formerNames as string[])].join(', '),
     at: heldFrom,
     describe: () => [
-      ...(isEmpty
-        ? [search.emptyLot]
-        : [search.heldBy({ name: visit.name(custodian), day: visit.say.day(heldFrom) }), location]),
+      ...(isEmpty ? [search.emptyLot] : describeWhereabouts(visit, row, loan)),
       formatLotName(visit, key),
     ],
   };
@@ -96,8 +106,11 @@ function toLotCandidate(visit: Visit, tables: Pick<CustodyTables, 'material'>, r
 
 async function findLots(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
   const tables = await visit.read(materialCustodyView);
+  const loans = await visit.read(loansView);
   const found = [...findLotsByNumber(visit, tables, wanted), ...listLatestLots(visit, tables, wanted)];
-  return [...new Map(found.map((row) => [row.key, row])).values()].map((row) => toLotCandidate(visit, tables, row));
+  return [...new Map(found.map((row) => [row.key, row])).values()].map((row) =>
+    toLotCandidate(visit, tables, row, loanOfLot(loans, visit.viewer, row.key)),
+  );
 }
 
 async function findPlaces(visit: Visit, wanted: Wanted): Promise<Candidate[]> {

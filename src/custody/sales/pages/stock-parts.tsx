@@ -1,5 +1,5 @@
 // What sales add to a lot's page.
-import { listTransfers, loansView, type CustodyTables, type LotRow } from '#custody';
+import { listTransfers, loansView, type CustodyTables, type LoanTables, type LotRow } from '#custody';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { partyAsObject } from '../../lots/pages/naming.ts';
@@ -7,22 +7,24 @@ import { describeRecordedOnBehalf, isRecordedReturn } from './recorded-on-behalf
 import { listBuyers, mayRecordReturn } from './sale-options.ts';
 
 /** Describes the lot's last handover if a keeper recorded it. */
-function describeSaleNotice(visit: Visit, lot: LotRow, tables: CustodyTables): string | undefined {
+function describeSaleNotice(visit: Visit, lot: LotRow, tables: CustodyTables, loans: LoanTables): string | undefined {
   const { sales } = visit.words.custody;
   const [latest] = listTransfers(tables, visit.viewer, { lot: lot.key, limit: 1 }).rows;
   const entered = describeRecordedOnBehalf(visit, latest);
   if (entered && latest?.state === 'offered') return sales.waits({ receiver: partyAsObject(visit, latest.to) });
   if (!entered || latest?.state !== 'accepted') return undefined;
-  return isRecordedReturn(latest)
-    ? `${sales.cameBack({ giver: partyAsObject(visit, latest.from) })} ${entered}`
+  const loan = loans.handover.get(latest.key);
+  return isRecordedReturn(latest) || loan?.step === 'returned'
+    ? `${sales.cameBack({ giver: partyAsObject(visit, loan?.borrower ?? latest.from) })} ${entered}`
     : entered;
 }
 
 export const salesParts: StockParts = {
   async onLot(visit, lot, tables) {
     const { sale, back } = visit.words.custody.sales;
-    const notice = describeSaleNotice(visit, lot, tables);
-    const isOnLoan = (await visit.read(loansView)).loan.get(lot.key) !== undefined;
+    const loans = await visit.read(loansView);
+    const notice = describeSaleNotice(visit, lot, tables, loans);
+    const isOnLoan = loans.loan.get(lot.key) !== undefined;
     return {
       acts: [
         ...(listBuyers(visit, lot) ? [{ href: `/lots/${lot.key}/sale`, text: sale.title, isMain: true }] : []),

@@ -14,7 +14,7 @@ import { LogEntriesByDay } from '../../record/pages/history.tsx';
 import type { Visit } from '#web/visit.ts';
 import { StatementFields, UnrepresentedParties } from './parts.tsx';
 import type { Remedy } from './remedy.ts';
-import { describeSubject, summariseCase, type SubjectTables } from './subject.ts';
+import { describeDisputedLoan, describeSubject, summariseCase, type SubjectTables } from './subject.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -176,6 +176,7 @@ export function CasePage(props: Props) {
   const { cases: words, disputes } = visit.words;
   const { href } = describeSubject(visit, tables, row);
   const dispute = summariseCase(visit, tables, row);
+  const loan = describeDisputedLoan(visit, tables, row);
   const unheard = partiesWithoutStatement(row).map((party) => visit.name(party));
   const mayHaveStandIns = row.named.length + row.steppedAside.length > 0;
   return (
@@ -199,6 +200,7 @@ export function CasePage(props: Props) {
         </>
       }
     >
+      {loan !== undefined && <p class="quote">{loan}</p>}
       <Statements {...props} />
       <StatementForm {...props} />
       <OpinionForm

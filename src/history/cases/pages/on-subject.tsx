@@ -1,6 +1,6 @@
 // What the page of a lot, a handover or a refusal shows about its disputes, and the links to open one.
 import type { VNode } from 'preact';
-import { listTransfers, type TransferRow } from '#custody';
+import { listTransfers, loansView, type TransferRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
 import type { Link, StockParts } from '#custody/lots/pages/custody-pages.ts';
 import { DisputeListItem } from '#governance/disputes/pages/layout.tsx';
@@ -112,7 +112,9 @@ export const casesOnLots: StockParts = {
     const latest = listTransfers(tables, visit.viewer, { lot, limit: MOST }).rows.find(
       ({ state }) => state !== 'offered',
     );
-    const itself = { named: { lot }, entitled: [owner, custodian], text: words.dispute.lot };
+    const loan = (await visit.read(loansView)).loan.get(lot);
+    const entitled = [owner, custodian, ...(loan?.accepted ? [loan.lender, loan.borrower] : [])];
+    const itself = { named: { lot }, entitled, text: words.dispute.lot };
     const things = latest ? [toDisputableHandover(latest, words.dispute.latest), itself] : [itself];
     const open = rows.find(({ state }) => state === 'open');
     return {

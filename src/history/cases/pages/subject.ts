@@ -1,10 +1,19 @@
 // The title and link for the handover, lot or refusal that a case is about. Details that the reader may not see are
 // left out.
 import type { CaseRow, NamedSubject } from '../index.ts';
-import { lotById, materialCustodyView, transferById, type CustodyTables } from '#custody';
+import {
+  loanOfLot,
+  loansView,
+  lotById,
+  materialCustodyView,
+  transferById,
+  type CustodyTables,
+  type LoanTables,
+} from '#custody';
 import { defenceLogView, findDeniedOffer, findRefusedRequest, type DefenceTables } from '#defence/defence-log';
 import type { DisputeSummary } from '#governance/disputes/pages/layout.tsx';
 import { defined, quantityOf } from '#kernel';
+import { describeLoanHandover, describeLoanInFull } from '#custody/loans/pages/describe-loan.ts';
 import { formatNonBreakingLotNumber, materialInSentence } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -16,11 +25,13 @@ export interface SubjectLink {
 export interface SubjectTables {
   readonly custody: CustodyTables;
   readonly defence: DefenceTables;
+  readonly loans: LoanTables;
 }
 
 export const readSubjectTables = async (visit: Visit): Promise<SubjectTables> => ({
   custody: await visit.read(materialCustodyView),
   defence: await visit.read(defenceLogView),
+  loans: await visit.read(loansView),
 });
 
 export const newCasePath = (named: NamedSubject): string =>
@@ -58,7 +69,22 @@ export function describeSubject(
   const row = transferById(tables.custody, viewer, subject);
   if (!row) return { title: stuff };
   const href = row.state === 'accepted' ? `/transfers/${subject}/arrival` : `/lots/${row.lot}`;
-  return { title: subjects.handover({ goods: formatAmountOfMaterial(row), receiver: visit.name(row.to) }), href };
+  const [goods, loan] = [formatAmountOfMaterial(row), tables.loans.handover.get(subject)];
+  if (loan?.step === 'lent' || loan?.step === 'returned')
+    return { title: words.custody.loans.disputed[loan.step]({ goods, borrower: visit.name(loan.borrower) }), href };
+  return { title: subjects.handover({ goods, receiver: visit.name(row.to) }), href };
+}
+
+/** The terms of the loan, if the disputed lot is lent or the disputed handover was part of a loan. */
+export function describeDisputedLoan(
+  visit: Visit,
+  { custody, loans }: SubjectTables,
+  { subject }: CaseRow,
+): string | undefined {
+  const loan = loanOfLot(loans, visit.viewer, subject);
+  if (loan) return describeLoanInFull(visit, loan);
+  const [transfer, handover] = [transferById(custody, visit.viewer, subject), loans.handover.get(subject)];
+  return transfer && handover && describeLoanHandover(visit, handover, transfer);
 }
 
 export const summariseCase = (visit: Visit, tables: SubjectTables, row: CaseRow): DisputeSummary => ({

@@ -4,6 +4,7 @@ import { communityRejections } from '#community';
 import { DropErasureRequest, ErasePerson, RequestErasure } from '../erasure.commands.ts';
 import { erasuresView } from '../index.ts';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
+import { renderLoansOf } from '#custody/loans/pages/loan-section.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -32,7 +33,8 @@ export class ErasurePages {
     const next = erasure?.state === 'requested' ? new ErasePerson() : new RequestErasure();
     const obstacle = await this.commands.previewRejection(Object.assign(next, { person }), viewer.person);
     const { ownTitle, title } = visit.words.erasure;
-    const main = ErasurePage({ visit, person, erasure, obstacle });
+    const loans = await renderLoansOf(visit, person, visit.words.custody.loans.list.erasure);
+    const main = ErasurePage({ visit, person, erasure, obstacle, loans });
     return this.pages.show(visit, { title: isOwn ? ownTitle : title, main });
   }
 

@@ -1,4 +1,5 @@
 // The erasure page: what is removed, what is kept, the current status and the reader's next step.
+import type { VNode } from 'preact';
 import { isUuid, type Instant, type Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -14,6 +15,8 @@ interface Props {
   readonly erasure: { readonly state: string; readonly by: string; readonly at: Instant } | undefined;
   /** Why the reader cannot request the erasure or, if it is already requested, carry it out. Undefined if they can. */
   readonly obstacle: Rejection | undefined;
+  /** The loans that the person has yet to settle. */
+  readonly loans: VNode;
 }
 
 function describeErasureStatus({ visit, person, erasure }: Props): string | undefined {
@@ -145,6 +148,7 @@ export function ErasurePage(props: Props) {
           </p>
         </section>
       )}
+      {isOpen && props.loans}
       {isOpen && <BulletListSection title={words.goesTitle} points={words.goes} />}
       <BulletListSection title={words.staysTitle} points={words.stays} />
       {isOpen &&

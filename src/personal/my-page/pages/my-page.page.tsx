@@ -1,4 +1,5 @@
 // My page: the reader's membership, contact details and signed-in browsers, and the actions taken in their name.
+import type { VNode } from 'preact';
 import type { MemberShown } from '#community';
 import { findVisibleProposal, type GovernanceTables } from '#governance';
 import type { ContactShown } from '../../notices/index.ts';
@@ -25,6 +26,7 @@ interface MyPageProps extends DevicesProps {
   readonly mine: MyPageData;
   readonly contact: ContactShown;
   readonly push: PushFacts;
+  readonly loans: VNode;
   /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
   /** True if the confirmation code for a new address has expired or was never emailed. */
@@ -244,6 +246,7 @@ export function MyPage({
   noEmail,
   status,
   isOnlyWayIn,
+  loans,
 }: MyPageProps) {
   const { joining } = visit.words;
   // A keeper acts for the community by their role, which the headline names.
@@ -271,6 +274,7 @@ export function MyPage({
               <ProgressSteps steps={steps} done={0} />
             </Section>
           )}
+          {loans}
           <OwnRolesSection visit={visit} />
           {visit.viewer.member && !visit.isPast && <AlertDevicesSection visit={visit} push={push} browsers={devices} />}
           <ContactSection

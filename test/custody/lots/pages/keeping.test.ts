@@ -48,7 +48,7 @@ describe('a loan', () => {
     await mara.send(`${lent}/offers`, { to: town.community, passes: 'custody' });
     expect((await mara.open(lent)).text).toContain('Its return has yet to be confirmed. I still have it');
     expect((await kim.open('/')).text).toContain('Mara has given back 2 pieces of ladders');
-    expect((await kim.open(lent)).text).toMatch(/^(?!.*Record the return).*Mara has given it back/);
+    expect((await kim.open(lent)).text).toMatch(/^(?!.*Record the return).*Mara gave it back on/);
     expect(await kim.send(actionIn((await kim.open(lent)).html, 'acceptance'))).toMatchObject({ location: lot });
     expect((await kim.open('/loans')).text).toContain('Nothing is on loan.');
   });
