@@ -84,7 +84,7 @@ export function SharePage(props: Props) {
       <h1>
         <b>{file.title}</b>
       </h1>
-      <UserText class="quote">“{file.prose}”</UserText>
+      <UserText class="quote">{visit.words.people.said({ text: file.prose })}</UserText>
       <AdoptedFromNote visit={visit} origin={file.record.origin} />
       <div class="two">
         <div>

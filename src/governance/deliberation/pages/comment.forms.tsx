@@ -24,7 +24,8 @@ async function loadComment(visit: Visit) {
 
 async function loadCommentWithQuote(visit: Visit) {
   const comment = await loadComment(visit);
-  return { ...comment, details: comment.text !== null && <UserText class="quote">“{comment.text}”</UserText> };
+  const quote = comment.text !== null && visit.words.people.said({ text: comment.text });
+  return { ...comment, details: quote && <UserText class="quote">{quote}</UserText> };
 }
 
 const COMMENT_PATH = 'proposals/:proposal/comments/:comment';

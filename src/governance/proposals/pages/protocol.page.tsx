@@ -153,7 +153,7 @@ export function ProtocolPage(props: Props) {
           )}
         </p>
       )}
-      <UserText class="quote">“{text.prose}”</UserText>
+      <UserText class="quote">{visit.words.people.said({ text: text.prose })}</UserText>
       <AdoptedFromNote visit={visit} origin={seen.origin} />
       <div class="two">
         <div>
