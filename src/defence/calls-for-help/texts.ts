@@ -23,6 +23,7 @@ export const callsForHelp = {
   task: { title: message<{ title: string }>('Help is needed: {title}'), action: 'See what is missing' },
   whereAndWhen: message<{ where: string; until: string }>('{where}. Until {until}.'),
   needed: 'What is needed',
+  wasNeeded: 'What was needed',
   stillMissing: message<{ needs: string }>('Still missing: {needs}'),
   states: {
     enough: 'We have enough, thank you. Please bring only what you have pledged.',
@@ -34,6 +35,7 @@ export const callsForHelp = {
     tally: message<{ total: string; here: string; coming: string }>(
       '{total} needed · {here} here · {coming} on the way',
     ),
+    finalTally: message<{ total: string; here: string }>('{total} needed · {here} arrived'),
   },
   membersPage: 'This is what outsiders see. Go to the members’ page',
   share: {
@@ -58,6 +60,7 @@ export const callsForHelp = {
     withdrawn: message('Withdrawn.'),
     removed: message('An organiser removed this pledge.'),
   },
+  noLongerNeeded: 'No longer needed: the call has ended.',
   own: {
     title: 'What you pledged',
     withdraw: 'I can’t come after all',
@@ -66,6 +69,7 @@ export const callsForHelp = {
   },
   pledges: {
     title: 'Who is coming',
+    afterwards: 'Who offered help',
     came: 'Amount that arrived',
     arrived: 'Has arrived',
     remove: 'Remove',

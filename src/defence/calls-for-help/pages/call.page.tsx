@@ -11,7 +11,7 @@ import type { Visit } from '#web/visit.ts';
 import { NeedList } from './needs.tsx';
 import type { CauseDetails } from './occasions.ts';
 import { OwnPledges, PledgeForm, PledgeErrorSummary, type OwnPledge } from './pledge.form.tsx';
-import { describePledge } from './wording.ts';
+import { describePledge, describePledgeState } from './wording.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 
@@ -44,11 +44,14 @@ function ShareCallSection({ visit, board, link }: BoardProps) {
 function CallPageLayout({ above, below, actions, form, ...props }: BoardProps & Parts) {
   const { visit, board, own } = props;
   const words = visit.words.callsForHelp;
+  const hasEnded = board.state === 'ended';
   return (
     <div class="help">
       {above}
       <Headline
-        detail={words.whereAndWhen({ where: board.where, until: visit.formatDeadline(board.until) })}
+        detail={
+          hasEnded ? board.where : words.whereAndWhen({ where: board.where, until: visit.formatDeadline(board.until) })
+        }
         actions={actions}
       >
         <b>{board.title}</b>
@@ -59,7 +62,7 @@ function CallPageLayout({ above, below, actions, form, ...props }: BoardProps & 
       <div class="two">
         <div>
           <OwnPledges visit={visit} board={board} own={own} />
-          <Section class="all-needs" title={words.needed}>
+          <Section class="all-needs" title={hasEnded ? words.wasNeeded : words.needed}>
             <NeedList visit={visit} board={board} />
           </Section>
           {below}
@@ -109,18 +112,17 @@ function PledgeActions({ visit, board, pledge }: Pick<CallProps, 'visit' | 'boar
 
 /** Lists a call's pledges, starting with those that have not yet arrived. */
 function PledgesSection({ visit, board, pledges, organises }: CallProps & { readonly organises: boolean }) {
-  const { pledges: words, pledgeStates } = visit.words.callsForHelp;
+  const { pledges: words } = visit.words.callsForHelp;
+  const hasEnded = board.state === 'ended';
   const arrivalSortKey = ({ state }: PledgeRow): number => Number(state === 'here');
   const ordered = pledges.toSorted((a, b) => arrivalSortKey(a) - arrivalSortKey(b) || a.dueAt.localeCompare(b.dueAt));
   return (
-    <Section class="pledges no-print" id="pledges" title={words.title}>
+    <Section class="pledges no-print" id="pledges" title={hasEnded ? words.afterwards : words.title}>
       <ul class="news">
         {ordered.map((pledge) => (
           <li>
             <b>{pledgerName(visit, pledge)}</b> · {describePledge(visit, board, pledge)}
-            <span class={pledge.state}>
-              {pledgeStates[pledge.state]({ when: visit.formatDayAndTime(pledge.dueAt) })}
-            </span>
+            <span class={hasEnded ? undefined : pledge.state}>{describePledgeState(visit, board, pledge)}</span>
             {organises && <PledgeActions visit={visit} board={board} pledge={pledge} />}
           </li>
         ))}

@@ -16,14 +16,16 @@ function NeedProgressBar({ amount, here, onItsWay }: Tally) {
 
 export function NeedList({ visit, board }: { readonly visit: Visit; readonly board: Board }) {
   const { need: words } = visit.words.callsForHelp;
+  const hasEnded = board.state === 'ended';
   return (
     <ul class="needs">
       {board.needs.map((need) => {
         const formatAmount = (part: number): string => formatNeedAmount(visit, need, part);
+        const amounts = { total: formatAmount(need.amount), here: formatAmount(need.here) };
         return (
           <li>
             <h3>{need.what}</h3>
-            {board.state !== 'ended' && (
+            {!hasEnded && (
               <p>
                 {need.missing === 0 ? (
                   <b class="enough">{words.enough}</b>
@@ -34,13 +36,9 @@ export function NeedList({ visit, board }: { readonly visit: Visit; readonly boa
                 )}
               </p>
             )}
-            <NeedProgressBar {...need} />
+            <NeedProgressBar {...need} onItsWay={hasEnded ? 0 : need.onItsWay} />
             <p class="soft small">
-              {words.tally({
-                total: formatAmount(need.amount),
-                here: formatAmount(need.here),
-                coming: formatAmount(need.onItsWay),
-              })}
+              {hasEnded ? words.finalTally(amounts) : words.tally({ ...amounts, coming: formatAmount(need.onItsWay) })}
             </p>
           </li>
         );

@@ -7,7 +7,7 @@ import { deriveFormFields, readFields } from '#web/command-form/fields.tsx';
 import { Field, FieldGroup, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatNeedAmount, describePledge } from './wording.ts';
+import { formatNeedAmount, describePledge, describePledgeState, isOutstanding } from './wording.ts';
 
 const FIELDS = deriveFormFields(PledgeHelp, ['need', 'amount', 'dueAt', 'name'], []);
 const validation = createValidationPipe(PledgeHelp);
@@ -114,7 +114,7 @@ export const isOwnPledge = ({ viewer }: Visit, { by, name }: PledgeRow): boolean
   by === viewer.person && name === null;
 
 export function OwnPledges({ visit, board, own }: Pick<Props, 'visit' | 'board'> & { own: readonly OwnPledge[] }) {
-  const { own: words, pledgeStates } = visit.words.callsForHelp;
+  const { own: words } = visit.words.callsForHelp;
   if (own.length === 0) return null;
   return (
     <Section class="own-pledges no-print" title={words.title}>
@@ -122,8 +122,8 @@ export function OwnPledges({ visit, board, own }: Pick<Props, 'visit' | 'board'>
         {own.map(({ pledge, path }) => (
           <li>
             <b>{describePledge(visit, board, pledge)}</b>
-            <span>{pledgeStates[pledge.state]({ when: visit.formatDayAndTime(pledge.dueAt) })}</span>
-            {['on-its-way', 'late'].includes(pledge.state) && board.state !== 'ended' && !visit.isPast && (
+            <span>{describePledgeState(visit, board, pledge)}</span>
+            {isOutstanding(pledge) && board.state !== 'ended' && !visit.isPast && (
               <PostForm class="acts" action={`${path}/withdrawal`}>
                 <button class="btn line">{words.withdraw}</button>
                 {!visit.viewer.linked && visit.path !== path && <a href={path}>{words.link}</a>}

@@ -20,6 +20,15 @@ export function describePledge(visit: Visit, { needs }: Board, pledge: Pledge): 
   return need ? describeNeed(visit, need, pledge.amount) : '';
 }
 
+export const isOutstanding = ({ state }: Pledge): boolean => state === 'on-its-way' || state === 'late';
+
+/** Nobody is expected once the call has ended, however it ended. */
+export function describePledgeState(visit: Visit, board: Board, pledge: Pledge): string {
+  const words = visit.words.callsForHelp;
+  if (board.state === 'ended' && isOutstanding(pledge)) return words.noLongerNeeded;
+  return words.pledgeStates[pledge.state]({ when: visit.formatDayAndTime(pledge.dueAt) });
+}
+
 /** Lists what is still missing, or says that the call has enough or has ended. */
 export function describeCallStatus(visit: Visit, { state, needs }: Board): string {
   const words = visit.words.callsForHelp;

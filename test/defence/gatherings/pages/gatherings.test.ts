@@ -102,6 +102,36 @@ describe('a call for help', () => {
     expect((await pledges(bo, link, 1, 20, 'Bo')).status).toBe(409);
   });
 
+  const incident = () => town.makes(town.mara, 'POST /incidents', { kind: 'leak' });
+  test.each<[string, string, () => Promise<string>, (subject: string, path: string) => Promise<unknown>]>([
+    ['an organiser ends it', 'gathering', plans, (_, path) => mara.send(`${path}/end`)],
+    [
+      'its gathering is cancelled',
+      'gathering',
+      plans,
+      (id) => mara.send(`/gatherings/${id}/cancellation`, { reason: 'Rain.' }),
+    ],
+    ['its incident is closed', 'incident', incident, (id) => kim.send(`/incidents/${id}/closure`, { cause: 'Rust.' })],
+    [
+      'it was a false alarm',
+      'incident',
+      incident,
+      (id) => kim.send(`/incidents/${id}/false-alarm`, { reason: 'Dew.' }),
+    ],
+    ['its time runs out', 'gathering', plans, () => passes({ hours: 4 })],
+  ])('expects nobody any more once %s', async (_, occasion, begins, ends) => {
+    const subject = await begins();
+    const { path, link } = await calls(occasion, subject);
+    const bo = visitor();
+    ledTo(await pledges(bo, link, 1, 30, 'Bo'));
+    await ends(subject, path);
+    for (const { text } of [await bo.open(link), await mara.open(path)]) {
+      expect(text).toContain('Ice: 30 kg No longer needed: the call has ended.');
+      expect(text).toContain('What was needed Ice 100 kg needed · 0 kg arrived');
+      expect(text).not.toMatch(/on the way|expected|is coming|Until/i);
+    }
+  });
+
   test('shows outsiders only the needs, and nothing public leads to its link', async () => {
     const gathering = await plans();
     const { path, link } = await calls('gathering', gathering);
