@@ -97,12 +97,10 @@ export const network = {
     title: 'Check a load at the gate',
     question: 'May this leave?',
     about: 'Scan the label of a lot or container, or type what it says. Checking records nothing.',
-    answers: { yes: 'Yes', no: 'No', wait: 'Wait' },
+    answers: { yes: 'Yes', no: 'No', wait: 'Wait', 'not-yet': 'Not yet' },
     grounds: {
-      free: 'Nothing keeps it here. A keeper still has to record the handover before it goes.',
-      offered: message<{ party: string }>(
-        'It is on offer to {party}, who may take it. The handover still has to be completed.',
-      ),
+      free: 'Nobody has handed it over. It may leave once a keeper has recorded the handover.',
+      offered: message<{ party: string }>('It is on offer to {party}. It may leave once the handover is completed.'),
       handedOver: message<{ party: string }>('It has been handed over to {party}. Nobody else may take it.'),
       notTheirs: message<{ party: string }>(
         'It is for {party}. If somebody else is collecting it for them, have that handover recorded first.',

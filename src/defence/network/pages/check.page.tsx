@@ -86,17 +86,30 @@ function RecipientForm({ visit, checked }: Props) {
   );
 }
 
+type GateWord = GateCheck['answer'] | 'not-yet';
+
+/** The API's `yes` says that nothing forbids a handover. At the gate, Yes means "let it through", so it needs one. */
+const toGateWord = ({ answer, lots }: GateCheck): GateWord =>
+  answer === 'yes' && lots.some(({ ground }) => ground !== 'handed-over') ? 'not-yet' : answer;
+
+/** If a container may not leave, only the lots that hold it back are listed. */
+const DECIDING_GROUNDS: Readonly<Record<GateWord, readonly LotLeaving['ground'][]>> = {
+  no: ['refused'],
+  wait: ['depends', 'not-for-sale'],
+  'not-yet': ['free', 'offered'],
+  yes: ['handed-over'],
+};
+
 function GateAnswer(props: Props) {
   const { visit, checked } = props;
   const { check } = visit.words.network;
-  const { answer, container, containerName, lots } = checked;
-  // If a container may not leave, list only the lots that hold it back.
-  const stopping = answer === 'no' ? ['refused'] : ['depends', 'not-for-sale'];
-  const deciding = lots.filter(({ ground }) => answer === 'yes' || stopping.includes(ground));
+  const { container, containerName, lots } = checked;
+  const word = toGateWord(checked);
+  const deciding = lots.filter(({ ground }) => DECIDING_GROUNDS[word].includes(ground));
   return (
     <div id="answer">
-      <p class={`gate-word ${answer}`} role="alert">
-        {check.answers[answer]}
+      <p class={`gate-word ${word === 'not-yet' ? 'wait' : word}`} role="alert">
+        {check.answers[word]}
       </p>
       <section>
         {container !== null && (

@@ -145,21 +145,39 @@ describe('at a gate', () => {
     const position = await town.passes({});
     for (const to of ['', town.meridian])
       expect(await atTheGate(lot, to)).toMatch(/leave\? No Lot .*“No copper”.*“Raids\.”/);
-    expect(await atTheGate(lot, deepwell)).toMatch(/leave\? Yes Lot .* Nothing keeps it here/);
-    expect(await atTheGate(lot, '', String(before))).toContain('leave? Yes');
+    expect(await atTheGate(lot, deepwell)).toMatch(/leave\? Not yet Lot .* Nobody has handed it over/);
+    expect(await atTheGate(lot, '', String(before))).toContain('leave? Not yet');
     expect(head()).toBe(position);
   });
 
   test('a label can be scanned or typed, and a wrong one comes back as it was typed', async () => {
     const lot = await town.lot('timber', 7);
     for (const label of [`https://town.example/lots/${lot}`, `${lot.slice(0, 4)} ${lot.slice(4, 8)}`.toUpperCase()])
-      expect(await atTheGate(label)).toMatch(/leave\? Yes Lot .* 7.kg of timber/);
+      expect(await atTheGate(label)).toMatch(/leave\? Not yet Lot .* 7.kg of timber/);
     const { status, html, text } = await mara.open('/network/gate?label=0000+zz');
     expect([status, text.includes('No lot or container has this label'), html.includes('value="0000 zz"')]).toEqual([
       404,
       true,
       true,
     ]);
+  });
+
+  test('the page says Yes only after the handover, while the API says yes to whatever nothing forbids', async () => {
+    const [alone, packed] = [await town.lot('timber', 4), await town.lot('timber', 6)];
+    const crate = await town.makes(town.kim, 'POST /containers', {
+      name: 'Crate 2',
+      place: town.place,
+      lots: [packed],
+    });
+    for (const label of [alone, crate]) {
+      expect(await atTheGate(label)).toMatch(/leave\? Not yet .* Nobody has handed it over/);
+      expect(await town.reads(town.mara, `/network/gate?label=${label}`)).toMatchObject({ answer: 'yes' });
+    }
+    const terms = { to: town.meridian, passes: 'custody' };
+    await town.does(town.kim, `POST /lots/${alone}/handovers`, { ...terms, to: deepwell });
+    const transfer = await town.makes(town.kim, `POST /containers/${crate}/offers`, terms);
+    await town.does(town.rana, `POST /containers/${crate}/offers/${transfer}/acceptance`);
+    for (const label of [alone, crate]) expect(await atTheGate(label)).toMatch(/leave\? Yes .* has been handed over/);
   });
 
   test('a hold stops a lot', async () => {
@@ -181,7 +199,7 @@ describe('at a gate', () => {
   test('a load that was handed over may go, until a barrier calls it back', async () => {
     const lot = await town.lot('slate', 9);
     const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, { to: town.meridian, passes: 'custody' });
-    expect(await atTheGate(lot)).toMatch(/leave\? Yes .* on offer to Meridian/);
+    expect(await atTheGate(lot)).toMatch(/leave\? Not yet .* on offer to Meridian/);
     expect(await atTheGate(lot, deepwell)).toContain('leave? No');
     await town.does(town.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
     expect(await atTheGate(lot)).toMatch(/leave\? Yes .* handed over to Meridian/);
@@ -198,14 +216,15 @@ describe('at a gate', () => {
   test('a lot that was sold, or that is stored for its owner, leaves with nobody else', async () => {
     const [sold, stored] = [await town.lot('timber', 9), await town.lot('timber', 9, { owner: deepwell })];
     await town.does(town.kim, `POST /lots/${sold}/handovers`, { to: deepwell, passes: 'ownership-and-custody' });
+    expect(await atTheGate(sold, deepwell)).toContain('leave? Yes');
+    expect(await atTheGate(stored, deepwell)).toContain('leave? Not yet');
     for (const lot of [sold, stored]) {
-      expect(await atTheGate(lot, deepwell)).toContain('leave? Yes');
       for (const to of [town.meridian, ANY_OUTSIDER])
         expect(await atTheGate(lot, to)).toMatch(/leave\? No .* It is for Deepwell/);
     }
     expect(await atTheGate(stored)).toContain('leave? Wait');
     await town.does(town.kim, `POST /lots/${stored}/offers`, { to: town.meridian, passes: 'custody' });
-    expect(await atTheGate(stored, town.meridian)).toContain('leave? Yes');
+    expect(await atTheGate(stored, town.meridian)).toContain('leave? Not yet');
   });
 
   test('a rule against one outsider asks who is taking it, and then answers as the handover would', async () => {
@@ -230,7 +249,7 @@ describe('at a gate', () => {
     const lot = await town.lot(tin, 4);
     expect(await atTheGate(lot, barges)).toMatch(/leave\? Wait .* may be carried or stored, but not sold/);
     await town.does(town.kim, `POST /lots/${lot}/offers`, { to: barges, passes: 'custody' });
-    expect(await atTheGate(lot)).toMatch(/leave\? Yes .* on offer to Barges/);
+    expect(await atTheGate(lot)).toMatch(/leave\? Not yet .* on offer to Barges/);
   });
 
   test('a rule that shuts out pushy outsiders asks who is taking it', async () => {
@@ -244,6 +263,6 @@ describe('at a gate', () => {
     await town.tries(town.rana, 'POST /requests', request);
     const lot = await town.lot(zinc, 4);
     expect(await atTheGate(lot)).toContain('leave? Wait');
-    expect(await atTheGate(lot, deepwell)).toContain('leave? Yes');
+    expect(await atTheGate(lot, deepwell)).toContain('leave? Not yet');
   });
 });
