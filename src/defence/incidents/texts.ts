@@ -32,6 +32,7 @@ export const incidents = {
   raise: 'Raise the alarm',
   raiseHere: 'Raise the alarm here',
   help: 'Help',
+  allClear: 'All clear',
   seePlace: 'See the place',
   alarm: {
     question: 'What is wrong?',
@@ -128,6 +129,7 @@ export const incidents = {
   outcome: {
     title: 'How it ended',
     by: message<{ name: string; when: string }>('Closed by {name} on {when}.'),
+    falseAlarmBy: message<{ name: string; when: string }>('Closed as a false alarm by {name} on {when}.'),
     done: 'What was done',
     cause: 'Cause',
     lost: 'Material lost',

@@ -30,8 +30,8 @@ interface Props {
 }
 
 export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup }: Props) {
-  const { today, decisions } = visit.words;
-  const { toDos, notes, news, lately, comingUp } = shown;
+  const { today, decisions, incidents } = visit.words;
+  const { toDos, allClear, notes, news, lately, comingUp } = shown;
   const ownRelinking = renderOwnRelinking(visit);
   const count = toDos.length + (ownRelinking ? 1 : 0);
   const checklist = renderChecklist(visit, steps, count === 0);
@@ -41,6 +41,9 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
   // Comments on the reader's own ideas and proposals must not be pushed off a phone's screen by hints.
   const isNewsFirst = news.some(({ subject }) => notes.has(subject));
   const newsSection = renderEntries(visit, today.news.title, news);
+  const allClearSection = renderEntries(visit, incidents.allClear, allClear);
+  // An all-clear must never stand above an alarm that is still on.
+  const hasAlarm = toDos.some(({ task }) => task.urgency === 'alarm');
   const isIdle = !sentence && visit.viewer.member && count === 0;
   return (
     <>
@@ -51,7 +54,9 @@ export function ForYou({ visit, shown, steps, live, noEmail, unconfirmed, backup
       <Columns
         main={[
           ownRelinking,
+          !hasAlarm && allClearSection,
           toDos.length > 0 && <ToDoList visit={visit} toDos={toDos} notes={notes} />,
+          hasAlarm && allClearSection,
           ...renderAnnouncedRelinkings(visit),
           unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />,
           isNewsFirst && newsSection,

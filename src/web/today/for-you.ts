@@ -16,6 +16,7 @@ import type { Instant } from '#kernel';
 import { listAwaitingAttention, type MyPageTables, type Task } from '#personal/my-page';
 import type { ReadTasks } from '../tasks.ts';
 import type { Visit } from '../visit.ts';
+import { isFreshAllClear, listClosedIncidents } from './all-clear.ts';
 import { listComingUp } from './coming-up.ts';
 import { decidedSince } from './decided.ts';
 import { withoutRepeats, type Entry } from './entries.ts';
@@ -24,6 +25,8 @@ import { joinTasks, type ToDo } from './to-do.ts';
 
 export interface ForYouShown {
   readonly toDos: readonly ToDo[];
+  /** The incidents that have just been closed. */
+  readonly allClear: readonly Entry[];
   /** New comments on the reader's proposals, by subject. */
   readonly notes: ReadonlyMap<string, string | undefined>;
   readonly news: readonly Entry[];
@@ -80,14 +83,17 @@ export async function loadForYou(
   const outcomes = tasks
     .filter(isOutcome)
     .map(({ href, title, action }) => ({ subject: href, href, title, detail: action }));
+  const closed = await listClosedIncidents(visit, since);
+  const allClear = closed.filter((entry) => isFreshAllClear(entry, now));
   const others = await listNews(visit, tables, since, await peopleAt(since));
   // The result of the reader's proposal matters more than the comments on it.
   const own = [...withoutRepeats(comments, others), ...outcomes];
-  const news = withoutRepeats<Entry>([...own, ...others], toDos).slice(0, MOST_NEWS);
+  const news = withoutRepeats<Entry>([...own, ...closed, ...others], [...toDos, ...allClear]).slice(0, MOST_NEWS);
   const lately =
     news.length > 0 ? [] : withoutRepeats(decidedSince(visit, tables.governance, undefined, LAST_DECIDED), toDos);
   return {
     toDos,
+    allClear,
     notes: new Map(comments.map(({ subject, detail }) => [subject, detail])),
     news,
     lately,

@@ -68,7 +68,7 @@ test('a plan says what to do and whom to call, and the incident leads Today unti
   await mara.send(`${path}/notes`, { text: 'It smells of diesel.', 'evidence[]': '' });
   await kim.send(`${path}/closure`, { cause: 'A rusty drum.', lost: '40 litres', change: 'Check the drums.' });
   expect((await mara.open(path)).text).toMatch(/A rusty drum.*40 litres.*Check the drums.*It smells of diesel/);
-  expect((await kim.open('/')).text).not.toContain('break-in at East yard');
+  expect((await kim.open('/')).text).toMatch(/All clear.*Leak and break-in at East yard Closed by Kim/);
   const then = await mara.open(`${path}?asOf=${opened}`);
   expect(then.text).toContain('Close the <red> valve');
   expect(then.text).not.toMatch(/diesel|rusty|Add to the incident/);
