@@ -1,5 +1,5 @@
 // Runs types, lint, knip and the suites, and ends with a line `N passed, N failed`, or `N passed, N failed, N skipped` where there is no browser.
-// Arguments name suites (folders or files under test/): `node scripts/test.mjs contract`. Without any: everything.
+// Arguments name suites (folders or files under test/): `node scripts/test.mjs contract`. Each must match one. Without any: everything.
 // Flags after the names go to Jest, which then reports by itself: `pages --watch`, `--coverage`, `-t NAME`.
 // `quick`: types, format, lint, knip, and the suites that start no service, process or thread, and open no database.
 import { spawnSync } from 'node:child_process';
@@ -57,8 +57,21 @@ function listed(...more) {
   return JSON.parse(stdout);
 }
 
+const filesOfTests = () => readdirSync(join(root, 'test'), { recursive: true }).map((file) => join('test', file));
+
+/** Jest reads a name as a pattern, and says nothing about one that finds no suite as long as another does. */
+function matchesSuite(name) {
+  let pattern;
+  try {
+    pattern = new RegExp(`test/${name}`, 'i');
+  } catch {
+    return false;
+  }
+  return filesOfTests().some((file) => file.endsWith('.test.ts') && pattern.test(file));
+}
+
 function quickSuites() {
-  const files = readdirSync(join(root, 'test'), { recursive: true }).map((file) => join(root, 'test', file));
+  const files = filesOfTests().map((file) => join(root, file));
   const starting = files.filter((file) => file.endsWith('.ts') && STARTS.test(readFileSync(file, 'utf8')));
   const slow = new Set(listed('--findRelatedTests', ...starting));
   return listed().filter((file) => !slow.has(file));
@@ -124,6 +137,13 @@ function runSuites(args) {
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
+}
+
+const unmatched = isQuick ? [] : names.filter((name) => !matchesSuite(name));
+if (unmatched.length > 0) {
+  for (const name of unmatched) console.log(`FAILED: no suite matches test/${name}`);
+  console.log(`0 passed, ${unmatched.length} failed`);
+  process.exit(1);
 }
 
 // The product builds views at this priority. Above it, busy suites would starve those that wait for a rebuild.
