@@ -34,6 +34,7 @@ import { API_GROUPS, createDocsPages } from '#web/reference';
 import { isMailProcess, createMailRunner, combineRunners, type SendingParts } from './mail-runner.ts';
 import { catalogue, processes } from '#registry.ts';
 import { ClockWatch, CommandExecutor, ObligationsRunner, passTime, type ObligationsObserver } from '#runtime';
+import { recordServiceAddress } from './service-address.ts';
 import { ServiceReadiness } from './service-readiness.ts';
 import { ErasureRunner } from './erasure-runner.ts';
 import { openStores, type Stores } from './stores.ts';
@@ -256,6 +257,7 @@ async function assembleService(
     await edge.close();
     throw error;
   }
+  announceAddress(config, url, logger);
   outages.start();
   erasureRunner.start();
   // Alerts start at once, whereas mail waits until the overdue obligations have run.
@@ -283,6 +285,16 @@ async function assembleService(
     foundingUrl: () => site.url + foundingPath(stores, founderIdOf(config, issuer)),
     passTime: move ?? (() => Promise.reject(new Error('only a simulated clock can be moved'))),
   };
+}
+
+/** The service runs without the record too: commands then have to be told the port. */
+function announceAddress({ data, host, port, tlsCert, publicUrl }: Config, url: string, logger: Logger): void {
+  const address = { host, port: port || Number(new URL(url).port), isHttps: tlsCert !== undefined, publicUrl };
+  try {
+    recordServiceAddress(data, address);
+  } catch (error) {
+    logger.warn({ err: error }, 'the address cannot be recorded, so commands need --port');
+  }
 }
 
 const createObligationsLogger = (logger: Logger): ObligationsObserver => ({

@@ -26,6 +26,14 @@ export function addConfigOptions(command: Command, names: readonly OptionName[])
  */
 const NOT_SERVING = ['allowLocalIssuer', 'shared'] as const satisfies readonly OptionName[];
 
+function flagValueOf(command: Command, name: OptionName): unknown {
+  return command.getOptionValue(OPTIONS[name].flag.replace(/-([a-z])/g, (_, letter: string) => letter.toUpperCase()));
+}
+
+/** Whether the user set this option, with its flag or its variable. */
+export const isGiven = (command: Command, name: OptionName): boolean =>
+  (flagValueOf(command, name) ?? process.env[OPTIONS[name].env]) !== undefined;
+
 /**
  * Reads the configuration from this command's flags and variables, considering only the named options.
  * @throws ConfigError
@@ -35,9 +43,7 @@ export function readCommandConfig(command: Command, names: readonly OptionName[]
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !others.has(name)));
   const argv = names.flatMap((name) => {
     const { flag } = OPTIONS[name];
-    const value: unknown = command.getOptionValue(
-      flag.replace(/-([a-z])/g, (_, letter: string) => letter.toUpperCase()),
-    );
+    const value = flagValueOf(command, name);
     if (value === undefined) return [];
     return value === true ? [`--${flag}`] : [`--${flag}=${String(value)}`];
   });

@@ -3,12 +3,13 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { Config } from '#app/config.ts';
+import { findServiceAddress, type ServiceAddress } from '#app/service-address.ts';
 import { isUuid } from '#kernel';
 import { EXIT, Failure } from './failure.ts';
 import { getInterruptSignal } from './interruption.ts';
 import { findPerson, readPersonNames } from './names.ts';
 import { Operator } from './operator.ts';
-import { readCommandConfig, addConfigOptions, type OptionName } from './options.ts';
+import { readCommandConfig, addConfigOptions, isGiven, type OptionName } from './options.ts';
 import { parsePlay } from './play/line.ts';
 import { Player } from './play/player.ts';
 import { ServiceClient } from './service-client.ts';
@@ -36,30 +37,38 @@ export const addServiceOptions = (command: Command): Command =>
   addConfigOptions(
     command,
     SERVICE_OPTIONS.filter((name) => name !== 'jwks' && name !== 'issuer' && name !== 'clientId'),
-  ).option('--url <url>', `the service’s URL, if it differs from --host and --port [${URL_VARIABLE}]`);
+  ).option('--url <url>', `the service’s URL, if neither --data nor --host and --port lead to it [${URL_VARIABLE}]`);
+
+/** Unless a port is given, the service that runs on the data says where it is. Port 0 names no port. */
+function locateService(command: Command, config: Config): ServiceAddress {
+  const { host, port, tlsCert, publicUrl } = config;
+  const running = isGiven(command, 'port') && port !== 0 ? undefined : findServiceAddress(config.data);
+  if (!running) return { host, port, isHttps: tlsCert !== undefined, publicUrl };
+  return {
+    ...running,
+    host: isGiven(command, 'host') ? host : running.host,
+    publicUrl: publicUrl ?? running.publicUrl,
+  };
+}
+
+function urlOf({ host, port, isHttps, publicUrl }: ServiceAddress): string {
+  // A certificate is issued for a host name, so HTTPS cannot use the local IP address.
+  if (isHttps) return publicUrl ?? `https://localhost:${port}`;
+  const reachable = host === '0.0.0.0' ? '127.0.0.1' : host === '::' ? '::1' : host;
+  return `http://${reachable.includes(':') ? `[${reachable}]` : reachable}:${port}`;
+}
 
 export function createServiceClient(
   command: Command,
   names = SERVICE_OPTIONS,
-): { readonly config: Config; readonly service: ServiceClient } {
+): { readonly config: Config; readonly service: ServiceClient; readonly publicUrl: string | undefined } {
   const config = readCommandConfig(command, [...new Set([...names, ...URL_OPTIONS])]);
   const url = (command.getOptionValue('url') as string | undefined) ?? process.env[URL_VARIABLE];
   if (url !== undefined && !/^https?:\/\/[^/]/.test(url))
     throw new Failure('ConfigError', `--url: must be an http or https URL, not "${url}"`, EXIT.usage);
-  const host =
-    config.host === '0.0.0.0'
-      ? '127.0.0.1'
-      : config.host === '::'
-        ? '[::1]'
-        : config.host.includes(':')
-          ? `[${config.host}]`
-          : config.host;
-  // A certificate is issued for a host name, so HTTPS cannot use the local IP address.
-  const own =
-    config.tlsCert === undefined
-      ? `http://${host}:${config.port}`
-      : (config.publicUrl ?? `https://localhost:${config.port}`);
-  return { config, service: new ServiceClient(url ?? own, getInterruptSignal()) };
+  const address = locateService(command, config);
+  const service = new ServiceClient(url ?? urlOf(address), getInterruptSignal());
+  return { config, service, publicUrl: url === undefined ? address.publicUrl : config.publicUrl };
 }
 
 /** Only a name is looked up in the log, so an id also works where the command has the secrets but not the data. */

@@ -37,7 +37,7 @@ export function addSignInCommand(program: Command): void {
       const text = words.join(' ').trim();
       if ((text === '') !== firstFounder)
         throw new Failure('ConfigError', 'say for whom: a name, a PersonId, or --first-founder', EXIT.usage);
-      const { config, service } = createServiceClient(command, [...SERVICE_OPTIONS, 'publicUrl']);
+      const { config, service, publicUrl } = createServiceClient(command, [...SERVICE_OPTIONS, 'publicUrl']);
       const operator = new Operator(config, service);
       if (firstFounder) assertNotFounded(config);
       const names = firstFounder
@@ -45,7 +45,7 @@ export function addSignInCommand(program: Command): void {
         : await readPersonNames(config, (sealed) => operator.secrets.open(sealed));
       const person = firstFounder ? undefined : findPerson(text, names);
       const { path, until } = await operator.createSignInLink(person);
-      printLine((config.publicUrl ?? service.url) + path);
+      printLine((publicUrl ?? service.url) + path);
       printNote(
         `It signs ${person === undefined ? 'the first founder' : names.get(person)} in, once, until ${until}. Whoever has it can use it: hand it to nobody else.`,
       );

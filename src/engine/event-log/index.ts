@@ -6,7 +6,7 @@ export { followWithRetry, type Following } from './follow-with-retry.ts';
 export { LOG_OPENED_STREAM, LOG_OPENED_TYPE, type LogOpened } from './log-opened.ts';
 export { backupLog, restoreLog, TargetExists, type RestoreOptions } from './sqlite/backup.ts';
 export { toDiskError } from './sqlite/failure.ts';
-export { lockDirectory } from './sqlite/lock.ts';
+export { findLockHolder, lockDirectory } from './sqlite/lock.ts';
 export { logFileIn } from './sqlite/log-file.ts';
 export { openCheckedReader as openLogReader } from './sqlite/file-check.ts';
 export { openSqliteLog, type SqliteEventLog, type SqliteLogOptions } from './sqlite/sqlite-event-log.ts';
