@@ -18,7 +18,10 @@ let restore: () => void;
 beforeAll(async () => {
   receivers = await openReceivers();
   restore = insteadOfConnecting(() => connect(receivers.port, '127.0.0.1'));
-  town = await openTownWithYard({ argv: ['--webhooks', receivers.webhook('chat', '&endings=yes').option] });
+  town = await openTownWithYard({
+    rules: { token: { days: 365 } },
+    argv: ['--webhooks', receivers.webhook('chat', '&endings=yes').option],
+  });
 });
 afterAll(async () => {
   await town.close();
@@ -119,6 +122,18 @@ test('a loan until tomorrow is remembered on its last morning, and one until ton
   hasHeard();
   await itIs(day, 0, '12:00');
   hasHeard('Due back soon: Cart', 'Overdue: Spade');
+});
+
+test('the reminders follow a changed day, and other loans keep theirs', async () => {
+  const [{ person, hasHeard }, day] = [await newBorrower(), inDays(7)];
+  await lend('Rope', person, day);
+  const tent = await lend('Tent', person, day);
+  await itIs(day, 0, '12:00');
+  await town.does(town.kim, `POST /loans/${tent}/extension`, { until: addDays(day, 7) });
+  await itIs(day, 5, '12:00');
+  hasHeard('Due back soon: Rope, Tent', 'Overdue: Rope');
+  await itIs(day, 9, '12:00');
+  hasHeard('Due back soon: Rope, Tent', 'Overdue: Rope', 'Due back soon: Tent', 'Overdue: Tent');
 });
 
 test('the reminders follow a lot that the borrower passes on', async () => {
