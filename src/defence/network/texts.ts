@@ -99,7 +99,7 @@ export const network = {
     about: 'Scan the label of a lot or container, or type what it says. Checking records nothing.',
     answers: { yes: 'Yes', no: 'No', wait: 'Wait', 'not-yet': 'Not yet' },
     grounds: {
-      free: 'Nobody has handed it over. It may leave once a keeper has recorded the handover.',
+      free: 'Nobody has handed it over to an outsider. It may leave once a keeper has recorded the handover.',
       offered: message<{ party: string }>('It is on offer to {party}. It may leave once the handover is completed.'),
       handedOver: message<{ party: string }>('It has been handed over to {party}. Nobody else may take it.'),
       notTheirs: message<{ party: string }>(
