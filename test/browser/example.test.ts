@@ -191,7 +191,7 @@ inBrowser('the example', (browser) => {
       await openProposal(page, 'No more canvassers on the quay');
       await page.getByRole('radio', { name: 'Yes' }).check();
       await page.getByRole('button', { name: 'Cast my vote' }).click();
-      await page.getByText('Without them, vote from the command line').waitFor();
+      await page.getByText('Nothing is sent until your browser has encrypted').waitFor();
     });
 
     test('delegates their vote, and revokes the delegation', async () => {

@@ -40,6 +40,7 @@ function PlainPageOnError({ children }: { readonly children: ComponentChildren }
 function showApp(root: Element, outbox: Outbox): void {
   const [typed, focused] = [readTypedFields(root), document.activeElement?.id];
   root.replaceChildren();
+  root.classList.add('yard-app');
   isolateRenderedTexts();
   render(
     <PlainPageOnError>

@@ -122,7 +122,7 @@ export function SelectOrNewInput({
 }: Control & { known: readonly Named[]; textName: string; say: YardFormats }) {
   if (known.length === 0) return <TextInput {...control} name={textName} />;
   return (
-    <div class="yard-or-new">
+    <div class="yard-or-new" data-unused={control.form.fields[control.name] !== '' || undefined}>
       <SelectInput {...control}>
         {renderOptions(known)}
         <option value="">{say.words.takeIn.elsewhere}</option>

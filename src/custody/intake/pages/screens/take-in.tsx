@@ -35,7 +35,7 @@ type SectionProps = Screen & { readonly form: Form };
 const FIRST_MATERIALS = 6;
 
 const NewMaterialFields = ({ yard, say, form, label }: SectionProps & { readonly label: string }) => (
-  <div class="yard-new-material">
+  <div class="yard-new-material" data-unused={form.fields['material'] !== NEW_NAME_OPTION || undefined}>
     <TextInput form={form} name="newMaterial" label={label} />
     <p class="hint">{say.words.takeIn.publicName}</p>
     {yard.protectedHint && <p class="hint">{yard.protectedHint}</p>}
@@ -124,7 +124,7 @@ const TareFields = ({
   form,
   unit,
 }: SectionProps & { readonly unit: string }) => (
-  <div class="yard-or-new">
+  <div class="yard-or-new" data-unused={form.fields['tare'] !== 'other' || undefined}>
     <SelectInput form={form} name="tare" label={words.tare}>
       <option value="">{words.noTare}</option>
       {yard.tares.map(({ id, name, mass }) => (
@@ -149,7 +149,7 @@ function DestinationFields({ yard, say, form }: SectionProps) {
           ))}
         </SelectInput>
       )}
-      <div class="yard-new-heap">
+      <div class="yard-new-heap" data-unused={heaps.some(({ id }) => id === form.fields['into']) || undefined}>
         <SelectOrNewInput
           form={form}
           say={say}
