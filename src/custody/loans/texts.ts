@@ -69,7 +69,9 @@ export const loans = {
   },
   /** What a handover meant for a loan. */
   handover: {
-    lent: message<{ day: string | undefined }>('This is a loan{hasDay, select, true {, agreed until {day}} other {}}.'),
+    lent: message<{ day: string | undefined }>(
+      'This is a loan.{hasDay, select, true { At the time, it was due back on {day}.} other {}}',
+    ),
     passedOn: message<{ day: string | undefined }>('It stays on loan{hasDay, select, true { until {day}} other {}}.'),
     returned: 'This is the return of a loan.',
     inTime: message<{ day: string }>('The loan was due on {day}, and came back in time.'),
@@ -110,7 +112,7 @@ export const loans = {
     theirs: 'Borrowed',
     others: 'Lent out',
     leaving: 'Leaving does not end a loan. What is borrowed must still go back.',
-    erasure: 'Settle these loans first. After the erasure, the record no longer names this person.',
+    erasure: 'Settle these loans first. After the erasure, they are shown without the name.',
     more: 'More loans',
   },
 };

@@ -200,10 +200,8 @@ export function MemberPage(props: MemberPageProps) {
         </section>
       )}
       <div class="two">
-        <div>
-          <RolesAndParties {...props} />
-          {props.loans}
-        </div>
+        <RolesAndParties {...props} />
+        {props.loans}
         <MembershipHistory {...props} />
       </div>
     </>

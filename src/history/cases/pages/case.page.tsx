@@ -200,7 +200,11 @@ export function CasePage(props: Props) {
         </>
       }
     >
-      {loan !== undefined && <p class="quote">{loan}</p>}
+      {loan !== undefined && (
+        <Section title={visit.words.custody.loans.steps.lent}>
+          <p>{loan}</p>
+        </Section>
+      )}
       <Statements {...props} />
       <StatementForm {...props} />
       <OpinionForm

@@ -261,7 +261,7 @@ test('search says who has a lent lot, and that it is overdue', async () => {
 
 test('a handover’s page and its dispute say that it was a loan', async () => {
   const { lot, transfer, borrower, due } = await lend();
-  const terms = new RegExp(`This is a loan, agreed until [^.]*${spelled(due)}\\.`);
+  const terms = new RegExp(`This is a loan\\. At the time, it was due back on [^.]*${spelled(due)}\\.`);
   expect(await page(borrower, `/transfers/${transfer}/arrival`)).toMatch(terms);
   expect(await page(town.kim, '/transfers')).toMatch(/2 kg of rope From all of us to Ines, [^,]* Loan/);
   const dispute = await town.makes(borrower, 'POST /cases', { lot, transfer, statement: 'It was frayed.' });
