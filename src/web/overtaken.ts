@@ -16,9 +16,9 @@ export const MOVED_ON: ReadonlySet<string> = new Set(
     ['WrongPhase', 'NoLongerWithdrawable', 'AlreadyConcluded', 'AmendmentSettled', 'CommentIsHidden', 'NoAppeal'],
     ['RollLiesOpen', 'ObjectionIsSettled', 'ClaimIsSettled', 'NoHandsAwaited', 'DisputeSettled', 'CaseClosed'],
     ['SessionIsOpen', 'NoSuchSession'],
-    ['NoSuchOffer', 'AlreadyOffered', 'RequestSettled', 'RequestBeingAnswered', 'NotOnLoan', 'MatterResolvedAlready'],
+    ['NoSuchOffer', 'RequestSettled', 'RequestBeingAnswered', 'MatterResolvedAlready'],
     ['CorrectionSettled', 'NoDifferenceWaiting', 'NoOpenDifference', 'NothingWaitsOnRun', 'RunStruckOut'],
-    ['IncidentOver', 'OnHoldAlready', 'HoldOver', 'CallEnded', 'GatheringOver'],
+    ['IncidentOver', 'OnHoldAlready', 'HoldOver', 'GatheringOver'],
     ['StoryAlreadyPublished', 'LivePageAlreadyOpen'],
   ].flat(),
 );
@@ -36,7 +36,7 @@ export class Overtaken {
     const [act] = joinIntoActs(await this.record.readLatestAct(visit.viewer, stream, visit.position));
     if (!act) return undefined;
     const [{ actor, time }] = act.main;
-    if (actor === visit.viewer.person || visit.say.now - time > JUST_NOW_MS) return undefined;
+    if (actor === visit.viewer.person || visit.say.now - time >= JUST_NOW_MS) return undefined;
     const tell = await createEventDescriber(visit);
     return act.main.map((event) => toPlainText(tell(event))).join(' ');
   }

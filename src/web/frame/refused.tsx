@@ -45,7 +45,7 @@ export const OVERTAKEN_NOTE = 'overtaken';
 
 /** For the slower of two people. Nothing went wrong, so it does not look like an error. */
 export const OvertakenNote = ({ visit: { words, refused } }: { readonly visit: Visit }) => (
-  <p class="meanwhile" role="alert" id={OVERTAKEN_NOTE}>
+  <p class="meanwhile" role="alert" id={OVERTAKEN_NOTE} tabindex={-1} autofocus>
     <b>{words.refused.overtaken}</b> {refused?.overtakenBy}
   </p>
 );
