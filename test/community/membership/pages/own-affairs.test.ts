@@ -76,7 +76,8 @@ test('people who left apply again, and a steward lets several in at once', async
   }
   const { text } = await zara.open('/members');
   expect([text.includes('Let several in at once'), text.includes('Emails are not being sent')]).toEqual([true, false]);
-  // Mara is a member already, which must not keep Ben out.
+  // Mara has been a member for a while, which must not keep Ben out.
+  await town.passes({ hours: 1 });
   const [ada, ben] = people.map(({ id }) => id) as [string, string];
   const ticked = [ada, mara.id, ben].map((id) => ['persons[]', id] as [string, string]);
   const after = await zara.send('/members/admissions', ticked);
