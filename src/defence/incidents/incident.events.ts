@@ -4,8 +4,8 @@ import type { Encrypted } from '#runtime';
 
 export const incidentStream = (incident: string): string => `incident-${incident}`;
 
-/** The five alarm buttons, in display order. */
-export const ALARM_KINDS = ['hurt', 'heat', 'leak', 'break-in', 'other'] as const;
+/** The alarm buttons, in display order. */
+export const ALARM_KINDS = ['hurt', 'heat', 'leak', 'break-in', 'damage', 'other'] as const;
 export const INCIDENT_KINDS = [...ALARM_KINDS, 'sabotage'] as const;
 export type AlarmKind = (typeof ALARM_KINDS)[number];
 export type IncidentKind = (typeof INCIDENT_KINDS)[number];

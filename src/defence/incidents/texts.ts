@@ -13,6 +13,7 @@ export const incidents = {
     heat: 'Too hot',
     leak: 'Leaking',
     'break-in': 'Broken into',
+    damage: 'Something is damaged',
     other: 'Something else',
     sabotage: 'Sabotage',
   },
@@ -22,6 +23,7 @@ export const incidents = {
     heat: 'overheating',
     leak: 'leak',
     'break-in': 'break-in',
+    damage: 'damage',
     other: 'alarm',
     sabotage: 'sabotage',
   },
@@ -66,6 +68,7 @@ export const incidents = {
       heat: 'Keep everybody away. If there is smoke or fire, get out and call the fire brigade.',
       leak: 'Keep everybody away, and do not touch what is leaking.',
       'break-in': 'Do not go in alone, and leave everything as it is.',
+      damage: 'Make sure that nobody uses what is damaged, and take a photo.',
       other: 'Get to safety, and keep others away from any danger.',
       sabotage: 'Keep people away, and leave everything as it is.',
     },
@@ -149,7 +152,7 @@ export const incidents = {
     undelivered: 'Undelivered alerts',
     prepare: 'Be prepared',
     howItWorks:
-      'Put up a label at each place. Scanning it opens five buttons, and one tap raises the alarm. A plan says who is alerted, what to do first and who to call.',
+      'Put up a label at each place. Scanning it opens six buttons, and one tap raises the alarm. A plan says who is alerted, what to do first and who to call.',
   },
   plans: {
     title: 'Alarm labels and plans',

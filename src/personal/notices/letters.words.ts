@@ -172,6 +172,7 @@ export const letterWordsIn = translatable('letters', {
     heat: 'Too hot',
     leak: 'Leak',
     'break-in': 'Break-in',
+    damage: 'Damage',
     other: 'Something is wrong',
     sabotage: 'Sabotage',
   } satisfies Record<IncidentKind, string>,

@@ -1,4 +1,4 @@
-// The page with the five alarm buttons, which a site's QR label opens. Some parts start hidden, and the page's script
+// The page with the alarm buttons, which a site's QR label opens. Some parts start hidden, and the page's script
 // reveals them after a tap.
 import { ALARM_KINDS, type AlarmKind } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -16,12 +16,13 @@ interface Props {
   readonly number: string | null;
 }
 
-/** A cross, a flame, a drop, an open padlock and an exclamation mark. */
+/** A cross, a flame, a drop, an open padlock, a block broken in two and an exclamation mark. */
 const ICONS: Readonly<Record<AlarmKind, string>> = {
   hurt: 'M9 2h6v7h7v6h-7v7H9v-7H2V9h7z',
   heat: 'M12 1c1 6 8 8 8 14a8 8 0 0 1-16 0c0-3 2-5 3-7l2 4c2-3 3-6 3-11z',
   leak: 'M12 1c4 6 8 10 8 14a8 8 0 0 1-16 0c0-4 4-8 8-14z',
   'break-in': 'M1 11h10V7a6 6 0 0 1 12 0v3h-3V7a3 3 0 0 0-6 0v4h3v12H1z',
+  damage: 'M1 3h11L8 9l4 5-4 7H1zm14 0h8v18H11l4-7-4-5z',
   other: 'M9 1h6l-1 14h-4zm3 16a3 3 0 1 1 0 6 3 3 0 0 1 0-6z',
 };
 

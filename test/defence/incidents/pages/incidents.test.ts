@@ -34,6 +34,16 @@ test('with nothing prepared, an injury shows 112 first, and a tap by mistake can
   expect((await kim.open('/incidents')).text).toMatch(/No incident is open.*Tapped by mistake\. False alarm/);
 });
 
+test('plain damage has its own button, name and advice, and accuses nobody of sabotage', async () => {
+  expect((await mara.open('/alarm')).text).toContain('Broken into Something is damaged Something else');
+  const path = await taps(mara, `/alarm/${town.place}`, 'damage');
+  const { text } = await mara.open(path);
+  expect(text).toMatch(/Damage at East yard.*nobody uses what is damaged/);
+  expect(text).not.toMatch(/witness/i);
+  expect((await kim.open('/')).text).toContain('Damage at East yard');
+  await kim.send(`${path}/closure`, { cause: 'The storm took the fence.' });
+});
+
 test('a plan says what to do and whom to call, and the incident leads Today until it is closed', async () => {
   const [label, form] = [`/alarm/${town.place}`, `/incidents/plans/${town.place}`];
   expect((await mara.open(form)).text).toContain('Only keepers and stewards');
