@@ -79,12 +79,6 @@ const BEFORE: readonly [wire: string, written: object, type: string, read: objec
     { person: 'p', off: ['vote-opens', 'vote-closes', 'result'] },
   ],
   [
-    'community.notices-chosen.v2',
-    { person: 'p', off: ['offer-lapses'] },
-    'NoticesChosen',
-    { person: 'p', off: ['offer-lapses', 'loan-due'] },
-  ],
-  [
     'governance.ballot-cast.v1',
     { proposal: 'p', voter: 'm', choice: 'yes', replaces: 0 },
     'BallotCast',

@@ -87,7 +87,13 @@ export type ContactEvent =
   /** `off` lists the unwanted notices. `language` defaults to the community's. */
   | Event<
       'NoticesChosen',
-      { readonly person: PersonId; readonly off: readonly OptionalNotice[]; readonly language?: Language }
+      {
+        readonly person: PersonId;
+        readonly off: readonly OptionalNotice[];
+        readonly language?: Language;
+        /** Missing if the choice was made before `loan-due` existed. That notice then follows `offer-lapses`. */
+        readonly coversLoans?: true;
+      }
     >;
 
 const visibleToOwner = ({ person }: { readonly person: PersonId }) => [{ person }];
@@ -103,24 +109,18 @@ const upcastNoticesChosenV1 = (before: NoticesChosen): NoticesChosen =>
     ? { ...before, off: [...before.off, 'result'] }
     : before;
 
-/**
- * Upgrades a version 2 event, which had no `loan-due` notice. That notice is turned off for people who had turned off
- * `offer-lapses`, so that whoever has unsubscribed stays unsubscribed.
- */
-const upcastNoticesChosenV2 = (before: NoticesChosen): NoticesChosen =>
-  before.off.includes('offer-lapses') ? { ...before, off: [...before.off, 'loan-due'] } : before;
+/** The unwanted notices. In a choice from before `loan-due`, it follows `offer-lapses`, so that nobody is resubscribed. */
+export const unwantedNoticesOf = ({ off, coversLoans }: NoticesChosen): readonly OptionalNotice[] =>
+  !coversLoans && off.includes('offer-lapses') ? [...off, 'loan-due'] : off;
 
 export const contactEvents = describeEvents<ContactEvent>({
   ContactEntered: { wire: 'community.contact-entered.v1', visibility: visibleToOwner },
   ContactConfirmed: { wire: 'community.contact-confirmed.v1', visibility: visibleToOwner },
   ContactWithdrawn: { wire: 'community.contact-withdrawn.v1', visibility: visibleToOwner },
   NoticesChosen: {
-    wire: 'community.notices-chosen.v3',
+    wire: 'community.notices-chosen.v2',
     visibility: visibleToOwner,
-    upcasters: {
-      'community.notices-chosen.v1': (before: NoticesChosen) => upcastNoticesChosenV2(upcastNoticesChosenV1(before)),
-      'community.notices-chosen.v2': upcastNoticesChosenV2,
-    },
+    upcasters: { 'community.notices-chosen.v1': upcastNoticesChosenV1 },
   },
 });
 
@@ -169,7 +169,7 @@ function evolve(state: Contact, event: Recorded<ContactEvent>): Contact {
       return left;
     }
     case 'NoticesChosen':
-      return { ...state, off: event.data.off };
+      return { ...state, off: unwantedNoticesOf(event.data) };
     default:
       return state;
   }
@@ -224,7 +224,7 @@ export const contactDecider = decider<ContactEvent, Contact>()({
     ChooseNotices({ off, language }: ChooseNotices, _, { actor }: Context & Act) {
       return accept({
         type: 'NoticesChosen',
-        data: { person: actor, off, ...(language === undefined ? {} : { language }) },
+        data: { person: actor, off, coversLoans: true, ...(language === undefined ? {} : { language }) },
       });
     },
   },

@@ -1,5 +1,5 @@
 // The view of each person's email address and notice settings, and of which notices reached whom.
-import type { ContactEvent, PersonErased } from '#community';
+import { unwantedNoticesOf, type ContactEvent, type PersonErased } from '#community';
 import { instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import { isConfidential, type NoticeEvent } from './notice.ts';
@@ -117,8 +117,8 @@ export const noticesView = view<ContactEvent | NoticeEvent | PersonErased>()({
     ContactWithdrawn: ({ data: { person } }, rows) =>
       updateContact(rows, person, ({ off, language }) => ({ ...EMPTY_CONTACT, off, language })),
     PersonErased: ({ data: { person } }, rows) => updateContact(rows, person, () => EMPTY_CONTACT),
-    NoticesChosen: ({ data: { person, off, language = null } }, rows) =>
-      updateContact(rows, person, () => ({ off, language })),
+    NoticesChosen: ({ data }, rows) =>
+      updateContact(rows, data.person, () => ({ off: unwantedNoticesOf(data), language: data.language ?? null })),
     NoticeServed: (event, rows) =>
       recordDelivery(rows, event, {
         state: 'served',

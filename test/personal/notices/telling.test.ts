@@ -8,6 +8,7 @@ import {
   pickNoticeLanguage,
   noticeLocaleOf,
   OPTIONAL_NOTICES,
+  unwantedNoticesOf,
   type ContactEvent,
   type MembershipEvent,
 } from '#community';
@@ -67,6 +68,16 @@ const entered = (contact = CONTACT): ContactEvent => ({
   data: { person: NOOR, contact, address: 'sealed', until: after(NOON, { days: 7 }) },
 });
 const confirmed: ContactEvent = { type: 'ContactConfirmed', data: { person: NOOR, contact: CONTACT } };
+
+test('somebody who unsubscribed before there were reminders of loans gets none, but can ask for them', () => {
+  const choice = { person: NOOR, off: ['offer-lapses'] } as const;
+  expect(unwantedNoticesOf(choice)).toEqual(['offer-lapses', 'loan-due']);
+  expect(unwantedNoticesOf({ ...choice, off: ['result'] })).toEqual(['result']);
+  given(contactDecider, [], context)
+    .when('ChooseNotices', { off: choice.off }, { actor: NOOR, now: NOON })
+    .then({ type: 'NoticesChosen', data: { ...choice, coversLoans: true } });
+  expect(unwantedNoticesOf({ ...choice, coversLoans: true })).toEqual(['offer-lapses']);
+});
 
 describe('an address', () => {
   const enter = (past: readonly ContactEvent[], now = NOON) =>
