@@ -142,7 +142,7 @@ interface AcceptanceFields extends TransferEnds {
 }
 
 /** The lender, or a keeper, changed the day on which a loan is due back. The lot stays where it is. */
-export type LoanExtended = Event<
+type LoanExtended = Event<
   'LoanExtended',
   {
     readonly lot: LotId;

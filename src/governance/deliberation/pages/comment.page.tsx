@@ -109,7 +109,7 @@ function AppealSection(props: Props) {
   const mayDecide = availableCommentActions(props).decide;
   return (
     <Section class={mayDecide ? 'yours' : undefined} title={moderation.statement}>
-      {appeal !== null && <UserText>“{appeal}”</UserText>}
+      {appeal !== null && <UserText>{visit.words.people.said({ text: appeal })}</UserText>}
       <p>
         {state === 'appealed'
           ? moderation.appealed
