@@ -1,6 +1,6 @@
 // How a workbook becomes a table, and which workbooks are refused.
 import { describe, expect, test } from '@jest/globals';
-import { strToU8, zipSync } from 'fflate';
+import { strFromU8, strToU8, unzipSync, Zip, ZipPassThrough, zipSync } from 'fflate';
 import { openTable, type SheetAnswers } from '#community/sheets';
 import { TICKET_SHEET } from '#custody/tickets/rejections.ts';
 import { isDateFormat } from '#engine/runtime/workbooks/cell-text.ts';
@@ -22,6 +22,27 @@ const withRows = async (rows: string, others: Parameters<typeof editWorkbook>[1]
     ...others,
   });
 
+/** A workbook with a text and a date, in which the path of each part and its XML are rewritten. */
+async function rewritten(rewrite: (text: string) => string): Promise<Buffer> {
+  const parts = Object.entries(unzipSync(await workbook({ March: [['Reed', new Date('2024-03-04')]] })));
+  return Buffer.from(
+    zipSync(Object.fromEntries(parts.map(([path, xml]) => [rewrite(path), strToU8(rewrite(strFromU8(xml)))]))),
+  );
+}
+
+/** Zips as a program does that cannot go back: each size stands after its data. */
+function zipAsStream(parts: Record<string, Uint8Array>): Buffer {
+  const pieces: Uint8Array[] = [];
+  const zip = new Zip((_, piece) => pieces.push(piece));
+  for (const [path, bytes] of Object.entries(parts)) {
+    const entry = new ZipPassThrough(path);
+    zip.add(entry);
+    entry.push(bytes, true);
+  }
+  zip.end();
+  return Buffer.concat(pieces);
+}
+
 describe('a workbook', () => {
   test('becomes CSV, one line per row, with unambiguous dates and numbers', async () => {
     const row = [new Date('2024-03-04T08:15:00Z'), 1.125, 0.1 + 0.2, 12_345_678_901_234_568, 'Two\n"lines"'];
@@ -40,6 +61,37 @@ describe('a workbook', () => {
       "<x:c r='E1' t='b'><x:v>1</x:v></x:c>",
     ];
     expect(await open(await withRows(`<x:row>${cells.join('\n')}</x:row>`))).toEqual(['Ott & Söhne|Hill farm|||true']);
+  });
+
+  test('keeps characters above U+FFFF that are written as references', async () => {
+    const bytes = await withRows(
+      '<row><c t="s"><v>0</v></c><c t="str"><v>&#55362;&#57271; &amp;#134071;</v></c></row>',
+      {
+        'sharedStrings.xml': () => '<sst><si><t>&#134071;田 &#x20BB7;田 &#246;</t></si></sst>',
+        'workbook.xml': (xml) => xml.replace('March', '&#x1F33E;'),
+      },
+    );
+    expect(await open(bytes, { sheet: '🌾' })).toEqual(['𠮷田 𠮷田 ö|𠮷 &#134071;']);
+  });
+
+  test.each([
+    ['has another name', (text: string) => text.replaceAll('workbook.xml', 'Book 2.xml')],
+    ['is in another folder', (text: string) => text.replaceAll('xl/', 'data/book/')],
+    ['is in no folder', (text: string) => text.replace(/^xl\/|(?<=")xl\//g, '')],
+    ['is referred to in another spelling', (text: string) => text.replace('"xl/workbook.xml', '"/XL/Workbook.xml')],
+    ['refers to its sheets by a detour', (text: string) => text.replace('"worksheets/', '"../xl/worksheets/')],
+  ])('is read if its main part %s', async (_, rewrite) => {
+    expect(await open(await rewritten(rewrite))).toEqual(['Reed|2024-03-04']);
+  });
+
+  test('is read if packed bytes look like the start of another part', async () => {
+    const picture = Buffer.from(`PK\x07\x08${'x'.repeat(12)}PK\x03\x04${'\xff'.repeat(40)}PK\x01\x02`, 'latin1');
+    const parts = unzipSync(await workbook({ March: [['a']] }));
+    expect(await open(zipAsStream({ 'xl/media/logo.png': picture, ...parts }))).toEqual(['a']);
+  });
+
+  test('is read if other bytes follow the archive', async () => {
+    expect(await open(Buffer.concat([await workbook({ March: [['a']] }), Buffer.from('\n</html>')]))).toEqual(['a']);
   });
 
   test('with several filled sheets needs one to be chosen', async () => {
@@ -115,6 +167,23 @@ describe('a workbook is refused', () => {
     ['has an endless text', '', { 'sharedStrings.xml': () => `<sst><si><t>${'x'.repeat(2 ** 21)}</t></si></sst>` }],
   ])('if it %s', async (_, rows, others) => {
     expect(await open(await withRows(rows, others))).toEqual({ fault: 'too-large' });
+  });
+
+  test('if a part unpacks to more than the archive states', async () => {
+    const bytes = await withRows('', { 'big.xml': () => ' '.repeat(2 ** 20) });
+    const statedSizeAt = bytes.lastIndexOf('PK\x01\x02') + 24;
+    bytes.writeUInt32LE(100, statedSizeAt);
+    expect(await open(bytes)).toEqual({ fault: 'not-csv' });
+  });
+
+  test('if it has too many parts', async () => {
+    const parts = Array.from({ length: 10_001 }, (_, at) => [`${at}.png`, new Uint8Array()]);
+    expect(await open(zipAsStream(Object.fromEntries(parts)))).toEqual({ fault: 'too-large' });
+  });
+
+  test('if it is another kind of Office document', async () => {
+    const bytes = await rewritten((text) => text.replace('/worksheet"', '/slide"'));
+    expect(await open(bytes)).toEqual({ fault: 'not-csv' });
   });
 
   test('if it is damaged, or in another format', async () => {

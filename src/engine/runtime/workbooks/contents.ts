@@ -1,6 +1,6 @@
 // What the sheets of a workbook share: their list, the calendar, the texts and the date formats.
 import { isDateFormat, tidyText, type CellContext } from './cell-text.ts';
-import { isTrue, parsePart, unescapeText, WorkbookRefused, type Part, type XmlListener } from './parts.ts';
+import { isTrue, parsePart, resolvePath, unescapeText, WorkbookRefused, type Part, type XmlListener } from './parts.ts';
 
 /** The most texts in a workbook, and the most of anything else that it lists. Both are far above what programs write. */
 const MOST_TEXTS = 3_000_000;
@@ -69,20 +69,35 @@ function readDateStyles(part: Part | undefined): boolean[] {
   return styles;
 }
 
-export function readContents(parts: ReadonlyMap<string, Part>): Contents {
-  const [workbook, relations] = [parts.get('xl/workbook.xml'), parts.get('xl/_rels/workbook.xml.rels')];
-  if (!workbook || !relations) throw new WorkbookRefused('unreadable');
-  const paths = new Map([
-    ['sharedStrings', 'xl/sharedStrings.xml'],
-    ['styles', 'xl/styles.xml'],
-  ]);
-  const sheetPaths = new Map<string | undefined, string>();
-  forEachElement(relations, ['Relationship'], (_, attribute) => {
-    const [type = '', target = ''] = [attribute('Type')?.split('/').at(-1), attribute('Target')];
-    const path = target.startsWith('/') ? target.slice(1) : `xl/${target}`;
-    if (type === 'worksheet') sheetPaths.set(attribute('Id'), path);
-    else paths.set(type, path);
+interface Relation {
+  readonly id: string | undefined;
+  /** The last word of the relationship's type, such as `worksheet`. */
+  readonly type: string | undefined;
+  readonly path: string;
+}
+
+/** The parts that a part refers to. The package itself is `/`. */
+function readRelations(parts: ReadonlyMap<string, Part>, source: string): Relation[] {
+  const relations: Relation[] = [];
+  forEachElement(parts.get(source.replace(/[^/]*$/, '_rels/$&.rels')), ['Relationship'], (_, attribute) => {
+    if (attribute('TargetMode') === 'External') return;
+    const path = resolvePath(attribute('Target') ?? '', source);
+    relations.push({ id: attribute('Id'), type: attribute('Type')?.split('/').at(-1), path });
   });
+  return relations;
+}
+
+const pathOf = (relations: readonly Relation[], wanted: string): string | undefined =>
+  relations.find(({ type }) => type === wanted)?.path;
+
+export function readContents(parts: ReadonlyMap<string, Part>): Contents {
+  const main = pathOf(readRelations(parts, '/'), 'officeDocument') ?? '/xl/workbook.xml';
+  const relations = readRelations(parts, main);
+  const partOf = (type: string) => parts.get(pathOf(relations, type) ?? resolvePath(`${type}.xml`, main));
+  const sheetPaths = new Map(relations.filter(({ type }) => type === 'worksheet').map(({ id, path }) => [id, path]));
+  const workbook = parts.get(main);
+  // A text document or a presentation has a main part too, but no sheets.
+  if (!workbook || sheetPaths.size === 0) throw new WorkbookRefused('unreadable');
   const sheets = new Map<string, Sheet>();
   let countsFrom1904 = false;
   forEachElement(workbook, ['workbookPr', 'sheet'], (name, attribute) => {
@@ -98,7 +113,7 @@ export function readContents(parts: ReadonlyMap<string, Part>): Contents {
   return {
     sheets: [...sheets.values()],
     countsFrom1904,
-    sharedTexts: readSharedTexts(parts.get(paths.get('sharedStrings') ?? '')),
-    dateStyles: readDateStyles(parts.get(paths.get('styles') ?? '')),
+    sharedTexts: readSharedTexts(partOf('sharedStrings')),
+    dateStyles: readDateStyles(partOf('styles')),
   };
 }

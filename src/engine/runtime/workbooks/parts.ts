@@ -1,12 +1,12 @@
 // The XML parts inside an .xlsx file, unpacked and parsed within limits.
-import { Unzip, UnzipInflate } from 'fflate';
 import { decode, Parser } from 'saxen';
+import { fromBufferPromise } from 'yauzl';
 import type { WorkbookFault } from './read-workbook.ts';
 
 const MOST_UNPACKED = 64 * 1024 * 1024;
 const MOST_PARTS = 10_000;
-/** How many compressed bytes to unzip at a time. They can expand to 4 MiB at most. */
-const ZIPPED_PIECE = 4 * 1024;
+/** The record that ends a zip, with the length of its fixed part. Its last field is the length of a comment. */
+const END = { mark: 'PK\x05\x06', length: 22 };
 const XML_PIECE = 64 * 1024;
 /** The most bytes from one element to the next. */
 const LONGEST_ELEMENT = 1024 * 1024;
@@ -23,26 +23,29 @@ export class WorkbookRefused extends Error {
 
 export type Part = readonly Uint8Array[];
 
-/** Unzips the XML parts, by path. It counts the bytes as it unpacks them, because an archive can lie about its sizes. */
-export function unzipParts(bytes: Uint8Array): ReadonlyMap<string, Part> {
-  const parts = new Map<string, Uint8Array[]>();
-  let [count, size] = [0, 0];
-  const archive = new Unzip((part) => {
-    count += 1;
-    if (!/\.xml(\.rels)?$/.test(part.name)) return;
-    const pieces: Uint8Array[] = [];
-    parts.set(part.name, pieces);
-    part.ondata = (error, piece) => {
-      if (error) throw error;
-      size += piece.length;
-      if (piece.length > 0) pieces.push(piece);
-    };
-    part.start();
-  });
-  archive.register(UnzipInflate);
-  for (let from = 0; from < bytes.length; from += ZIPPED_PIECE) {
-    archive.push(bytes.subarray(from, from + ZIPPED_PIECE), from + ZIPPED_PIECE >= bytes.length);
-    if (size > MOST_UNPACKED || count > MOST_PARTS) throw new WorkbookRefused('too-large');
+/** A part's path in the one spelling that parts are looked up by. A relative `target` starts at the part `from`. */
+export const resolvePath = (target: string, from = '/'): string =>
+  new URL(target, `file://${from}`).pathname.toLowerCase();
+
+/** Some web applications send a line break or a piece of their page after the file. */
+function withoutTrailingBytes(zip: Buffer): Buffer {
+  const end = zip.lastIndexOf(END.mark, -END.length, 'latin1') + END.length;
+  return zip.subarray(0, end + zip.readUInt16LE(end - 2));
+}
+
+/** Unzips the XML parts that the archive's central directory lists, by path. */
+export async function unzipParts({ buffer, byteOffset, length }: Uint8Array): Promise<ReadonlyMap<string, Part>> {
+  const archive = await fromBufferPromise(withoutTrailingBytes(Buffer.from(buffer, byteOffset, length)));
+  if (archive.entryCount > MOST_PARTS) throw new WorkbookRefused('too-large');
+  const parts = new Map<string, Part>();
+  let [packed, unpacked] = [0, 0];
+  for await (const entry of archive.eachEntry()) {
+    if (!/\.(xml|rels)$/i.test(entry.fileName)) continue;
+    if ((unpacked += entry.uncompressedSize) > MOST_UNPACKED) throw new WorkbookRefused('too-large');
+    // Entries that share their bytes would have them unpacked again and again.
+    if ((packed += entry.compressedSize) > length) throw new WorkbookRefused('unreadable');
+    const stream = await archive.openReadStreamPromise(entry);
+    parts.set(resolvePath(entry.fileName), await stream.toArray());
   }
   return parts;
 }
@@ -58,9 +61,18 @@ export interface XmlListener {
 
 const withoutPrefix = (name: string): string => name.slice(name.indexOf(':') + 1);
 
+/** saxen cuts a character reference to 16 bits, so the higher ones are decoded first. */
+const decodeReferences = (text: string): string =>
+  decode(
+    text.replace(/&#(x[\da-f]+|\d+);/gi, (reference, digits: string) => {
+      const code = Number(`0${digits}`);
+      return code > 0xffff ? String.fromCodePoint(code) : reference;
+    }),
+  );
+
 function findAttribute(attributes: Record<string, string>, name: string): string | undefined {
   const value = attributes[name] ?? Object.entries(attributes).find(([key]) => key.endsWith(`:${name}`))?.[1];
-  return value === undefined ? undefined : decode(value);
+  return value === undefined ? undefined : decodeReferences(value);
 }
 
 /** Parses a part piece by piece, so that it is never in memory as one text or as a tree. */
@@ -74,7 +86,7 @@ export function parsePart(part: Part, { open, close, isDone }: XmlListener): voi
       text = '';
       sinceElement = 0;
     })
-    .on('text', (more) => (text += decode(more)))
+    .on('text', (more) => (text += decodeReferences(more)))
     .on('cdata', (more) => (text += more))
     .on('closeTag', () => {
       close?.(path.at(-1) ?? '', text, path.at(-2));

@@ -6,8 +6,8 @@ import { unzipParts, WorkbookRefused } from './parts.ts';
 import type { ReadSheet, SheetRequest } from './read-workbook.ts';
 import { hasData, readSheetAsCsv } from './sheet-rows.ts';
 
-function readChosenSheet(request: SheetRequest): ReadSheet {
-  const contents = readContents(unzipParts(request.bytes));
+async function readChosenSheet(request: SheetRequest): Promise<ReadSheet> {
+  const contents = readContents(await unzipParts(request.bytes));
   const filled = contents.sheets.filter((sheet) => hasData(sheet, contents));
   if (filled.length === 0) return { csv: new Uint8Array(), hiddenRows: [] };
   const visible = filled.filter(({ isHidden }) => !isHidden);
@@ -17,14 +17,14 @@ function readChosenSheet(request: SheetRequest): ReadSheet {
   return visible.length === 0 ? { fault: 'hidden-sheet' } : { sheets: visible.map(({ name }) => name) };
 }
 
-function answer(request: SheetRequest): ReadSheet {
+async function answer(request: SheetRequest): Promise<ReadSheet> {
   try {
-    return readChosenSheet(request);
+    return await readChosenSheet(request);
   } catch (error) {
     // A damaged archive or damaged XML makes the libraries throw errors of many kinds.
     return { fault: error instanceof WorkbookRefused ? error.fault : 'unreadable' };
   }
 }
 
-const read = answer(workerData as SheetRequest);
+const read = await answer(workerData as SheetRequest);
 parentPort?.postMessage(read, 'csv' in read && read.csv.buffer instanceof ArrayBuffer ? [read.csv.buffer] : []);
