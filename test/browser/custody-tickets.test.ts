@@ -159,4 +159,20 @@ inBrowser('a file of tickets', (browser) => {
     await sees('1 load is on record');
     expect(await town.reads(kim, `/lots?material=${cork}`)).toMatchObject({ rows: [{ amount: '1040.125' }] });
   });
+
+  test('with one thing on each line and no amounts is counted in pieces', async () => {
+    const { service, kim } = town;
+    const kettles = await town.material('Kettle');
+    const buffer = Buffer.from('Date;Item;From\n2024-04-08;Kettle;Ott\n2024-04-08;Kettle;Ott\n2024-04-09;Kettle;Roe');
+    const page = await browser.page(PHONE);
+    await signIn(page, service, kim.id);
+    await page.goto(`${service.url}/ticket-files`);
+    await page.getByLabel('File of tickets').setInputFiles({ name: 'repairs.csv', mimeType: 'text/csv', buffer });
+    await page.getByRole('button', { name: 'Check the file' }).click();
+    expect(await page.getByLabel('Item').locator(':checked').innerText()).toBe('Each line is one piece');
+    await page.getByRole('button', { name: 'Continue' }).click();
+    await page.getByRole('button', { name: 'Record 3 loads' }).click();
+    await page.getByRole('heading', { name: '3 loads are on record' }).waitFor();
+    expect(await town.reads(kim, `/lots?material=${kettles}`)).toMatchObject({ rows: [{ amount: '3', unit: 'H87' }] });
+  });
 });

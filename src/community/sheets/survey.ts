@@ -99,6 +99,20 @@ export class SurveyedColumn {
   }
 
   /**
+   * Whether at least half of the sample values pass the test, or half of their cells. Use it where a few stray words
+   * must not get a column overlooked.
+   */
+  halfMatch(fits: (cell: string) => unknown): boolean {
+    const fitting = this.samples.filter((cell) => fits(cell));
+    const isHalfOfCells = this.countCells(fitting) * 2 >= this.countCells(this.samples);
+    return fitting.length > 0 && (fitting.length * 2 >= this.counts.size || isHalfOfCells);
+  }
+
+  private countCells(values: readonly string[]): number {
+    return values.reduce((sum, value) => sum + (this.counts.get(value) ?? 0), 0);
+  }
+
+  /**
    * The groups of values that the user can filter by, and a function that finds a cell's group. Call it after the last
    * line.
    */
@@ -109,7 +123,7 @@ export class SurveyedColumn {
     if (this.listsEachValue) {
       const groups = [...Map.groupBy(this.samples, (cell) => cell.toLowerCase()).values()].map((cells) => ({
         value: cells[0] ?? '',
-        lines: cells.reduce((sum, cell) => sum + (this.counts.get(cell) ?? 0), 0),
+        lines: this.countCells(cells),
         cells,
       }));
       return { groups: addEmptyGroupAndDropUnused(groups), valueOf: (cell) => cell };

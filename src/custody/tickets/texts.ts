@@ -15,10 +15,12 @@ export const tickets = {
   placeHolder: 'Whoever runs that place',
   owner: 'Who owns them?',
   file: 'File of tickets',
-  fileHint: 'CSV or Excel (.xlsx), with a date and an amount for each load.',
+  fileHint: 'CSV or Excel (.xlsx), with a date and an amount for each load, or one piece on each line.',
   columns: {
     ...columns,
     added: { [SUBHEADINGS]: 'Subheadings in the file' },
+    addColumn:
+      'If the file has no such column, add it in a spreadsheet and upload the file again. A list of single things needs no amount: choose “Each line is one piece” for the column that names them.',
     meanings: {
       date: 'Date',
       time: 'Time',
@@ -30,6 +32,7 @@ export const tickets = {
       gross: 'Gross weight',
       tare: 'Tare weight',
       unit: 'Unit',
+      piece: 'Each line is one piece',
       perMaterial: 'Amount of the material in the heading',
     } satisfies Record<TicketMeaning, string>,
   },

@@ -44,7 +44,7 @@ export class TicketFileController {
     'Keepers only. Send a CSV or .xlsx file from a weighbridge or a spreadsheet. Each new ticket becomes a lot, which can go into a `heap`. ' +
       'Nothing is recorded while the file has `faults` or leaves `questions` open: the refusal lists them by line, and each question ' +
       'names the parameter that answers it. A dry run lists the intakes and columns. Once recording has begun, it finishes even after a crash. ' +
-      `The meanings for \`column\` are ${TICKET_MEANINGS.join(', ')}; perMaterial is the amount of the material that the heading names.`,
+      `The meanings for \`column\` are ${TICKET_MEANINGS.join(', ')}; perMaterial is the amount of the material that the heading names, and piece is the material of lines that are one piece each.`,
   )
   @Answers('UploadedTicketFile', UPLOAD_ANSWER)
   @Rejects(

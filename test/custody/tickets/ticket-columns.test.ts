@@ -154,6 +154,70 @@ test('a material’s column that was empty in the last file is asked about once 
   expect((await read([head, '4.4.24;Ott;5;6'], {}, layout)).asked).toEqual(['Clay: perMaterial']);
 });
 
+describe('a stray word does not get a column overlooked', () => {
+  const file = (head: string, ...lines: string[]) => [`Date;${head}`, ...lines.map((line) => `4.3.24;${line}`)];
+
+  test.each([
+    ['a material’s amounts', file('Reed;Clay', '5;2', 'wet;3', '6;4'), ['Reed: perMaterial', 'Clay: perMaterial']],
+    [
+      'a material’s one amount',
+      file('Reed;Clay', 'wet;2', 'none;3', '6;4'),
+      ['Reed: perMaterial', 'Clay: perMaterial'],
+    ],
+    ['an unknown material’s amounts', file('Moss;Clay', '5;2', '5;3', 'wet;4'), ['Moss: ?', 'Clay: perMaterial']],
+    ['the amount beside a price', file('Qty;Net', '300;30', '300;30', 'some;9'), ['Qty: ?', 'Net: ?']],
+    ['amounts with their units', file('Load;Qty', '300 kg;1', 'some;2'), ['Load: ?', 'Qty: ?']],
+    ['ticket numbers', file('Kz;Net kg', '7;5', 'lost;5', '8;5'), ['Kz: ?']],
+  ])('that holds %s', async (_, lines, asked) => {
+    expect((await read(lines)).asked).toEqual(asked);
+  });
+
+  test('and its line has to be corrected', async () => {
+    const { faults } = await read(file('Reed kg;Clay kg', '5;2', 'wet;3'), {
+      column: ['2=perMaterial', '3=perMaterial'],
+    });
+    expect(faults).toMatchObject([{ line: 3, fault: 'amount', text: 'wet' }]);
+  });
+});
+
+describe('a log with one thing on each line', () => {
+  const log = ['Date;Item;From', '4.3.24;Kettle;Ott', '4.3.24;Kettle;Ott', '5.3.24;Lamp;', '6.3.24;;', 'Total;3;'];
+  const answers = { column: ['Item=piece'] };
+
+  test('is counted in pieces once the keeper agrees', async () => {
+    expect(await read(log)).toMatchObject({ asked: ['Item: piece'], loads: [] });
+    expect(await read(log, answers)).toMatchObject({
+      loads: ['Kettle 1 H87', 'Kettle 1 H87', 'Lamp 1 H87'],
+      skipped: { title: [5], sum: [6] },
+      wrongSums: [],
+    });
+  });
+
+  test('is not asked about the next time', async () => {
+    const { layout } = await read(log, answers);
+    expect((await read(['Date;Item;From', '4.4.24;Lamp;Roe'], {}, layout)).loads).toEqual(['Lamp 1 H87']);
+  });
+
+  test('needs only dates and things', async () => {
+    const { loads } = await read(['Date;Item', '4.3.24;Kettle', '5.3.24;Lamp'], answers);
+    expect(loads).toEqual(['Kettle 1 H87', 'Lamp 1 H87']);
+  });
+
+  test('needs a date for each thing', async () => {
+    expect((await read([...log, ';Lamp;'], answers)).faults).toMatchObject([{ line: 7, fault: 'date' }]);
+  });
+
+  test('keeps the amount of a line that states one', async () => {
+    const { loads } = await read(['Date;Item;Qty pcs', '4.3.24;Kettle;', '5.3.24;Lamp;4'], answers);
+    expect(loads).toEqual(['Kettle 1 H87', 'Lamp 4 H87']);
+  });
+
+  test.each(['Gross kg', 'Paino'])('is not suggested beside figures headed “%s”', async (heading) => {
+    const { asked, columns } = await read([`Ticket;Date;Item;${heading}`, '1;4.3.24;Reed;900']);
+    expect([asked, columns?.missing]).toEqual([[], ['net']]);
+  });
+});
+
 test('a second table with the title "Outgoing" is not taken for intake', async () => {
   const sales = ['Outgoing', 'Ticket;Date;Customer;Material;Net kg', '2;4.3.24;Roe;Reed;6'];
   expect(await read([HEAD, '1;4.3.24;Ott;Reed;5', ...sales])).toMatchObject({

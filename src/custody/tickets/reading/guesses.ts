@@ -20,7 +20,10 @@ import {
   type Hint,
 } from './vocabulary.ts';
 
-/** A `perMaterial` column holds the amount of the material named in its heading. */
+/**
+ * A `perMaterial` column holds the amount of the material named in its heading. A `piece` column names the material of
+ * a line that is one piece and so needs no amount, as in a repair log.
+ */
 export const TICKET_MEANINGS = [
   'date',
   'time',
@@ -33,6 +36,7 @@ export const TICKET_MEANINGS = [
   'tare',
   'unit',
   'perMaterial',
+  'piece',
 ] as const;
 export type TicketMeaning = (typeof TICKET_MEANINGS)[number];
 
@@ -58,6 +62,7 @@ const HEADINGS: Readonly<Partial<Record<TicketMeaning, readonly Column[]>>> = {
 };
 /** Vague headings that lose to a more specific one. For example, "Material type" beats "Description". */
 const VAGUE: readonly (Column | undefined)[] = ['number', 'description', 'customer'];
+const AMOUNTS: readonly (Column | Hint | undefined)[] = ['net', 'weight', 'quantity', 'amount', 'gross', 'tare'];
 
 interface Candidate {
   readonly index: number;
@@ -69,7 +74,7 @@ interface Candidate {
 }
 
 const holdsDates = ({ seen }: Candidate): boolean => seen.mostSamplesMatch((cell) => parseDateCells(cell, ''));
-const holdsAmounts = ({ seen }: Candidate): boolean => seen.mostSamplesMatch(parseAmountCell);
+const holdsAmounts = ({ seen }: Candidate): boolean => seen.halfMatch(parseAmountCell);
 const holdsNames = ({ seen }: Candidate): boolean =>
   seen.mostSamplesMatch(
     (cell) => /\p{L}{2}/u.test(cell) && !parseAmountCell(cell) && !parseDateCells(cell, '') && !parseUnitWord(cell),
@@ -77,7 +82,7 @@ const holdsNames = ({ seen }: Candidate): boolean =>
 const hasCodeHeading = ({ seen }: Candidate): boolean =>
   /\b(no|nr|number|code|id|ref)$|nummer$/.test(headingWords(seen.heading).join(' '));
 const hasUnit = ({ unit, seen }: Candidate): boolean =>
-  unit !== '' || seen.mostSamplesMatch((cell) => parseAmountCell(cell)?.unit);
+  unit !== '' || seen.halfMatch((cell) => parseAmountCell(cell)?.unit);
 const headingMentionsWeight = ({ seen }: Candidate): boolean => /weight|wt|gewicht|peso|poids/i.test(seen.heading);
 
 /**
@@ -85,7 +90,6 @@ const headingMentionsWeight = ({ seen }: Candidate): boolean => /weight|wt|gewic
  * a column were left out, a load could be taken for an earlier one of the same day and weight.
  */
 function mightHoldTickets({ seen, unit }: Candidate): boolean {
-  const { samples } = seen;
   if (unit !== '' || saysSum(seen.heading) || !seen.mostlyDiffers) return false;
   const isCode = (cell: string): boolean =>
     /^(?=.*\d)\S{1,40}( \S{1,20}){0,2}$/.test(cell) &&
@@ -94,9 +98,10 @@ function mightHoldTickets({ seen, unit }: Candidate): boolean {
     !parseUnitWord(parseAmountCell(cell)?.unit ?? '') &&
     !isTimeOfDay(cell) &&
     (/^\d+$/.test(cell) || !parseDateCells(cell, ''));
-  const steps = samples.slice(1).map((cell, at) => cell.localeCompare(samples[at] ?? '', 'en', { numeric: true }));
+  const codes = seen.samples.filter(isCode);
+  const steps = codes.slice(1).map((cell, at) => cell.localeCompare(codes[at] ?? '', 'en', { numeric: true }));
   const isInOrder = new Set(steps).size <= 1;
-  return seen.mostSamplesMatch((cell) => isCode(cell) && (isInOrder || cell.length > 2));
+  return seen.halfMatch((cell) => isCode(cell) && (isInOrder || cell.length > 2));
 }
 
 /** Whether a cell's line should be imported. Undefined unless a known heading and a known word make that certain. */
@@ -158,6 +163,7 @@ class ColumnGuesser {
     for (const column of this.unassignedColumns)
       if (mightFilterLines(column) || this.showsDirection(column)) column.guess = { meaning: FILTER };
     this.askAboutUnknownColumns();
+    this.suggestPieces();
     // Suggest a time or waste code column only if the keeper has to be asked about other columns anyway.
     if (this.columns.some(({ guess }) => guess.doubt)) {
       this.suggestColumn(
@@ -255,10 +261,11 @@ class ColumnGuesser {
       this.unassignedColumns.find(({ seen }) => seen.samples.some(isMaterial)),
     );
     if (this.columnFor('material')) return;
-    const amounts = this.unassignedColumns.filter(
-      (column) => !column.known && holdsAmounts(column) && !saysSum(column.seen.heading),
+    const unknown = this.unassignedColumns.filter(({ known, seen }) => !known && !saysSum(seen.heading));
+    const amounts = unknown.filter(holdsAmounts);
+    const named = unknown.filter(
+      ({ seen }) => isMaterial(withoutUnit(seen.heading)) && seen.samples.some(parseAmountCell),
     );
-    const named = amounts.filter(({ seen }) => isMaterial(withoutUnit(seen.heading)));
     const withUnits = amounts.filter(
       ({ hint, unit, seen }) =>
         unit !== '' && (!hint || hint === 'material') && withoutUnit(seen.heading) !== seen.heading,
@@ -333,6 +340,19 @@ class ColumnGuesser {
     return known === 'customer' && seen.hasGaps && source.hasGaps;
   }
 
+  /** If nothing in the file could be an amount, suggests that each line is one piece of its material. */
+  private suggestPieces(): void {
+    const mayBeAmount = (column: Candidate): boolean =>
+      column.unit !== '' ||
+      AMOUNTS.includes(column.known ?? column.hint) ||
+      (!column.known && !column.hint && !column.guess.meaning && holdsAmounts(column));
+    if (this.columnFor('perMaterial') || this.columnFor('net') || this.columns.some(mayBeAmount)) return;
+    this.suggestColumn(
+      'piece',
+      this.columns.find(({ guess }) => guess.meaning === 'material'),
+    );
+  }
+
   /** If no column was found for the material, source or ticket number, asks about the columns with unknown headings. */
   private askAboutUnknownColumns(): void {
     const lacksColumnFor = (meaning: TicketMeaning): boolean =>
@@ -358,7 +378,8 @@ export function guessTicketTable(
     const hasMeaning = (meaning: TicketMeaning): boolean => meanings.includes(meaning);
     const hasDate =
       hasMeaning('date') || surveyed[meanings.indexOf('time')]?.mostSamplesMatch((cell) => parseDateCells('', cell));
-    const hasAmount = hasMeaning('net') || hasMeaning('perMaterial') || (hasMeaning('gross') && hasMeaning('tare'));
+    const hasAmount =
+      (['net', 'perMaterial', 'piece'] as const).some(hasMeaning) || (hasMeaning('gross') && hasMeaning('tare'));
     return [...(hasDate ? [] : (['date'] as const)), ...(hasAmount ? [] : (['net'] as const))];
   };
   const hasLetterI = (heading: string): boolean =>

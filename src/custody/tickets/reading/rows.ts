@@ -36,6 +36,8 @@ export interface Row {
   readonly date: WrittenDate;
   readonly state: 'incoming' | 'cancelled' | 'outgoing' | 'open' | 'filtered';
   readonly namesVehicles: boolean;
+  /** Whether the line states no amount, and counts as one piece. */
+  readonly isOnePiece: boolean;
   readonly cell: (meaning: TicketMeaning) => string;
   readonly heading: (meaning: TicketMeaning) => Heading | undefined;
 }
@@ -87,11 +89,14 @@ class RowReader {
         return this.step.meanings.indexOf(meaning);
       return meaning === 'net' ? materialColumn : -1;
     };
+    const written = (meaning: TicketMeaning): string => cells[columnIndexFor(meaning)] ?? '';
+    const isOnePiece = materialColumn === undefined && written('piece') !== '' && !MEASURES.some(written);
     const readCell = (meaning: TicketMeaning): string => {
       if (materialColumn !== undefined && meaning === 'material')
         return withoutUnit(this.table.headings[materialColumn] ?? '');
       if (materialColumn !== undefined && meaning === 'net') return cells[materialColumn] || '0';
-      return cells[columnIndexFor(meaning)] ?? '';
+      if (isOnePiece && meaning === 'net') return '1 pcs';
+      return written(meaning) || (meaning === 'material' ? written('piece') : '');
     };
     const isStruck =
       saysCancelled(readCell('net')) ||
@@ -101,6 +106,7 @@ class RowReader {
       line,
       state,
       namesVehicles: this.namesVehicles,
+      isOnePiece,
       cell: readCell,
       heading: (meaning) => this.headings[columnIndexFor(meaning)],
     };
@@ -120,11 +126,12 @@ class RowReader {
 
 function classifyLine(
   { written }: Line,
-  { cell, state }: SumRow,
+  { cell, state, isOnePiece }: SumRow,
   date: WrittenDate | undefined,
 ): 'title' | 'sum' | 'no-load' | 'load' {
   const filled = written.filter(Boolean);
-  const hasAmount = MEASURES.some((measure) => parseAmountCell(cell(measure)) && filled.includes(cell(measure)));
+  const hasAmount =
+    isOnePiece || MEASURES.some((measure) => parseAmountCell(cell(measure)) && filled.includes(cell(measure)));
   if (!hasAmount && filled.length <= (date ? 1 : 2) && !/\d[;,|]\S|\S[;,|]\d/.test(filled.join(' ')))
     return filled.some(saysSum) ? 'sum' : 'title';
   const namesLoad = cell('ticket') + cell('material') + cell('wasteCode') !== '';
@@ -155,7 +162,7 @@ function* readTableRows(
     for (const row of reader.splitLineIntoRows(line)) {
       const date = parseDateCells(row.cell('date'), row.cell('time'));
       const kind = classifyLine(line, row, date);
-      if (kind === 'sum') sums.push(row);
+      if (kind === 'sum' && !row.isOnePiece) sums.push(row);
       if (kind !== 'load') findings.skipLines(kind, row.line);
       else if (line.written.slice(table.width).some(Boolean))
         findings.addFault('cells', row.line, line.written.filter(Boolean).join(' | '));
