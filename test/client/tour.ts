@@ -155,7 +155,7 @@ const now = { waitFor: report.position };
 const refused = await ok(zara.GET('/refused-requests', { params: { query: now } }));
 console.log('On record:', refused.rows[0]?.names.party);
 
-for (const [when, query] of Object.entries({ Now: now, Before: { asOf: admitted.position } })) {
+for (const [when, query] of Object.entries({ Now: now, Before: { asOf: String(admitted.position) } })) {
   const protocols = await ok(zara.GET('/protocols', { params: { query } }));
   const lots = await ok(zara.GET('/lots', { params: { query } }));
   console.log(

@@ -9,6 +9,7 @@ interface Schema {
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly items?: Schema;
   readonly oneOf?: readonly Schema[];
+  readonly anyOf?: readonly Schema[];
   readonly enum?: readonly Json[];
   readonly format?: string;
   readonly pattern?: string;
@@ -51,8 +52,10 @@ const BY_NAME: Readonly<Record<string, string>> = {
   auth: 'A'.repeat(22),
 };
 
-const resolved = (schema: Schema, schemas: Schemas): Schema =>
-  schema.$ref === undefined ? schema : resolved(schemas[schema.$ref.split('/').at(-1) ?? ''] ?? {}, schemas);
+function resolved(schema: Schema, schemas: Schemas): Schema {
+  const reference = schema.$ref ?? schema.anyOf?.[0]?.$ref;
+  return reference === undefined ? schema : resolved(schemas[reference.split('/').at(-1) ?? ''] ?? {}, schemas);
+}
 
 function text(schema: Schema, name: string): string {
   if (schema.format === 'uuid') return randomUUID();

@@ -32,9 +32,9 @@ function closed(schema: unknown): unknown {
 }
 
 /** A parameter's text as its schema takes it. */
-function valueOf({ type, anyOf }: Json, text: string): unknown {
+function valueOf({ type }: Json, text: string): unknown {
   if (type === 'array') return text.split(',');
-  return type === 'integer' || (anyOf && /^\d+$/.test(text)) ? Number(text) : text;
+  return type === 'integer' ? Number(text) : text;
 }
 
 const essenceOf = (headers: Headers): string => (headers.get('content-type') ?? '').split(';', 1)[0] as string;
@@ -74,7 +74,7 @@ export class Contract {
     this.schemas = document.components.schemas;
     this.dryRun = document.components.responses['DryRun'];
     // The record's entries are left to the event checker.
-    this.ajv.addSchema({ $id: 'api', components: closed({ schemas: { ...this.schemas, RecordEntry: {} } }) });
+    this.ajv.addSchema({ $id: 'api', components: closed({ schemas: { ...this.schemas, FeedEvent: {} } }) });
     this.events = new EventChecker(document);
     this.routes = routesOf(document);
     // Of two routes that fit a path, the one with fewer parameters is meant.

@@ -1,6 +1,7 @@
 // The document that the service gives of itself.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request from 'supertest';
+import type { Schema } from '#engine/http/openapi';
 import { catalogue } from '#registry.ts';
 import { API_GROUPS } from '#web/reference';
 import { faultsOf, routesOf, type ApiDescription, type Operation } from '../../support/openapi.ts';
@@ -214,5 +215,62 @@ describe('descriptions', () => {
         'paths /notes/{note} get parameters note',
       ]),
     );
+  });
+});
+
+describe('for generators in other languages', () => {
+  let schemas: Record<string, Schema>;
+  let asOf: Schema;
+  const unions: Schema[] = [];
+  beforeAll(async () => {
+    const service = await startTestService();
+    const { text } = await request(service.url)
+      .get('/openapi.json')
+      .finally(() => service.close());
+    const { components } = JSON.parse(text, (_, part) => {
+      if (part?.oneOf ?? part?.anyOf) unions.push(part);
+      return part;
+    });
+    [schemas, asOf] = [components.schemas, components.parameters.AsOf.schema];
+  });
+
+  const isObject = ({ $ref, properties, allOf }: Schema): boolean =>
+    $ref ? isObject(schemas[$ref.split('/').at(-1) ?? ''] ?? {}) : Boolean(properties ?? allOf);
+  const isNullable = (members: readonly Schema[]) =>
+    members.length === 2 && members.some(({ type }) => type === 'null');
+
+  test('no component is only a reference to another', () => {
+    expect(Object.keys(schemas).filter((name) => schemas[name]?.$ref)).toEqual([]);
+  });
+
+  test('a oneOf of objects has a discriminator that maps to each of them', () => {
+    const ofObjects = unions.filter(({ oneOf = [] }) => oneOf.some(isObject) && !isNullable(oneOf));
+    expect(ofObjects).toContain(schemas['Clause']);
+    for (const { oneOf, discriminator } of ofObjects) {
+      const { mapping = {} }: { mapping?: object } = discriminator ?? {};
+      expect(oneOf).toEqual([...new Set(Object.values(mapping))].map(($ref) => ({ $ref })));
+    }
+  });
+
+  test('components refer to such a union in a way that NSwag does not follow', () => {
+    const reference = { anyOf: [{ $ref: '#/components/schemas/Clause' }], multipleOf: 1 };
+    expect(schemas['Protocol']?.properties?.['clauses']?.items).toEqual(reference);
+    const names = Object.keys(schemas).filter((name) => schemas[name]?.['discriminator']);
+    const plainReference = new RegExp(`(?<!"anyOf":\\[\\{)"\\$ref":"#/components/schemas/(${names.join('|')})"`, 'g');
+    expect(JSON.stringify(schemas).match(plainReference)).toBeNull();
+    expect(unions.filter((union) => union['discriminator'])).toHaveLength(names.length);
+  });
+
+  test('objects that no property tells apart are an anyOf', () => {
+    expect(schemas['Session']?.properties?.['agenda']?.items?.anyOf).toHaveLength(2);
+  });
+
+  test('a value that may be null says so in its type, unless it has a name', () => {
+    const nullable = unions.map(({ oneOf, anyOf }) => oneOf ?? anyOf ?? []).filter(isNullable);
+    expect(nullable.filter((members) => !members.some(({ $ref }) => $ref))).toEqual([]);
+  });
+
+  test('asOf is a string', () => {
+    expect(asOf).toEqual({ type: 'string' });
   });
 });

@@ -25,8 +25,8 @@ const defineParameter = (
 const AS_OF = defineParameter(
   'asOf',
   'query',
-  { anyOf: [POSITION, { type: 'string', format: 'date-time' }, { type: 'string', format: 'date' }] },
-  'Read the past, with your current roles: a log position, a time, or a day. A day means its end in the community’s time zone, and today means now. Default: now.',
+  { type: 'string' },
+  'Read the past, with your current roles: a log position (`1200`), a time (`2147-04-14T09:30:00Z`), or a day (`2147-04-14`). A day means its end in the community’s time zone, and today means now. Default: now.',
 );
 const WAIT_FOR = defineParameter(
   'waitFor',

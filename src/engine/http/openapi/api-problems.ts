@@ -134,7 +134,7 @@ function problemSchemaOf(names: readonly string[], details: readonly RefusalDeta
   });
   if (described.length === 0) return { allOf };
   const others = names.filter((one) => !details.some(({ refusals }) => refusals.includes(one)));
-  return { allOf: [...allOf, { oneOf: [...described, ...(others.length > 0 ? [withNames(others)] : [])] }] };
+  return { allOf: [...allOf, { anyOf: [...described, ...(others.length > 0 ? [withNames(others)] : [])] }] };
 }
 
 /** A route's problem responses, by status. @throws Error for an undeclared rejection name, which is a bug */

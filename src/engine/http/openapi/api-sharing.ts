@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { sharedParameterName, type Parameter } from './api-parameters.ts';
 import { sharedNameOf } from './api-problems.ts';
+import { withReadableUnions } from './api-unions.ts';
 import type { ApiAnswer, OpenApi } from './openapi.ts';
 
 const mapValues = <From, To>(record: Readonly<Record<string, From>>, map: (value: From, key: string) => To) =>
@@ -33,5 +34,6 @@ export function withSharedParts(api: OpenApi): object {
       responses: mapValues(operation.responses, shareResponse),
     })),
   );
-  return { ...api, paths, components: { ...api.components, parameters, responses } };
+  const schemas = withReadableUnions(api.components.schemas);
+  return { ...api, paths, components: { ...api.components, parameters, responses, schemas } };
 }

@@ -218,9 +218,10 @@ const describeDryRun = (schemas: ApiSchemas): ApiAnswer => ({
 
 function responseSchemaOf({ name, of, as }: ResponseShape, schemas: ApiSchemas): Schema {
   const resolved = schemas.resolveSchema(of);
-  const one = name === undefined ? resolved : schemas.registerSchema(name, resolved);
+  // Generators cannot follow a component that is only a reference to another.
+  const one = name === undefined || resolved.$ref ? resolved : schemas.registerSchema(name, resolved);
   if (as === 'one') return one;
-  const rowName = one.$ref?.split('/').at(-1);
+  const rowName = name ?? one.$ref?.split('/').at(-1);
   if (rowName === undefined) throw new Error('the rows of a list need a name');
   if (as === 'list') return schemas.registerSchema(`${rowName}List`, { type: 'array', items: one });
   return schemas.registerSchema(`${rowName}Page`, {
