@@ -5,6 +5,7 @@
 // `cases-and-defence.json.br` the first cases, incidents and gatherings, and `chronicle-and-erasure.json.br` the first stories and erasures.
 // `private-and-recused.json.br` has the first private decisions, named people, recusals and alarms placed later.
 // `jobs-of-a-week.json.br` has the first attachments, reminder, loan, corrected texts and changed charter text.
+// `loans-and-damage.json.br` has the first extended loan, dated return, reminder of a loan, damage alarm and log of pieces.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -230,10 +231,12 @@ test('private decisions, judges who stepped aside and alarms placed later read a
   expect(await rows('/sabotage')).toMatchObject([{ facility: null, location: 'East yard' }]);
 });
 
-test('attachments, a loan, corrected texts and a changed charter read as before', async () => {
-  const { url, service: running } = await opened(Number.MAX_SAFE_INTEGER, 'jobs-of-a-week.json.br');
+/** Opens a whole sample, checks that every event in it is known, and reads as its first founder. */
+async function openedAsFounder(sample: string) {
+  const { url, service: running } = await opened(Number.MAX_SAFE_INTEGER, sample);
   const { log, clock } = running.stores;
   const history = log.readAll(0);
+  expect(history.filter((stored) => !toRecordedEvent(catalogue, stored))).toMatchObject([{ type: 'log.opened.v1' }]);
   const { firstFounder } = history.find(({ type }) => type === 'community.founded.v2')!.data as {
     firstFounder: string;
   };
@@ -241,8 +244,11 @@ test('attachments, a loan, corrected texts and a changed charter read as before'
   const read = async (path: string) =>
     (await done(url, 'GET', `${path}?waitFor=${log.head().position}`, { token })).body;
   const rows = async (path: string) => (await read(path))['rows'] as { key: string; title?: string }[];
+  return { read, rows };
+}
 
-  expect(history.filter((stored) => !toRecordedEvent(catalogue, stored))).toMatchObject([{ type: 'log.opened.v1' }]);
+test('attachments, a loan, corrected texts and a changed charter read as before', async () => {
+  const { read, rows } = await openedAsFounder('jobs-of-a-week.json.br');
   const truck = (await rows('/proposals')).find(({ title }) => title === 'A new pallet truck');
   expect(await rows(`/proposals/${truck!.key}/attachments`)).toMatchObject([{ name: 'Quote £850.pdf', size: 48_001 }]);
   expect(await read(`/proposals/${truck!.key}/recount`)).toMatchObject({ agrees: true });
@@ -257,4 +263,18 @@ test('attachments, a loan, corrected texts and a changed charter read as before'
     charterText: 'What we reclaim is ours to decide on. We lend our tools to each other.',
     rules: { recovery: { days: 1 }, emergency: { rollCall: true } },
   });
+});
+
+test('an extended loan, a dated return, a damage alarm and a log of pieces read as before', async () => {
+  const { rows } = await openedAsFounder('loans-and-damage.json.br');
+  expect(await rows('/loans')).toMatchObject([
+    { returnBy: '2026-03-20T23:00:00.000Z', extendedAt: '2026-03-08T12:00:00.000Z' },
+  ]);
+  expect(await rows('/lots')).toMatchObject([
+    { material: 'ladder', amount: '2' },
+    { material: 'ladder', amount: '1' },
+    { material: 'kettle', amount: '1' },
+    { material: 'kettle', amount: '1' },
+  ]);
+  expect(await rows('/incidents')).toMatchObject([{ kind: 'damage', location: 'Shed' }]);
 });
