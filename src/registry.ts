@@ -30,7 +30,6 @@ import {
   movementsRegistry,
   namesRegistry,
   runsRegistry,
-  salesRegistry,
   ticketsRegistry,
   trustRegistry,
 } from '#custody';
@@ -127,7 +126,6 @@ export const features: readonly Registered[] = [
   myPageRegistry,
   accessKeysRegistry,
   loansRegistry,
-  salesRegistry,
 ];
 
 export const catalogue = new EventCatalogue(features.flatMap((feature) => feature.events ?? []));

@@ -1,7 +1,7 @@
 // Finds out whether a handover would be refused, before anybody sends it. Unlike a command's dry run, it also works
 // for a buyer who is not registered yet.
-import { defined, type Instant, type Quantity, type RejectionJson } from '#kernel';
-import type { Inquiry } from '#runtime';
+import { defined, type Instant, type Quantity, type Rejection } from '#kernel';
+import type { StreamCache } from '#runtime';
 import { ANY_OUTSIDER, createCachingLoader, dryRunAct, STRANGER } from '../enforcement/leaving.ts';
 import { isUnrepresented } from '../lots/holder.ts';
 import { lotStream, type Passes } from '../lots/lot.events.ts';
@@ -21,21 +21,23 @@ interface PlannedHandover {
   readonly now: Instant;
 }
 
-export const foreseenRefusalInquiry: Inquiry<PlannedHandover, RejectionJson | null> = {
-  name: 'foreseen-refusal',
-  answer(log, { lot: id, quantity, now, ...terms }) {
-    const [load, act] = [createCachingLoader(log), dryRunAct(now)];
-    const whole = load(lotFold, lotStream(id));
-    if (whole.status === 'absent') return null;
-    // Only the rules matter here, so the part is not really split off.
-    const lot = { ...whole, ...defined({ quantity }) };
-    const transfer = act.newId();
-    const loaded = loadOfferContext(lot, { ...terms, transfer }, load, act);
-    const recipient = terms.to === ANY_OUTSIDER ? STRANGER : loaded.recipient;
-    const context = { ...act, ...loaded, recipient, destination: undefined };
-    const decision = isUnrepresented(recipient, now)
-      ? recordBothSides(lot, terms, { absent: [recipient], taker: context.membership }, context)
-      : decideAuthorisedOffer(lot, terms, context, transfer);
-    return decision.accepted ? null : decision.rejection.toJSON();
-  },
-};
+/** Reads the cached streams that commands use, so its cost does not grow with the log. */
+export function foreseeRefusal(
+  { lot: id, quantity, now, ...terms }: PlannedHandover,
+  folds: Pick<StreamCache, 'load'>,
+): Rejection | undefined {
+  const load = createCachingLoader({ fold: (fold, stream) => folds.load(fold, stream).state });
+  const act = dryRunAct(now);
+  const whole = load(lotFold, lotStream(id));
+  if (whole.status === 'absent') return undefined;
+  // Only the rules matter here, so the part is not really split off.
+  const lot = { ...whole, ...defined({ quantity }) };
+  const transfer = act.newId();
+  const loaded = loadOfferContext(lot, { ...terms, transfer }, load, act);
+  const recipient = terms.to === ANY_OUTSIDER ? STRANGER : loaded.recipient;
+  const context = { ...act, ...loaded, recipient, destination: undefined };
+  const decision = isUnrepresented(recipient, now)
+    ? recordBothSides(lot, terms, { absent: [recipient], taker: context.membership }, context)
+    : decideAuthorisedOffer(lot, terms, context, transfer);
+  return decision.accepted ? undefined : decision.rejection;
+}

@@ -14,8 +14,9 @@ import {
 } from '#custody';
 import { defenceLogView, findEvidence } from '#defence/defence-log';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
-import { Acting, Command, ForLinkedPersons, Inquiries, notFound, SeeOther, type Html } from '#http';
+import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { renderHandoverCases } from '#history/cases/pages/on-subject.tsx';
+import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -65,7 +66,7 @@ export class HandoverPages {
     private readonly forms: Forms,
     private readonly pages: Pages,
     private readonly adding: InlineRegistration,
-    private readonly inquiries: Inquiries,
+    private readonly executor: CommandExecutor,
   ) {}
 
   @Page('transfers')
@@ -97,7 +98,7 @@ export class HandoverPages {
         row,
         acts,
         request,
-        foreseen: await renderForeseenRefusal(visit, row, this.inquiries),
+        foreseen: await renderForeseenRefusal(visit, row, this.executor),
       }),
     });
   }

@@ -1,7 +1,7 @@
 // Turns a yard entry into ordinary commands. Their ids derive from the entry's key, so resending it is harmless.
 import type { Clause, Denial } from '#community';
 import { AcceptOffer, OfferCustody } from '../../lots/lot.commands.ts';
-import { materialCustodyView } from '#custody';
+import { findLotUnchecked, materialCustodyView } from '#custody';
 import { OpenMatter, TakeInLoad } from '../intake.commands.ts';
 import { yardView } from '../yard.view.ts';
 import { RecordHandover } from '../../sales/sale.commands.ts';
@@ -13,7 +13,8 @@ import { clauseInWords } from '#web/kit/clause.ts';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Visits } from '#web/visits.ts';
-import { ownerOfNewPlace, type InlineRegistration } from '../../lots/pages/inline-registration.ts';
+import { findPartyNamed, ownerOfNewPlace, type InlineRegistration } from '../../lots/pages/inline-registration.ts';
+import { refuseIfOnHold } from '../../lots/pages/refused-buyers.ts';
 import { isRecordedOnBehalf } from '../../sales/pages/sale-options.ts';
 import { stockCountQuestionOf, findRefusingRules } from './refused.ts';
 import { TEMPORARY_LOT_PREFIX, type Draft, type Outcome } from './screens/index.ts';
@@ -73,9 +74,15 @@ async function resolveEntryPlace(
 }
 
 /** A handover to somebody without an account is recorded as complete, rather than as an offer. */
-async function offerOrRecordHandover(command: object, { body, newParty }: DatedDraft, recording: RecordingContext) {
+async function offerOrRecordHandover(
+  command: { readonly lot: unknown },
+  { body, newParty }: DatedDraft,
+  recording: RecordingContext,
+) {
   const { visit, acting, adding } = recording;
   const chosen = String(body['to']);
+  const row = findLotUnchecked(await visit.read(materialCustodyView), String(command.lot));
+  if (row && newParty !== undefined && !findPartyNamed(visit, 'external', newParty)) await refuseIfOnHold(visit, row);
   const to = await adding.resolveRecipient(visit, acting, { to: chosen, ...defined({ newParty }) });
   if (!body['request'])
     return validateAndRun(

@@ -11,15 +11,11 @@ import type { Visit } from '#web/visit.ts';
 import { OfferCustody } from '../../lots/lot.commands.ts';
 import type { LotEvent } from '../../lots/lot.events.ts';
 import { loadLotActions } from '../../lots/pages/acts.ts';
+import { refuseIfOnHold } from '../../lots/pages/refused-buyers.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { occurredAtField } from '../../movements/movement.ts';
 import { isRecordedOnBehalf } from '../../sales/pages/sale-options.ts';
-import {
-  handedOverLotPath,
-  loadRequestedLot,
-  loadSalePageData,
-  refuseIfOnHold,
-} from '../../sales/pages/sale.controller.ts';
+import { handedOverLotPath, loadRequestedLot, loadSalePageData } from '../../sales/pages/sale.controller.ts';
 import { parseLoadFields } from '../../sales/pages/sale.form.ts';
 import { RecordHandover } from '../../sales/sale.commands.ts';
 import { ExtendLoan, RecordLoanReturn } from '../loan.commands.ts';

@@ -3,15 +3,15 @@
 import type { VNode } from 'preact';
 import { ANY_OUTSIDER, type LotRow } from '#custody';
 import { mandatesView, protocolStatusView } from '#governance';
-import type { Inquiries } from '#http';
-import { defined, isUuid, quantity, quantityOf, Rejection, UNITS } from '#kernel';
+import { defined, isUuid, quantity, quantityOf, UNITS } from '#kernel';
+import type { CommandExecutor } from '#runtime';
 import { NEW_OPTION } from '#web/kit/form.tsx';
 import { parseAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { findPartyNamed } from '../../lots/pages/inline-registration.ts';
 import { PASSES } from '../../lots/lot.events.ts';
-import { foreseenRefusalInquiry } from '../foreseen-refusal.ts';
+import { foreseeRefusal } from '../foreseen-refusal.ts';
 import { privateBuyersPartyId } from './sale-options.ts';
 
 function chosenRecipient(visit: Visit): string | undefined {
@@ -34,19 +34,17 @@ function readPlannedHandover(visit: Visit, row: LotRow) {
 }
 
 /** Only members are told. An outsider who holds a lot could otherwise probe the rules without leaving a record. */
-async function explainForeseenRefusal(visit: Visit, row: LotRow, inquiries: Inquiries) {
-  const { member, person } = visit.viewer;
+async function explainForeseenRefusal(visit: Visit, row: LotRow, executor: CommandExecutor) {
   const planned = readPlannedHandover(visit, row);
-  if (!member || person === undefined || !planned) return undefined;
-  const refusal = await inquiries.answer(foreseenRefusalInquiry, planned, { by: person, asOf: visit.position });
+  const refusal = visit.viewer.member && planned && foreseeRefusal(planned, executor.folds);
   if (!refusal) return undefined;
   const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
-  return explainRuleRefusal(visit, governance, mandates, Rejection.fromJSON(refusal));
+  return explainRuleRefusal(visit, governance, mandates, refusal);
 }
 
 /** The element is always there, so that the script can fill it and a screen reader announces the change. */
-export async function renderForeseenRefusal(visit: Visit, row: LotRow, inquiries: Inquiries): Promise<VNode> {
-  const refusal = await explainForeseenRefusal(visit, row, inquiries);
+export async function renderForeseenRefusal(visit: Visit, row: LotRow, executor: CommandExecutor): Promise<VNode> {
+  const refusal = await explainForeseenRefusal(visit, row, executor);
   const { refused } = visit.words.materials;
   return (
     <div id="foreseen" role="status">

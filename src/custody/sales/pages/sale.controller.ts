@@ -1,22 +1,12 @@
 // Routes for selling or giving away a lot, and for recording a return.
 import { Controller } from '@nestjs/common';
-import { holdRejections } from '#community';
 import { OfferCustody } from '../../lots/lot.commands.ts';
-import { findActiveHoldOnLot, holdsView } from '../../holds/index.ts';
 import { lotById, materialCustodyView, type LotEvent, type LotRow } from '#custody';
 import { RecordHandover } from '../sale.commands.ts';
 import { saleRejections } from '../index.ts';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
-import {
-  Acting,
-  Command,
-  ForLinkedPersons,
-  Inquiries,
-  notFound,
-  SeeOther,
-  type Acknowledgement,
-  type Html,
-} from '#http';
+import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
+import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { buildLotHoldNotice } from '#defence/response/pages/on-lot.tsx';
@@ -25,7 +15,7 @@ import type { Visit } from '#web/visit.ts';
 import { allocationPurposesFor } from '../../lots/pages/acts.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
-import { loadRefusedBuyerTest } from '../../lots/pages/refused-buyers.ts';
+import { loadRefusedBuyerTest, refuseIfOnHold } from '../../lots/pages/refused-buyers.ts';
 import { renderForeseenRefusal } from './foreseen-refusal.tsx';
 import { listBuyers, isKeeper, isRecordedOnBehalf, mayRecordReturn } from './sale-options.ts';
 import { FilledReturn, FilledSale, parseLoadFields } from './sale.form.ts';
@@ -44,14 +34,6 @@ export async function loadSalePageData(visit: Visit) {
   return { visit, row, tables, governance, refusal };
 }
 
-/** Call this before registering a new buyer, whose name would otherwise become public even though the sale fails. */
-export async function refuseIfOnHold(visit: Visit, row: LotRow): Promise<void> {
-  const hold = findActiveHoldOnLot(await visit.read(holdsView), row, visit.now);
-  if (!hold) return;
-  const { key, location, by, until } = hold;
-  throw holdRejections.LotOnHold({ lot: row.key, hold: key, location, by, until });
-}
-
 /** Uses the lot id from the event, because selling part of a lot creates a new one. */
 export const handedOverLotPath = (done: Acknowledgement): string =>
   `/lots/${done.dataOf<LotEvent>('CustodyOffered').lot}`;
@@ -62,7 +44,7 @@ export class SalePages {
     private readonly forms: Forms,
     private readonly pages: Pages,
     private readonly adding: InlineRegistration,
-    private readonly inquiries: Inquiries,
+    private readonly executor: CommandExecutor,
   ) {}
 
   @Page('sale')
@@ -83,7 +65,7 @@ export class SalePages {
         buyers,
         purposes,
         onHold,
-        foreseen: await renderForeseenRefusal(visit, seen.row, this.inquiries),
+        foreseen: await renderForeseenRefusal(visit, seen.row, this.executor),
       }),
     });
   }

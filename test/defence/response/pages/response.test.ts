@@ -226,6 +226,21 @@ describe('a hold', () => {
     expect(body).toMatchObject({ state: 'refused', why: expect.stringContaining('Kim put the lots at Weighbridge') });
   });
 
+  test('keeps the yard from registering a new buyer whose sale it would refuse', async () => {
+    const { place, path } = await alarmAt('Back gate');
+    const lot = await takeIn(place);
+    await kim.send(`${path}/hold`, { hours: '1' });
+    const sale = { newParty: 'Night Haulage', body: { to: ':new', passes: 'ownership-and-custody' } };
+    const { body } = await town.tries(
+      town.kim,
+      'POST /yard/entries',
+      { keeper: town.kim.id, occurredAt: town.in({}), kind: 'offer', material, quantity: kg(100), lot, ...sale },
+      { headers: { accept: 'text/html', 'idempotency-key': randomUUID() } },
+    );
+    expect(body).toMatchObject({ state: 'refused', why: expect.stringContaining('Kim put the lots at Back gate') });
+    expect(JSON.stringify(await town.reads(town.kim, '/parties'))).not.toContain('Night Haulage');
+  });
+
   test('ends by itself, and only a vote repeats it within 30 days', async () => {
     const { place, path } = await alarmAt('Glass bunker');
     const [lot, moved] = [await takeIn(place), await takeIn(place)];
