@@ -30,11 +30,15 @@ export function loadExtensionContext(_: ExtendLoan, load: Load, act: Act, lot: L
   };
 }
 
-/** A keeper stands in for a lender who has no account, or has left. What the community borrows is no keeper's own loan. */
+/** What the community borrows is no keeper's own loan. */
+export const isOwnLoan = (borrower: Holder, act: Act & { readonly membership: Membership }): boolean =>
+  borrower.kind !== 'community' && speaksFor(borrower, { act, membership: act.membership }, 'transfers');
+
+/** A keeper stands in for a lender who has no account, or has left. */
 function whyActorCannotExtend(context: ExtensionContext): Rejection | undefined {
   const { lender, borrower, membership, now } = context;
   const actor = { act: context, membership };
-  if (borrower.kind !== 'community' && speaksFor(borrower, actor, 'transfers')) return rejections.OwnLoan();
+  if (isOwnLoan(borrower, context)) return rejections.OwnLoan();
   const standsIn = holdsRole(membership, 'keeper') && (isUnrepresented(lender, now) || lender.kind === 'former');
   if (!standsIn && !actsFor(lender, actor, 'transfers')) return rejections.NotTheLender();
   return isInNameOf(context, lender) ? undefined : custodyRejections.InAnotherName();

@@ -81,7 +81,7 @@ export class LoanController {
   @Rejects('LoanNotAccepted', 'AlreadyOffered', 'LotIsEmpty', 'LotIsPacked', 'LotOnHold')
   @Rejects('DeniedByProtocol', 'DeniedByBarrier', 'TakingNotReserved', 'FacilityNotInUse', 'FacilityDoesNotTake')
   @Rejects('NotEnoughInLot', 'NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree', 'NoSuchPlace', 'PlaceIsInOtherHands')
-  @Rejects('NotHappenedYet', 'NotInLotThen')
+  @Rejects('NotHappenedYet', 'NotInLotThen', 'OwnLoan')
   record(@Command(RecordLoanReturn) command: RecordLoanReturn, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

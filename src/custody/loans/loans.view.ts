@@ -89,7 +89,8 @@ export const loansView = view<AnyLotEvent>()({
           ...(!loan && { step: 'returned' }),
         });
       if (before) rows.loan.close(lot);
-      if (loan) rows.loan.open(lot, toRow(loan, to, owner));
+      const { extendedBy = null, extendedAt = null } = before ?? {};
+      if (loan) rows.loan.open(lot, { ...toRow(loan, to, owner), extendedBy, extendedAt });
     },
     LoanExtended({ data: { lot, returnBy }, actor, time }, { loan }) {
       if (loan.current(lot)) loan.change(lot, { returnBy, extendedBy: actor, extendedAt: instantOf(time) });

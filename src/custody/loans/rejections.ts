@@ -32,7 +32,7 @@ export const loanRejections = defineRejections({
   ],
   OwnLoan: [
     403,
-    'you cannot change the day of your own loan',
+    'you cannot extend your own loan, or give its return an earlier date',
     'Ask the lender, or another keeper if the community lent it.',
   ],
   NotTheLender: [

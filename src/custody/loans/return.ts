@@ -18,6 +18,7 @@ import { custodyRejections } from '../lots/rejections.ts';
 import { loadHolderIfAny, loadOfferContext } from '../lots/transfer.context.ts';
 import { endOffer } from '../lots/transfer.ts';
 import { recordBothSides, type HandoverContext } from '../sales/recorded-handover.ts';
+import { isOwnLoan } from './extension.ts';
 import type { RecordLoanReturn } from './loan.commands.ts';
 import { borrowerOf, loanOf } from './loan.ts';
 import { findHome } from './putting-back.ts';
@@ -82,6 +83,7 @@ export const returnDecider = decider<AnyLotEvent, Lot>()({
       const couldAccept = absent.includes(lender) && !isUnrepresented(lender, now);
       if (couldAccept && (isOutside(lender) || !absent.includes(borrower)))
         return refuse(rejections.LenderMustAccept());
+      if (occurredAt && isOwnLoan(borrower, context)) return refuse(rejections.OwnLoan());
       if (lot.offer?.loan)
         return (quantity ?? place ?? occurredAt)
           ? refuse(rejections.LoanNotAccepted())

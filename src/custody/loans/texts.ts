@@ -50,6 +50,7 @@ export const loans = {
       '{borrower} gave it back on {day}. Accepting records that day, and puts it where it was before.',
     ),
     act: 'Yes, it is back',
+    later: 'It came back on a later day',
   },
   back: {
     title: 'It is on loan',

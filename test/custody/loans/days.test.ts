@@ -54,6 +54,14 @@ describe('changing the day', () => {
     ]);
   });
 
+  test('is still shown as the keeper’s doing once the lot is passed on', async () => {
+    await lend();
+    await extend();
+    const transfer = await town.makes('mara', OfferCustody, { lot, to: oren, passes: 'custody' });
+    await town.does('oren', AcceptOffer, { lot, transfer });
+    expect(loanRow()).toMatchObject({ borrower: oren, returnBy: END_OF_JULY, extendedBy: kaito });
+  });
+
   test('holds for a part that is split off afterwards', async () => {
     await lend();
     await extend();
@@ -119,6 +127,14 @@ describe('a dated return', () => {
     expect(await whyNot(cameBack(day(1)))).toBe('NotInLotThen');
     expect(await whyNot(cameBack(day(3)))).toBe('NotHappenedYet');
     await cameBack(day(2));
+    expect(loanRow()).toBeUndefined();
+  });
+
+  test('is not for a keeper who borrowed the lot, though they can record it as back today', async () => {
+    await lend('lena');
+    await waitUntil(30);
+    expect(await whyNot(town.does('lena', RecordLoanReturn, { lot, occurredAt: day(1) }))).toBe('OwnLoan');
+    await town.does('lena', RecordLoanReturn, { lot });
     expect(loanRow()).toBeUndefined();
   });
 

@@ -149,6 +149,9 @@ export function AcceptReturnForm(seen: LoanOnLot & { readonly offer: TransferRow
         {describeWhoSeesPlace(visit, { from: loan.borrower, owner: row.owner, to: loan.lender })}
       </p>
       <OfferAnswers {...seen} act={words.act} values={{ occurredAt }} />
+      <p>
+        <a href={`/transfers/${offer.key}/arrival`}>{words.later}</a>
+      </p>
     </ActionPanel>
   );
 }
