@@ -86,6 +86,23 @@ inBrowser('an old phone in the yard', (browser) => {
     expect(await page.evaluate('Object.keys(localStorage).filter((key) => key.startsWith("alarm:"))')).toEqual([]);
   });
 
+  test('drops an alarm that it has failed to send for days, and sends a recent one', async () => {
+    const page = await open('/', await browser.page(PHONE));
+    const reader = await page.locator('body').getAttribute('data-reader');
+    for (const [kind, hours] of [
+      ['break-in', 72],
+      ['heat', 1],
+    ] as const) {
+      const tappedAt = new Date(Date.now() - hours * 3_600_000).toISOString();
+      const alarm = JSON.stringify({ key: `kept-${kind}`, reader, body: { kind, tappedAt } });
+      await page.evaluate(`localStorage.setItem('alarm:kept-${kind}', ${JSON.stringify(alarm)})`);
+    }
+    const posts = postsOf(page);
+    await Promise.all([page.waitForResponse('**/incidents'), page.reload()]);
+    expect(posts).toEqual([expect.stringContaining('"heat"')]);
+    expect(await page.evaluate("localStorage.getItem('alarm:kept-break-in')")).toBeNull();
+  });
+
   test('takes in, lists the entry, and scans a label', async () => {
     const lot = await town.lot(await town.material('Slate'), 75);
     const page = await open('/yard', await browser.page(PHONE));

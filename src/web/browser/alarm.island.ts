@@ -81,7 +81,8 @@ async function raiseAlarm(kind: string): Promise<void> {
 }
 
 /** Sends the form as a browser without scripts would. The stored alarm goes, or the next page would send it again. */
-function postPlainly(form: HTMLFormElement, kind: string): void {
+function postPlainly(form: HTMLFormElement, kind: string, fault: unknown): void {
+  console.error('The alarm is sent as a plain form.', fault);
   if (site !== undefined) form.action = `/alarm/${site}`;
   form.append(Object.assign(document.createElement('input'), { type: 'hidden', name: 'kind', value: kind }));
   form.submit();
@@ -96,10 +97,7 @@ function takeOverButtons(form: HTMLFormElement): void {
     const kind = lastPressed()?.value;
     if (kind === undefined) return;
     event.preventDefault();
-    raiseAlarm(kind).catch((error: unknown) => {
-      console.error('The alarm is sent as a plain form.', error);
-      postPlainly(form, kind);
-    });
+    raiseAlarm(kind).catch((fault: unknown) => postPlainly(form, kind, fault));
   });
 }
 
@@ -120,7 +118,10 @@ if (form) {
   if (latest) {
     showAdvice(latest);
     showDeliveryState('sending');
-    void retryUnsentAlarms();
+    retryUnsentAlarms().catch((fault: unknown) => {
+      if (findUnsent(latest.body.kind)) postPlainly(form, latest.body.kind, fault);
+      else showDeliveryState('waiting');
+    });
   }
 }
 void cacheAlarmPage();

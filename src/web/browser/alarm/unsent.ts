@@ -16,6 +16,9 @@ const PREFIX = 'alarm:';
 
 const REQUEST_TIMEOUT_MS = 15_000;
 
+/** An alarm that a phone has kept for longer would only sound the sirens for something that is over. */
+const MAX_AGE_MS = 12 * 3_600_000;
+
 /** HTTP statuses for which a retry would not help. */
 const FINAL_STATUSES = [400, 403, 404, 409, 422];
 
@@ -35,11 +38,17 @@ export const storeAlarm = (alarm: UnsentAlarm): void =>
 export const removeStoredAlarm = ({ key }: UnsentAlarm): void =>
   tryStorage((storage) => storage.removeItem(PREFIX + key));
 
-export const loadUnsentAlarms = (reader: string | undefined): UnsentAlarm[] =>
-  (tryStorage((storage) => Object.entries<string>(storage)) ?? [])
-    .flatMap(([name, json]) => (name.startsWith(PREFIX) ? (JSON.parse(json) as UnsentAlarm) : []))
-    .filter((alarm) => alarm.reader === reader)
+const isStale = ({ body }: UnsentAlarm): boolean => Date.now() - Date.parse(body.tappedAt) > MAX_AGE_MS;
+
+export function loadUnsentAlarms(reader: string | undefined): UnsentAlarm[] {
+  const stored = (tryStorage((storage) => Object.entries<string>(storage)) ?? []).flatMap(([name, json]) =>
+    name.startsWith(PREFIX) ? (JSON.parse(json) as UnsentAlarm) : [],
+  );
+  stored.filter(isStale).forEach(removeStoredAlarm);
+  return stored
+    .filter((alarm) => alarm.reader === reader && !isStale(alarm))
     .sort((a, b) => a.body.tappedAt.localeCompare(b.body.tappedAt));
+}
 
 async function readDelivery(answer: Response): Promise<Delivery> {
   // A Wi-Fi hotspot's sign-in page is not JSON, so the alarm is retried.
