@@ -157,6 +157,15 @@ test('nobody is named for one’s own act, an old one, or one that the reader ma
   for (const { status, text } of refusals) expect([status >= 400, text.includes(DONE)]).toEqual([true, false]);
 });
 
+test('an act on another meeting is not given as the reason', async () => {
+  const at = await meeting();
+  await town.does(town.iva, `POST ${at}/opening`);
+  await meeting();
+  const { status, text } = await sends(town.oren, `${at}/opening`);
+  expect([status, text.includes(DONE)]).toEqual([409, false]);
+  await town.does(town.iva, `POST ${at}/close`);
+});
+
 test('the API’s refusal keeps its name and status, and does not tell the stream', async () => {
   const { status, body } = await town.tries(town.oren, `POST ${await admitted()}/admission`);
   expect([status, body['name']]).toEqual([409, 'WrongPhase']);
