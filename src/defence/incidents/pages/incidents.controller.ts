@@ -52,7 +52,7 @@ export class IncidentPages {
       number: findEmergencyNumber(await visit.read(incidentsView)),
     });
     const { title } = visit.words.incidents.plans;
-    return this.pages.show(visit, { title, scripts: ['print', 'alarm-copy'], main });
+    return this.pages.show(visit, { title, scripts: ['alarm-copy'], main });
   }
 
   @Page(':incident')

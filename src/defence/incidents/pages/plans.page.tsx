@@ -1,6 +1,7 @@
 // The alarm labels and plans. The page of all sites lists them, and shows their labels only on paper.
 import { ALARM_PLAN_ROLES } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { PrintButton } from '#web/kit/print-button.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -79,9 +80,7 @@ export function AlarmPlansPage(props: Props) {
   );
   const actions = (
     <>
-      <button class="btn" data-print hidden>
-        {isOne ? words.printOne : words.print}
-      </button>
+      <PrintButton text={isOne ? words.printOne : words.print} isMain />
       {isOne && <a href={visit.to('/incidents/plans')}>{words.all}</a>}
     </>
   );

@@ -6,12 +6,12 @@ import {
   currentVoteKey,
   isOnProposalRoll,
   pollingView,
-  findUsualBench,
+  drawPanel,
   measureConcerns,
   effectOfResult,
   partiesConcernedBy,
   type EnactmentDelays,
-  type Bench,
+  type DrawPool,
   type Certificate,
   type DisputeRow,
   type DisputeTables,
@@ -116,7 +116,7 @@ export function findEligibleArbiters(
   { people, viewer, now }: Visit,
   tables: DisputeTables,
   vote: ProposalRow,
-): { readonly office: Bench; readonly candidates: readonly string[] } | undefined {
+): DrawPool | undefined {
   const measure = vote.measure as Measure;
   const representatives = partiesConcernedBy(measure).flatMap((party) =>
     [...people.representative.scan({ party })].flatMap(({ person, until }) => (until > now ? person : [])),
@@ -124,6 +124,6 @@ export function findEligibleArbiters(
   const isBarred = (person: string): boolean =>
     person === viewer.person || person === vote.proposer || measureConcerns(measure, person, representatives);
   const steppedAside = disputesAbout(tables, vote.key).flatMap(({ lot }) => (lot as Panel | null)?.steppedAside ?? []);
-  const { office, candidates, seats } = findUsualBench({ ...candidatesIn(people), isBarred }, 1);
-  return seats === 0 ? undefined : { office, candidates: candidates.filter((one) => !steppedAside.includes(one)) };
+  const { office, candidates, judges } = drawPanel('', { ...candidatesIn(people), isBarred, steppedAside }, 1, []);
+  return judges.length === 0 ? undefined : { office, candidates };
 }

@@ -36,6 +36,8 @@ export function WhoWouldRule({ visit, tables, vote }: Props) {
         )}
       </>
     );
+  // Members stand in only once every officer has stepped aside, and there are too many of them to list.
+  if (bench.office === 'member') return null;
   const names = bench.candidates.flatMap((person) => visit.nameOf(person) ?? []);
   return (
     <p>

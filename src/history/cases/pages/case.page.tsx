@@ -23,6 +23,8 @@ interface Props {
   readonly statements: readonly StatementRow[];
   readonly history: HistoryLines;
   readonly remedy: Remedy | undefined;
+  /** The judges who stepped aside from this case, or from another about the same subject. */
+  readonly steppedAside: readonly string[];
   readonly mayJudge: boolean;
   readonly maySpeak: boolean;
 }
@@ -178,7 +180,7 @@ export function CasePage(props: Props) {
   const dispute = summariseCase(visit, tables, row);
   const loan = describeDisputedLoan(visit, tables, row);
   const unheard = partiesWithoutStatement(row).map((party) => visit.name(party));
-  const mayHaveStandIns = row.named.length + row.steppedAside.length > 0;
+  const mayHaveStandIns = row.named.length + props.steppedAside.length > 0;
   return (
     <DisputeLayout
       visit={visit}

@@ -8,7 +8,7 @@ import {
   StepAsideFromCase,
   WithdrawCase,
 } from '../case.commands.ts';
-import { caseById, casesView, listCaseStatements, type CaseRow } from '../index.ts';
+import { caseById, casesView, listCaseStatements, listSteppedAside, type CaseRow } from '../index.ts';
 import { CaseOutlooks } from '../outlook.service.ts';
 import { assertMembersOnly } from '#governance';
 import { listPeopleToName } from '#governance/disputes/pages/naming.tsx';
@@ -101,6 +101,7 @@ export class CasePages {
       tables,
       row,
       statements: listCaseStatements(await visit.read(casesView), row, visit.open),
+      steppedAside: listSteppedAside(await visit.read(casesView), row.subject),
       history: await this.loadSubjectHistory(visit, row),
       remedy: row.state === 'upheld' ? await suggestRemedy(visit, tables, row) : undefined,
       mayJudge: await mayRunCommand(new GiveCaseOpinion(), opinion),
