@@ -79,6 +79,14 @@ export class Standing implements CallerStanding {
     return this.signInOwnerIdsOf(id).flatMap((one) => this.load(signInDecider, signInStream(one)).devices);
   }
 
+  /** The browsers that still have access as the person: none that has expired, or that a recovery has shut out. */
+  workingDevicesOf(id: string): readonly Device[] {
+    const now = instantOf(this.clock.now());
+    return this.devicesOf(id).filter(
+      ({ identity, expiresAt }) => expiresAt > now && this.personBehind({ id: identity }) === id,
+    );
+  }
+
   /**
    * Finds which id a sign-in was recorded under: the person's own id, or the id of their new identity after a
    * relinking.

@@ -5,7 +5,7 @@ import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 import { issuerSignInPath } from './account.ts';
-import { SignInByEmailForm, OtherWaysToSignIn, SignedOutNotice } from './sign-in.page.tsx';
+import { SignInByEmailForm, OtherWaysToSignIn, DeviceNotice } from './sign-in.page.tsx';
 import type { WhySignedOut } from './why-signed-out.ts';
 
 interface AccountProps {
@@ -29,7 +29,7 @@ export function AccountSignInPage({
       <Headline detail={visit.community ? account.how({ issuer }) : account.beforeFounding}>
         <b>{signIn.title}</b>
       </Headline>
-      <SignedOutNotice visit={visit} signedOut={signedOut} />
+      <DeviceNotice visit={visit} signedOut={signedOut} />
       <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
       <p>
         <ButtonLink wide href={issuerSignInPath(to)}>

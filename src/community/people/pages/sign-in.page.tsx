@@ -19,9 +19,17 @@ interface HowProps {
   readonly hasSteward: boolean;
 }
 
-export function SignedOutNotice({ visit, signedOut }: Pick<HowProps, 'visit' | 'signedOut'>) {
+/** Says that this browser is signed in already, or why it is not. */
+export function DeviceNotice({ visit, signedOut }: Pick<HowProps, 'visit' | 'signedOut'>) {
+  const { signIn, standing, joining, refused } = visit.words;
+  const { person, linked } = visit.viewer;
+  if (person !== undefined && linked)
+    return (
+      <p class="meanwhile">
+        {joining.join.youAre} <b>{visit.name(person)}.</b> <a href="/">{refused.toToday}</a>
+      </p>
+    );
   if (!signedOut) return null;
-  const { signIn, standing } = visit.words;
   const claimed = signedOut.why === 'waiting' ? signedOut.claimed : undefined;
   return (
     <p class="meanwhile">
@@ -90,7 +98,7 @@ export function SignInOptionsPage({ visit, isAsked, isPosted, signedOut, hasStew
         <Headline>
           <b>{signIn.title}</b>
         </Headline>
-        <SignedOutNotice visit={visit} signedOut={signedOut} />
+        <DeviceNotice visit={visit} signedOut={signedOut} />
         <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
         <WaysToSignIn visit={visit} ways={ways} />
         <p class="soft apart">{signIn.noPost}</p>
@@ -101,7 +109,7 @@ export function SignInOptionsPage({ visit, isAsked, isPosted, signedOut, hasStew
       <Headline detail={isAsked ? signIn.look : signIn.how}>
         <b>{isAsked ? signIn.asked : signIn.title}</b>
       </Headline>
-      {isAsked ? <p>{signIn.nothingCame}</p> : <SignedOutNotice visit={visit} signedOut={signedOut} />}
+      {isAsked ? <p>{signIn.nothingCame}</p> : <DeviceNotice visit={visit} signedOut={signedOut} />}
       <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
       {(!isAsked || isReturned) && <SignInByEmailForm visit={visit} />}
       <OtherWaysToSignIn visit={visit} ways={ways} />

@@ -31,9 +31,5 @@ export function whySignedOut(
 }
 
 /** Without a signed-in steward, nobody can start a recovery. */
-export const isAnyStewardSignedIn = ({ people, now }: Visit, standing: Standing): boolean =>
-  listActiveStewards(people).some((steward) =>
-    standing
-      .devicesOf(steward)
-      .some(({ identity, expiresAt }) => expiresAt > now && standing.personBehind({ id: identity }) === steward),
-  );
+export const isAnyStewardSignedIn = ({ people }: Visit, standing: Standing): boolean =>
+  listActiveStewards(people).some((steward) => standing.workingDevicesOf(steward).length > 0);

@@ -82,7 +82,7 @@ export class MyPages {
     );
     const contact = readOwnContact(notices, this.secrets, viewer.person);
     const isPosted = this.post.means !== 'file';
-    const devices = this.standing.devicesOf(viewer.person).filter(({ expiresAt }) => expiresAt > visit.now);
+    const devices = this.standing.workingDevicesOf(viewer.person);
     return this.pages.show(visit, {
       title: words.frame.me,
       scripts: ['code', 'push'],

@@ -54,6 +54,8 @@ test('a new phone is told that it waits, and the lost one why it was signed out 
   await town.passes({ days: 7 });
   await Promise.all(feeds.map(({ ended }) => ended));
   expect(await signInPage(phone)).toContain('signed out, because it was reported lost');
+  expect(await signInPage(fresh)).toContain('You are signed in here as Mara.');
+  expect((await fresh.open('/my-page')).html).not.toMatch(/devices\/[\w-]+\/end/);
 });
 
 test('a new phone whose request was stopped is told to ask for another link', async () => {
