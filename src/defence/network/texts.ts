@@ -98,6 +98,9 @@ export const network = {
     question: 'May this leave?',
     about: 'Scan the label of a lot or container, or type what it says. Checking records nothing.',
     answers: { yes: 'Yes', no: 'No', wait: 'Wait', 'not-yet': 'Not yet' },
+    onLoan: message<{ borrower: string }>(
+      '{borrower}, a member, has it on loan. This answer is about outsiders taking it.',
+    ),
     grounds: {
       free: 'Nobody has handed it over to an outsider. It may leave once a keeper has recorded the handover.',
       offered: message<{ party: string }>('It is on offer to {party}. It may leave once the handover is completed.'),

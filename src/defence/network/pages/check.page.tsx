@@ -1,5 +1,5 @@
 // The gate check page: the answer in one large word, the reason, and the form for the next label.
-import { ANY_OUTSIDER, findLotUnchecked, type CustodyTables, type LotLeaving } from '#custody';
+import { ANY_OUTSIDER, findLotUnchecked, type CustodyTables, type loansView, type LotLeaving } from '#custody';
 import type { GovernanceTables, mandatesView } from '#governance';
 import { Rejection } from '#kernel';
 import type { GateCheck } from '../index.ts';
@@ -15,6 +15,7 @@ import type { Visit } from '#web/visit.ts';
 export interface GateCheckDetails extends GateCheck {
   readonly containerName: string | undefined;
   readonly custody: CustodyTables;
+  readonly loans: ReaderOf<typeof loansView.tables>;
   readonly governance: GovernanceTables;
   readonly mandates: ReaderOf<typeof mandatesView.tables>;
 }
@@ -48,10 +49,17 @@ function explainGateAnswer({ visit, checked }: Props, { ground, to, refusal }: L
 function CheckedLotItem({ leaving, ...props }: Props & { readonly leaving: LotLeaving }) {
   const { visit, checked } = props;
   const row = findLotUnchecked(checked.custody, leaving.lot);
+  const loan = checked.loans.loan.get(leaving.lot);
+  const isWithMember = loan?.accepted && visit.people.member.get(loan.borrower) !== undefined;
   return (
     <li>
       <a href={visit.to(`/lots/${leaving.lot}`)}>{formatLotName(visit, leaving.lot)}</a>
       {row && `: ${describeMaterialAmount(visit, checked.custody, row)}`}
+      {isWithMember && (
+        <p>
+          <b>{visit.words.network.check.onLoan({ borrower: visit.name(loan.borrower) })}</b>
+        </p>
+      )}
       {explainGateAnswer(props, leaving).map((reason) => (
         <p>{reason}</p>
       ))}

@@ -1,6 +1,6 @@
 // Pages for the network of places, and for the check at a gate.
 import { Controller } from '@nestjs/common';
-import { ANY_OUTSIDER, containersView, materialCustodyView } from '#custody';
+import { ANY_OUTSIDER, containersView, loansView, materialCustodyView } from '#custody';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, Inquiries, type Html, type SeeOther } from '#http';
 import { isUuid, Rejection } from '#kernel';
@@ -66,6 +66,6 @@ export class NetworkPages {
     const asked = { label, to, by: viewer.person as string };
     const check = await checkAtGate({ custody, containers, inquiries: this.inquiries, position, now }, asked);
     const containerName = check.container === null ? undefined : containers.container.get(check.container)?.name;
-    return { ...check, containerName, custody, governance, mandates };
+    return { ...check, containerName, custody, loans: await visit.read(loansView), governance, mandates };
   }
 }

@@ -180,6 +180,18 @@ describe('at a gate', () => {
     for (const label of [alone, crate]) expect(await atTheGate(label)).toMatch(/leave\? Yes .* has been handed over/);
   });
 
+  test('the page names the member who has borrowed a lot', async () => {
+    const lot = await town.lot('timber', 2);
+    const offer = await town.makes(town.kim, `POST /lots/${lot}/offers`, {
+      to: town.mara.id,
+      passes: 'custody',
+      loan: {},
+    });
+    expect(await atTheGate(lot)).not.toContain('on loan');
+    await town.does(town.mara, `POST /lots/${lot}/offers/${offer}/acceptance`);
+    expect(await atTheGate(lot)).toContain('Mara, a member, has it on loan.');
+  });
+
   test('a hold stops a lot', async () => {
     const site = await addPlace('Cellar');
     const lot = await town.lot('timber', 3, { location: 'Cellar' });
