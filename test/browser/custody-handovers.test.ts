@@ -92,8 +92,12 @@ inBrowser('handing over', (browser) => {
     await kim.goto(`${town.service.url}/yard`);
     await follow(kim, 'Hand over');
     await follow(kim, '80 kg of copper');
-    await kim.locator('select[name=to]').selectOption({ label: 'Meridian' });
+    await kim.locator('select[name=to]').selectOption(':new');
     await warning.waitFor();
+    const [notice, button] = await Promise.all(
+      ['[role=status] > .wrong', '.yard-go'].map((one) => kim.locator(one).boundingBox()),
+    );
+    expect(notice!.y + notice!.height).toBeLessThanOrEqual(button!.y);
     await shows(kim, 'Protocol: ');
     await kim.locator('select[name=to]').selectOption({ label: 'Mara' });
     await warning.waitFor({ state: 'detached' });

@@ -17,8 +17,9 @@ export function watchHandover(notice: Element, path: string): (fields: Readonly<
   async function show(query: string): Promise<void> {
     const fresh =
       query === '' ? undefined : (await fetchPage(`${path}?${query}`)).responseXML?.getElementById('foreseen');
-    if (query === latest && notice.textContent !== (fresh?.textContent ?? ''))
-      notice.replaceChildren(...(fresh?.childNodes ?? []));
+    if (query !== latest || notice.textContent === (fresh?.textContent ?? '')) return;
+    notice.replaceChildren(...(fresh?.childNodes ?? []));
+    notice.firstElementChild?.scrollIntoView({ block: 'nearest' });
   }
 
   return (fields) => {
