@@ -34,6 +34,8 @@ test('Redocly’s recommended rules find no error, and only warnings that we kno
     severity === 'warn' &&
     // `plans` is never an incident's id, and routes do not change.
     ((ruleId === 'no-ambiguous-paths' && message.includes('`/incidents/plans/{site}`')) ||
+      // References to unions are wrapped for NSwag: see api-unions.ts.
+      message.startsWith('`anyOf` should have at least two schemas') ||
       // `EventType` is a list for people to read. Only an extension refers to `DryRun`, to keep it out of success types.
       (ruleId === 'no-unused-components' && /"(EventType|DryRun)"/.test(message)));
   const unknown = problems.filter((problem) => !isKnown(problem));

@@ -224,9 +224,8 @@ describe('for generators in other languages', () => {
   const unions: Schema[] = [];
   beforeAll(async () => {
     const service = await startTestService();
-    const { text } = await request(service.url)
-      .get('/openapi.json')
-      .finally(() => service.close());
+    const { text } = await request(service.url).get('/openapi.json');
+    await service.close();
     const { components } = JSON.parse(text, (_, part) => {
       if (part?.oneOf ?? part?.anyOf) unions.push(part);
       return part;
@@ -255,6 +254,7 @@ describe('for generators in other languages', () => {
   test('components refer to such a union in a way that NSwag does not follow', () => {
     const reference = { anyOf: [{ $ref: '#/components/schemas/Clause' }], multipleOf: 1 };
     expect(schemas['Protocol']?.properties?.['clauses']?.items).toEqual(reference);
+    expect(schemas['AdoptProtocol']?.properties?.['clauses']?.items).toEqual(reference);
     const names = Object.keys(schemas).filter((name) => schemas[name]?.['discriminator']);
     const plainReference = new RegExp(`(?<!"anyOf":\\[\\{)"\\$ref":"#/components/schemas/(${names.join('|')})"`, 'g');
     expect(JSON.stringify(schemas).match(plainReference)).toBeNull();

@@ -17,9 +17,13 @@ const isNull = ({ type }: Schema): boolean => type === 'null';
 
 /**
  * Refers to a union so that NSwag does not follow the reference, and keeps all of the object's properties instead.
- * `multipleOf` is what stops it. It applies only to numbers, so it changes nothing for anybody else.
+ * `multipleOf` is what stops it. It applies only to numbers, so it changes nothing for anybody else. A `type` would
+ * stop Kiota too, so it is left to the members.
  */
-const referToUnion = ($ref: string): Schema => ({ anyOf: [{ $ref }], multipleOf: 1 });
+function referToUnion($ref: string, siblings: Schema): Schema {
+  const { type: _, ...rest } = siblings;
+  return { ...rest, anyOf: [{ $ref }], multipleOf: 1 };
+}
 
 class UnionRewriter {
   private readonly components: Components;
@@ -49,14 +53,14 @@ class UnionRewriter {
 
   private rewrite(schema: Schema, place: Place): Schema {
     const { $ref, oneOf, anyOf, discriminator: _, ...rest } = schema;
-    if ($ref) return this.findDiscriminator(this.resolve(schema)) ? { ...referToUnion($ref), ...rest } : schema;
+    if ($ref) return this.findDiscriminator(this.resolve(schema)) ? referToUnion($ref, rest) : schema;
     const members = oneOf ?? anyOf ?? [];
     const [first, ...others] = members.filter((member) => !isNull(member));
     if (first && others.length === 0 && members.some(isNull)) return { ...this.makeNullable(first), ...rest };
     const discriminator = this.findDiscriminator(schema);
     const union = { oneOf: members, discriminator };
-    if (discriminator)
-      return { ...(place.property === '' ? union : referToUnion(this.addUnion(union, place))), ...rest };
+    if (discriminator && place.property === '') return { ...rest, ...union };
+    if (discriminator) return referToUnion(this.addUnion(union, place), rest);
     return members.some((member) => this.resolve(member).properties) ? { ...rest, anyOf: members } : schema;
   }
 
@@ -84,6 +88,7 @@ class UnionRewriter {
 
   private makeNullable(schema: Schema): Schema {
     const { type, enum: values, anyOf } = schema;
+    if (type?.includes('null')) return schema;
     if (typeof type === 'string' && !('const' in schema))
       return { ...schema, type: [type, 'null'], ...(values ? { enum: [...values, null] } : {}) };
     if (anyOf) return { ...schema, anyOf: [...anyOf, { type: 'null' }] };
