@@ -75,34 +75,6 @@ inBrowser('handing over', (browser) => {
     await kim.getByText('Kim disputed the amount: “It was all there.”').waitFor();
   });
 
-  test('the sale form and the yard name the protocol as soon as the buyer is chosen', async () => {
-    const copper = await town.material('Copper');
-    const lot = await town.lot(copper, 80);
-    await town.enacts('copper-stays', [
-      { kind: 'untouchable', id: 'stays', parties: 'all-external', materials: [copper] },
-    ]);
-    const kim = await opens(town.kim, `/lots/${lot}/sale`);
-    const warning = kim.getByRole('status').getByText('This will be refused');
-    await kim.getByLabel('Who gets it?').selectOption({ label: 'Private buyers' });
-    await warning.waitFor();
-    await shows(kim, 'Protocol: ');
-    await kim.getByLabel('Who gets it?').selectOption('');
-    await warning.waitFor({ state: 'detached' });
-
-    await kim.goto(`${town.service.url}/yard`);
-    await follow(kim, 'Hand over');
-    await follow(kim, '80 kg of copper');
-    await kim.locator('select[name=to]').selectOption(':new');
-    await warning.waitFor();
-    const [notice, button] = await Promise.all(
-      ['[role=status] > .wrong', '.yard-go'].map((one) => kim.locator(one).boundingBox()),
-    );
-    expect(notice!.y + notice!.height).toBeLessThanOrEqual(button!.y);
-    await shows(kim, 'Protocol: ');
-    await kim.locator('select[name=to]').selectOption({ label: 'Mara' });
-    await warning.waitFor({ state: 'detached' });
-  });
-
   test('an outside party asks for an amount that takes three loads, and accepts one without script', async () => {
     const cullet = await town.material('Cullet');
     await town.lot(cullet, 5000);

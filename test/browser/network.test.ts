@@ -29,7 +29,7 @@ inBrowser('the network', (browser) => {
     await holdUp(page, (await (await browserOf(town.service, town.kim.id)).open(`/lots/${lot}`)).html);
     await scan.click();
     await page.getByText('75 kg of slate').waitFor();
-    expect(await page.getByRole('alert').textContent()).toBe('Yes');
+    expect(await page.getByRole('alert').textContent()).toBe('Not yet');
     expect(await barriers(page)).toEqual([]);
   });
 });

@@ -8,7 +8,7 @@ import type { YardTour } from '../../tours/tour.ts';
 export const alerts: YardTour = {
   sight: {
     AlertRoundTaken: AUDITORS,
-    AlertSent: MEMBERS,
+    AlertSent: ({ kind }) => (kind === 'alarm' ? MEMBERS : AUDITORS),
   },
   checkedElsewhere: ['PushSwitchedOn', 'PushSwitchedOff'],
   async walk({ does, makes, reads, mara, kim, rana }) {

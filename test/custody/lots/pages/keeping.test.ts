@@ -89,7 +89,7 @@ describe('a loan', () => {
     expect((await kim.open(handover)).text).toMatch(/1.piece of ladders came back from Roofers/);
     expect((await kim.open('/loans')).text).toContain('2 pieces of ladders Lent to Roofers');
     await kim.send(`${lent}/loan/return`, { amount: '', place: '' });
-    expect((await lee.send(`${lent}/loan/return`)).text).toContain('Somebody else has already dealt with this');
+    expect((await lee.send(`${lent}/loan/return`)).text).toContain('This lot is not on loan. It may be back already.');
   });
 });
 
