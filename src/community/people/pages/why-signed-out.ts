@@ -1,10 +1,10 @@
 // Works out why a browser that was signed in, or asked to be, has no access.
-import { findRelinkingClaimedBy, type RelinkingShown } from '#community';
+import type { RelinkingShown } from '#community';
 import type { SignedInBrowser } from '#http';
 import type { Visit } from '#web/visit.ts';
 import { listActiveStewards } from '../relinking.queries.ts';
 import type { Standing } from '../standing.service.ts';
-import { isRelinkingPending } from './pending-claim.ts';
+import { findPendingClaim } from './pending-claim.ts';
 
 export type WhySignedOut =
   | { readonly why: 'waiting'; readonly claimed: RelinkingShown }
@@ -19,9 +19,8 @@ export function whySignedOut(
   if (!browser || viewer.linked) return undefined;
   if (viewer.person !== undefined) {
     if (standing.claimOf(viewer.person) === undefined) return undefined;
-    const claimed = findRelinkingClaimedBy(people, viewer.person);
-    const isWaiting =
-      claimed && isRelinkingPending(claimed, now) && (claimed.identity ?? viewer.person) === viewer.person;
+    const claimed = findPendingClaim(people, viewer.person, now);
+    const isWaiting = claimed && (claimed.identity ?? viewer.person) === viewer.person;
     return isWaiting ? { why: 'waiting', claimed } : { why: 'claimEnded' };
   }
   if (standing.wasErased({ id: browser.person })) return { why: 'erased' };
